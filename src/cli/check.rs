@@ -136,7 +136,9 @@ fn format_verdict(
         VerdictStatus::Violated => phrase!("no", "否"),
         _ => phrase!("unknown", "未知"),
     };
-    let (question, word, why) = (&answer.title, word.say(language), text::printable(&answer.why));
+    let question = &answer.title;
+    let word = word.say(language);
+    let why = text::printable(&answer.why);
     let count = group_digits(record.len() as u64);
     let row = |row: &Evidence| {
         let Evidence { client, action, key, .. } = row;

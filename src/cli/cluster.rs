@@ -104,7 +104,9 @@ impl ClusterArguments {
         if process >= addresses.len() {
             return Err(format!("--process {process}: there are {} hosts", addresses.len()).into());
         }
-        let (threads, report, zerocopy) = (self.workers, false, false);
+        let threads = self.workers;
+        let report = false;
+        let zerocopy = false;
         Ok(Config::Cluster { threads, process, addresses, report, zerocopy })
     }
 }
@@ -168,7 +170,9 @@ fn build_dataflow(
     // The caller has already checked that this search can be created.
     let run = open_at_link_step(link.clone()).ok();
     let Some(mut shared) = run.and_then(|run| run.share(faults).ok()) else { return };
-    let (index, peers, searched) = (worker.index(), worker.peers() as u64, searched.clone());
+    let index = worker.index();
+    let peers = worker.peers() as u64;
+    let searched = searched.clone();
     let first = (index == 0).then(|| (0, WorkerMessage::Visit(shared.first())));
     worker.dataflow::<u32, _, _>(move |scope| {
         let (handle, again) = scope.feedback(1);
@@ -190,7 +194,8 @@ fn build_dataflow(
                 {
                     let (step, (capability, messages)) = entry.remove_entry();
                     let mut output = output.session(&capability);
-                    let (mut visits, mut searched) = (Vec::new(), searched.borrow_mut());
+                    let mut visits = Vec::new();
+                    let mut searched = searched.borrow_mut();
                     for one in messages {
                         match one {
                             WorkerMessage::Visit(visit) => visits.push(visit),

@@ -125,7 +125,9 @@ fn interventions(link: &Link, session: &mut Session, language: Language) -> Stri
 }
 
 fn at(link: &Link, view: &RunView, language: Language) -> String {
-    let (at, step, now) = (link.scenario.at, view.step, text::milliseconds(view.now));
+    let at = link.scenario.at;
+    let step = view.step;
+    let now = text::milliseconds(view.now);
     if step < at {
         return say!(
             language,
@@ -173,7 +175,8 @@ fn notes(view: &RunView, language: Language) -> String {
 }
 
 fn lengths(link: &Link, language: Language) -> String {
-    let (readable, packed) = (link.write().len(), link.write_as(LinkEncoding::Packed).len());
+    let readable = link.write().len();
+    let packed = link.write_as(LinkEncoding::Packed).len();
     say!(
         language,
         "length: {readable} characters readable, {packed} packed\n",

@@ -223,7 +223,8 @@ fn report(
 /// Runs the portfolio search, which raises the fault budget automatically, and reports its result.
 fn explore_automatically(link: &Link, arguments: &Arguments, language: Language) -> CommandResult {
     let search = run_portfolio(link, arguments.seconds, language)?;
-    let (finding, mut run) = (search.counterexample(), open_at_link_step(link.clone())?);
+    let finding = search.counterexample();
+    let mut run = open_at_link_step(link.clone())?;
     let trace = finding.map(|finding| &*finding.way).or(search.stuck()).map(str::to_owned);
     let description = match finding {
         Some(finding) => finding.explained(language),
@@ -328,7 +329,8 @@ fn explore_randomly(
         let Some(run) = run else { return Ok(RandomSearchTotals::default()) };
         let explored = run.wander(faults, seed, language)?;
         let violation = explored.way.map(|_| ViolatingSeed { seed });
-        let (steps, found) = (explored.configurations, violation.is_some().into());
+        let steps = explored.configurations;
+        let found = violation.is_some().into();
         Ok(RandomSearchTotals { searches: 1, steps, found, violation })
     };
     let totals = seeds.run(

@@ -41,7 +41,8 @@ pub fn list(arguments: &Arguments, language: Language) -> CommandResult {
             let names = || gallery.all().map(|it| it.name.as_str()).chain([EXERCISES]);
             let known = || names().collect::<Vec<_>>().join(", ");
             let one = gallery.all().find(|it| it.name == *name).ok_or_else(|| {
-                let (name, known) = (clip(name), known());
+                let name = clip(name);
+                let known = known();
                 say!(
                     language,
                     "there is no `{name}`; there are: {known}",

@@ -40,7 +40,8 @@ enum MergeError {
 
 /// Merges the results and reports what a single command over all seeds would print.
 pub fn merge(arguments: &Arguments, language: Language) -> CommandResult {
-    let (mut swept, mut searched) = (Vec::new(), Vec::new());
+    let mut swept = Vec::new();
+    let mut searched = Vec::new();
     for file in &arguments.files {
         let name = file.display().to_string();
         let text = fs::read_to_string(file)

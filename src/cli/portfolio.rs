@@ -40,14 +40,16 @@ pub fn run_portfolio(
             Some(run) => run,
             None => open_at_link_step(link.clone())?,
         };
-        let (shared, done) = (shared.clone(), done.clone());
+        let shared = shared.clone();
+        let done = done.clone();
         // A thread that is still in a round at the deadline ends with the process.
         thread::spawn(move || run_rounds(&run, &shared, &done, language));
     }
     drop(done);
-    let (start, interrupted) = (Instant::now(), interrupt_flag());
-    let (end, mut next_line) =
-        (start + Duration::from_secs(seconds.into()), start + PROGRESS_INTERVAL);
+    let start = Instant::now();
+    let interrupted = interrupt_flag();
+    let end = start + Duration::from_secs(seconds.into());
+    let mut next_line = start + PROGRESS_INTERVAL;
     loop {
         let received = rounds.recv_timeout(POLL_INTERVAL);
         if let Ok(Err(why)) = received {

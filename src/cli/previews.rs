@@ -75,7 +75,8 @@ pub fn previews(arguments: &Arguments) -> CommandResult {
         let tags = meta_tags(preview, 0, &format!("{home}previews/"), &home);
         bytes += write(out, "first.html", tags.as_bytes())?;
     }
-    let (count, kilobytes) = (previews.len(), bytes / 1000);
+    let count = previews.len();
+    let kilobytes = bytes / 1000;
     let text = format!("{count} previews in {} languages, {kilobytes} kB\n", LANGUAGES.len());
     Ok(Report { text, ..Report::default() })
 }
@@ -89,8 +90,8 @@ fn scenarios() -> Vec<Preview> {
     let mut previews = Vec::new();
     for (english, chinese) in english.into_iter().zip(chinese) {
         for (one, other) in english.scenarios.into_iter().zip(chinese.scenarios) {
-            let (name, run) =
-                (format!("{}-{}", english.name, one.name), (one.link.clone(), one.until));
+            let name = format!("{}-{}", english.name, one.name);
+            let run = (one.link.clone(), one.until);
             let to = |index: usize, link: &str| format!("?lang={}{link}", LANGUAGES[index].1);
             let texts = [
                 (one.title, one.about, to(0, &one.link)),
@@ -132,7 +133,8 @@ fn picture(preview: &Preview) -> Result<Vec<u8>, Box<dyn Error>> {
     let (width, height) = SIZE;
     let (x, y) = MARGIN;
     let inner = format!("<svg x=\"{x}\" y=\"{y}\" preserveAspectRatio=\"xMidYMid meet\" ");
-    let (inner_width, inner_height) = (width - 2 * x, height - 2 * y);
+    let inner_width = width - 2 * x;
+    let inner_height = height - 2 * y;
     let diagram = diagram.replacen("<svg ", &inner, 1).replacen(
         "width=\"336\" height=\"168\"",
         &format!("width=\"{inner_width}\" height=\"{inner_height}\""),
@@ -157,9 +159,12 @@ fn base_url(host: &str) -> String {
 /// if `url` is absolute.
 fn meta_tags(preview: &Preview, index: usize, folder: &str, url: &str) -> String {
     let (title, about, _) = &preview.texts[index];
-    let (name, title, about) = (&preview.name, escape(title), escape(about));
+    let name = &preview.name;
+    let title = escape(title);
+    let about = escape(about);
     let (.., locale) = LANGUAGES[index];
-    let (width, height) = (SIZE.0 * SCALE.0 / SCALE.1, SIZE.1 * SCALE.0 / SCALE.1);
+    let width = SIZE.0 * SCALE.0 / SCALE.1;
+    let height = SIZE.1 * SCALE.0 / SCALE.1;
     let url = match url.contains("://") {
         true => format!("<meta property=\"og:url\" content=\"{url}\">\n"),
         false => String::new(),
@@ -181,7 +186,9 @@ fn page(preview: &Preview, index: usize, host: &str) -> String {
     let Preview { name, texts, .. } = preview;
     let (language, code, _) = LANGUAGES[index];
     let (title, about, to) = &texts[index];
-    let (title, about, to) = (escape(title), escape(about), escape(to));
+    let title = escape(title);
+    let about = escape(about);
+    let to = escape(to);
     let host = match &*base_url(host) {
         "" => String::new(),
         home => format!("{home}previews/"),

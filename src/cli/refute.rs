@@ -60,8 +60,10 @@ impl ProgressTracker {
         let style = ProgressStyle::with_template("{spinner} {elapsed} {msg}");
         bar.set_style(style.unwrap_or_else(|_| ProgressStyle::default_spinner()));
         bar.enable_steady_tick(Duration::from_millis(200));
-        let (runs, refuted) = (AtomicU64::new(0), AtomicU64::new(0));
-        let (is_interrupted, next_line) = (interrupt_flag(), Mutex::new(Instant::now()));
+        let runs = AtomicU64::new(0);
+        let refuted = AtomicU64::new(0);
+        let is_interrupted = interrupt_flag();
+        let next_line = Mutex::new(Instant::now());
         let tracker = Self { language, deadline, is_interrupted, runs, refuted, bar, next_line };
         tracker.print_progress();
         tracker
@@ -72,8 +74,8 @@ impl ProgressTracker {
         if is_hidden && !self.is_line_due() {
             return;
         }
-        let (runs, refuted) =
-            (self.runs.load(Ordering::Relaxed), self.refuted.load(Ordering::Relaxed));
+        let runs = self.runs.load(Ordering::Relaxed);
+        let refuted = self.refuted.load(Ordering::Relaxed);
         let line = say!(
             self.language,
             "{runs} runs, {refuted} refuted",
@@ -115,7 +117,8 @@ pub fn refute(arguments: &Arguments, language: Language) -> CommandResult {
     install_seed_panic_hook();
     let time = Duration::from_secs(arguments.minutes.saturating_mul(60));
     let until = Instant::now().checked_add(time).filter(|_| arguments.runs.is_none());
-    let (tracker, next) = (ProgressTracker::new(until, language), AtomicU64::new(0));
+    let tracker = ProgressTracker::new(until, language);
+    let next = AtomicU64::new(0);
     let seeds = || {
         let nth = next.fetch_add(1, Ordering::Relaxed);
         let is_left = arguments.runs.is_none_or(|most| nth < most) && !tracker.is_over();
@@ -169,7 +172,8 @@ fn format_refutations(runs: u64, found: &[SeededRefutation], language: Language)
         output +=
             &say!(language, "{claim}: refuted {count} times\n", "{claim}：被驳倒 {count} 次\n");
         for (seed, one) in all.into_iter().take(MAX_PRINTED) {
-            let (what, link) = (&one.description, link(one));
+            let what = &one.description;
+            let link = link(one);
             output += &say!(
                 language,
                 "  seed {seed}: {what}\n  {link}\n",

@@ -35,7 +35,8 @@ pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
         link => link?,
     };
     let named = arguments.to.or_else(|| explicit_step(&arguments.link, &link));
-    let (to, asked) = (named.unwrap_or(DEFAULT_STEPS), named.is_some());
+    let to = named.unwrap_or(DEFAULT_STEPS);
+    let asked = named.is_some();
     let mut session = open_at_start(link)?;
     session.seek(to);
     let view = session.view(language);

@@ -131,7 +131,9 @@ impl SeedRange {
             Some(seed)
         };
         let parts: Vec<Result<(u64, T), E>> = rayon::broadcast(|_| {
-            let (mut state, mut sum, mut last) = (None, T::default(), self.first);
+            let mut state = None;
+            let mut sum = T::default();
+            let mut last = self.first;
             while let Some(seed) = take() {
                 let result = with_seed(seed, || run_seed(state.get_or_insert_with(&init), seed));
                 bar.inc(1);
@@ -141,14 +143,15 @@ impl SeedRange {
             Ok((last, sum))
         });
         bar.finish_and_clear();
-        let (mut done, mut all) = (self.first, T::default());
+        let mut done = self.first;
+        let mut all = T::default();
         for part in parts {
             let (last, sum) = part?;
             (done, all) = (done.max(last), merge(all, sum));
         }
         if done < self.last {
-            let (count, rest) =
-                (group_digits(done - self.first + 1), Self { first: done + 1, ..self });
+            let count = group_digits(done - self.first + 1);
+            let rest = Self { first: done + 1, ..self };
             print_notice(&say!(
                 language,
                 "Interrupted after {count} runs. The rest: --seeds {rest}",

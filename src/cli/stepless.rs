@@ -57,7 +57,8 @@ fn format_history(view: &HistoryView, language: Language) -> String {
 
 fn format_overlay(view: &OverlayView, language: Language) -> String {
     let OverlayView { title, about, link, measured, .. } = view;
-    let (nodes, live) = (group_digits(view.nodes.into()), group_digits(view.live.into()));
+    let nodes = group_digits(view.nodes.into());
+    let live = group_digits(view.live.into());
     let mut text = say!(
         language,
         "{title}\n{about}\n{link}\n\n{nodes} nodes, {live} of them up\n",

@@ -213,7 +213,8 @@ pub enum OrderFlaw {
 /// Returns the most serious flaw of a proposed order, which may omit operations. `None` means that
 /// the order is a linearization of the operations in it.
 pub fn find_order_flaw<O: DataModel>(history: &History<O>, order: &[usize]) -> Option<OrderFlaw> {
-    let (all, mut object) = (&history.operations, history.object.clone());
+    let all = &history.operations;
+    let mut object = history.object.clone();
     let action = |index: &usize| {
         let operation = &all[*index];
         operation
@@ -235,7 +236,8 @@ pub fn find_order_flaw<O: DataModel>(history: &History<O>, order: &[usize]) -> O
         order.iter().enumerate().flat_map(|(at, one)| order[at + 1..].iter().map(|it| [*one, *it]))
     };
     let is_turned = |[one, other]: &[usize; 2]| {
-        let (one, other) = (&all[*one], &all[*other]);
+        let one = &all[*one];
+        let other = &all[*other];
         one.client == other.client && other.start < one.start
     };
     let is_late =

@@ -56,7 +56,8 @@ impl<'a> GreedyPass<'a> {
 /// Returns a linearization of reads and writes, if the greedy pass finds one.
 pub(crate) fn order(history: &History<Register>, all: &[u32]) -> Option<Vec<u32>> {
     let operation = |nth: u32| &history.operations[all[nth as usize] as usize];
-    let (mut events, mut awaited) = (Vec::new(), Vec::new());
+    let mut events = Vec::new();
+    let mut awaited = Vec::new();
     for nth in 0..all.len() as u32 {
         let Operation { start, end, action, .. } = operation(nth);
         match (action, end) {

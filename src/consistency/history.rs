@@ -75,7 +75,8 @@ impl<'a, O: DataModel> Subproblem<'a, O> {
     }
 
     pub fn others(&self) -> impl Iterator<Item = &'a Operation<O::Action>> {
-        let (operations, kept) = (&self.history.operations, self.kept);
+        let operations = &self.history.operations;
+        let kept = self.kept;
         let all = if kept.len() == self.all.len() { &[] } else { self.all };
         let others = all.iter().filter(|index| kept.binary_search(index).is_err());
         others.map(|index| &operations[*index as usize])

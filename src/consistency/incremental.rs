@@ -51,7 +51,9 @@ pub struct IncrementalChecker {
 impl IncrementalChecker {
     /// Creates a checker for an empty history of registers that start with `initial`.
     pub fn new(constraint: OrderConstraint, initial: Value) -> Self {
-        let (order, contents, pending) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
+        let order = Vec::new();
+        let contents = BTreeMap::new();
+        let pending = BTreeMap::new();
         Self { constraint, initial, order, contents, pending, last: BTreeMap::new(), searched: 0 }
     }
 
@@ -194,7 +196,8 @@ impl IncrementalChecker {
         if self.constraint == OrderConstraint::Program {
             // Real time does not constrain the order, so make every client first read a flag that
             // is written last.
-            let (sign, flag) = (Value::from("written"), u32::MAX);
+            let sign = Value::from("written");
+            let flag = u32::MAX;
             all.push(operation(u32::MAX, flag, 1, RegisterAction::Write(sign.clone())));
             let clients: BTreeSet<u32> = clients.collect();
             let read = || RegisterAction::Read(Some(sign.clone()));

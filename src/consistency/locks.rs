@@ -77,7 +77,8 @@ pub(crate) fn check_owned(
             && (operation(*last).action == LockAction::Acquire || others.len() % 2 == 0);
         let own = if is_lost { others } else { own };
         for (nth, hold) in own.chunks(2).enumerate() {
-            let (first, release) = (hold[0], hold.get(1).copied());
+            let first = hold[0];
+            let release = hold.get(1).copied();
             if operation(first).action != LockAction::Acquire {
                 return Some(Err(ConflictHint::at(first)));
             }

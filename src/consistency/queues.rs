@@ -25,7 +25,8 @@ pub(crate) fn check(
     let operation = |index: u32| &history.operations[index as usize];
     let span = |index: u32| (operation(index).start, operation(index).end.unwrap_or(u64::MAX));
     let (mut added, mut dequeue): (Vec<(&Value, u64, u32)>, Vec<_>) = (Vec::new(), Vec::new());
-    let (mut found_empty, mut unknown) = (Vec::new(), Vec::new());
+    let mut found_empty = Vec::new();
+    let mut unknown = Vec::new();
     for index in all.iter().copied() {
         let (start, end) = span(index);
         let middle = start / 2 + end / 2;
@@ -130,7 +131,8 @@ fn merged(
         indexes.sort_by_key(|index| start(*index));
         indexes.into_iter().peekable()
     };
-    let (mut found_empty, mut unknown) = (by_start(found_empty), by_start(unknown));
+    let mut found_empty = by_start(found_empty);
+    let mut unknown = by_start(unknown);
     let mut waiting = BTreeSet::new();
     let taken = items.iter().rposition(|item| item.dequeue.is_some()).map_or(0, |last| last + 1);
     let (mut first, mut end) = (0, 0);

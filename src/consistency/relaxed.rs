@@ -88,7 +88,9 @@ pub(crate) fn order<O: DataModel>(
     *budget = budget.saturating_sub(all.len() / 4 + events.len());
 
     let possible = BTreeMap::from([((Vec::new(), object.initial_state()), ROOT)]);
-    let (open, relaxed, effects) = (Vec::new(), Vec::new(), Vec::new());
+    let open = Vec::new();
+    let relaxed = Vec::new();
+    let effects = Vec::new();
     let mut sweep = Sweep { object, history, now: 0, open, relaxed, possible, effects };
     for (time, is_end, index) in events {
         sweep.now = time;
@@ -125,7 +127,8 @@ impl<O: DataModel> Sweep<'_, O> {
 
     fn relax(&mut self, index: u32, budget: &mut usize) {
         let Operation { client, end, action, .. } = &self.history.operations[index as usize];
-        let (end, action) = (end.unwrap_or(u64::MAX), O::without_result(action));
+        let end = end.unwrap_or(u64::MAX);
+        let action = O::without_result(action);
         let now = self.now;
         self.relaxed.retain(|(end, ..)| *end >= now);
         let owner = |index: u32| match O::HAS_OWNER {
@@ -199,7 +202,8 @@ impl<O: DataModel> Sweep<'_, O> {
         let others = self.object.alternative_states(state, client, action);
         let numbers = std::iter::once(None).chain((0..).map(Some));
         let all: Vec<_> = first.into_iter().chain(others).zip(numbers).collect();
-        let (index, action) = (*index, action.clone());
+        let index = *index;
+        let action = action.clone();
         for (after, other) in all {
             if self.object.can_help(&action, &after) {
                 self.add((done.clone(), after), (before, index, true, other), new);
@@ -249,7 +253,8 @@ impl<O: DataModel> Sweep<'_, O> {
     }
 
     fn path_to(self, last: u32) -> Vec<LinearizationStep> {
-        let (mut path, mut at) = (Vec::new(), last);
+        let mut path = Vec::new();
+        let mut at = last;
         let mut effects: Vec<Option<LinearizationStep>> =
             self.effects.into_iter().map(Some).collect();
         while let Some(effect) = effects.get_mut(at as usize).and_then(Option::take) {

@@ -136,7 +136,8 @@ impl<O: DataModel> OrderSearch<O> {
             let action = O::without_result(&step.action);
             SearchOperation { is_read: O::is_read(&action), action, ..step }
         };
-        let (mut returned, mut unknown) = (Vec::new(), Vec::new());
+        let mut returned = Vec::new();
+        let mut unknown = Vec::new();
         for (index, operation) in part.kept() {
             match operation.end {
                 Some(_) => returned.push(step(index, operation)),
@@ -300,9 +301,11 @@ impl<O: DataModel> OrderSearch<O> {
     /// illegal or useless.
     fn take(&mut self, row: &mut [u32], choice: u32, taken: &mut Vec<u32>) -> bool {
         let all = (self.returned.len() + self.unknown.len() + self.free.len()) as u32;
-        let (other, choice) = (choice / all, choice % all);
+        let other = choice / all;
+        let choice = choice % all;
         let Some(step) = self.step(row, choice) else { return false };
-        let (index, object) = (step.index, self.returned.len() + step.object);
+        let index = step.index;
+        let object = self.returned.len() + step.object;
         let state = &self.states.all[row[object] as usize];
         let is_free = choice as usize >= self.returned.len() + self.unknown.len();
         let effort = self.object.cost(Some(state), &step.action);
@@ -336,7 +339,8 @@ impl<O: DataModel> OrderSearch<O> {
     /// Takes all reads that can be next and whose result is legal.
     fn take_legal_reads(&mut self, row: &mut [u32], taken: &mut Vec<u32>) {
         loop {
-            let (before, deadline) = (taken.len(), self.deadline(row));
+            let before = taken.len();
+            let deadline = self.deadline(row);
             for (index, chain) in self.returned.iter().enumerate() {
                 while let Some(step) = chain.get(row[index] as usize)
                     && step.start <= deadline

@@ -11,7 +11,9 @@ pub(crate) fn check(history: &History<GrowOnlySet>, all: &[u32]) -> Result<Vec<u
     let operation = |index: u32| &history.operations[index as usize];
     let start = |index: u32| operation(index).start;
     let end = |index: u32| operation(index).end.unwrap_or(u64::MAX);
-    let (mut reads, mut adds, mut unknown) = (Vec::new(), Vec::new(), Vec::new());
+    let mut reads = Vec::new();
+    let mut adds = Vec::new();
+    let mut unknown = Vec::new();
     for index in all.iter().copied() {
         match &operation(index).action {
             SetAction::Read(Some(values)) if operation(index).end.is_some() => {

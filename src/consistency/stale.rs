@@ -91,7 +91,9 @@ pub(crate) fn find_impossible_result(
 /// Finds a read of a counter that the additions so far cannot explain.
 fn find_sum_out_of_range(history: &History<Register>, all: &[u32]) -> Option<ConflictHint> {
     let Some(Value::Number(initial)) = history.object.initial() else { return None };
-    let (mut begun, mut ended, mut reads) = (Vec::new(), Vec::new(), Vec::new());
+    let mut begun = Vec::new();
+    let mut ended = Vec::new();
+    let mut reads = Vec::new();
     for index in all {
         let Operation { start, end, action, .. } = &history.operations[*index as usize];
         match (action, end) {
@@ -115,7 +117,8 @@ fn find_sum_out_of_range(history: &History<Register>, all: &[u32]) -> Option<Con
         });
         all
     };
-    let (begun, ended) = (sums(begun), sums(ended));
+    let begun = sums(begun);
+    let ended = sums(ended);
     let until = |sums: &[(u64, i64)], count: usize| {
         count.checked_sub(1).map_or(*initial, |last| sums[last].1)
     };
@@ -133,7 +136,8 @@ fn find_sum_out_of_range(history: &History<Register>, all: &[u32]) -> Option<Con
 /// that it lacks.
 fn find_missing_append(history: &History<Register>, all: &[u32]) -> Option<ConflictHint> {
     let operation = |index: u32| &history.operations[index as usize];
-    let (mut begun, mut ended) = (Vec::new(), Vec::new());
+    let mut begun = Vec::new();
+    let mut ended = Vec::new();
     // The intervals of the operations that may overwrite the text.
     let mut replacing: Vec<(u64, u64)> = Vec::new();
     for index in all.iter().copied() {
@@ -162,7 +166,8 @@ fn find_missing_append(history: &History<Register>, all: &[u32]) -> Option<Confl
         });
         std::iter::once(0).chain(sums).collect::<Vec<usize>>()
     };
-    let (until_begin, until_end) = (lengths(&mut begun), lengths(&mut ended));
+    let until_begin = lengths(&mut begun);
+    let until_end = lengths(&mut ended);
     for read in all.iter().copied() {
         let Operation { start, end: Some(end), .. } = operation(read) else { continue };
         let Some(Value::Text(text)) = observed_value(operation(read)) else { continue };

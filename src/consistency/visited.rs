@@ -20,7 +20,9 @@ pub(crate) struct VisitedSet {
 
 impl VisitedSet {
     pub fn new(width: usize, fixed: usize) -> Self {
-        let (numbers, origins, before) = (Vec::new(), Vec::new(), Vec::new());
+        let numbers = Vec::new();
+        let origins = Vec::new();
+        let before = Vec::new();
         Self { width, fixed, numbers, origins, buckets: vec![NONE; 64], before, work: 0 }
     }
 
@@ -61,7 +63,8 @@ impl VisitedSet {
         if self.len() == self.buckets.len() {
             self.grow();
         }
-        let (number, bucket) = (self.len() as u32, self.bucket(row));
+        let number = self.len() as u32;
+        let bucket = self.bucket(row);
         self.numbers.extend_from_slice(row);
         self.origins.push(origin);
         self.before.push(self.buckets[bucket]);

@@ -124,7 +124,8 @@ impl<'a> WeakChecker<'a> {
                 _ => return None,
             }
         }
-        let (mut sources, mut unwritten) = (BTreeMap::new(), None);
+        let mut sources = BTreeMap::new();
+        let mut unwritten = None;
         // If the initial value is unknown, it can be one value that was never written.
         let initial = history.object.initial();
         let known = operations.iter().filter_map(|one| Some((one.object, initial?)));
@@ -217,7 +218,8 @@ impl<'a> WeakChecker<'a> {
     /// sees.
     fn must_precede(&self, model: WeakModel, client: u32, one: usize, other: usize) -> bool {
         let is_own = |index: usize| self.operations[index].client == client;
-        let (writes, reads) = (self.is_write(one), !self.is_write(other));
+        let writes = self.is_write(one);
+        let reads = !self.is_write(other);
         let is_earlier = self.is_earlier(one, other);
         let are_own_reads = is_earlier && is_own(one) && !writes && reads;
         match model {

@@ -158,7 +158,8 @@ fn accesses(history: &History<Register>, all: &[u32]) -> Option<Vec<Access>> {
             RegisterAction::Write(value) => (value.clone(), false),
             _ => return None,
         };
-        let (start, end) = (operation.start, operation.end.unwrap_or(u64::MAX));
+        let start = operation.start;
+        let end = operation.end.unwrap_or(u64::MAX);
         accesses.push(Access { value, is_read, start, end, place: index });
     }
     accesses.sort_unstable();
@@ -197,7 +198,8 @@ fn blocks(
             [] => {}
             [write, reads @ ..] if !write.is_read => {
                 if let Some(read) = reads.iter().find(|read| read.end < write.start) {
-                    let (read, write) = (read.place, write.place);
+                    let read = read.place;
+                    let write = write.place;
                     let reason =
                         ConflictReason::ReadTooEarly { read: read as usize, write: write as usize };
                     return Some(Err(ConflictHint::new(vec![read], reason)));
@@ -222,7 +224,8 @@ pub(crate) fn in_order(blocks: &[Block]) -> Result<Vec<&Block>, ConflictHint> {
     let mut zones: Vec<&Block> = blocks.iter().filter(|block| block.is_zone()).collect();
     zones.sort_unstable_by_key(|zone| zone.from);
     for pair in zones.windows(2) {
-        let (one, other) = (pair[0], pair[1]);
+        let one = pair[0];
+        let other = pair[1];
         if let Some(from) = other.from.filter(|from| *from < one.to) {
             let values = [one.last as usize, other.last as usize];
             let reason = ConflictReason::BothCurrent { values, from, to: one.to.min(other.to) };
@@ -243,7 +246,8 @@ pub(crate) fn in_order(blocks: &[Block]) -> Result<Vec<&Block>, ConflictHint> {
                 order.push((Some(zone.to), false, block));
             }
             Some(zone) => {
-                let (missing, current) = (block.last as usize, zone.last as usize);
+                let missing = block.last as usize;
+                let current = zone.last as usize;
                 let reason =
                     ConflictReason::NeverCurrent { missing, current, from: zone.from, to: zone.to };
                 return Err(zone.conflict_with(block, reason));

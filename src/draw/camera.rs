@@ -69,7 +69,8 @@ pub struct Camera {
 impl Camera {
     /// Creates a camera that shows the start of the run.
     pub fn new(axis: DiagramAxis, size: Point, rows: usize, extent: RunExtent) -> Self {
-        let (margins, scale) = (Margins::DEFAULT, DEFAULT_SPACING / units_per_step(extent));
+        let margins = Margins::DEFAULT;
+        let scale = DEFAULT_SPACING / units_per_step(extent);
         let mut camera =
             Self { axis, size, margins, scale, left: 0.0, top: 0.0, row_height: 0.0, rows };
         camera.resize(size, rows);
@@ -193,7 +194,8 @@ impl Camera {
 
     /// Scrolls horizontally to bring `unit` into view.
     pub fn follow(&mut self, unit: f64, extent: RunExtent) {
-        let (x, available) = (self.x(unit) - self.margins.names, self.plot_width());
+        let x = self.x(unit) - self.margins.names;
+        let available = self.plot_width();
         if x < available * 0.05 || x > available * 0.9 {
             self.left += x - available * 0.7;
         }
@@ -204,8 +206,8 @@ impl Camera {
     pub fn reveal(&mut self, row: usize, extent: RunExtent) {
         let y = self.y(row);
         let Margins { above, below, .. } = self.margins;
-        let (least, most) =
-            (above + self.row_height * 0.5, self.size.1 - below - self.row_height * 0.5);
+        let least = above + self.row_height * 0.5;
+        let most = self.size.1 - below - self.row_height * 0.5;
         self.top += (y - most).max(0.0) - (least - y).max(0.0);
         self.clamp(extent);
     }
@@ -220,7 +222,8 @@ impl Camera {
         before: RunExtent,
         extent: RunExtent,
     ) {
-        let (x, spacing) = (self.x(was), self.spacing(before));
+        let x = self.x(was);
+        let spacing = self.spacing(before);
         self.axis = axis;
         self.scale = self.clamp_scale(spacing / units_per_step(extent), extent);
         self.left = self.origin() + unit * self.scale - x;

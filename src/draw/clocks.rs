@@ -218,9 +218,13 @@ mod tests {
 
     /// Runs the exercise: each node takes its next step as soon as it can.
     fn exercise() -> (EventCache, Vec<u32>) {
-        let (mut events, mut sent, mut received) = (EventCache::default(), [0_u32; 10], vec![0; 9]);
+        let mut events = EventCache::default();
+        let mut sent = [0_u32; 10];
+        let mut received = vec![0; 9];
         events.insert(EventView::default());
-        let (mut next, mut last, mut step) = ([0; 4], [0_u32; 4], 0);
+        let mut next = [0; 4];
+        let mut last = [0_u32; 4];
+        let mut step = 0;
         while next.iter().zip(ORDER).any(|(next, (_, all))| *next < all.len()) {
             for (p, all) in ORDER {
                 let at = p as usize;

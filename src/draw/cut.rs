@@ -113,8 +113,11 @@ impl CrossingMessages<'_> {
                 "一致割集：这样的时刻可能存在，当时有 {count} 条消息在途。"
             );
         };
-        let (from, to) = (run.view.name(message.from), run.view.name(message.to));
-        let (sent, came, text) = (message.sent_step, event.step, &message.text);
+        let from = run.view.name(message.from);
+        let to = run.view.name(message.to);
+        let sent = message.sent_step;
+        let came = event.step;
+        let text = &message.text;
         say!(
             language,
             "Not a consistent cut: {to} has received “{text}” in step {came}, and {from} sends it only later, in step {sent}.",

@@ -189,21 +189,24 @@ impl<'a> DiagramPainter<'a> {
 
     fn process_lines(&mut self) {
         let rows = self.camera().rows;
-        let (turns, byzantine_since) = (self.status_changes(), self.byzantine_onsets());
+        let turns = self.status_changes();
+        let byzantine_since = self.byzantine_onsets();
         self.partitions();
         let end = self.camera().x(self.layout.run.end(self.camera().axis));
         let first = self.shapes.len();
         for row in 0..rows {
             let Some(process) = self.layout.run.process_at(row) else { continue };
             let y = self.camera().y(row);
-            let (mut from, mut state) = (self.camera().x(0.0), LineState::Up);
+            let mut from = self.camera().x(0.0);
+            let mut state = LineState::Up;
             for (x, next) in turns.get(&process).into_iter().flatten() {
                 self.line_segment(state, from, *x, y);
                 (from, state) = (*x, *next);
             }
             self.line_segment(state, from, end, y);
             if let Some(since) = byzantine_since.get(&process) {
-                let (from, to) = (since.max(self.left()), end.min(self.right()));
+                let from = since.max(self.left());
+                let to = end.min(self.right());
                 if to > from {
                     let teeth = zigzag((from, y), (to, y), ZIGZAG_SIZE);
                     teeth.into_iter().for_each(|tooth| self.add(ShapeRole::Byzantine, tooth));
@@ -264,7 +267,8 @@ impl<'a> DiagramPainter<'a> {
     }
 
     fn horizontal_line(&mut self, role: ShapeRole, from: f64, to: f64, y: f64) {
-        let (from, to) = (from.max(self.left() - 10.0), to.min(self.right() + 10.0));
+        let from = from.max(self.left() - 10.0);
+        let to = to.min(self.right() + 10.0);
         if to > from {
             self.add(role, Primitive::Line((from, y), (to, y)));
         }
@@ -288,7 +292,8 @@ impl<'a> DiagramPainter<'a> {
         }
         spans.extend(since.into_iter().map(|(process, from)| (process, from, end)));
         for (process, from, to) in spans {
-            let (from, to) = (from.max(self.left()), to.min(self.right()));
+            let from = from.max(self.left());
+            let to = to.min(self.right());
             let Some(y) = self.layout.y(process).filter(|_| to > from) else { continue };
             let high = self.camera().row_height;
             self.add(
@@ -331,8 +336,8 @@ impl<'a> DiagramPainter<'a> {
     ) {
         let detail = self.layout.detail;
         let mut add = |role, form| to.push(Shape { role, tone, form });
-        let (from, lost) =
-            (arrow.from, matches!(arrow.end, ArrowEnd::LostAtReceiver | ArrowEnd::LostInTransit));
+        let from = arrow.from;
+        let lost = matches!(arrow.end, ArrowEnd::LostAtReceiver | ArrowEnd::LostInTransit);
         let gap = match arrow.end {
             ArrowEnd::Arrives => detail.dot + 1.0,
             ArrowEnd::LostAtReceiver => detail.dot + 5.0,
@@ -380,7 +385,8 @@ impl<'a> DiagramPainter<'a> {
 
     fn events(&mut self) {
         if self.marks.show_current_step {
-            let (x, floor) = (self.layout.current_x(), self.plot_bottom());
+            let x = self.layout.current_x();
+            let floor = self.plot_bottom();
             self.add(ShapeRole::Cursor, Primitive::Line((x, 4.0), (x, floor)));
         }
         if self.layout.detail.is_zoomed_out {
@@ -407,7 +413,8 @@ impl<'a> DiagramPainter<'a> {
         for ((tone, y), spans) in ticks {
             let y = f64::from_bits(y);
             for (from, to) in spans {
-                let (corner, sides) = ((from - 0.5, y - high * 0.5), (to - from + 1.0, high));
+                let corner = (from - 0.5, y - high * 0.5);
+                let sides = (to - from + 1.0, high);
                 self.shapes.push(Shape {
                     role: ShapeRole::Tick,
                     tone,
@@ -423,7 +430,8 @@ impl<'a> DiagramPainter<'a> {
             let tone = self.tone(event.step, event.step);
             let mut add = |role, form| dots.push(Shape { role, tone, form });
             if event.kind == EventKind::Start {
-                let (x, high) = (self.layout.x_of(event), self.layout.detail.dot * 1.6);
+                let x = self.layout.x_of(event);
+                let high = self.layout.detail.dot * 1.6;
                 for row in 0..self.camera().rows {
                     let y = self.camera().y(row);
                     add(ShapeRole::Cross, Primitive::Line((x, y - high), (x, y + high)));
@@ -448,7 +456,8 @@ impl<'a> DiagramPainter<'a> {
                 event.proposed.filter(|_| !detail.is_zoomed_out && event.process.is_some());
             let value = event.decided.or(proposed);
             let Some(value) = value else { continue };
-            let (at, tone) = (self.layout.point(event), self.tone(event.step, event.step));
+            let at = self.layout.point(event);
+            let tone = self.tone(event.step, event.step);
             let decided = event.decided.is_some();
             badge(
                 (value, badge_text(&self.layout.run.view.values, value)),
@@ -568,9 +577,11 @@ impl<'a> DiagramPainter<'a> {
         let Some(ghost) = self.marks.drag_preview.filter(|ghost| !ghost.message.is_empty()) else {
             return;
         };
-        let (left, high) = (self.left(), self.camera().row_height);
+        let left = self.left();
+        let high = self.camera().row_height;
         let Some(to) = self.layout.y(ghost.to).filter(|_| ghost.tail > left) else { return };
-        let (corner, sides) = ((left, to - high * 0.42), (ghost.tail - left, high * 0.84));
+        let corner = (left, to - high * 0.42);
+        let sides = (ghost.tail - left, high * 0.84);
         self.add(ShapeRole::BlockedArea, Primitive::Box(corner, sides));
     }
 
@@ -579,7 +590,8 @@ impl<'a> DiagramPainter<'a> {
         let rows = self.layout.y(ghost.from).zip(self.layout.y(ghost.to));
         let Some((from, to)) = rows else { return };
         let role = if ghost.is_blocked { ShapeRole::Blocked } else { ShapeRole::DragPreview };
-        let (start, tip) = ((ghost.tail, from), (ghost.x, to));
+        let start = (ghost.tail, from);
+        let tip = (ghost.x, to);
         self.add(role, Primitive::Line(start, tip));
         if ghost.is_blocked {
             cross(tip, 6.0).into_iter().for_each(|form| self.add(ShapeRole::Blocked, form));
@@ -600,7 +612,9 @@ impl<'a> DiagramPainter<'a> {
     // Margins and axis.
 
     fn margins(&mut self) {
-        let (right, floor, bottom) = (self.right(), self.plot_bottom(), self.camera().size.1);
+        let right = self.right();
+        let floor = self.plot_bottom();
+        let bottom = self.camera().size.1;
         self.add(ShapeRole::Margin, Primitive::Box((0.0, floor), (right, bottom - floor)));
         if bottom - floor > SMALL_FONT_SIZE {
             self.add(ShapeRole::Rule, Primitive::Line((self.left(), floor), (right, floor)));
@@ -637,7 +651,8 @@ impl<'a> DiagramPainter<'a> {
         let camera = self.camera();
         let step = round_step(MIN_AXIS_LABEL_GAP / camera.scale, camera.axis);
         let (from, to) = camera.window();
-        let (floor, first) = (self.plot_bottom(), (from.max(0.0) / step).ceil() as u64);
+        let floor = self.plot_bottom();
+        let first = (from.max(0.0) / step).ceil() as u64;
         let last = (to.min(self.layout.run.end(camera.axis)) / step).floor().max(0.0) as u64;
         for nth in first..=last.min(first + 1000) {
             let unit = nth as f64 * step;
@@ -657,7 +672,8 @@ impl<'a> DiagramPainter<'a> {
 
     /// Draws the label of the current step on the axis.
     fn cursor_label(&mut self) {
-        let (x, floor) = (self.layout.current_x(), self.plot_bottom());
+        let x = self.layout.current_x();
+        let floor = self.plot_bottom();
         let name = format_axis_label(
             self.layout.run.current_position(self.camera().axis),
             self.camera().axis,
@@ -682,7 +698,8 @@ impl<'a> DiagramPainter<'a> {
 /// Returns the bar in front of the arrow of a held message.
 fn hold_bar(from: Point, end: Point, size: f64) -> Primitive {
     let (ux, uy) = direction(from, end);
-    let (out, side) = (size * 0.5, size * 0.8);
+    let out = size * 0.5;
+    let side = size * 0.8;
     let tip = (end.0 + ux * out, end.1 + uy * out);
     bar(from, tip, side)
 }

@@ -272,7 +272,8 @@ mod tests {
     fn cache_with_causes(causes: &[&[u32]]) -> EventCache {
         let mut cache = EventCache::default();
         for (step, causes) in (0..).zip(causes) {
-            let (process, causes) = (Some(0), causes.to_vec());
+            let process = Some(0);
+            let causes = causes.to_vec();
             cache.insert(EventView { step, process, causes, ..EventView::default() });
         }
         cache

@@ -74,8 +74,8 @@ pub fn run_svg(
         size.1 += notes(&view, size, language, &mut shapes);
     }
     let heading = title_with_bugs(&view.title, &view.broken_rules);
-    let (title, about) =
-        (format!("{heading} · {}", describe_position(&view, language)), about(&view));
+    let title = format!("{heading} · {}", describe_position(&view, language));
+    let about = about(&view);
     let code = if language == Language::Chinese { "zh-Hans" } else { "en" };
     svg(&SvgDocument {
         size,
@@ -92,7 +92,8 @@ pub fn run_svg(
 fn camera(run: DiagramInput<'_>, figure: FigureOptions, spacing: f64) -> Camera {
     let rows = run.view.processes.len();
     let extent = run.extent(figure.axis);
-    let (units, steps) = (extent.units.max(1.0), extent.steps);
+    let units = extent.units.max(1.0);
+    let steps = extent.steps;
     let mut camera = Camera::new(figure.axis, THUMBNAIL_SIZE, rows, extent);
     if figure.small {
         camera.margins = Margins::SMALL;
@@ -174,7 +175,8 @@ fn notes(view: &RunView, size: Point, language: Language, shapes: &mut Vec<Shape
     if notes_of(view).next().is_none() {
         return 0.0;
     }
-    let (left, mut y) = (SIDE_PADDING + STEP_COLUMN_WIDTH, size.1 - BOTTOM_PADDING + NOTES_GAP);
+    let left = SIDE_PADDING + STEP_COLUMN_WIDTH;
+    let mut y = size.1 - BOTTOM_PADDING + NOTES_GAP;
     for StepNote { step, text } in notes_of(view) {
         let lines = wrap(text, FONT_SIZE, size.0 - left - SIDE_PADDING);
         let step = say!(language, "step {step}", "第 {step} 步");
@@ -192,13 +194,16 @@ fn notes(view: &RunView, size: Point, language: Language, shapes: &mut Vec<Shape
 
 /// Describes the current step and time.
 fn describe_position(view: &RunView, language: Language) -> String {
-    let (step, ms, tenths) = (view.step, view.now / 1000, view.now % 1000 / 100);
+    let step = view.step;
+    let ms = view.now / 1000;
+    let tenths = view.now % 1000 / 100;
     say!(language, "step {step}, {ms}.{tenths} ms", "第 {step} 步，{ms}.{tenths} 毫秒")
 }
 
 fn describe_verdicts(view: &RunView, language: Language) -> String {
     let properties = view.lanes.iter().map(|property| {
-        let (title, verdict) = (&property.title, &property.verdict_title);
+        let title = &property.title;
+        let verdict = &property.verdict_title;
         say!(language, "{title}: {verdict}", "{title}：{verdict}")
     });
     properties.collect::<Vec<_>>().join(" · ")

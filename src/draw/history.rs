@@ -99,7 +99,8 @@ impl HistoryLayout {
             true => (self.y(operation.client), 6.0, 7.0),
             false => (self.y(operation.client), 9.0, 10.0),
         };
-        let (from, to) = (self.x(*start), end.map_or(self.size.0 - 8.0, |end| self.x(end)));
+        let from = self.x(*start);
+        let to = end.map_or(self.size.0 - 8.0, |end| self.x(end));
         let role = if end.is_some() { ShapeRole::ProcessUp } else { ShapeRole::Unknown };
         let mut shapes = vec![
             shape(role, Primitive::Line((from, y), (to, y))),

@@ -67,7 +67,8 @@ fn nearest_arrow(layout: &DiagramLayout<'_>, at: Point, reach: f64) -> Option<(D
     let mut nearest: Option<(DiagramHit, f64)> = None;
     for way in layout.arrows() {
         let tip = short_of(way.from, way.to, TIP_LENGTH);
-        let (at_tip, at_way) = (distance(at, tip, way.to), distance(at, way.from, way.to));
+        let at_tip = distance(at, tip, way.to);
+        let at_way = distance(at, way.from, way.to);
         let can_move = matches!(
             way.end,
             ArrowEnd::Arrives | ArrowEnd::LostAtReceiver | ArrowEnd::InTransit(_)

@@ -62,10 +62,12 @@ pub fn from_to(language: Language, from: &str, to: &str) -> String {
 
 /// Formats a duration of virtual time, given in microseconds.
 pub fn time(language: Language, microseconds: u64) -> String {
-    let (whole, tenths) = (microseconds / 1000, microseconds % 1000 / 100);
+    let whole = microseconds / 1000;
+    let tenths = microseconds % 1000 / 100;
     if whole < 10_000 {
         return say!(language, "{whole}.{tenths} ms", "{whole}.{tenths} 毫秒");
     }
-    let (whole, hundredths) = (microseconds / 1_000_000, microseconds % 1_000_000 / 10_000);
+    let whole = microseconds / 1_000_000;
+    let hundredths = microseconds % 1_000_000 / 10_000;
     say!(language, "{whole}.{hundredths:02} s", "{whole}.{hundredths:02} 秒")
 }

@@ -34,7 +34,8 @@ impl LayoutCache {
         let known = events.chunks().map(|(_, chunk)| (chunk.lamport_range.1, chunk.time_range.1));
         let (lamport, time) =
             known.fold((1, 1), |(l, t), (lamport, time)| (l.max(lamport), t.max(time)));
-        let (time, steps) = (time.max(view.now), view.steps.max(view.step));
+        let time = time.max(view.now);
+        let steps = view.steps.max(view.step);
         Self { rows, in_transit: undelivered_messages(view, events), steps, lamport, time }
     }
 }
@@ -312,7 +313,8 @@ impl<'a> DiagramLayout<'a> {
             let lost = event.sends.iter().filter(|message| message.lost.is_some());
             arrived.chain(lost.filter_map(move |message| layout.loss(event, message)))
         });
-        let (left, right) = (layout.camera.x(from) - 8.0, layout.camera.x(to) + 8.0);
+        let left = layout.camera.x(from) - 8.0;
+        let right = layout.camera.x(to) + 8.0;
         ended
             .chain(layout.in_transit_arrows())
             .filter(move |arrow| arrow.from.0 <= right && arrow.to.0 >= left)

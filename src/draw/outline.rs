@@ -23,7 +23,8 @@ pub fn placeholder_svg(view: &RunView) -> String {
     let (west, east) = visible_range(positions.iter().map(|position| position.0));
     let (north, south) = visible_range(positions.iter().map(|position| position.1));
     let [width, height] = [east - west, south - north].map(number);
-    let (mut links, mut dots) = (String::new(), String::new());
+    let mut links = String::new();
+    let mut dots = String::new();
     for (nth, (x, y)) in positions.iter().enumerate() {
         // Writing to a `String` cannot fail.
         let _ = write!(dots, "M{x} {y}h0");

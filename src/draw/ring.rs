@@ -62,7 +62,8 @@ impl RingLayout<'_> {
 
     /// Returns the point for the highest 32 bits of an identifier, `out` pixels outside the ring.
     fn at(&self, id: u32, out: f64) -> Point {
-        let ((x, y), radius) = (unit_circle_point(id), self.radius() + out);
+        let (x, y) = unit_circle_point(id);
+        let radius = self.radius() + out;
         let middle = self.middle();
         (middle.0 + radius * x, middle.1 + radius * y)
     }
@@ -127,7 +128,8 @@ impl RingLayout<'_> {
         let (gap, tip) = if small { (3.0, 6.0) } else { (6.0, 10.0) };
         let mut shapes = Vec::new();
         for hop in &route.hops {
-            let (from, to) = (self.node_position(hop.from), self.node_position(hop.to));
+            let from = self.node_position(hop.from);
+            let to = self.node_position(hop.to);
             let end = short_of(from, to, gap);
             shapes.push(shape(
                 ShapeRole::Selected,

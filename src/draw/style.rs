@@ -262,7 +262,8 @@ pub fn style(role: ShapeRole, tone: ShapeTone) -> ShapeStyle {
     let tinted = |ink: PaletteColour| if ink == PaletteColour::Background { ink } else { tint };
     let width =
         if matches!(role, ShapeRole::Arrow | ShapeRole::ThinArrow) { 1.9 } else { style.width };
-    let (fill, stroke) = (style.fill.map(tinted), style.stroke.map(tinted));
+    let fill = style.fill.map(tinted);
+    let stroke = style.stroke.map(tinted);
     ShapeStyle { fill, stroke, width, opacity: 1.0, ..style }
 }
 

@@ -21,9 +21,11 @@ pub struct SvgDocument<'a> {
 
 /// Renders a document as SVG text.
 pub fn svg(picture: &SvgDocument<'_>) -> String {
-    let (width, height) = (number(picture.size.0), number(picture.size.1));
-    let (title, about, language) =
-        (escape(picture.title), escape(picture.description), escape(picture.language));
+    let width = number(picture.size.0);
+    let height = number(picture.size.1);
+    let title = escape(picture.title);
+    let about = escape(picture.description);
+    let language = escape(picture.language);
     let paper = PaletteColour::Background.hex(picture.theme);
     let mut text = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
@@ -70,12 +72,14 @@ fn append_to_path(form: &Primitive, path: &mut String) {
             // Round the radius first: two half circles with differently rounded sizes would form an
             // oval.
             let radius = (radius * 10.0).round() / 10.0;
-            let (r, two) = (number(radius), number(2.0 * radius));
+            let r = number(radius);
+            let two = number(2.0 * radius);
             let start = point((x - radius, *y));
             put(path, format_args!("M{start}a{r} {r} 0 1 0 {two} 0a{r} {r} 0 1 0 -{two} 0z"));
         }
         Primitive::Box((x, y), (width, height)) => {
-            let (right, bottom) = (number(x + width), number(y + height));
+            let right = number(x + width);
+            let bottom = number(y + height);
             put(path, format_args!("M{}H{right}V{bottom}H{}z", point((*x, *y)), number(*x)));
         }
         Primitive::Text { .. } => {}
@@ -92,8 +96,11 @@ fn write_text(form: &Primitive, look: &ShapeStyle, theme: ColourTheme, to: &mut 
     let bold = if *bold { " font-weight=\"600\"" } else { "" };
     // Paint the text's outline below its fill.
     let under = if look.stroke.is_some() { " paint-order=\"stroke\"" } else { "" };
-    let (x, y, size) = (number(at.0), number(at.1), number(*size));
-    let (look, text) = (attributes(look, theme), escape(text));
+    let x = number(at.0);
+    let y = number(at.1);
+    let size = number(*size);
+    let look = attributes(look, theme);
+    let text = escape(text);
     put(
         to,
         format_args!(
@@ -128,7 +135,8 @@ fn point((x, y): Point) -> String {
 pub(super) fn number(value: f64) -> String {
     let tenths = (value * 10.0).round() as i64;
     let sign = if tenths < 0 { "-" } else { "" };
-    let (whole, tenth) = (tenths.abs() / 10, tenths.abs() % 10);
+    let whole = tenths.abs() / 10;
+    let tenth = tenths.abs() % 10;
     if tenth == 0 { format!("{sign}{whole}") } else { format!("{sign}{whole}.{tenth}") }
 }
 
@@ -181,8 +189,11 @@ mod tests {
             shape(ShapeRole::AxisLabel, label),
         ];
         let size = (10.0, 10.0);
-        let (theme, shapes) = (ColourTheme::Light, &shapes[..]);
-        let (title, description, language) = ("<t>", "about", "en");
+        let theme = ColourTheme::Light;
+        let shapes = &shapes[..];
+        let title = "<t>";
+        let description = "about";
+        let language = "en";
         let text = svg(&SvgDocument { size, title, description, language, theme, shapes });
         let lines: Vec<&str> = text.lines().collect();
         assert_eq!(

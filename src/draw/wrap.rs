@@ -4,7 +4,9 @@
 /// Wraps a text into lines of at most `width` pixels at font size `size`.
 pub fn wrap(text: &str, size: f64, width: f64) -> Vec<String> {
     let max_width = (width / size * 100.0) as u32;
-    let (mut lines, mut line, mut used) = (Vec::new(), String::new(), 0);
+    let mut lines = Vec::new();
+    let mut line = String::new();
+    let mut used = 0;
     for piece in text.split_whitespace().flat_map(|word| pieces(word, max_width)) {
         let TextPiece { text, width, is_first } = piece;
         let space = u32::from(is_first && !line.is_empty()) * SPACE;

@@ -95,7 +95,8 @@ impl RecordedHistory {
 
     /// Describes an operation with its client and, if it has one, its key.
     pub fn told(&self, index: usize, language: Language) -> String {
-        let (client, action) = (self.client(index, language), self.deed(index, language));
+        let client = self.client(index, language);
+        let action = self.deed(index, language);
         match self.key(index) {
             "" => say!(language, "{client} {action}", "{client} {action}"),
             key => say!(language, "{client} {action} at {key}", "{client} {action}（{key}）"),
@@ -133,7 +134,8 @@ impl RecordedHistory {
         let TypedHistory::Register(history) = &self.operations else { return None };
         let firsts = self.exclusions.assumed(history, order);
         let first = |nth: usize, (object, value): &(u32, Value)| {
-            let (key, value) = (clip(&self.keys[*object as usize]), format_value(value));
+            let key = clip(&self.keys[*object as usize]);
+            let value = format_value(value);
             match (key.as_str(), nth) {
                 ("", _) => say!(language, "it began with {value}", "它最初为 {value}"),
                 (key, 0) => say!(language, "{key} began with {value}", "{key} 最初为 {value}"),
@@ -169,7 +171,8 @@ impl RecordedHistory {
                 text
             }
             ConflictReason::SumOutOfRange { read, bound, is_most } => {
-                let (client, value) = (self.client(read, language), value(read));
+                let client = self.client(read, language);
+                let value = value(read);
                 match is_most {
                     true => say!(
                         language,
@@ -184,7 +187,8 @@ impl RecordedHistory {
                 }
             }
             ConflictReason::MissingAppend { read, append } => {
-                let (found, added) = (self.told(read, language), self.told(append, language));
+                let found = self.told(read, language);
+                let added = self.told(append, language);
                 say!(
                     language,
                     "{found}, which lacks a part that was there before: {added}.",
@@ -197,8 +201,9 @@ impl RecordedHistory {
                 "在此之前的一切都能解释；加上这个返回值，就没有任何顺序能成立。"
             ),
             ConflictReason::BothCurrent { values: [one, other], from, .. } => {
-                let (one, other, at) =
-                    (value(one), value(other), self.describe_time(from, language));
+                let one = value(one);
+                let other = value(other);
+                let at = self.describe_time(from, language);
                 say!(
                     language,
                     "{one} and {other} both had to be current at {at}.",
@@ -206,7 +211,8 @@ impl RecordedHistory {
                 )
             }
             ConflictReason::NeverCurrent { missing, current, from, to } => {
-                let (missing, current) = (value(missing), value(current));
+                let missing = value(missing);
+                let current = value(current);
                 let to = self.describe_time(to, language);
                 match from.map(|from| self.describe_time(from, language)) {
                     Some(from) => say!(
@@ -261,7 +267,8 @@ impl RecordedHistory {
                 | TypedHistory::OwnedLock(History { operations, .. }),
                 &[one, other],
             ) if conflict.iter().all(|it| operations[*it].action == LockAction::Acquire) => {
-                let (one, other) = (client(one), client(other));
+                let one = client(one);
+                let other = client(other);
                 Some(say!(
                     language,
                     "{one} and {other} held the lock at the same time.",
@@ -301,7 +308,8 @@ impl RecordedHistory {
                 gone += usize::from(one.end.is_some_and(|end| end < taken.start));
             }
         }
-        let (client, text) = (self.client(index, language), format_value(value));
+        let client = self.client(index, language);
+        let text = format_value(value);
         if added == 0 {
             return Some(say!(
                 language,
@@ -338,7 +346,8 @@ impl RecordedHistory {
 
     /// Says which value an operation observed, and how: `client 1 read 4`.
     fn observation(&self, read: usize, language: Language) -> String {
-        let (client, value) = (self.client(read, language), self.value_text(read));
+        let client = self.client(read, language);
+        let value = self.value_text(read);
         let TypedHistory::Register(history) = &self.operations else { return String::new() };
         match history.operations[read].action {
             RegisterAction::CompareAndSet { .. } => say!(
@@ -396,7 +405,8 @@ impl RecordedHistory {
     /// Explains a stale read: `read` returned a value that `known` shows to have been replaced.
     fn explain_stale_read(&self, [read, known]: [usize; 2], language: Language) -> Option<String> {
         let TypedHistory::Register(history) = &self.operations else { return None };
-        let (old, observation) = (self.value_text(read), self.observation(read, language));
+        let old = self.value_text(read);
+        let observation = self.observation(read, language);
         // The subject of the Chinese sentences.
         let reader = match (self.client(read, language), &history.operations[read].action) {
             (client, RegisterAction::CompareAndSet { .. }) => format!("{client} 的比较并交换"),
@@ -404,7 +414,8 @@ impl RecordedHistory {
         };
         let action = &history.operations[known].action;
         if let RegisterAction::Read(Some(new)) = action {
-            let (other, new) = (self.client(known, language), format_value(new));
+            let other = self.client(known, language);
+            let new = format_value(new);
             return Some(say!(
                 language,
                 "{observation} after {other} had already read {new}.",
@@ -468,12 +479,14 @@ impl DescribeAction for Register {
                 say!(language, "appended {end}", "追加 {end}")
             }
             RegisterAction::Append { end, before: Some(before) } => {
-                let (end, before) = (quoted(end), quoted(before));
+                let end = quoted(end);
+                let before = quoted(before);
                 say!(language, "appended {end} to {before}", "在 {before} 之后追加 {end}")
             }
             RegisterAction::Add(more) => say!(language, "added {more}", "加上 {more}"),
             RegisterAction::CompareAndSet { expected, new, was_set } => {
-                let (expected, new) = (format_value(expected), format_value(new));
+                let expected = format_value(expected);
+                let new = format_value(new);
                 match was_set {
                     Some(true) => {
                         say!(language, "changed {expected} to {new}", "把 {expected} 改为 {new}")

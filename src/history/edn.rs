@@ -355,7 +355,8 @@ fn unescaped(text: &str) -> Cow<'_, str> {
     if !text.contains('\\') {
         return text.into();
     }
-    let (mut all, mut rest) = (String::with_capacity(text.len()), text);
+    let mut all = String::with_capacity(text.len());
+    let mut rest = text;
     while let Some((before, after)) = rest.split_once('\\') {
         all.push_str(before);
         let escaped = after.chars().next();

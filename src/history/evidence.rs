@@ -79,7 +79,8 @@ impl ValueAccess for QueueAction {
 /// completed, or else the first one invoked afterwards.
 fn find_write<A: ValueAccess>(operations: &[Operation<A>], read: usize) -> Option<usize> {
     let Operation { object, end, action, .. } = &operations[read];
-    let (value, end) = (action.observed()?, (*end)?);
+    let value = action.observed()?;
+    let end = (*end)?;
     let writes = operations.iter().enumerate().filter(|(at, write)| {
         *at != read && write.object == *object && write.action.stored() == Some(&value)
     });
@@ -167,7 +168,8 @@ impl RecordedHistory {
     fn failure_behind(&self, read: usize) -> Option<&FailedOperation> {
         let TypedHistory::Register(history) = &self.operations else { return None };
         let Operation { object, end, action, .. } = &history.operations[read];
-        let (value, end) = (action.observed()?, (*end)?);
+        let value = action.observed()?;
+        let end = (*end)?;
         let write = find_write(&history.operations, read);
         let is_written = write.is_some_and(|write| history.operations[write].start <= end);
         if is_written || value == Value::default() || history.object.initial() == Some(&value) {

@@ -190,7 +190,8 @@ impl FileKind {
     }
 
     fn message(self, language: Language) -> String {
-        let (name, advice) = (self.name().say(language), self.advice().say(language));
+        let name = self.name().say(language);
+        let advice = self.advice().say(language);
         say!(language, "this looks like {name}. {advice}", "这个文件看起来是{name}。{advice}")
     }
 }

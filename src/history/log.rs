@@ -44,7 +44,9 @@ pub fn logged_events(text: &str) -> Result<Option<String>, HistoryError> {
     if !text.contains("jepsen.") {
         return Ok(None);
     }
-    let (mut events, mut has_events, mut next_test) = (String::new(), false, None);
+    let mut events = String::new();
+    let mut has_events = false;
+    let mut next_test = None;
     for (at, line) in text.split('\n').enumerate() {
         if at > 0 {
             events.push('\n');

@@ -116,7 +116,8 @@ fn other_kind(text: &str, error: HistoryError) -> HistoryError {
 
 /// Parses Jepsen's event maps or Bivalent's JSON. `rest` is the part of `text` from line `line` on.
 fn parse_maps<'a>(text: &str, rest: &'a str, line: usize) -> Result<RawHistory<'a>, HistoryError> {
-    let (mut events, mut own) = (EventPairer::default(), JsonOperations::default());
+    let mut events = EventPairer::default();
+    let mut own = JsonOperations::default();
     let head = for_each_map(rest, line, |map| {
         let has = |names: &[&str]| names.iter().any(|name| map.get(name).is_some());
         if has(&["do", "client"]) {

@@ -147,7 +147,8 @@ impl RawHistory<'_> {
         let mut all: Vec<&RawOperation> = self.entries.iter().collect();
         all.sort_by_key(|entry| (entry.client, entry.start, entry.end.unwrap_or(u64::MAX)));
         for pair in all.windows(2) {
-            let (one, other) = (pair[0], pair[1]);
+            let one = pair[0];
+            let other = pair[1];
             // A client has abandoned an operation whose outcome is unknown.
             let is_over = one.end.is_none_or(|end| end <= other.start);
             if one.client == other.client && !is_over {
@@ -258,7 +259,8 @@ impl<'a> JsonOperations<'a> {
             entry.start = start.map_or(0, |start| start.scaled(decimals));
             entry.end = end.map(|end| end.scaled(decimals));
         }
-        let (model, initial) = (map_model(&mut head), head.take("initial"));
+        let model = map_model(&mut head);
+        let initial = head.take("initial");
         RawHistory { model, initial, clients, entries, decimals, ..RawHistory::default() }
     }
 }

@@ -92,7 +92,9 @@ impl RecordedHistory {
                 (true, false, None) => ("ok", String::new()),
                 (true, false, Some(error)) => ("ok", format!(", :error {}", error.write("nil"))),
             };
-            let (client, name, value) = (client.write("nil"), fields.name, value.write("nil"));
+            let client = client.write("nil");
+            let name = fields.name;
+            let value = value.write("nil");
             lines += &format!(
                 "{{:process {client}, :type :{kind}, :f :{name}, :value {value}{more}}}\n"
             );
@@ -106,7 +108,8 @@ impl RecordedHistory {
         // The pending operation of each client.
         let mut open: BTreeMap<u32, usize> = BTreeMap::new();
         for (at, next) in all.iter().enumerate() {
-            let (start, client) = (Some(next.0.start), next.0.client);
+            let start = Some(next.0.start);
+            let client = next.0.client;
             while let Some(over) = ends.next_if(|over| all[*over].0.end < start) {
                 if open.get(&all[over].0.client) == Some(&over) {
                     open.remove(&all[over].0.client);
@@ -168,8 +171,9 @@ impl RecordedHistory {
             let rest: String = rest
                 .map(|(name, value)| format!(", \"{name}\": {}", value.write("null")))
                 .collect();
-            let (client, start, name) =
-                (client.write("null"), self.format_time(one.start), fields.name);
+            let client = client.write("null");
+            let start = self.format_time(one.start);
+            let name = fields.name;
             format!(
                 "    {{\"client\": {client}, {key}\"start\": {start}, {end}\"do\": \"{name}\"{rest}}}"
             )
@@ -181,7 +185,8 @@ impl RecordedHistory {
     pub(super) fn format_time(&self, time: u64) -> String {
         let TimeBase::Timed(decimals @ 1..) = self.time_base else { return time.to_string() };
         let unit = 10_u64.pow(decimals);
-        let (whole, fraction) = (time / unit, time % unit);
+        let whole = time / unit;
+        let fraction = time % unit;
         let text = format!("{whole}.{fraction:0width$}", width = decimals as usize);
         text.trim_end_matches('0').trim_end_matches('.').to_owned()
     }

@@ -18,7 +18,9 @@ pub fn check(program: &Program, uses: &ReferenceIndex) -> Vec<Diagnostic> {
 /// Checks the parameters of a handler or property.
 fn check_function(program: &Program, index: usize) -> Option<Diagnostic> {
     let function = &program.functions[index];
-    let (at, name, given) = (function.at, &function.name, function.parameters.len());
+    let at = function.at;
+    let name = &function.name;
+    let given = function.parameters.len();
     if temporal_operator(name).is_some() && given != 1 {
         return Some(diagnostic!(
             at,
@@ -76,7 +78,8 @@ fn check_use(program: &Program, one: &Reference) -> Option<Diagnostic> {
         }
         ReferenceKind::Call(index, given) => {
             let function = &program.functions[*index];
-            let (name, takes) = (&function.name, function.parameters.len());
+            let name = &function.name;
+            let takes = function.parameters.len();
             let parameters = function.parameters.join(", ");
             let s = plural(*given);
             (takes != *given).then(|| {
@@ -121,7 +124,8 @@ fn check_message(
             hint = hint
         ));
     };
-    let (takes, fields) = (handler.fields.len(), handler.fields.join(", "));
+    let takes = handler.fields.len();
+    let fields = handler.fields.join(", ");
     if takes == given {
         return None;
     }

@@ -186,7 +186,8 @@ impl Process {
                 // Roll the step back. It is rerun once the choice has been made.
                 self.variables = before;
                 self.pending.push((stimulus, choices));
-                let (effects, effect_lines) = (vec![Effect::Choose(options)], vec![line]);
+                let effects = vec![Effect::Choose(options)];
+                let effect_lines = vec![line];
                 return Reaction { effects, effect_lines, lines: None };
             }
             Err(stop) => self.fail(stop),

@@ -210,14 +210,16 @@ impl Program {
         let function = &self.functions[index];
         if let Some(operator) = temporal_operator(&function.name) {
             let reads = self.read_by(index, uses);
-            let (name, at) = (function.name.as_str().into(), function.at);
+            let name = function.name.as_str().into();
+            let at = function.at;
             self.properties.push(ProgramProperty { name, operator, at, reads, function: index });
             return;
         }
         let Some(name) = function.name.strip_prefix("on_").filter(|name| *name != "start") else {
             return;
         };
-        let (is_sent, is_timer) = (uses.sent.contains(name), uses.timers.contains(name));
+        let is_sent = uses.sent.contains(name);
+        let is_timer = uses.timers.contains(name);
         let has_sender = function.parameters.first().is_some_and(|first| first == "sender");
         let handler = Handler {
             name: name.into(),

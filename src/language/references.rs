@@ -23,7 +23,8 @@ pub struct ReferenceIndex<'a> {
 
 impl<'a> ReferenceIndex<'a> {
     pub fn new(all: &'a [Reference], variables: &[Variable], functions: usize) -> Self {
-        let (mut sent, mut timers) = (BTreeSet::new(), BTreeSet::new());
+        let mut sent = BTreeSet::new();
+        let mut timers = BTreeSet::new();
         let mut changed = vec![false; variables.len()];
         let mut by_function = vec![Vec::new(); functions];
         let mut called = vec![false; functions];
@@ -53,7 +54,8 @@ impl<'a> ReferenceIndex<'a> {
     pub fn reached_from(&self, function: usize) -> Vec<&'a Reference> {
         let mut is_known = vec![false; self.by_function.len()];
         is_known[function] = true;
-        let (mut functions, mut all) = (vec![function], Vec::new());
+        let mut functions = vec![function];
+        let mut all = Vec::new();
         while let Some(function) = functions.pop() {
             all.extend(self.of(function));
             for one in self.of(function) {

@@ -81,7 +81,8 @@ impl Measure for Value {
 
 impl Measure for (Value, Value) {
     fn size(&self) -> Size {
-        let (key, value) = (self.0.size(), self.1.size());
+        let key = self.0.size();
+        let value = self.1.size();
         Size { values: key.values.saturating_add(value.values), depth: key.depth.max(value.depth) }
     }
 }

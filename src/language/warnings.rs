@@ -30,7 +30,8 @@ fn missing_result(function: &Function, operator: TemporalOperator) -> Option<Dia
     if contains(&function.body, &returns_value) {
         return None;
     }
-    let (at, name) = (function.at, &function.name);
+    let at = function.at;
+    let name = &function.name;
     match operator {
         // A failing assertion violates the property.
         TemporalOperator::Never
@@ -56,7 +57,8 @@ fn uncalled_property(
     index: usize,
     uses: &ReferenceIndex,
 ) -> Option<Diagnostic> {
-    let (at, name) = (function.at, &function.name);
+    let at = function.at;
+    let name = &function.name;
     let lowercase = name.to_ascii_lowercase();
     let is_like_property = function.parameters == ["processes"]
         || ["never", "always", "eventually"].iter().any(|word| lowercase.starts_with(word))

@@ -120,7 +120,8 @@ pub fn Embed() -> Html {
     });
     let in_view = use_in_view(&place);
     let waits = use_mut_ref(|| options.autoplay);
-    let (playing, is_there) = (state.playback.playing, state.view().is_some());
+    let playing = state.playback.playing;
+    let is_there = state.view().is_some();
     let player = session.clone();
     use_effect_with((in_view, is_there), move |(in_view, is_there)| {
         if *in_view && *is_there && waits.take() {
@@ -271,7 +272,8 @@ fn overlay_parts(
     overlay: &OverlayState,
     options: EmbedOptions,
 ) -> EmbedParts {
-    let (language, view) = (page.language, &overlay.view);
+    let language = page.language;
+    let view = &overlay.view;
     EmbedParts {
         bugs: view.broken_rules.clone(),
         picture: html! { <StaticRing theme={state.theme} overlay={overlay.clone()} /> },
@@ -302,7 +304,8 @@ fn controls(page: &PageContext, state: &PageState, view: &RunView, options: Embe
         let onclick = Callback::from(move |()| session.execute(command.clone()));
         html! { <IconButton {icon} label={word.say(language)} {disabled} {onclick} /> }
     };
-    let (is_first, is_last) = (view.step == 0, view.step == view.steps);
+    let is_first = view.step == 0;
+    let is_last = view.step == view.steps;
     html! {
         <>
             { track(&page.session, language, view) }

@@ -153,7 +153,8 @@ pub fn step(language: Language, step: u32) -> String {
 
 /// Returns a notice if some in-flight messages are not shown.
 pub fn unlisted(language: Language, view: &RunView) -> Option<String> {
-    let (all, shown) = (view.under_way, view.messages.len());
+    let all = view.under_way;
+    let shown = view.messages.len();
     (view.unlisted() > 0).then(|| {
         say!(
             language,

@@ -221,7 +221,8 @@ impl Worker {
     }
 
     fn export(&mut self, format: ExportFormat, figure: FigureOptions) -> Result<Answer, String> {
-        let (language, raster) = (self.language, self.raster.clone());
+        let language = self.language;
+        let raster = self.raster.clone();
         let raster = raster.as_deref();
         let file = match self.opened()? {
             Document::Run(run) => export(run.as_mut(), format, figure, language, raster),

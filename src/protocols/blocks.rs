@@ -61,7 +61,8 @@ impl<T: Clone + Eq> BlockList<T> {
 
     /// Replaces an item. Does nothing if the index is out of bounds.
     pub fn set(&mut self, index: usize, item: T) {
-        let (block, index) = (index / BLOCK_SIZE, index % BLOCK_SIZE);
+        let block = index / BLOCK_SIZE;
+        let index = index % BLOCK_SIZE;
         let items = match Arc::make_mut(&mut self.full).get_mut(block) {
             Some(full) => full,
             None => &mut self.last,

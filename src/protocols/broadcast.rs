@@ -262,7 +262,8 @@ impl<P: AtomicBroadcast> Monitor<P> for Agreement {
     }
 
     fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
-        let (who, most) = (list(language, self.waiting().iter()), self.max_applied);
+        let who = list(language, self.waiting().iter());
+        let most = self.max_applied;
         let status = self.status(engine);
         let Some((first, step)) = self.first else {
             let why = say!(language, "Nothing has been executed yet.", "还没有执行过任何条目。");
@@ -285,8 +286,8 @@ impl<P: AtomicBroadcast> Monitor<P> for Agreement {
                 "{first} 在第 {step} 步执行了条目 {most}。此后该条目已从剩下的所有日志中丢失，{who} 再也无法执行它。"
             ),
             VerdictStatus::Impossible => {
-                let (who, why) =
-                    (list(language, self.stuck(engine).iter()), NO_QUORUM.say(language));
+                let who = list(language, self.stuck(engine).iter());
+                let why = NO_QUORUM.say(language);
                 say!(language, "Never at {who}: {why}.", "{who} 永远等不到：{why}。")
             }
             _ if engine.ids().all(|p| executed(engine.state_of(p)) < most) => say!(
@@ -335,7 +336,8 @@ impl<P: AtomicBroadcast> Invariant<P> for Integrity {
         p: ProcessId,
         state: LocalState<'_, P>,
     ) -> Option<Self::Violation> {
-        let (server, delivered) = (state.process, state.process.delivered());
+        let server = state.process;
+        let delivered = state.process.delivered();
         self.begun.insert(p, server.client().begun);
         let after = (delivered, server.store().clone());
         let (before, mut store) = self.applied.insert(p, after)?;

@@ -191,7 +191,8 @@ fn last_messages<P: FifoProcess>(
     p: ProcessId,
     q: ProcessId,
 ) -> Vec<Message<P::Body>> {
-    let (mut peer, mut messages) = (all.state_of(p).process.peer().clone(), Vec::new());
+    let mut peer = all.state_of(p).process.peer().clone();
+    let mut messages = Vec::new();
     for (_, it) in all.messages().filter(|(_, it)| it.to == p && it.id.from == q) {
         if let Arrival::Delivered(next) = peer.receive(q, it.message) {
             messages.extend(next);
@@ -209,7 +210,8 @@ pub fn blocked_reason<P: FifoProcess>(
     q: ProcessId,
     is_enough: impl Fn(&[Message<P::Body>]) -> bool,
 ) -> Option<Phrase> {
-    let (mine, sender) = (all.state_of(p).process.peer(), all.state_of(q));
+    let mine = all.state_of(p).process.peer();
+    let sender = all.state_of(q);
     let theirs = sender.process.peer();
     let is_gone = sender.status.is_down() || theirs.has_restarted;
     if coming.contains(q) {

@@ -110,7 +110,9 @@ impl<P: LogReplica> Monitor<P> for Progress {
     }
 
     fn verdict(&self, all: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
-        let (status, waiting, target) = (self.status(all), self.waiting(), self.target());
+        let status = self.status(all);
+        let waiting = self.waiting();
+        let target = self.target();
         let who = list(language, waiting.iter());
         let why = match status {
             VerdictStatus::Holds if target == 0 => {

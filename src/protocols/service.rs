@@ -197,7 +197,8 @@ pub trait ClientHost: Process {
     }
 
     fn send_request(&mut self, cx: Context, to: ProcessId, fx: &mut Effects<Self>) {
-        let (client, timeout) = (*self.client(), self.client_timeout().unwrap_or_default());
+        let client = *self.client();
+        let timeout = self.client_timeout().unwrap_or_default();
         let Some(writes) = client.operation else { return };
         (self.client().target, self.client().is_refused) = (Some(to), false);
         fx.send(to, Self::request_message(Request { client: cx.me, number: client.begun, writes }));

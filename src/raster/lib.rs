@@ -57,7 +57,8 @@ pub struct PngImage {
 /// Returns an error if `svg` is invalid or too large.
 pub fn rasterize(svg: &str, scale: f32) -> Result<PngImage, Box<dyn Error>> {
     let tree = Tree::from_str(svg, &OPTIONS)?;
-    let (width, height) = (tree.size().width(), tree.size().height());
+    let width = tree.size().width();
+    let height = tree.size().height();
     let most = (MAX_PIXELS / (width * height)).sqrt();
     if most < scale.min(MIN_SCALE) {
         return Err(TOO_LARGE.into());
@@ -83,7 +84,8 @@ impl RgbImage {
         /// The bytes before the image data (signature, IHDR, head of IDAT) and after it (checksum, IEND).
         const FRAME: (usize, usize) = (8 + 25 + 8, 4 + 12);
         const LEVEL: u8 = 6;
-        let (mut fast, mut bytes) = (Vec::new(), Vec::new());
+        let mut fast = Vec::new();
+        let mut bytes = Vec::new();
         self.writer(&mut fast)?.write_image_data(&self.colours)?;
         let rows =
             miniz_oxide::inflate::decompress_to_vec_zlib(&fast[FRAME.0..fast.len() - FRAME.1])

@@ -161,7 +161,8 @@ impl Link {
 
     /// Returns each check digest with its step.
     pub fn checked_steps(&self) -> impl Iterator<Item = (u32, u16)> {
-        let (at, count) = (u64::from(self.scenario.at), self.checks.len() as u64);
+        let at = u64::from(self.scenario.at);
+        let count = self.checks.len() as u64;
         let step = move |k: u64| (at * (k + 1) / count.max(1)) as u32;
         self.checks.iter().enumerate().map(move |(k, &digest)| (step(k as u64), digest))
     }

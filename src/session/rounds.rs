@@ -7,7 +7,8 @@ use std::collections::BTreeSet;
 /// that was in transit at its start has been delivered and every process has taken a step. A lost
 /// message blocks the round forever.
 pub fn fair_rounds(processes: u32, events: &[EventView]) -> u32 {
-    let (mut in_transit, mut awaited) = (BTreeSet::new(), BTreeSet::new());
+    let mut in_transit = BTreeSet::new();
+    let mut awaited = BTreeSet::new();
     let mut idle: BTreeSet<u32> = (0..processes).collect();
     let mut rounds = 0;
     for event in events.iter().take_while(|event| event.decided.is_none()) {

@@ -49,7 +49,8 @@ impl OpenRun {
     }
 
     pub(super) fn restored(protocol: AnyProtocol, kept: SavedTree) -> Result<Self, LoadError> {
-        let (current, step) = (kept.current, kept.step);
+        let current = kept.current;
+        let step = kept.step;
         let mut tree = RunTree::from_branches(protocol, kept.branches, current)?;
         tree.machine_mut().seek(step);
         let target = tree.current().scenario.at;
@@ -64,7 +65,8 @@ impl OpenRun {
     }
 
     pub(crate) fn remember_previous(&mut self) {
-        let (branch, machine) = (self.tree.current().id, self.tree.machine());
+        let branch = self.tree.current().id;
+        let machine = self.tree.machine();
         let configuration = machine.engine().configuration().clone();
         self.previous = Some(PreviousState { branch, step: machine.step(), configuration });
     }

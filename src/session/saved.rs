@@ -47,7 +47,8 @@ pub struct SavedTree {
 impl SavedTree {
     /// Serializes a tree.
     pub fn write<P: Protocol>(tree: &RunTree<P>) -> String {
-        let (current, step) = (tree.current().id, tree.machine().step());
+        let current = tree.current().id;
+        let step = tree.machine().step();
         let mut text = format!("v1\t{current}\t{step}\n");
         for branch in tree.branches() {
             let parent = branch.parent.map_or_else(|| "-".to_owned(), |parent| parent.to_string());
@@ -96,7 +97,8 @@ impl SavedTree {
 
 fn parse_header(line: &str) -> Option<(u32, u32)> {
     let mut fields = line.strip_prefix("v1\t")?.split('\t');
-    let (current, step) = (fields.next()?.parse().ok()?, fields.next()?.parse().ok()?);
+    let current = fields.next()?.parse().ok()?;
+    let step = fields.next()?.parse().ok()?;
     fields.next().is_none().then_some((current, step))
 }
 

@@ -12,7 +12,8 @@ impl OpenRun {
     /// True if the stop condition was met in the current step.
     pub(super) fn is_stop_condition_met(&self, until: &StopCondition, language: Language) -> bool {
         let machine = self.tree.machine();
-        let (log, step) = (machine.log(), machine.step());
+        let log = machine.log();
+        let step = machine.step();
         match until {
             StopCondition::Decision => log.effects(step).iter().any(|done| match done {
                 LoggedEffect::Output(_, output) => self.protocol().values(output).0.is_some(),
@@ -50,7 +51,8 @@ impl OpenRun {
             let mut all = highlights.into_iter().chain(state).chain(stable);
             all.find(|entry| entry.name.say(language) == field).map(|entry| entry.value)
         };
-        let (before, now) = (read(&earlier.configuration), read(now));
+        let before = read(&earlier.configuration);
+        let now = read(now);
         before != now && value.is_none_or(|value| now.as_deref() == Some(value))
     }
 }

@@ -101,13 +101,16 @@ impl Explorer {
             rows.extend_from_slice(&self.start);
         };
         level.add(Origin { parent: 0, move_index: 0 }, first);
-        let (mut seen, mut enabled) = (VisitedSet::default(), Vec::new());
-        let (mut steps, mut origins) = (0, Vec::new());
+        let mut seen = VisitedSet::default();
+        let mut enabled = Vec::new();
+        let mut steps = 0;
+        let mut origins = Vec::new();
         while origins.len() < beam.depth
             && !level.starts.is_empty()
             && tables.evaluations() < beam.max_evaluations
         {
-            let (mut next, mut candidates) = (Level::default(), Vec::new());
+            let mut next = Level::default();
+            let mut candidates = Vec::new();
             for before in 0..level.starts.len() {
                 if model.is_full() {
                     return WalkResult { steps, trace: None };
@@ -145,7 +148,8 @@ impl Explorer {
         origins: &[Vec<Origin>],
         last: Origin,
     ) -> Vec<TraceStep> {
-        let (mut moves, mut at) = (vec![last.move_index], last.parent);
+        let mut moves = vec![last.move_index];
+        let mut at = last.parent;
         for level in origins[1..].iter().rev() {
             let Origin { parent, move_index } = level[at as usize];
             moves.push(move_index);

@@ -42,7 +42,8 @@ impl TransitionTables {
         let mut classes = Partition { states: states.collect(), messages: messages.collect() };
         let mut count = 0;
         loop {
-            let (mut states, mut messages) = (classes.states.clone(), classes.messages.clone());
+            let mut states = classes.states.clone();
+            let mut messages = classes.messages.clone();
             for reaction in &closure.reactions {
                 let Reaction { state, message, .. } = reaction;
                 let outcomes = closure
@@ -56,8 +57,8 @@ impl TransitionTables {
                     continue;
                 }
                 let answer = |to: u64| splitmix64(result ^ splitmix64(to));
-                let (class, column) =
-                    (&mut states[*state as usize], message.map_or(0, |it| it + 1));
+                let class = &mut states[*state as usize];
+                let column = message.map_or(0, |it| it + 1);
                 *class = class.wrapping_add(answer(column.into()));
                 if let Some(message) = message {
                     let class = &mut messages[*message as usize];

@@ -39,7 +39,8 @@ impl FaultCounts {
     }
 
     fn combine(self, other: Self, pick: fn(u8, u8) -> u8) -> Self {
-        let (ours, theirs) = (self.pack().to_le_bytes(), other.pack().to_le_bytes());
+        let ours = self.pack().to_le_bytes();
+        let theirs = other.pack().to_le_bytes();
         let picked = std::array::from_fn(|kind| pick(ours[kind], theirs[kind]));
         Self::unpack(u32::from_le_bytes(picked))
     }

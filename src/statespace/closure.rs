@@ -92,13 +92,15 @@ impl MessageSets {
 
     /// True if the set of `state` is a superset of that of `other`.
     pub fn is_superset(&self, state: Id, other: Id) -> bool {
-        let (all, some) = (&self.0[state as usize], &self.0[other as usize]);
+        let all = &self.0[state as usize];
+        let some = &self.0[other as usize];
         all.iter().zip(some).all(|(all, some)| some & !all == 0)
     }
 
     /// True if the sets intersect.
     pub fn intersects(&self, state: Id, others: &Self, other: Id) -> bool {
-        let (one, two) = (&self.0[state as usize], &others.0[other as usize]);
+        let one = &self.0[state as usize];
+        let two = &others.0[other as usize];
         one.iter().zip(two).any(|(one, two)| one & two != 0)
     }
 
@@ -213,7 +215,8 @@ impl TransitionTables {
             }
         }
         let mut seen = vec![0u64; last as usize];
-        let (mut known, mut at) = (vec![monitor_state], 0);
+        let mut known = vec![monitor_state];
+        let mut at = 0;
         let mut is_known = vec![true; monitor_state as usize + 1];
         while let Some(&monitor_state) = known.get(at) {
             at += 1;

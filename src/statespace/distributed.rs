@@ -30,7 +30,8 @@ impl Explorer {
         (fingerprint, moves, here): &WorkItem,
         emit: &mut dyn FnMut(WorkItem),
     ) {
-        let (row, mut enabled) = (StateVector::of(here, self.processes), Vec::new());
+        let row = StateVector::of(here, self.processes);
+        let mut enabled = Vec::new();
         row.enabled_moves(model, tables, false, &mut enabled);
         for (nth, one) in enabled.iter().enumerate() {
             let mut next = Vec::new();

@@ -206,12 +206,14 @@ impl Explorer {
         moves: &[u32],
         own_first: bool,
     ) -> Vec<TraceStep> {
-        let (mut here, mut enabled) = (self.start.clone(), Vec::new());
+        let mut here = self.start.clone();
+        let mut enabled = Vec::new();
         let step = |nth: &u32| {
             let row = StateVector::of(&here, self.processes);
             row.enabled_moves(model, tables, own_first, &mut enabled);
             let one = &enabled[*nth as usize];
-            let (step, mut next) = (row.trace_step(one, tables), Vec::new());
+            let step = row.trace_step(one, tables);
+            let mut next = Vec::new();
             row.write_successor(one, tables, &mut next);
             here = next.split_off(1);
             step
@@ -340,7 +342,8 @@ impl<'a> StateVector<'a> {
         enabled: &mut Vec<EnabledMove>,
     ) {
         let cached = tables.outcome(outcome);
-        let (transition, mut delta) = (cached.transition, cached.fingerprint_delta);
+        let transition = cached.transition;
+        let mut delta = cached.fingerprint_delta;
         let budget_left = match cached.cost {
             0 => budget_left,
             cost => match FaultCounts::unpack(budget_left).checked_sub(FaultCounts::unpack(cost)) {

@@ -64,7 +64,8 @@ impl Frontier {
             self.next.clear();
             (self.at, self.depth) = (0, self.depth + 1);
         }
-        let (start, length) = (self.at + 1, self.level[self.at] as usize);
+        let start = self.at + 1;
+        let length = self.level[self.at] as usize;
         self.at = start + length;
         row.extend_from_slice(&self.level[start..self.at]);
         self.taken += 1;

@@ -47,8 +47,10 @@ impl Explorer {
         tables: &mut TransitionTables,
         seed: u64,
     ) -> Option<LivenessResult> {
-        let (mut rng, mut here) = (SplitMixRng::new(seed), self.start.clone());
-        let (mut enabled, mut trace) = (Vec::new(), Vec::new());
+        let mut rng = SplitMixRng::new(seed);
+        let mut here = self.start.clone();
+        let mut enabled = Vec::new();
+        let mut trace = Vec::new();
         let mut visited = BTreeMap::new();
         while trace.len() < MAX_RUN_LENGTH {
             let row = StateVector::of(&here, self.processes);
@@ -87,7 +89,9 @@ impl Explorer {
         // Per state: its vector with its predecessor and the move from there, its successors, and
         // its in-degree.
         let mut rows = vec![(self.start.clone(), 0, 0u32)];
-        let (mut next, mut before, mut enabled) = (Vec::new(), vec![0u32], Vec::new());
+        let mut next = Vec::new();
+        let mut before = vec![0u32];
+        let mut enabled = Vec::new();
         while next.len() < rows.len() {
             let from = next.len();
             let here = rows[from].0.clone();
@@ -103,7 +107,8 @@ impl Explorer {
                 moves.reverse();
                 return LivenessResult::Deadlock(self.replay_moves(model, tables, &moves, false));
             }
-            let (fingerprint, mut after) = (row.fingerprint(tables), Vec::new());
+            let fingerprint = row.fingerprint(tables);
+            let mut after = Vec::new();
             for (nth, one) in enabled.iter().enumerate() {
                 if tables.is_violation(one.monitor_state) {
                     continue;

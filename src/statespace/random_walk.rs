@@ -114,7 +114,8 @@ impl NetworkPhase {
             SlowLinkPattern::Receiver,
             SlowLinkPattern::Crossing,
         ];
-        let (key, slow) = (rng.next_u64(), rng.below(4) as u64);
+        let key = rng.next_u64();
+        let slow = rng.below(4) as u64;
         Self { key, slow, kind: kinds[rng.below(kinds.len())] }
     }
 
@@ -158,9 +159,13 @@ impl Explorer {
     ) -> WalkResult {
         let mut rng = SplitMixRng::new(seed);
         let config = WalkConfig::of(seed, &mut rng);
-        let (mut here, mut next) = (Vec::new(), Vec::new());
-        let (mut enabled, mut trace) = (Vec::new(), Vec::new());
-        let (mut steps, mut phase, mut taken) = (0, None, OutcomeCounts::default());
+        let mut here = Vec::new();
+        let mut next = Vec::new();
+        let mut enabled = Vec::new();
+        let mut trace = Vec::new();
+        let mut steps = 0;
+        let mut phase = None;
+        let mut taken = OutcomeCounts::default();
         while steps < max_steps && !model.is_full() {
             if phase.is_none() || trace.len() == config.max_length {
                 here.clone_from(&self.start);

@@ -61,8 +61,9 @@ mod tests {
     #[test]
     fn sparse_row_matches_a_map_and_stays_small() {
         for columns in [100, 5_000, 1_000_000] {
-            let (mut rng, mut row, mut map) =
-                (SplitMixRng::new(1), SparseRow::default(), BTreeMap::new());
+            let mut rng = SplitMixRng::new(1);
+            let mut row = SparseRow::default();
+            let mut map = BTreeMap::new();
             for answer in 0..300 {
                 let column = rng.below(columns) as u32;
                 assert_eq!(row.get(column), map.insert(column, answer));

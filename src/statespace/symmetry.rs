@@ -45,7 +45,8 @@ impl Permutation {
     fn generate_group(old: Vec<Self>, one: Self) -> Vec<Self> {
         let mut base = old.clone();
         base.push(one);
-        let (mut all, mut at) = (base.clone(), 0);
+        let mut all = base.clone();
+        let mut at = 0;
         while at < all.len() {
             for next in &base {
                 let both = all[at].then(next);
@@ -184,8 +185,8 @@ impl AutomorphismSearch<'_> {
             return None;
         }
         for (outcome, image) in outcomes.zip(images) {
-            let (one, other) =
-                (self.tables.outcome(outcome).clone(), self.tables.outcome(image).clone());
+            let one = self.tables.outcome(outcome).clone();
+            let other = self.tables.outcome(image).clone();
             if one.cost != other.cost {
                 return None;
             }

@@ -239,7 +239,9 @@ impl OperationView {
     pub fn read(text: &str) -> Option<Self> {
         const MAX_TIME: u32 = 9999;
         let mut parts = text.split('.');
-        let (client, does, times) = (parts.next()?, parts.next()?, parts.next()?);
+        let client = parts.next()?;
+        let does = parts.next()?;
+        let times = parts.next()?;
         let number = |text: &str, most: u32| text.parse().ok().filter(|number| *number <= most);
         let kind = OperationKind::of_letter(does.chars().next()?)?;
         let (values, of) = does[1..].split_once('_').unwrap_or((&does[1..], "a"));

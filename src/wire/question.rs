@@ -234,8 +234,8 @@ impl AnswerKey {
 
     fn lines(&self) -> Vec<String> {
         let answer = |AnswerOption { text, right, reveal }: &AnswerOption| {
-            let (mark, tab) =
-                (if *right { '+' } else { '-' }, if reveal.is_empty() { "" } else { "\t" });
+            let mark = if *right { '+' } else { '-' };
+            let tab = if reveal.is_empty() { "" } else { "\t" };
             format!("{mark}{text}{tab}{reveal}")
         };
         let mut lines: Vec<String> = self.options.iter().map(answer).collect();
@@ -251,7 +251,8 @@ impl AnswerKey {
             match line.split_at_checked(1)? {
                 (mark @ ("+" | "-"), rest) => {
                     let (text, reveal) = rest.split_once('\t').unwrap_or((rest, ""));
-                    let (text, reveal) = (text.to_owned(), reveal.to_owned());
+                    let text = text.to_owned();
+                    let reveal = reveal.to_owned();
                     answers.options.push(AnswerOption { text, right: mark == "+", reveal });
                 }
                 ("#", "") => answers.is_typed = true,
@@ -357,7 +358,8 @@ impl Question {
         let text = String::from_utf8(Base64UrlUnpadded::decode_vec(text).ok()?).ok()?;
         let (first, rest) = text.strip_suffix(END)?.split_once('\n')?;
         let (mark, first) = first.split_at_checked(1)?;
-        let (mut signed, mut solution) = (None, None::<Submission>);
+        let mut signed = None;
+        let mut solution = None::<Submission>;
         let mut lines = Vec::new();
         for line in rest.split('\n') {
             match (line.split_at_checked(1)?, &mut solution) {

@@ -119,7 +119,10 @@ fn comment(text: &str, indent: usize) -> String {
 
 /// Splits a type at the separators that are outside brackets and comments.
 fn split(text: &str, separator: char) -> Vec<&str> {
-    let (mut parts, mut start, mut depth, mut is_comment) = (Vec::new(), 0, 0, false);
+    let mut parts = Vec::new();
+    let mut start = 0;
+    let mut depth = 0;
+    let mut is_comment = false;
     for (at, c) in text.char_indices() {
         is_comment = match &text[at..] {
             rest if rest.starts_with("/*") => true,

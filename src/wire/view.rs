@@ -804,7 +804,8 @@ pub struct ParameterView {
 impl ParameterView {
     /// Formats the parameter with a value for display: `title: value`.
     pub fn set_to(&self, value: &str, language: Language) -> String {
-        let (title, value) = (&self.title, self.words(value));
+        let title = &self.title;
+        let value = self.words(value);
         say!(language, "{title}: {value}", "{title}：{value}")
     }
 

@@ -157,7 +157,8 @@ fn join_with_conjunction(
 
 /// Concatenates two texts, with a space where a Chinese and a Latin character would meet.
 pub fn concat_spaced(left: &str, right: &str) -> String {
-    let (last, first) = (left.chars().next_back(), right.chars().next());
+    let last = left.chars().next_back();
+    let first = right.chars().next();
     let meet = last.zip(first).is_some_and(|(a, b)| a.is_ascii() != b.is_ascii());
     format!("{left}{}{right}", if meet { " " } else { "" })
 }

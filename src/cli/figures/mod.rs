@@ -57,7 +57,8 @@ pub fn figures(arguments: &Arguments, language: Language) -> CommandResult {
         values.push(as_json(figure, &table));
     }
     if values.is_empty() {
-        let (prefix, known) = (clip(prefix), all().map(|figure| figure.name));
+        let prefix = clip(prefix);
+        let known = all().map(|figure| figure.name);
         let known = known.collect::<Vec<_>>().join(", ");
         return Err(say!(
             language,
@@ -74,7 +75,8 @@ pub fn figures(arguments: &Arguments, language: Language) -> CommandResult {
 
 fn decimal(value: i64) -> String {
     let sign = if value < 0 { "-" } else { "" };
-    let (whole, part) = (value.unsigned_abs() / 10_000, value.unsigned_abs() % 10_000);
+    let whole = value.unsigned_abs() / 10_000;
+    let part = value.unsigned_abs() % 10_000;
     format!("{sign}{whole}.{part:04}")
 }
 
@@ -106,7 +108,8 @@ fn as_text(figure: &PaperFigure, table: &ResultTable, language: Language) -> Str
         rows.push(std::iter::once(at(row)).chain(cells).collect());
     }
     let notes = table.notes.iter().map(|note| format!("  {}\n", note.say(language)));
-    let (title, setup) = (figure.title.say(language), figure.setup.say(language));
+    let title = figure.title.say(language);
+    let setup = figure.setup.say(language);
     let legend = say!(
         language,
         "measured (the source's, held to a tolerance) [the source's, not held]",

@@ -30,7 +30,8 @@ text { font: 12px system-ui, sans-serif; fill: var(--ink) }
 /// Renders a figure as SVG.
 pub fn svg(figure: &PaperFigure, table: &ResultTable, language: Language) -> String {
     let columns = table.columns.len().max(1);
-    let (across, down) = (columns.min(PANELS_PER_ROW), columns.div_ceil(PANELS_PER_ROW));
+    let across = columns.min(PANELS_PER_ROW);
+    let down = columns.div_ceil(PANELS_PER_ROW);
     // A single panel has double width, so that the title fits.
     let wide = if columns == 1 { 2.0 * PANEL.0 } else { PANEL.0 };
     let width = wide * across as f64;
@@ -138,7 +139,8 @@ impl<'a> Panel<'a> {
 
     fn at(&self, x: f64, y: f64) -> (f64, f64) {
         let (left, top, right, bottom) = MARGIN;
-        let (wide, high) = (self.width - left - right, PANEL.1 - top - bottom);
+        let wide = self.width - left - right;
+        let high = PANEL.1 - top - bottom;
         let across = (x - self.x.0) / (self.x.1 - self.x.0);
         let up = (y - self.y.0) / (self.y.1 - self.y.0);
         (self.corner.0 + left + across * wide, self.corner.1 + top + (1.0 - up) * high)
@@ -165,7 +167,8 @@ impl<'a> Panel<'a> {
 
     /// Draws one bar per row, labelled with its name and value.
     fn bars(&self, out: &mut String, language: Language) {
-        let (left, right) = (self.corner.0 + SIDE_MARGIN, self.corner.0 + self.width - 84.0);
+        let left = self.corner.0 + SIDE_MARGIN;
+        let right = self.corner.0 + self.width - 84.0;
         let each = (PANEL.1 - 40.0) / self.rows.len().max(1) as f64;
         let scale = (right - left) / self.y.1.max(1e-9);
         for (nth, row) in self.rows.iter().enumerate() {
@@ -176,7 +179,8 @@ impl<'a> Panel<'a> {
             let middle = top + 15.0 + (each - 20.0).clamp(4.0, 14.0) / 2.0;
             if let Some(measured) = cell.measured.map(value) {
                 let wide = measured * scale;
-                let (y, high) = (top + 15.0, (each - 20.0).clamp(4.0, 14.0));
+                let y = top + 15.0;
+                let high = (each - 20.0).clamp(4.0, 14.0);
                 let _ = write!(
                     out,
                     "<rect class=\"bar\" x=\"{left:.1}\" y=\"{y:.1}\" width=\"{wide:.1}\" height=\"{high:.1}\"/>"
@@ -191,8 +195,8 @@ impl<'a> Panel<'a> {
     }
 
     fn axes(&self, out: &mut String, over: &str) {
-        let ((left, bottom), (right, _)) =
-            (self.at(self.x.0, self.y.0), self.at(self.x.1, self.y.0));
+        let (left, bottom) = self.at(self.x.0, self.y.0);
+        let (right, _) = self.at(self.x.1, self.y.0);
         for tick in ticks(self.y) {
             let (_, y) = self.at(self.x.0, tick);
             stroke(out, "grid", (left, y), (right, y));

@@ -72,8 +72,10 @@ pub struct GradedLink {
 
 impl GradedLink {
     pub fn unreadable(why: String) -> Self {
-        let (answer, canonical_form) = (String::new(), Arc::default());
-        let (task, means) = (None, Vec::new());
+        let answer = String::new();
+        let canonical_form = Arc::default();
+        let task = None;
+        let means = Vec::new();
         Self {
             result: Grade::Unread,
             task,

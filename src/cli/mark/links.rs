@@ -170,7 +170,8 @@ fn proofpoint_v3(text: &str) -> Option<String> {
     const DIGITS: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     let (address, rest) = text.split_once("/v3/__")?.1.rsplit_once("__;")?;
     let removed = Base64UrlUnpadded::decode_vec(rest.split(['!', '=']).next()?).ok()?;
-    let (mut removed, mut address) = (removed.into_iter(), address.bytes().peekable());
+    let mut removed = removed.into_iter();
+    let mut address = address.bytes().peekable();
     let mut decoded = Vec::new();
     while let Some(byte) = address.next() {
         if byte != b'*' {

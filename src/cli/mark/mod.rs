@@ -125,7 +125,8 @@ struct TaskSummary {
 
 /// Grades all submissions in the given files.
 pub fn mark(arguments: &Arguments, language: Language) -> CommandResult {
-    let (mut tables, mut empty) = (Vec::new(), Vec::new());
+    let mut tables = Vec::new();
+    let mut empty = Vec::new();
     let mut tasks = assigned_tasks(arguments.task.as_deref(), language)?;
     let is_assigned = !tasks.is_empty();
     for file in &arguments.files {

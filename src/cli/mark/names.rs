@@ -36,7 +36,8 @@ impl<'a> Roster<'a> {
 
     /// The signer of a solution in `row`. Case, accents, separators and the order of words do not matter.
     pub fn signer(&self, row: usize, signed: &str) -> Signer {
-        let (own, signed) = (self.entries[row], words(signed));
+        let own = self.entries[row];
+        let signed = words(signed);
         let joined = signed.concat();
         let identity = words(&format!("{} {}", own.name, own.ids.join(" ")));
         if consists_of(&joined, &identity)

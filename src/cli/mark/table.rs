@@ -112,7 +112,9 @@ pub fn read(bytes: Vec<u8>, column: Option<&str>) -> Result<Table, String> {
         text = text.replace('\r', "\n");
     }
     let rank = |separator: &Option<u8>| {
-        let (mut intact, mut with_links, mut widths) = (0, 0, BTreeMap::new());
+        let mut intact = 0;
+        let mut with_links = 0;
+        let mut widths = BTreeMap::new();
         for (_, cells) in lines(&text, *separator) {
             let is_intact =
                 |cell: &&String| links::find(cell).iter().any(|it| it.kind != LinkKind::Other);
@@ -278,7 +280,8 @@ fn lines(text: &str, separator: Option<u8>) -> Box<dyn Iterator<Item = Line> + '
         reader.has_headers(false).flexible(true).delimiter(separator).from_reader(text.as_bytes());
     // Text in memory can always be read.
     let records = reader.into_records().filter_map(Result::ok);
-    let (mut from, mut line) = (0, 1);
+    let mut from = 0;
+    let mut line = 1;
     let row = move |record: csv::StringRecord| {
         let begin = record.position().map_or(0, |position| position.byte() as usize);
         // The CSV reader may place a record's start at the line break before it.
@@ -385,7 +388,8 @@ mod tests {
 
     #[test]
     fn links_of_the_task_and_of_the_lecturer_are_not_submissions() {
-        let (task, link) = (task(), solution());
+        let task = task();
+        let link = solution();
         for text in [
             format!(
                 "Timestamp,Your name,Solve {task}\n1/5/2026 10:00,Ann,{link}\n1/5/2026 10:01,Bo,\n"

@@ -42,7 +42,8 @@ impl Total {
 
 /// The totals in the order of the rows. Rows with the same name and id are one student, and a task counts once.
 pub fn totals(marks: &[GradedSubmission], of: usize) -> Vec<Total> {
-    let (mut totals, mut indexes) = (Vec::new(), BTreeMap::new());
+    let mut totals = Vec::new();
+    let mut indexes = BTreeMap::new();
     for mark in marks {
         let name = match mark.student() {
             "" if mark.id.is_empty() => &mark.place,
@@ -51,7 +52,8 @@ pub fn totals(marks: &[GradedSubmission], of: usize) -> Vec<Total> {
         let index =
             *indexes.entry((canonical(name), mark.id.to_lowercase())).or_insert(totals.len());
         if index == totals.len() {
-            let (name, id) = (name.to_owned(), mark.id.clone());
+            let name = name.to_owned();
+            let id = mark.id.clone();
             totals.push(Total { name, id, solved: 0, of, tasks: BTreeSet::new() });
         }
         let total = &mut totals[index];

@@ -168,7 +168,8 @@ fn lines(
         if text.is_empty() {
             continue;
         }
-        let (cells, column) = (rows.entry(cell.pos.0).or_default(), cell.pos.1 as usize);
+        let cells = rows.entry(cell.pos.0).or_default();
+        let column = cell.pos.1 as usize;
         // As in CSV, a row with only a name has an empty cell after it.
         let width = cells.len().max(column + 1).max(2);
         budget.spend(width - cells.len(), text.len())?;

@@ -33,7 +33,8 @@ fn run_static(arguments: &Arguments, language: Language) -> CommandResult {
     let mut forest = KademliaAtRest::of(usual.ids(), arguments.k, arguments.alpha, usual.seed);
     let result = usual.run_static(&mut forest);
     let mut measurements = result.node_counts();
-    let (hops, questions) = (&result.lookups.hops, &result.lookups.messages);
+    let hops = &result.lookups.hops;
+    let questions = &result.lookups.messages;
     measurements.add_thousandths(
         "mean_depth",
         phrase!("mean depth of referrals", "平均引荐深度"),

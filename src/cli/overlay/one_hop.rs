@@ -106,7 +106,8 @@ pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
 fn measure(system: &OneHop, span: Time, events: u32) -> Measurements {
     let settings = system.settings();
     let rate = u64::from(events) * 1_000_000_000 / span.0;
-    let (spread, lookups) = (system.spread(), system.lookups());
+    let spread = system.spread();
+    let lookups = system.lookups();
     let mut measurements = Measurements::default();
     measurements.add("nodes", phrase!("nodes up", "在线节点"), system.live());
     measurements.add("slices", phrase!("slices", "切片"), settings.slices);
@@ -219,7 +220,8 @@ fn format_event_path(system: &OneHop, event: u32, language: Language) -> String 
         return say!(language, "\nEvents so far: {count}.\n", "\n至今的事件数：{count}。\n");
     }
     let said = system.history().event(event);
-    let (node, at) = (said.node, said.at);
+    let node = said.node;
+    let at = said.at;
     let mut text = match said.alive {
         true => {
             say!(language, "\n{at} ms: node #{node} joins\n", "\n{at} 毫秒：节点 #{node} 加入\n")

@@ -222,8 +222,8 @@ fn inject_faults(pastry: &mut Pastry, arguments: &Arguments) -> u32 {
         let drawn = (0..pastry.population().len()).filter(|_| rng.chance(chance));
         drawn.collect::<Vec<_>>()
     };
-    let (fails, drops) =
-        (drawn(FAILURE_KEY, arguments.fail), drawn(MALICIOUS_KEY, arguments.malicious));
+    let fails = drawn(FAILURE_KEY, arguments.fail);
+    let drops = drawn(MALICIOUS_KEY, arguments.malicious);
     // At least one node must survive to start lookups.
     let most = before.saturating_sub(1) as usize;
     fails.into_iter().take(most).for_each(|node| pastry.kill(node));

@@ -60,12 +60,15 @@ impl SharedArguments {
         let mut rng = KeyedRng::keyed(self.seed, RngStream::Workload, nodes, 61);
         let dead: Vec<bool> = (0..nodes).map(|_| rng.chance(self.dead)).collect();
         (0..).zip(&dead).filter(|(_, dead)| **dead).for_each(|(node, _)| overlay.kill(node));
-        let (mut lookups, mut timeouts, mut asked) = (Findings::default(), 0, 0);
+        let mut lookups = Findings::default();
+        let mut timeouts = 0;
+        let mut asked = 0;
         let lookup_seconds = run_with_progress(overlay.name(), |budget| {
             for _ in 0..budget.min(1000).min(self.lookups - asked) {
                 let mut rng = KeyedRng::keyed(self.seed, RngStream::Choice, 0, asked);
                 asked += 1;
-                let (from, key) = (rng.below(nodes), Id::draw(&mut rng));
+                let from = rng.below(nodes);
+                let key = Id::draw(&mut rng);
                 if !dead[from as usize] {
                     let one = overlay.look_up(from, key);
                     timeouts += u64::from(one.timeouts);
@@ -88,7 +91,8 @@ impl SharedArguments {
     /// elapsed seconds.
     pub fn run_with_churn(&self, overlay: &mut dyn Living) -> (Measurements, f64) {
         let took = run_with_progress(overlay.name(), |budget| overlay.run_until(self.time, budget));
-        let (found, [upkeep, lookups]) = (overlay.findings(), overlay.sent());
+        let found = overlay.findings();
+        let [upkeep, lookups] = overlay.sent();
         let mut measurements = Measurements::default();
         measurements.add("nodes", phrase!("nodes up on average", "平均在线节点"), self.nodes);
         measurements.add("lookups", phrase!("lookups", "查找"), found.total());
@@ -150,8 +154,9 @@ impl StaticResult {
 
     /// Formats the time taken to build the tables and to run the lookups.
     pub fn timing_notice(&self, language: Language) -> Vec<String> {
-        let (built, took, lookups) =
-            (self.build_seconds, self.lookup_seconds, self.lookups.total());
+        let built = self.build_seconds;
+        let took = self.lookup_seconds;
+        let lookups = self.lookups.total();
         vec![say!(
             language,
             "tables in {built:.1} s; lookups in {took:.1} s: {lookups}",

@@ -181,7 +181,8 @@ impl SymbolicValue {
         };
         let mut excluded: Vec<Value> = self.excluded.iter().filter_map(appended).collect();
         excluded.sort_unstable();
-        let (suffix, lacks) = (format!("{}{suffix}", self.suffix), self.lacks.clone());
+        let suffix = format!("{}{suffix}", self.suffix);
+        let lacks = self.lacks.clone();
         RegisterState::UnknownInitial(Box::new(Self { is_number: false, suffix, excluded, lacks }))
     }
 }

@@ -278,7 +278,8 @@ pub fn has_order<O: ReferenceModel>(history: &History<O>, kept: &[usize], time: 
                 Some(_) => operation.action.clone(),
                 None => O::without_result(&operation.action),
             };
-            let (at, client) = (operation.object as usize, operation.client);
+            let at = operation.object as usize;
+            let client = operation.client;
             let all = match is_kept {
                 true => O::step(&objects[at], client, &action),
                 false => O::step_relaxed(&objects[at], client, &action),

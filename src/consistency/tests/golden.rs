@@ -203,7 +203,8 @@ fn appended(count: u64, lost: Option<u64>) -> History<Register> {
     let read = RegisterAction::Read(Some(text.as_str().into()));
     let actions = (0..count).map(append).chain([read]);
     let operation = |(nth, action): (u64, RegisterAction)| {
-        let (client, start) = ((nth % 2) as u32, 2 * nth);
+        let client = (nth % 2) as u32;
+        let start = 2 * nth;
         Operation { client, object: 0, start, end: Some(start + 1), action }
     };
     History { object: Register::unknown(), operations: (0..).zip(actions).map(operation).collect() }

@@ -147,6 +147,7 @@ fn cost_per_response_is_independent_of_history_length() {
         });
         incremental.searched
     };
-    let (short, long) = (searched(10_000), searched(100_000));
+    let short = searched(10_000);
+    let long = searched(100_000);
     assert!(long < 12 * short, "{short} operations were searched, and then {long}");
 }

@@ -46,7 +46,8 @@ pub fn history<O: ReferenceModel>(
         let start = free[client] + rng.below(4);
         let end = Some(start + rng.below(6)).filter(|_| rng.below(8) > 0);
         free[client] = end.unwrap_or(start) + 1;
-        let (client, object) = (client as u32, rng.below(objects) as u32);
+        let client = client as u32;
+        let object = rng.below(objects) as u32;
         Operation { client, object, start, end, action: action(rng) }
     });
     let operations = operations.collect();
@@ -109,7 +110,8 @@ fn set(rng: &mut TestRng) -> SetAction {
 }
 
 fn versioned(rng: &mut TestRng) -> VersionedAction {
-    let (value, version) = (Value::from(rng.below(2) as i64), rng.below(3));
+    let value = Value::from(rng.below(2) as i64);
+    let version = rng.below(3);
     match rng.below(5) {
         0 => VersionedAction::Get(Some(None)),
         1 => VersionedAction::Get(Some(Some((value, 1 + version)))),

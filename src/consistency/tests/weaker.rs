@@ -88,7 +88,8 @@ fn can_see(history: &History<Register>, client: u32, pairs: &[(usize, usize)]) -
                     return false;
                 }
                 let one = &history.operations[*next];
-                let (object, mut now) = (one.object as usize, now);
+                let object = one.object as usize;
+                let mut now = now;
                 match &one.action {
                     Action::Write(value) => now[object] = Some(value),
                     Action::Read(Some(value))

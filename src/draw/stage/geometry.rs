@@ -72,7 +72,8 @@ impl StageViewport {
 
     fn with(panel: (f64, f64), processes: &[ProcessView], brief: bool) -> Self {
         let zoom = zoom(panel, processes.len(), brief);
-        let (width, height) = (panel.0 / zoom, panel.1 / zoom);
+        let width = panel.0 / zoom;
+        let height = panel.1 / zoom;
         let (narrow, few) = CRAMPED;
         let lines = processes.iter().map(|process| process.glance.len()).max().unwrap_or(0);
         let cramped = width < narrow && processes.len() * lines > few;
@@ -92,7 +93,8 @@ impl StageViewport {
         };
         let (west, east) = visible_range(processes.iter().map(|process| process.x));
         let (north, south) = visible_range(processes.iter().map(|process| process.y));
-        let (across, down) = (width - 2.0 * beside, height - above - below);
+        let across = width - 2.0 * beside;
+        let down = height - above - below;
         let scale = (across / (east - west)).min(down / (south - north)).max(0.05);
         let most = if has_side_space { 28.0 } else { 21.0 };
         let room = scale * f64::from(WORLD_SIZE);
@@ -178,7 +180,8 @@ impl Track {
         let (dx, dy) = (b.0 - a.0, b.1 - a.1);
         let length = length((dx, dy)).max(1.0);
         let (ux, uy) = (dx / length, dy / length);
-        let (gap, aside) = ((radius + 6.0).min(length / 2.0), TRACK_OFFSET);
+        let gap = (radius + 6.0).min(length / 2.0);
+        let aside = TRACK_OFFSET;
         let (sx, sy) = (-uy * aside, ux * aside);
         Self {
             from: (a.0 + ux * gap + sx, a.1 + uy * gap + sy),
@@ -474,15 +477,18 @@ mod tests {
 
     #[test]
     fn side_of_line_has_opposite_signs() {
-        let (from, to) = ((0.0, 0.0), (0.0, 10.0));
+        let from = (0.0, 0.0);
+        let to = (0.0, 10.0);
         assert!(side_of_line(from, to, (-1.0, 5.0)) > 0.0);
         assert!(side_of_line(from, to, (1.0, 50.0)) < 0.0);
     }
 
     #[test]
     fn opposite_tracks_do_not_overlap() {
-        let (there, back) = ((0.0, 0.0), (100.0, 0.0));
-        let (track, again) = (Track::new(there, back, 10.0), Track::new(back, there, 10.0));
+        let there = (0.0, 0.0);
+        let back = (100.0, 0.0);
+        let track = Track::new(there, back, 10.0);
+        let again = Track::new(back, there, 10.0);
         assert!((track.at(0.5).1 - again.at(0.5).1).abs() > TRACK_OFFSET);
         assert!(track.shortened(8.0).length() < track.length());
     }

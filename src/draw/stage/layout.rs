@@ -96,7 +96,8 @@ struct Trajectory {
 
 impl Trajectory {
     fn at(&self, playhead: f64) -> f64 {
-        let ((start, from), (end, to)) = (self.start, self.end);
+        let (start, from) = self.start;
+        let (end, to) = self.end;
         if playhead >= end || start >= end {
             return to;
         }
@@ -166,7 +167,8 @@ impl StageLayout {
             SMALL_MARKER_THRESHOLD.. => 4.5,
             _ => 6.0,
         };
-        let (channels, buttons) = (Vec::new(), Vec::new());
+        let channels = Vec::new();
+        let buttons = Vec::new();
         let mut picture =
             Self { view: view.clone(), viewport, points, channels, radius, buttons, motion };
         picture.channels = picture.build_channels(before);
@@ -245,7 +247,8 @@ impl StageLayout {
 
     /// Returns the message positions at a few points between now and the next step.
     pub fn samples(&self) -> Vec<Vec<Point>> {
-        let (start, end) = (self.start(), f64::from(self.view.step + 1));
+        let start = self.start();
+        let end = f64::from(self.view.step + 1);
         match self.motion {
             None => vec![self.message_positions(start)],
             Some(_) => [start, f64::midpoint(start, end), end]
@@ -256,7 +259,8 @@ impl StageLayout {
 
     /// Positions a channel's tokens. A token that overlaps an earlier one moves sideways.
     fn position_tokens(&self, channel: &ChannelLayout, playhead: f64, positions: &mut [Point]) {
-        let (length, apart) = (channel.track.length().max(1.0), 2.0 * self.radius + 2.0);
+        let length = channel.track.length().max(1.0);
+        let apart = 2.0 * self.radius + 2.0;
         let mut taken: Vec<(f64, f64)> = Vec::with_capacity(channel.tokens.len());
         for (nth, token) in channel.tokens.iter().enumerate() {
             if token.representative != nth {
@@ -303,7 +307,8 @@ impl StageLayout {
         let message = |index: usize| &self.view.messages[index];
         all.sort_by_key(|&index| (message(index).held, message(index).due, index));
         let token = |(nth, index): (usize, usize)| {
-            let (rest, trajectory) = (rests[index], courses[index]);
+            let rest = rests[index];
+            let trajectory = courses[index];
             MessageToken { message_index: index, count: 1, representative: nth, rest, trajectory }
         };
         let tokens = all.into_iter().enumerate().map(token).collect();
@@ -353,7 +358,8 @@ impl StageLayout {
         known: &PreviousPositions<'_>,
         follows: bool,
     ) -> Vec<Trajectory> {
-        let (messages, step) = (&self.view.messages, f64::from(self.view.step));
+        let messages = &self.view.messages;
+        let step = f64::from(self.view.step);
         let Some(motion) = self.motion else {
             return rests
                 .iter()

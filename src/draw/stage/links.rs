@@ -107,7 +107,8 @@ impl LinkPainter<'_> {
     /// Draws both directions of a link: one line if they are alike, otherwise two tracks.
     fn pair(&self, there: DirectedLink, back: DirectedLink, entry: bool) -> Option<SvgElement> {
         let picture = self.scene.picture;
-        let (from, to) = (picture.at(there.from)?, picture.at(there.to)?);
+        let from = picture.at(there.from)?;
+        let to = picture.at(there.to)?;
         let parted = there.cut && back.cut && is_partitioned(&self.groups, there.from, there.to);
         let thing = Selection::Link(there.from, there.to);
         let is_one_way = there.used != back.used;
@@ -144,7 +145,8 @@ impl LinkPainter<'_> {
     fn aria_label(&self, there: DirectedLink, back: DirectedLink) -> String {
         let language = self.scene.language;
         let one = |direction: DirectedLink| {
-            let (from, to) = (self.view.name(direction.from), self.view.name(direction.to));
+            let from = self.view.name(direction.from);
+            let to = self.view.name(direction.to);
             let quality = describe_quality(language, &direction.quality);
             let state = match (direction.cut, quality.is_empty()) {
                 (true, _) => CUT.say(language),
@@ -178,7 +180,8 @@ impl LinkPainter<'_> {
 
 /// Draws one direction of a link, showing its quality and whether it is cut.
 fn directed_link(direction: DirectedLink, way: &Track) -> SvgElement {
-    let (from, to) = (way.from, way.to);
+    let from = way.from;
+    let to = way.to;
     let shape = match direction.cut {
         true => line(from, way.at(0.46)) + &line(way.at(0.54), to),
         false => line(from, to),
@@ -272,7 +275,8 @@ fn labels(
         let bounds = |part: f64| Rect::around(way.beside(part, aside), half, 8.0);
         let is_free = |part: &f64| !taken.iter().any(|other| other.intersects(&bounds(*part)));
         let part = LABEL_POSITIONS.into_iter().find(is_free).unwrap_or(LABEL_POSITIONS[0]);
-        let (at, bounds) = (way.beside(part, aside), bounds(part));
+        let at = way.beside(part, aside);
+        let bounds = bounds(part);
         Some(LinkLabel { from: link.from, to: link.to, text, at, bounds })
     };
     if view.links.len() > MAX_LABELLED_LINKS {

@@ -60,7 +60,8 @@ const MIN_CHARS: usize = 3;
 
 /// Draws a process: a circle with its name, surrounded by a summary of its state.
 pub fn process(scene: &StageScene<'_>, process: &ProcessView) -> Option<SvgElement> {
-    let (view, marks) = (&scene.picture.view, scene.highlights);
+    let view = &scene.picture.view;
+    let marks = scene.highlights;
     let at = scene.picture.at(process.id)?;
     let radius = scene.picture.viewport.radius;
     let id = process.id;
@@ -186,7 +187,8 @@ fn body(process: &ProcessView, role: Option<ProcessRole>, radius: f64) -> SvgEle
 
 /// Draws a process's decision at its upper corner: by name if the value has one and it fits.
 fn decision(view: &RunView, process: &ProcessView, value: u32, radius: f64) -> SvgElement {
-    let (size, corner) = (badge_size(radius), radius * 0.85);
+    let size = badge_size(radius);
+    let corner = radius * 0.85;
     match view.values.get(value as usize).filter(|_| radius >= SMALL_RADIUS) {
         Some(name) => {
             let half = text_width(name, FONT_SIZE) * 0.6 + 6.0;
@@ -212,7 +214,8 @@ fn aria_label(view: &RunView, process: &ProcessView, language: Language) -> Stri
     );
     parts.extend(byzantine_label(language, process));
     parts.extend(process.doomed.map(|effects| pending_crash(language, effects)));
-    let (summary, hint) = (parts.join(&say!(language, ", ", "，")), MENU_HINT.say(language));
+    let summary = parts.join(&say!(language, ", ", "，"));
+    let hint = MENU_HINT.say(language);
     say!(language, "{summary}. {hint}", "{summary}。{hint}")
 }
 
@@ -228,7 +231,8 @@ fn quorum_ring(
     at: Point,
     gathering: &QuorumProgress,
 ) -> SvgElement {
-    let (view, frame) = (&scene.picture.view, &scene.picture.viewport);
+    let view = &scene.picture.view;
+    let frame = &scene.picture.viewport;
     let processes = &view.processes;
     let count = processes.len().max(1) as f64;
     let radius = frame.radius + if frame.radius < SMALL_RADIUS { 3.0 } else { 9.0 };
@@ -317,7 +321,8 @@ fn place_label(
     let centred = (lines.len() as f64 - 1.0) * -LINE_HEIGHT / 2.0 + 4.0;
     let width = lines.iter().map(line_width).fold(0.0, f64::max);
     let bottom = high + reach + 8.0 + LINE_HEIGHT * (lines.len() as f64 - 1.0) + 4.0;
-    let (middle, low) = ((350..=650).contains(&process.x), process.y > 500);
+    let middle = (350..=650).contains(&process.x);
+    let low = process.y > 500;
     // Many messages cross below the top process, so put its label beside it, where only messages to
     // itself pass.
     let ends = at + reach + width + 4.0;
@@ -405,7 +410,8 @@ fn label_bounds(
 
 /// Draws a process's label: one line per field, with a badge for a proposed value.
 fn label_element(scene: &StageScene<'_>, process: &ProcessView, at: Point) -> Option<SvgElement> {
-    let (view, frame) = (&scene.picture.view, &scene.picture.viewport);
+    let view = &scene.picture.view;
+    let frame = &scene.picture.viewport;
     let lines = lines(view, process, scene.language, frame);
     if !frame.has_labels || lines.is_empty() {
         return None;
@@ -546,7 +552,8 @@ mod tests {
     #[test]
     fn truncation_shortens_name_before_value() {
         let line = |name: &str, value: &str, available: f64| {
-            let (name, value) = (name.to_owned(), value.to_owned());
+            let name = name.to_owned();
+            let value = value.to_owned();
             let field = shortened(
                 StateField { name, value, mark: Some(2), changed: false, was: None },
                 available,

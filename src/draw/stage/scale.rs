@@ -24,9 +24,11 @@ const MARGIN: f64 = 14.0;
 
 /// Draws a bar as long as the distance that a message travels in a round number of milliseconds.
 pub fn scale_bar(scene: &StageScene<'_>) -> Option<SvgElement> {
-    let (picture, language) = (scene.picture, scene.language);
+    let picture = scene.picture;
+    let language = scene.language;
     let (span, length) = bar(picture).filter(|_| picture.viewport.has_side_space)?;
-    let (right, y) = (picture.viewport.width - MARGIN, picture.viewport.height - MARGIN);
+    let right = picture.viewport.width - MARGIN;
+    let y = picture.viewport.height - MARGIN;
     let left = right - length;
     let [from, to, top, y_] = [left, right, y - 4.0, y].map(tenths);
     let ruler = path("", format!("M{from} {top}v8M{from} {y_}H{to}M{to} {top}v8"));
@@ -55,7 +57,8 @@ pub fn legend(scene: &StageScene<'_>) -> SvgElement {
         (!view.cuts.is_empty(), "cut", CUT),
     ];
     let shown = signs.into_iter().filter(|(there, ..)| *there && picture.viewport.has_side_space);
-    let (x, bottom) = (picture.viewport.width - MARGIN, picture.viewport.height - MARGIN - 20.0);
+    let x = picture.viewport.width - MARGIN;
+    let bottom = picture.viewport.height - MARGIN - 20.0;
     let sign = |(nth, (_, class, word)): (usize, (bool, &'static str, Phrase))| {
         let y = bottom - nth as f64 * 18.0;
         let line = if class == "cut" {

@@ -59,7 +59,8 @@ pub fn tracks(picture: &StageLayout) -> Vec<SvgElement> {
         if picture.is_crowded() || !channel.tokens.iter().any(is_whole) {
             return Some(single_track(picture, channel).keyed(key));
         }
-        let (from, to) = (channel.line.from, channel.line.to);
+        let from = channel.line.from;
+        let to = channel.line.to;
         let way = [path("track-line", line(from, to)), path("track-head", channel.line.head(9.0))];
         let is_seen = message.from != message.to;
         let track = group("track").aria_hidden().keyed(key);
@@ -76,7 +77,8 @@ pub fn token(
     entry: bool,
     side: Option<LabelSide>,
 ) -> SvgElement {
-    let (picture, language) = (scene.picture, scene.language);
+    let picture = scene.picture;
+    let language = scene.language;
     let view = &picture.view;
     let message = &view.messages[token.message_index];
     let description = describe_message(language, view, message, token.count);
@@ -143,7 +145,8 @@ fn describe_message(
     message: &MessageView,
     count: usize,
 ) -> String {
-    let (from, to) = (view.name(message.from), view.name(message.to));
+    let from = view.name(message.from);
+    let to = view.name(message.to);
     let way = from_to(language, &from, &to);
     let title = message_kind(language, &message.title, message.forged);
     let text = &message.text;
@@ -264,7 +267,8 @@ pub fn choose_label_sides(
     let frame = Rect { min: (0.0, 0.0), max: (picture.viewport.width, picture.viewport.height) };
     let mut taken: Vec<Vec<Rect>> =
         samples.iter().map(|positions| discs(picture, positions)).collect();
-    let (mut sides, mut read) = (LabelSides::new(), BTreeSet::new());
+    let mut sides = LabelSides::new();
+    let mut read = BTreeSet::new();
     for token in picture.channels.iter().flat_map(|channel| &channel.tokens).filter(|t| t.count > 0)
     {
         let message = &picture.view.messages[token.message_index];
@@ -318,7 +322,8 @@ mod tests {
             let kinds = kinds.map(kind).to_vec();
             let view = RunView { kinds: kinds.clone(), ..RunView::default() };
             let sign = |(kind, title): &(String, String)| {
-                let (kind, title) = (kind.clone(), title.clone());
+                let kind = kind.clone();
+                let title = title.clone();
                 glyph(&view, &MessageView { kind, title, ..MessageView::default() })
             };
             assert_eq!(kinds.iter().map(sign).collect::<Vec<_>>(), signs);

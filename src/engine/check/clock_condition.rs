@@ -194,7 +194,10 @@ impl<P: LogicalClock> Monitor<P> for ClockCondition {
             );
             return PropertyVerdict { status, why, witness: Vec::new() };
         };
-        let (first, second, early, late) = (a.step, b.step, a.clock, b.clock);
+        let first = a.step;
+        let second = b.step;
+        let early = a.clock;
+        let late = b.clock;
         let why = say!(
             language,
             "{p}'s event at step {first} happened before {q}'s at step {second}, but its timestamp {early} is not smaller than {late}.",

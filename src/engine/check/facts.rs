@@ -183,7 +183,8 @@ impl<P: Process, I: Invariant<P>> Monitor<P> for InvariantMonitor<P, I, I::Viola
     }
 
     fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        let (invariant, violation) = (self.invariant.clone(), self.violation.clone());
+        let invariant = self.invariant.clone();
+        let violation = self.violation.clone();
         Box::new(Self { invariant, violation, process: PhantomData })
     }
 }
@@ -197,7 +198,8 @@ pub fn eventually<P: Process>(
     predicate: Fact<P, bool>,
     obstacle: fn(&dyn GlobalState<P>, ProcessId) -> Option<Phrase>,
 ) -> Box<dyn Monitor<P>> {
-    let (waiting, done) = (ProcessSet::default(), Some(ProcessSet::default()));
+    let waiting = ProcessSet::default();
+    let done = Some(ProcessSet::default());
     Box::new(Eventually {
         name,
         title,
@@ -216,7 +218,8 @@ pub fn always_eventually<P: Process>(
     predicate: Fact<P, bool>,
     obstacle: fn(&dyn GlobalState<P>, ProcessId) -> Option<Phrase>,
 ) -> Box<dyn Monitor<P>> {
-    let (waiting, obstacles) = (ProcessSet::default(), Obstacles::Each(obstacle));
+    let waiting = ProcessSet::default();
+    let obstacles = Obstacles::Each(obstacle);
     Box::new(Eventually { name, title, predicate, obstacles, waiting, done: None })
 }
 
@@ -228,7 +231,8 @@ pub fn always_eventually_together<P: Process>(
     predicate: Fact<P, bool>,
     obstacles: ObstaclesOf<P>,
 ) -> Box<dyn Monitor<P>> {
-    let (waiting, obstacles) = (ProcessSet::default(), Obstacles::Together(obstacles));
+    let waiting = ProcessSet::default();
+    let obstacles = Obstacles::Together(obstacles);
     Box::new(Eventually { name, title, predicate, obstacles, waiting, done: None })
 }
 
@@ -349,7 +353,8 @@ fn describe_obstacles(obstacles: &[(ProcessId, Phrase)], language: Language) -> 
         }
     }
     let sentences = groups.into_iter().map(|(why, who)| {
-        let (who, why) = (list(language, who), why.say(language));
+        let who = list(language, who);
+        let why = why.say(language);
         say!(language, "Never at {who}: {why}.", "{who} 永远等不到：{why}。")
     });
     sentences.collect::<Vec<_>>().join(language.gap())

@@ -75,7 +75,8 @@ impl HybridClocks {
     /// Gives the event of a process its timestamp. `readings` are those of all physical clocks.
     fn stamp(&mut self, p: usize, readings: &[u64]) -> Arc<StampedCause> {
         let slowest = readings.iter().min().copied().unwrap_or_default();
-        let (clock, arrived) = (&mut self.all[p], self.arrived.take());
+        let clock = &mut self.all[p];
+        let arrived = self.arrived.take();
         let causes = || std::iter::once(&clock.last).chain(&arrived);
         let stamp = causes().map(|cause| cause.stamp).max().unwrap_or_default().next(readings[p]);
         let mut same_reading = vec![0; readings.len()];

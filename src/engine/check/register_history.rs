@@ -187,7 +187,8 @@ impl RegisterHistory {
             let (start, end) = self.steps_of(index);
             let (kind, value, expected) = operation_parts(&one.action);
             let end = one.end.map(|_| end);
-            let (client, of) = (one.client, one.object);
+            let client = one.client;
+            let of = one.object;
             OperationView {
                 client,
                 start,
@@ -206,7 +207,8 @@ impl RegisterHistory {
         let of = |one: &Operation<RegisterAction>| {
             let (kind, value, expected) = operation_parts(&one.action);
             let number = |item| if let HistoryValue::Number(number) = item { number } else { 0 };
-            let (value, expected) = (number(value), number(expected));
+            let value = number(value);
+            let expected = number(expected);
             (one.client, one.object, one.start, one.end, kind.letter(), value, expected)
         };
         digest_of(&self.operations.iter().map(of).collect::<Vec<_>>())

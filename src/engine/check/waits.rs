@@ -32,7 +32,9 @@ pub struct MessageWait {
 impl MessageWait {
     pub fn new(who: ProcessId, kind: Phrase, need: u32, from: ProcessSet) -> Self {
         let nobody = ProcessSet::default;
-        let (sent, idle, spent) = (nobody(), nobody(), nobody());
+        let sent = nobody();
+        let idle = nobody();
+        let spent = nobody();
         Self { who, kind, need, from, sent, idle, spent, view: None, sequence: None }
     }
 
@@ -134,7 +136,8 @@ fn describe_blockers<P: Process>(
 ) -> Option<String> {
     let life = |q: ProcessId| engine.state_of(q).status;
     let others = from.without(ProcessSet::from_iter([p]));
-    let (coming, asked) = (others.and(sent), others.without(sent));
+    let coming = others.and(sent);
+    let asked = others.without(sent);
     let of = |all: ProcessSet, is_so: &dyn Fn(ProcessId) -> bool| -> ProcessSet {
         all.iter().filter(|q| is_so(*q)).collect()
     };

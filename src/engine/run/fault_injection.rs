@@ -51,7 +51,8 @@ pub fn random_faults(
 
 /// Returns a filter that removes recoveries, and crashes beyond the tolerated number.
 fn crash_stop_filter(processes: u32) -> impl FnMut(&Intervention) -> bool {
-    let (most, mut crashed) = (processes.saturating_sub(1) / 3, ProcessSet::default());
+    let most = processes.saturating_sub(1) / 3;
+    let mut crashed = ProcessSet::default();
     move |one| match one.action {
         Action::Crash(p) | Action::CrashDuring(p, _) => {
             if crashed.len() < most {
@@ -77,7 +78,9 @@ fn fault(rng: &mut KeyedRng, processes: u32) -> Action<String> {
         }
         _ => {
             let mut chance = |most: u32| rng.below(most) as u16;
-            let (loss, duplicate, reorder) = (chance(300), chance(300), chance(500));
+            let loss = chance(300);
+            let duplicate = chance(300);
+            let reorder = chance(500);
             Action::SetLink(None, LinkQuality { loss, duplicate, reorder })
         }
     }

@@ -27,7 +27,9 @@ pub fn describe_crashes(semantics: CrashSemantics, language: Language) -> String
         CrashRetention::Kept => phrase!("kept", "保留").say(language),
     };
     let CrashSemantics { inbound, outbound, timers, .. } = semantics;
-    let (inbound, outbound, timers) = (kept(inbound), kept(outbound), kept(timers));
+    let inbound = kept(inbound);
+    let outbound = kept(outbound);
+    let timers = kept(timers);
     say!(
         language,
         "{recovery}; messages to it {inbound}, its messages in flight {outbound}, its timers {timers}",
@@ -87,7 +89,8 @@ pub fn describe_action<P: ProtocolText>(
         Action::Input(p, input) => protocol.describe_input(*p, input, language),
         Action::Move(p, _) => say!(language, "{p} moves", "{p} 移动"),
         Action::SetClock(p, clock) => {
-            let (offset, drift) = (clock.offset / 1000, clock.drift);
+            let offset = clock.offset / 1000;
+            let drift = clock.drift;
             say!(
                 language,
                 "{p}'s clock is set {offset} ms ahead, with a drift of {drift} ppm",

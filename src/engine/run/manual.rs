@@ -38,7 +38,8 @@ impl ManualRun {
         if last > MAX_STEPS || scenario.fifo || !is_planned {
             return None;
         }
-        let (log, mut drawn) = (machine.log(), Vec::new());
+        let log = machine.log();
+        let mut drawn = Vec::new();
         for step in 0..=last {
             let mut sent = Vec::new();
             for done in log.effects(step) {

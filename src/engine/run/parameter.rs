@@ -269,7 +269,9 @@ impl Parameter {
                 let (low, high) = self.kind.range();
                 let value = text.parse().ok().filter(|value| (low..=high).contains(value));
                 value.ok_or_else(|| {
-                    let (text, low, high) = (clip(text), low.into(), high.into());
+                    let text = clip(text);
+                    let low = low.into();
+                    let high = high.into();
                     SettingError::NotInRange { name, text, low, high }
                 })
             }
@@ -281,7 +283,8 @@ impl Parameter {
                 options.iter().position(|(o, _)| *o == text).map(|index| index as u32).ok_or_else(
                     || {
                         let names: Vec<&str> = options.iter().map(|(o, _)| *o).collect();
-                        let (text, options) = (clip(text), names.join(", "));
+                        let text = clip(text);
+                        let options = names.join(", ");
                         SettingError::NotAnOption { name, text, options }
                     },
                 )
@@ -292,7 +295,8 @@ impl Parameter {
     /// Returns the view of this parameter with `value`, for a run with this number of processes.
     fn view(&self, value: u32, processes: u32, language: Language) -> ParameterView {
         let (low, mut high) = self.kind.range();
-        let (mut value, mut default) = (value, self.default);
+        let mut value = value;
+        let mut default = self.default;
         if self.kind == ParameterKind::Processes {
             high = processes;
             (value, default) = (value.min(high), default.min(high));
@@ -411,7 +415,8 @@ impl ProtocolSettings {
             let parsed = if text.is_empty() { Ok(String::new()) } else { (form.parse)(text) };
             let parsed = parsed.map_err(|error| match error {
                 TextError::Syntax => {
-                    let (name, expected) = (name.to_owned(), form.expected);
+                    let name = name.to_owned();
+                    let expected = form.expected;
                     SettingError::InvalidSyntax { name, text: clip(text), expected }
                 }
                 TextError::Rule { en, zh } => {
@@ -522,7 +527,8 @@ impl ProtocolSettings {
 
     /// Removes the values that are no longer valid for any parameter.
     fn remove_invalid(&mut self) {
-        let (parameters, brought) = (self.parameters, self.program_parameters);
+        let parameters = self.parameters;
+        let brought = self.program_parameters;
         self.values.retain(|name, value| {
             let one = parameters.iter().chain(brought).find(|one| one.name == *name);
             one.is_some_and(|one| one.parse(&one.format(*value)) == Ok(*value))

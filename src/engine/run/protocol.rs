@@ -169,7 +169,8 @@ impl InputSpec {
             (Some(_), number) => match number.parse() {
                 Ok(value) if value <= form.high => Ok((form.name, value)),
                 _ => {
-                    let (name, high) = (form.name.to_owned(), form.high.into());
+                    let name = form.name.to_owned();
+                    let high = form.high.into();
                     let text = number.to_owned();
                     Err(InputError::Number(SettingError::NotInRange { name, text, low: 0, high }))
                 }

@@ -200,7 +200,8 @@ impl Scenario {
         if beginning(self) != beginning(other) {
             return Some(0);
         }
-        let (ours, theirs) = (&self.interventions, &other.interventions);
+        let ours = &self.interventions;
+        let theirs = &other.interventions;
         let same = ours.iter().zip(theirs).take_while(|(ours, theirs)| ours == theirs).count();
         let next = [ours.get(same), theirs.get(same)];
         next.into_iter().flatten().map(|intervention| intervention.step).min()
@@ -242,7 +243,8 @@ fn circle(n: u32) -> Vec<CanvasPosition> {
     let radius = CanvasPosition::SIZE * 2 / 5;
     let position = |i: u32| {
         let angle = (360 * i / n.max(1)) as i32;
-        let (sin, cos) = (sine(angle), sine(angle + 90));
+        let sin = sine(angle);
+        let cos = sine(angle + 90);
         CanvasPosition { x: centre + radius * sin / 1000, y: centre - radius * cos / 1000 }
     };
     (0..n).map(position).collect()

@@ -164,7 +164,8 @@ impl<P: Protocol> RunState<P> {
 
     /// Passes the state after a step to the monitors.
     fn finish_step(&mut self) {
-        let (step, touched) = (self.engine.steps(), self.engine.take_touched());
+        let step = self.engine.steps();
+        let touched = self.engine.take_touched();
         let configuration = self.engine.configuration();
         for monitor in &mut self.monitors {
             touched
@@ -239,10 +240,12 @@ impl<P: Protocol> TimeMachine<P> {
         now.finish_step();
         let timelines = now.statuses().map(|(_, status)| vec![(0, status)]).collect();
         let snapshots = BTreeMap::from([(0, now.clone())]);
-        let (stride, checks) = (FIRST_STRIDE, BTreeMap::new());
+        let stride = FIRST_STRIDE;
+        let checks = BTreeMap::new();
         let bugs = scenario.settings.enabled_bugs().map(|(_, wrong)| wrong).collect();
         let kinds = now.protocol.kinds(&scenario.settings);
-        let (mismatch, replay_cursor) = (None, RefCell::default());
+        let mismatch = None;
+        let replay_cursor = RefCell::default();
         Ok(Self {
             plan,
             now,
@@ -475,7 +478,8 @@ impl<P: Protocol> TimeMachine<P> {
         let nearer = |engine: &Engine<_>| (at..start).contains(&engine.steps());
         let ended = self.replay_cursor.take().filter(nearer);
         let mut engine = ended.unwrap_or_else(|| snapshot.engine.clone());
-        let (index, step) = (&self.events.index, engine.steps());
+        let index = &self.events.index;
+        let step = engine.steps();
         let page = LogPage::new(start, index.first_effect(start));
         let mut reader =
             PageObserver { page, start, step, next_number: index.first_effect(step + 1) };
@@ -486,7 +490,8 @@ impl<P: Protocol> TimeMachine<P> {
 
     /// Updates verdicts, digests and snapshots after a new step.
     fn after_new_step(&mut self) {
-        let (step, digest) = (self.step(), self.now.engine.digest());
+        let step = self.step();
+        let digest = self.now.engine.digest();
         self.events.index.set_digest(digest);
         let RunState { protocol, engine, .. } = &self.now;
         self.events
@@ -626,8 +631,8 @@ impl<P: Process> Observer<P> for PreviewObserver<'_, P> {
             Event::Fire { id, .. } => (None, Some(*id)),
             _ => (None, None),
         };
-        let (process, has_effect) =
-            (event.process(), !matches!(event, Event::Idle | Event::Refused(_)));
+        let process = event.process();
+        let has_effect = !matches!(event, Event::Idle | Event::Refused(_));
         self.coming =
             Some(StepPreview { time, message, timer, process, has_effect, violates: false });
         self.listener.event(time, event);

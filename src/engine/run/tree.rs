@@ -183,7 +183,8 @@ impl<P: Protocol> RunTree<P> {
         undo_steps: &[u32],
     ) -> Result<Self, InputError> {
         let mut branches: Vec<Branch> = Vec::new();
-        let (mut at, mut cause) = (0, BranchCause::None);
+        let mut at = 0;
+        let mut cause = BranchCause::None;
         let is_undoable = |done: &&Intervention| undo_steps.contains(&done.step);
         for done in scenario.interventions.iter().filter(is_undoable) {
             let known_steps = done.step - 1;
@@ -215,7 +216,8 @@ impl<P: Protocol> RunTree<P> {
         let shown = branches.iter().find(|branch| branch.id == current);
         let machine = shown.expect("the branch that is shown is among them").machine(protocol)?;
         let next_id = branches.iter().map(|branch| branch.id + 1).max().unwrap_or_default();
-        let (undo, redo) = (undo_history(&branches, current), Vec::new());
+        let undo = undo_history(&branches, current);
+        let redo = Vec::new();
         Ok(Self { branches, current, next_id, machine, undo, redo })
     }
 
@@ -294,7 +296,8 @@ impl<P: Protocol> RunTree<P> {
         &mut self,
         act: impl FnOnce(&mut Self) -> Result<(), RunError>,
     ) -> Result<(), RunError> {
-        let (here, next_id) = (self.here(), self.next_id);
+        let here = self.here();
+        let next_id = self.next_id;
         let done = act(self);
         match done {
             Ok(()) => self.push_undo(here),
@@ -338,7 +341,8 @@ impl<P: Protocol> RunTree<P> {
 
     /// Returns the whole run as a manual run, if it is one.
     fn manual_run(&mut self) -> Option<ManualRun> {
-        let (here, scenario) = (self.machine.step(), &self.current().scenario);
+        let here = self.machine.step();
+        let scenario = &self.current().scenario;
         let last = scenario.interventions.last().map_or(0, |last| last.step);
         self.machine.seek(last.max(self.machine.log().last()));
         let last = self.machine.log().last();
@@ -499,7 +503,8 @@ impl<P: Protocol> RunTree<P> {
         scenario: Scenario,
         checks: Vec<(u32, u16)>,
     ) {
-        let (id, parent) = (self.next_id, Some(self.current));
+        let id = self.next_id;
+        let parent = Some(self.current);
         self.next_id += 1;
         self.branches.push(Branch { id, parent, at, cause, scenario, known_steps: at, checks });
         self.current = id;
@@ -508,7 +513,8 @@ impl<P: Protocol> RunTree<P> {
 
     /// Saves the known length of the current branch before switching to another.
     fn save_known_steps(&mut self) {
-        let (current, known) = (self.current, self.machine.log().last());
+        let current = self.current;
+        let known = self.machine.log().last();
         if let Some(branch) = self.branches.iter_mut().find(|branch| branch.id == current) {
             branch.known_steps = known;
         }
@@ -609,7 +615,8 @@ impl<P: Protocol> RunTree<P> {
 
     /// Sets the note at the current step, and returns the old one.
     fn replace_note(&mut self, text: &str) -> String {
-        let (step, current) = (self.machine.step(), self.current);
+        let step = self.machine.step();
+        let current = self.current;
         let Some(branch) = self.branches.iter_mut().find(|branch| branch.id == current) else {
             return String::new();
         };

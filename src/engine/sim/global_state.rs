@@ -40,7 +40,8 @@ impl<'a, P: Process> LocalState<'a, P> {
 impl<P: Process> ProcessState<P> {
     pub fn local_state(&self) -> LocalState<'_, P> {
         let Self { process, stable, status, .. } = self;
-        let (is_byzantine, behaviour) = (self.byzantine.is_some(), self.behaviour());
+        let is_byzantine = self.byzantine.is_some();
+        let behaviour = self.behaviour();
         LocalState { process, stable, status: *status, is_byzantine, behaviour }
     }
 }

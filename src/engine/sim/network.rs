@@ -130,7 +130,8 @@ impl Network {
 
     /// Returns the links whose settings differ from the default.
     pub fn customized_links(&self) -> impl Iterator<Item = (ProcessId, ProcessId)> {
-        let (links, slow) = (self.links.keys(), self.link_extra_latency.keys());
+        let links = self.links.keys();
+        let slow = self.link_extra_latency.keys();
         links.chain(slow).chain(&self.cuts).copied()
     }
 

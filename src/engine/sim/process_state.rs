@@ -111,7 +111,8 @@ impl<P: Process> ProcessState<P> {
     pub fn perform(&mut self, effect: &Effect<P>) {
         match effect {
             Effect::SetTimer { timer, .. } => {
-                let (timer, due) = (*timer, Time(0));
+                let timer = *timer;
+                let due = Time(0);
                 self.insert_timer(PendingTimer { timer, nth: 0, due, ticket: 0, origin: 0 });
             }
             Effect::CancelTimer(timer) => {

@@ -83,7 +83,8 @@ impl DrawnHistory {
         let TypedHistory::Register(history) = &record.operations else { return Vec::new() };
         let view = |zone: Zone| {
             let value = self.operations[zone.operation].value.clone();
-            let (from, to) = (zone.from.unwrap_or_default() as u32, zone.to as u32);
+            let from = zone.from.unwrap_or_default() as u32;
+            let to = zone.to as u32;
             let told = say!(
                 language,
                 "{value} had to be current from {from} to {to}.",
@@ -115,7 +116,8 @@ impl DrawnHistory {
                 (VerdictStatus::Violated, why, vec![index as u32])
             }
             Some(OrderFlaw::Program([later, first])) => {
-                let (later, first) = (describe(later), describe(first));
+                let later = describe(later);
+                let first = describe(first);
                 let why = say!(
                     language,
                     "The same client did it the other way round: {first}, and then {later}.",
@@ -132,7 +134,8 @@ impl DrawnHistory {
                 (VerdictStatus::Pending, why, Vec::new())
             }
             Some(OrderFlaw::RealTime([later, first])) => {
-                let (later, first) = (describe(later), describe(first));
+                let later = describe(later);
+                let first = describe(first);
                 let why = say!(
                     language,
                     "It explains every answer, so the history is sequentially consistent. But it is not the order of real time: {first}, and only later {later}.",
@@ -149,7 +152,8 @@ impl DrawnHistory {
                 (VerdictStatus::Holds, why, Vec::new())
             }
         };
-        let (name, title) = (PROPOSED.0.to_owned(), PROPOSED.1.say(language).to_owned());
+        let name = PROPOSED.0.to_owned();
+        let title = PROPOSED.1.say(language).to_owned();
         ConsistencyVerdictView { name, title, status, why, order: self.order.clone(), conflict }
     }
 
@@ -205,7 +209,8 @@ fn operation<A>(one: &OperationView, action: A) -> Operation<A> {
 }
 
 fn register_operation(one: &OperationView) -> Operation<RegisterAction> {
-    let (it, is_known) = (value(&one.value), one.end.is_some());
+    let it = value(&one.value);
+    let is_known = one.end.is_some();
     let action = match one.deed {
         OperationKind::Write => RegisterAction::Write(it),
         OperationKind::Append => {

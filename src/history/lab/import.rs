@@ -31,7 +31,8 @@ impl ImportedHistory {
     }
 
     pub fn about(&self, language: Language) -> String {
-        let (all, shown) = (group_digits(self.record.len() as u64), self.drawn.len());
+        let all = group_digits(self.record.len() as u64);
+        let shown = self.drawn.len();
         match &self.verdicts[0] {
             _ if self.drawn.len() == self.record.len() => {
                 say!(language, "All {all} operations of the file.", "文件中的全部 {all} 个操作。")
@@ -347,7 +348,8 @@ impl ValueMapping {
             }
             Self::Parts(parts) => {
                 let Value::Text(text) = value else { return None };
-                let (mut rest, mut letters) = (&**text, String::new());
+                let mut rest = &**text;
+                let mut letters = String::new();
                 while !rest.is_empty() {
                     let starts = |part: &Value| matches!(part, Value::Text(part) if rest.starts_with(&**part));
                     // The parts are sorted, so the last match is the longest.

@@ -132,7 +132,8 @@ impl DrawnHistory {
             return Err(HistoryEditorError::Mixed);
         }
         if let Some([one, other]) = self.find_overlap() {
-            let (client, both) = (self.operations[one].client, [one, other]);
+            let client = self.operations[one].client;
+            let both = [one, other];
             let both = both.map(|index| (0, self.operations[index].text()));
             return Err(HistoryError::Overlap { client: client.to_string(), both }.into());
         }
@@ -149,7 +150,8 @@ impl DrawnHistory {
         let mut all: Vec<usize> = (0..self.operations.len()).collect();
         all.sort_by_key(key);
         let overlaps = |pair: &&[usize]| {
-            let (one, other) = (&self.operations[pair[0]], &self.operations[pair[1]]);
+            let one = &self.operations[pair[0]];
+            let other = &self.operations[pair[1]];
             one.client == other.client && one.end.is_some_and(|end| end > other.start)
         };
         all.windows(2).find(overlaps).map(|pair| [pair[0], pair[1]])
@@ -165,7 +167,8 @@ impl DrawnHistory {
         let mut taken: Vec<(u32, u32)> =
             others.map(|(_, one)| (one.start, one.end.unwrap_or(one.start))).collect();
         taken.sort_unstable();
-        let (mut start, mut end) = (now.start, now.end);
+        let mut start = now.start;
+        let mut end = now.end;
         let previous = previous.filter(|previous| previous.client == now.client);
         if previous.is_some_and(|previous| previous.start == start && previous.end != end) {
             let next = taken.iter().find(|(from, _)| *from > start);
@@ -208,8 +211,10 @@ impl HistoryEditor {
     /// # Errors
     /// Returns an error if the link is malformed or the history is invalid.
     pub fn of_fragment(fragment: &LinkFragment) -> Result<Self, HistoryEditorError> {
-        let (mut name, mut operations, mut initial, mut order) =
-            (None, None, DEFAULT_INITIAL, Vec::new());
+        let mut name = None;
+        let mut operations = None;
+        let mut initial = DEFAULT_INITIAL;
+        let mut order = Vec::new();
         for (key, value) in fragment.fields() {
             match key {
                 "name" => name = Some(bivalent_wire::fragment::scenario_name(value)?),
@@ -432,7 +437,8 @@ impl HistoryEditor {
 
     /// Returns the status of each consistency model by name, for evaluating conditions.
     pub fn statuses(&self) -> Vec<(String, VerdictStatus)> {
-        let (record, language) = (self.current.record(), Language::English);
+        let record = self.current.record();
+        let language = Language::English;
         let verdicts = self.verdicts(&record, language).into_iter();
         verdicts
             .chain(self.current.weak_verdicts(&record, language))

@@ -80,7 +80,8 @@ impl Interpreter<'_> {
         at: SourceLocation,
     ) -> EvalResult<()> {
         let items = self.items_of(value, at)?;
-        let (count, given) = (names.len(), items.len());
+        let count = names.len();
+        let given = items.len();
         if count != given {
             let value = value.brief();
             return Err(diagnostic!(

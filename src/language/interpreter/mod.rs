@@ -348,7 +348,8 @@ impl<'a> Interpreter<'a> {
                 None => Err(unassigned_error(it.at)),
             },
             ExpressionKind::Operation(operator) => {
-                let (left, right) = (self.evaluate(&it.parts[0])?, self.evaluate(&it.parts[1])?);
+                let left = self.evaluate(&it.parts[0])?;
+                let right = self.evaluate(&it.parts[1])?;
                 self.operate(*operator, left, right, it.at)
             }
             _ => self.evaluate_compound(it),
@@ -356,7 +357,8 @@ impl<'a> Interpreter<'a> {
     }
 
     fn evaluate_compound(&mut self, it: &Expression) -> EvalResult<Value> {
-        let (at, parts) = (it.at, &it.parts);
+        let at = it.at;
+        let parts = &it.parts;
         match &it.kind {
             ExpressionKind::And | ExpressionKind::Or => {
                 let left = self.evaluate(&parts[0])?;
@@ -374,7 +376,8 @@ impl<'a> Interpreter<'a> {
             }
             ExpressionKind::Comparisons(operators) => self.compare(operators, parts),
             ExpressionKind::Subscript => {
-                let (value, key) = (self.evaluate(&parts[0])?, self.evaluate(&parts[1])?);
+                let value = self.evaluate(&parts[0])?;
+                let key = self.evaluate(&parts[1])?;
                 assign::item(&value, &key, at)
             }
             ExpressionKind::Slice => self.slice(parts, at),
@@ -389,7 +392,8 @@ impl<'a> Interpreter<'a> {
             }
             ExpressionKind::Call(function) => {
                 let arguments = self.evaluate_all(parts)?;
-                let (program, line) = (self.program, self.line);
+                let program = self.program;
+                let line = self.line;
                 let value = self.call(&program.functions[usize::from(*function)], arguments)?;
                 self.line = line;
                 Ok(value)

@@ -111,9 +111,11 @@ impl Interpreter<'_> {
     /// `log[from:to]`
     pub(super) fn slice(&mut self, parts: &[Expression], at: SourceLocation) -> EvalResult<Value> {
         let value = self.evaluate(&parts[0])?;
-        let (from, to) = (self.evaluate(&parts[1])?, self.evaluate(&parts[2])?);
+        let from = self.evaluate(&parts[1])?;
+        let to = self.evaluate(&parts[2])?;
         let length = value.length().unwrap_or(0);
-        let (from, to) = (bound(&from, 0, length, at)?, bound(&to, length, length, at)?);
+        let from = bound(&from, 0, length, at)?;
+        let to = bound(&to, length, length, at)?;
         let to = to.max(from);
         self.spend((to - from) as u32, at)?;
         match &value {

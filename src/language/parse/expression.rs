@@ -128,7 +128,9 @@ impl<'a> Parser<'a> {
 
     /// Parses `a < b`, or a chain `a < b <= c`.
     fn comparisons(&mut self, left: Expression) -> ParseResult<Expression> {
-        let (at, mut operators, mut parts) = (left.at, Vec::new(), vec![left]);
+        let at = left.at;
+        let mut operators = Vec::new();
+        let mut parts = vec![left];
         while let Some((Infix::Operator(operator), COMPARISON, length)) = self.infix() {
             self.next += length;
             operators.push(operator);
@@ -244,7 +246,8 @@ impl<'a> Parser<'a> {
     }
 
     fn atom(&mut self) -> ParseResult<Expression> {
-        let (at, token) = (self.at(), self.token());
+        let at = self.at();
+        let token = self.token();
         let missing = || diagnostic!(at, "Here a value is missing.", "这里缺少一个值。");
         if matches!(token, Token::Newline | Token::Indent | Token::Dedent) {
             return Err(missing());
@@ -349,7 +352,9 @@ impl<'a> Parser<'a> {
     /// Parses a value, a dict entry or a comprehension. The flag is true for a dict entry.
     fn element(&mut self, is_braced: bool) -> ParseResult<(Expression, bool)> {
         let Some(index) = self.find_for() else { return self.entry(is_braced) };
-        let (at, start, known) = (self.at(), self.next, self.locals.len());
+        let at = self.at();
+        let start = self.next;
+        let known = self.locals.len();
         // Parse the element last, once its variables are in scope.
         self.next = index + 1;
         let variables = self.loop_variables(true)?;
@@ -453,7 +458,8 @@ impl<'a> Parser<'a> {
 
     /// Parses an f-string into literal pieces and embedded expressions.
     fn f_string(&mut self, text: &'a str, at: SourceLocation) -> ParseResult<Expression> {
-        let (mut pieces, mut rest) = (Vec::new(), text);
+        let mut pieces = Vec::new();
+        let mut rest = text;
         while let Some((before, after)) = rest.split_once('{') {
             let Some((inner, end)) = after.split_once('}') else {
                 return Err(diagnostic!(
@@ -479,7 +485,8 @@ impl<'a> Parser<'a> {
     ) -> ParseResult<Expression> {
         let tokens = tokenize_fragment(text, at)?;
         let outer = std::mem::replace(&mut self.tokens, tokens);
-        let (next, equals) = (std::mem::take(&mut self.next), std::mem::take(&mut self.equals));
+        let next = std::mem::take(&mut self.next);
+        let equals = std::mem::take(&mut self.equals);
         let value = self.nested(Self::expression_to_end);
         (self.tokens, self.next, self.equals) = (outer, next, equals);
         value

@@ -159,7 +159,8 @@ impl<'a> Parser<'a> {
             let storage = if index < 5 { Storage::Memory } else { Storage::Disk };
             self.declare_variable(name, SourceLocation::default(), storage);
         }
-        let (mut depth, mut is_first) = (0, true);
+        let mut depth = 0;
+        let mut is_first = true;
         for index in 0..self.tokens.len() {
             let (token, at) = self.tokens[index];
             let after = self.tokens.get(index + 1).map(|(token, _)| *token);
@@ -241,7 +242,8 @@ impl<'a> Parser<'a> {
             self.output.diagnostics.push(why);
         }
         self.reject_misspelt();
-        let (locals, height) = (self.locals.len(), self.height);
+        let locals = self.locals.len();
+        let height = self.height;
         let name = name.to_owned();
         self.output.functions[index] = Function { name, at, parameters, locals, body, height };
     }
@@ -250,7 +252,8 @@ impl<'a> Parser<'a> {
     fn reject_misspelt(&mut self) {
         for local in self.locals.iter().filter(|local| !local.is_read) {
             if let Some(other) = similar_name(&local.name, self.variables.keys().copied()) {
-                let (name, hint) = (&local.name, Suggestion(Some(other)));
+                let name = &local.name;
+                let hint = Suggestion(Some(other));
                 self.output.diagnostics.push(diagnostic!(
                     local.at,
                     "Nobody reads `{name}`.{hint}",
@@ -313,7 +316,8 @@ impl<'a> Parser<'a> {
             ));
         }
         let body = vec![Statement { at, kind: StatementKind::Return(value) }];
-        let (locals, height) = (self.locals.len(), self.height);
+        let locals = self.locals.len();
+        let height = self.height;
         let initializer = Function { at, locals, body, height, ..Function::default() };
         let name = name.to_owned();
         self.output.variables[index] =

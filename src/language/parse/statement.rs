@@ -79,7 +79,8 @@ impl<'a> Parser<'a> {
     /// True if an `else` follows at the same indentation, so that the lines before it were meant as
     /// a block.
     fn has_else_at_same_level(&self) -> bool {
-        let (mut depth, mut is_first) = (0, true);
+        let mut depth = 0;
+        let mut is_first = true;
         for (token, _) in self.tokens.iter().skip(self.next) {
             match token {
                 Token::Indent => depth += 1,
@@ -156,7 +157,8 @@ impl<'a> Parser<'a> {
 
     /// Parses an `if` with its `elif` and `else` branches.
     fn branches(&mut self) -> StatementKind {
-        let (mut branches, mut word) = (Vec::new(), "if");
+        let mut branches = Vec::new();
+        let mut word = "if";
         while self.is(word) {
             let at = self.at();
             self.next += 1;

@@ -121,7 +121,8 @@ fn commits_one_log(source: &str, committed: &mut usize) -> bool {
 
 #[test]
 fn raft_log_is_safe_only_with_persistence_and_the_election_restriction() {
-    let (raft, mut committed) = (source("raft_log"), 0);
+    let raft = source("raft_log");
+    let mut committed = 0;
     assert!(commits_one_log(&raft, &mut committed) && committed > 1000, "{committed}");
     for rule in ["voted_for: disk", "term: disk", "log: disk", " and theirs >= newest()"] {
         let broken =

@@ -139,11 +139,14 @@ impl Environment {
         (before, after): (&ProcessState<P>, &ProcessState<P>),
         effects: &[Effect<P>],
     ) -> Vec<MidStepCrash<P>> {
-        let (mut all, mut partial, mut has_visible_effect) = (Vec::new(), before.clone(), false);
+        let mut all = Vec::new();
+        let mut partial = before.clone();
+        let mut has_visible_effect = false;
         for (done, effect) in effects.iter().enumerate() {
             let is_change = matches!(effect, Effect::Persist(disk) if *disk != partial.stable);
             if has_visible_effect && is_change {
-                let (mut state, mut effects) = (partial.clone(), effects[..done].to_vec());
+                let mut state = partial.clone();
+                let mut effects = effects[..done].to_vec();
                 state.process.interrupted(&after.process);
                 effects.extend(self.reboot(p, &mut state));
                 all.push(MidStepCrash { effects_done: done as u32, state, effects });

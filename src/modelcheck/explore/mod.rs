@@ -144,7 +144,8 @@ impl CounterexampleTrace {
 
     /// Returns a sentence that names the violated property and the length of the trace.
     pub fn describe(&self, language: Language) -> String {
-        let (title, steps) = (self.property.1.say(language), self.trace.len());
+        let title = self.property.1.say(language);
+        let steps = self.trace.len();
         match steps {
             1 => say!(
                 language,
@@ -248,9 +249,10 @@ impl<P: Protocol> ModelChecker<P> {
     /// Enables client requests at any time, which only random searches support. With `is_sample`,
     /// only a sample of the request kinds is used; that works better for most searches.
     pub fn with_client_requests(mut self, is_sample: bool) -> Self {
-        let (protocol, n) =
-            (self.start.protocol(), self.start.engine().configuration().processes());
-        let (all, seed) = (ClientRequests::of(protocol, n), self.model.seed.unwrap_or_default());
+        let protocol = self.start.protocol();
+        let n = self.start.engine().configuration().processes();
+        let all = ClientRequests::of(protocol, n);
+        let seed = self.model.seed.unwrap_or_default();
         self.model.requests = if is_sample { all.sampled(seed) } else { all };
         self
     }
@@ -319,7 +321,8 @@ impl<P: Protocol> ModelChecker<P> {
     /// Restarts the search with these reductions. Does nothing if computing them would take more
     /// than `max_calls` calls of the protocol.
     pub fn reduce(&mut self, reductions: Reductions, max_calls: usize) {
-        let (model, tables) = (&mut self.model, &mut self.tables);
+        let model = &mut self.model;
+        let tables = &mut self.tables;
         let Some(closure) =
             tables.reachable_set(model, &self.initial_state, self.budget, max_calls)
         else {

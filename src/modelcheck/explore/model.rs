@@ -271,7 +271,8 @@ impl<P: Process> ProtocolModel<P> {
         if self.budget.timeouts == 0 && self.environment.target != TargetKind::Nontermination {
             state.slot.timers.retain(|pending| P::is_routine_timer(pending.timer));
         }
-        let (process, is_byzantine) = (state.process.0, state.slot.byzantine.is_some());
+        let process = state.process.0;
+        let is_byzantine = state.slot.byzantine.is_some();
         self.states.intern(state, |weight| tables.add_state(weight, process, is_byzantine))
     }
 
@@ -353,7 +354,8 @@ impl<P: Process> ProtocolModel<P> {
         if matches!(kind, TransitionKind::Receive | TransitionKind::Fire(_)) {
             let crashes = cost.crashes + 1;
             if self.budget.crashes > 0 && self.can_reboot(state.process) {
-                let (torn, cost) = ((state, &completed), FaultCounts { crashes, ..cost });
+                let torn = (state, &completed);
+                let cost = FaultCounts { crashes, ..cost };
                 all.extend(self.crash_outcomes(tables, torn, kind, &effects, cost));
             }
             if self.budget.byzantine > 0
@@ -381,7 +383,8 @@ impl<P: Process> ProtocolModel<P> {
         mut effects: Vec<Effect<P>>,
         cost: FaultCounts,
     ) -> Vec<StepOutcome> {
-        let (me, mut all) = (state.process, Vec::new());
+        let me = state.process;
+        let mut all = Vec::new();
         if state.slot.behaviour().is_none() {
             effects.extend(self.environment.step(
                 me,
@@ -469,7 +472,8 @@ impl<P: Process> ProtocolModel<P> {
         effects: &[Effect<P>],
         cost: FaultCounts,
     ) -> StepOutcome {
-        let (process, mut sent) = (state.process, Vec::new());
+        let process = state.process;
+        let mut sent = Vec::new();
         for effect in effects {
             match effect {
                 Effect::Send { to, message, .. } => {
@@ -593,10 +597,8 @@ impl<P: Process> Model for ProtocolModel<P> {
 
     fn observation(&self, transition: Id) -> u64 {
         let Transition { process, outputs, after, .. } = self.transition(transition);
-        let (slot, is_byzantine) = (
-            self.states.values[*after as usize].slot.local_state(),
-            self.transition(transition).is_byzantine(),
-        );
+        let slot = self.states.values[*after as usize].slot.local_state();
+        let is_byzantine = self.transition(transition).is_byzantine();
         let relevant: Vec<_> =
             self.monitor_states[0].iter().map(|one| one.input_digest(outputs, slot)).collect();
         let is_silent = !is_byzantine && relevant.iter().all(Option::is_none);

@@ -174,7 +174,8 @@ impl<'a, P: Process> Rollout<'a, P> {
         let may_crash =
             may_crash && self.remaining_budget.crashes > 0 && self.environment.can_reboot(p);
         let before = may_crash.then(|| Rc::clone(&self.process_states[p.0 as usize]));
-        let (mut effects, mut crashed_after) = (self.react(p, &move_kind), None);
+        let mut effects = self.react(p, &move_kind);
+        let mut crashed_after = None;
         let tear = |before: Rc<ProcessState<P>>| {
             self.environment.mid_step_crashes(p, (&before, self.process_state(p)), &effects).pop()
         };

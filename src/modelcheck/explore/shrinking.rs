@@ -62,7 +62,8 @@ struct Shrinker<P: Process> {
 impl<P: Process> Shrinker<P> {
     /// Tries to remove `size` consecutive moves, at successive positions.
     fn try_removing_chunks(&mut self, start: &Rollout<'_, P>, size: usize) {
-        let (mut rollout, mut from) = (start.clone(), 0);
+        let mut rollout = start.clone();
+        let mut from = 0;
         while from + size < self.trace.len() && self.tried < MAX_SHRINK_MOVES {
             if !self.try_subset(&rollout, |nth, _| nth >= from + size) {
                 let to = from + size.div_ceil(4);
@@ -100,7 +101,8 @@ impl<P: Process> Shrinker<P> {
 fn apply_similar<P: Process>(rollout: &mut Rollout<'_, P>, one: &Move<P>) -> Option<u64> {
     let p = one.process;
     rollout.remaining_budget.checked_sub(rollout.cost(p, &one.kind))?;
-    let (slot, is_ready) = (rollout.process_state(p), rollout.is_ready(p));
+    let slot = rollout.process_state(p);
+    let is_ready = rollout.is_ready(p);
     let is_possible = match &one.kind {
         MoveKind::Receive { .. } | MoveKind::ClientRequest(_) => is_ready,
         MoveKind::Fire(timer) => is_ready && slot.timers.iter().any(|it| it.timer == *timer),
@@ -152,7 +154,8 @@ fn forge<P: Process>(
         .iter()
         .find_map(|to| closest_message(rollout, (byzantine, *to), &forgery.original))?
         .message;
-    let (original, to) = (original.clone(), ProcessSet::from_iter(forgery.to.iter().copied()));
+    let original = original.clone();
+    let to = ProcessSet::from_iter(forgery.to.iter().copied());
     let forged = rollout.forged_message(byzantine, &original, (forgery.field, forgery.value))?;
     let to = rollout.forge((byzantine, to), &original, &forged).iter().map(|it| it.to).collect();
     Some(Forgery { original, to, ..*forgery })

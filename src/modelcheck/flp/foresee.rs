@@ -23,7 +23,8 @@ pub(super) fn has_decided(run: &OpenRun) -> bool {
 /// Estimates the valence: the value decided for each choice of a process to pause from now on. With
 /// `advise`, also suggests a choice that keeps the run undecided.
 pub fn foresee(run: &OpenRun, advise: bool) -> ValenceView {
-    let (protocol, engine) = (run.protocol(), run.tree().machine().engine());
+    let protocol = run.protocol();
+    let engine = run.tree().machine().engine();
     let processes = engine.configuration().processes();
     let events = recent_events(run, u32::MAX, Language::English);
     let rounds = fair_rounds(processes, &events);

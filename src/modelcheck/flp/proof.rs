@@ -117,7 +117,8 @@ struct PendingEvent<P: Process> {
 fn pending_events<P: Process>(engine: &Engine<P>) -> Vec<PendingEvent<P>> {
     let configuration = engine.configuration();
     let messages = configuration.buffer.iter().map(|(key, envelope)| {
-        let (since, id) = (engine.delivery(key).origin, envelope.id);
+        let since = engine.delivery(key).origin;
+        let id = envelope.id;
         PendingEvent { since, at: envelope.to, from: id.from, action: Action::Deliver(id) }
     });
     let timers = configuration.ids().flat_map(|p| {
@@ -170,8 +171,8 @@ fn run_to_decision<P: ProtocolText>(
     silent: ProcessId,
     DeliveryOrder { first, newest }: DeliveryOrder,
 ) -> Option<DecidingRun<P::Process>> {
-    let (mut engine, mut observer) =
-        (engine.clone(), DecisionObserver::new(protocol, u32::MAX / 2));
+    let mut engine = engine.clone();
+    let mut observer = DecisionObserver::new(protocol, u32::MAX / 2);
     let mut trace = Vec::new();
     for _ in 0..MAX_STEPS_TO_DECISION {
         let others = pending_events(&engine).into_iter().filter(|one| one.at != silent);
@@ -200,12 +201,12 @@ impl<P: ProtocolText> FlpAdversary<P> {
     /// # Errors
     /// Returns the game's status if no bivalent configuration is found.
     pub fn new(protocol: &P, start: &Engine<P::Process>) -> Result<Self, GameStatus> {
-        let (mut engine, mut observer) =
-            (start.clone(), DecisionObserver::new(protocol, u32::MAX / 4));
+        let mut engine = start.clone();
+        let mut observer = DecisionObserver::new(protocol, u32::MAX / 4);
         engine.intervene(Action::SetSchedule(Schedule::Asynchronous), &mut observer);
         let ids: Vec<ProcessId> = engine.configuration().ids().collect();
-        let (mut status, mut settled) =
-            (GameStatus::Bivalent, Vec::<(ProcessId, DecidingRun<P::Process>)>::new());
+        let mut status = GameStatus::Bivalent;
+        let mut settled = Vec::<(ProcessId, DecidingRun<P::Process>)>::new();
         for &silent in &ids {
             let mut found = deciding_runs(protocol, &engine, silent);
             let Some(one) = found.next() else {
@@ -224,7 +225,8 @@ impl<P: ProtocolText> FlpAdversary<P> {
             // The outcome depends on which process is silent, so the run to the other value passes
             // through a bivalent configuration.
             Some((_, other)) if status == GameStatus::Bivalent => {
-                let (runs, game) = ([one, other], GameRecord::new(ids.len()));
+                let runs = [one, other];
+                let game = GameRecord::new(ids.len());
                 let mut proof = Self { engine, observer, silent, runs, game };
                 proof.trace_to_bivalent(silent)?.into_iter().for_each(|action| proof.apply(action));
                 Ok(proof)
@@ -288,7 +290,8 @@ impl<P: ProtocolText> FlpAdversary<P> {
             let run = without(&configurations[middle])?;
             if run.value == low.1.value { low = (middle, run) } else { high = (middle, run) }
         }
-        let (step, before) = (&other.trace[low.0], &configurations[low.0]);
+        let step = &other.trace[low.0];
+        let before = &configurations[low.0];
         // A step of `p` leaves the runs without `p` valid. A step of another process becomes the
         // first step of such a run.
         let is_own = pending_events(before).iter().any(|one| one.action == *step && one.at == p);

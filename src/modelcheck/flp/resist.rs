@@ -36,7 +36,8 @@ pub fn resist(run: &OpenRun, stages: u32, language: Language) -> Result<Adversar
     if has_decided(run) {
         return Err(DECIDED);
     }
-    let (protocol, engine) = (run.protocol(), run.tree().machine().engine());
+    let protocol = run.protocol();
+    let engine = run.tree().machine().engine();
     if protocol.info().is_store
         && Valence::of(protocol, engine).0.iter().all(|future| future.value.is_none())
     {

@@ -62,7 +62,8 @@ fn first_decision<P: ProtocolText>(
     engine: &Engine<P::Process>,
     silent: SilentProcess,
 ) -> Option<Value> {
-    let (mut run, mut observer) = (engine.clone(), DecisionObserver::new(protocol, 0));
+    let mut run = engine.clone();
+    let mut observer = DecisionObserver::new(protocol, 0);
     pause_only(engine, silent).into_iter().for_each(|action| run.intervene(action, &mut observer));
     let mut steps = (0..MAX_STEPS_TO_DECISION)
         .map_while(|_| run.step(&mut observer).then_some(observer.decided));
@@ -104,7 +105,8 @@ pub fn suggest_silent_process<P: ProtocolText>(
     more: u32,
 ) -> Option<SilentProcess> {
     silent_choices(engine).find(|silent| {
-        let (mut run, mut observer) = (engine.clone(), DecisionObserver::new(protocol, 0));
+        let mut run = engine.clone();
+        let mut observer = DecisionObserver::new(protocol, 0);
         pause_only(engine, *silent)
             .into_iter()
             .for_each(|action| run.intervene(action, &mut observer));

@@ -36,7 +36,9 @@ pub fn CopyField(props: &CopyFieldProps) -> Html {
     let field = use_node_ref();
     let outcome = use_state_eq(|| None::<Phrase>);
     let onclick = {
-        let (field, text, outcome) = (field.clone(), text.clone(), outcome.setter());
+        let field = field.clone();
+        let text = text.clone();
+        let outcome = outcome.setter();
         Callback::from(move |_: MouseEvent| {
             select(&field);
             let outcome = outcome.clone();

@@ -35,7 +35,8 @@ pub fn Dialog(props: &DialogProps) -> Html {
         }
     });
     let onclick = {
-        let (node, onclose) = (node.clone(), props.onclose.clone());
+        let node = node.clone();
+        let onclose = props.onclose.clone();
         Callback::from(move |event: MouseEvent| {
             // A click on the backdrop targets the dialog itself, and a click on the content targets
             // a child.

@@ -28,7 +28,10 @@ pub struct DividerProps {
 /// A divider that is moved with the pointer or the arrow keys. A double click or Enter resets it.
 #[component]
 pub fn Divider(props: &DividerProps) -> Html {
-    let (name, usual, low, high) = (props.name, props.usual, props.low, props.high);
+    let name = props.name;
+    let usual = props.usual;
+    let low = props.low;
+    let high = props.high;
     let position = use_state_eq(|| saved_position(name).unwrap_or(usual).clamp(low, high));
     let is_dragging = use_mut_ref(|| false);
     use_effect_with((props.room.clone(), *position), move |(room, position)| {
@@ -58,7 +61,9 @@ pub fn Divider(props: &DividerProps) -> Html {
         })
     };
     let onpointermove = {
-        let (is_dragging, room, put) = (is_dragging.clone(), props.room.clone(), put.clone());
+        let is_dragging = is_dragging.clone();
+        let room = props.room.clone();
+        let put = put.clone();
         Callback::from(move |event: PointerEvent| {
             if let (true, Some(at)) =
                 (*is_dragging.borrow(), pointer_percent(&room, &event, upright))
@@ -68,7 +73,8 @@ pub fn Divider(props: &DividerProps) -> Html {
         })
     };
     let onpointerup = {
-        let (room, put) = (props.room.clone(), put.clone());
+        let room = props.room.clone();
+        let put = put.clone();
         Callback::from(move |event: PointerEvent| {
             if let (true, Some(at)) =
                 (is_dragging.replace(false), pointer_percent(&room, &event, upright))
@@ -81,7 +87,8 @@ pub fn Divider(props: &DividerProps) -> Html {
         let put = put.clone();
         Callback::from(move |_: MouseEvent| put(usual, true))
     };
-    let (at, onkeydown) = (*position, put);
+    let at = *position;
+    let onkeydown = put;
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let distance = if event.shift_key() { 10 * KEY_STEP_PERCENT } else { KEY_STEP_PERCENT };
         let to = match event.key().as_str() {

@@ -10,7 +10,8 @@ use yew::prelude::*;
 /// changed.
 #[hook]
 pub fn use_field_value(value: impl Into<AttrValue>) -> NodeRef {
-    let (field, value) = (use_node_ref(), value.into());
+    let field = use_node_ref();
+    let value = value.into();
     let filled = use_mut_ref(|| None::<(Node, AttrValue)>);
     use_effect({
         let field = field.clone();

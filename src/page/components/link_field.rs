@@ -25,7 +25,8 @@ pub fn LinkField(props: &LinkFieldProps) -> Html {
     let LinkFieldProps { title, address } = props;
     let language = use_page().language;
     let hand_over = {
-        let (title, address) = (title.clone(), address.clone());
+        let title = title.clone();
+        let address = address.clone();
         Callback::from(move |_: MouseEvent| browser::share_url(&title, &address))
     };
     html! {

@@ -59,7 +59,8 @@ pub fn use_condition_results(
     let page = use_page();
     let judged = use_state_eq(Vec::<ConditionResult>::new);
     use_effect_with((link, conditions), {
-        let (session, judged) = (page.session, judged.setter());
+        let session = page.session;
+        let judged = judged.setter();
         move |(link, conditions)| {
             if link.is_some() && !conditions.is_empty() {
                 let conditions = conditions.clone();

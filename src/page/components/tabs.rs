@@ -20,7 +20,9 @@ pub struct TabsProps {
 pub fn Tabs(props: &TabsProps) -> Html {
     let row = use_node_ref();
     let onkeydown = {
-        let (row, open, count) = (row.clone(), props.open, props.words.len());
+        let row = row.clone();
+        let open = props.open;
+        let count = props.words.len();
         let onopen = props.onopen.clone();
         Callback::from(move |event: KeyboardEvent| {
             let to = match event.key().as_str() {

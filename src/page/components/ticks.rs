@@ -12,7 +12,8 @@ pub fn process_checkbox(
     process: u32,
     name: &str,
 ) -> Html {
-    let (checked, ticked) = (ticked.contains(&process), ticked.clone());
+    let checked = ticked.contains(&process);
+    let ticked = ticked.clone();
     let onchange = Callback::from(move |_: Event| {
         let mut now = (*ticked).clone();
         if !now.remove(&process) {

@@ -98,7 +98,8 @@ fn exercise(
 ) -> Html {
     let language = page.language;
     let ExerciseView { name, title, text, minutes, link, .. } = exercise;
-    let (session, opened) = (page.session.clone(), exercise.clone());
+    let session = page.session.clone();
+    let opened = exercise.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         progress::migrate_exercise(&opened);
         browser::leave_dialog();
@@ -107,7 +108,8 @@ fn exercise(
     });
     let is_on = composed.tasks.contains(link);
     let ontick = {
-        let (composed, link) = (composed.clone(), link.clone());
+        let composed = composed.clone();
+        let link = link.clone();
         onchange.reform(move |_: Event| composed.clone().toggle(&link))
     };
     let label = say!(language, "Put on your sheet: {title}", "加入你的练习：{title}");
@@ -148,7 +150,9 @@ fn WorksheetEditor(props: &WorksheetEditorProps) -> Html {
     };
     let count = composed.tasks.len();
     let task = |(index, link): (usize, &String)| {
-        let (up, gone, removed) = (composed.clone(), composed.clone(), link.clone());
+        let up = composed.clone();
+        let gone = composed.clone();
+        let removed = link.clone();
         let onup = onchange.reform(move |()| up.clone().move_up(index));
         let onremove = onchange.reform(move |()| gone.clone().toggle(&removed));
         html! {
@@ -201,7 +205,8 @@ pub fn AddToWorksheet(props: &AddToWorksheetProps) -> Html {
     let composed = use_state_eq(WorksheetDraft::load);
     let is_on = composed.tasks.contains(&props.link);
     let onclick = {
-        let (composed, link) = (composed.clone(), props.link.clone());
+        let composed = composed.clone();
+        let link = props.link.clone();
         Callback::from(move |_: MouseEvent| {
             let now = WorksheetDraft::load().toggle(&link);
             now.save();
@@ -216,7 +221,8 @@ pub fn AddToWorksheet(props: &AddToWorksheetProps) -> Html {
 }
 
 fn toggle_label(language: Language, is_on: bool, count: usize) -> String {
-    let (lessons, exercises) = (texts::LESSONS.say(language), texts::EXERCISES.say(language));
+    let lessons = texts::LESSONS.say(language);
+    let exercises = texts::EXERCISES.say(language);
     match is_on {
         true => say!(
             language,

@@ -103,7 +103,8 @@ pub fn LessonPanel(props: &LessonPanelProps) -> Html {
     let onfinish = use_callback((), move |(), ()| again.force_update());
     // On a small screen the text can be maximized, and rarely used controls are hidden behind
     // "More".
-    let (tall, more) = (use_state_eq(|| false), use_state_eq(|| false));
+    let tall = use_state_eq(|| false);
+    let more = use_state_eq(|| false);
     let Some(lesson) = &props.reading.lesson else {
         return html! {
             <section class="panel lesson" aria-label={LESSON.say(language)}>
@@ -138,7 +139,8 @@ fn head(
         let state = state.clone();
         move || state.set(!*state)
     };
-    let (grow, unfold) = (toggle(tall), toggle(more));
+    let grow = toggle(tall);
+    let unfold = toggle(more);
     html! {
         <header class="lesson-head">
             <HomeLink />
@@ -218,9 +220,10 @@ const CHOSEN_SELECTOR: &str = ".answer[aria-pressed=true]";
 fn BeatText(props: &BeatProps) -> Html {
     let page = &use_page();
     let progress = use_state_eq(BeatProgress::default);
-    let (beat, beside) = (props.beat(), &props.beside);
-    let (explains, is_interactive) =
-        (props.shows_explanation(*progress), props.is_interactive(*progress));
+    let beat = props.beat();
+    let beside = &props.beside;
+    let explains = props.shows_explanation(*progress);
+    let is_interactive = props.is_interactive(*progress);
     let arrives = progress.started && beside.has_reached(beat);
     use_effect_with(arrives, {
         let progress = progress.clone();
@@ -261,7 +264,8 @@ fn BeatText(props: &BeatProps) -> Html {
         }
     });
     use_effect_with(props.is_completed(*progress), {
-        let (lesson, beat) = (props.lesson.id.clone(), beat.id.clone());
+        let lesson = props.lesson.id.clone();
+        let beat = beat.id.clone();
         let onfinish = props.onfinish.clone();
         move |through| {
             if *through {
@@ -333,8 +337,10 @@ impl BeatSections<'_> {
 
     /// Returns a callback that sets the progress and, if `runs` is true, plays the beat.
     fn press(&self, progress: BeatProgress, runs: bool) -> Callback<()> {
-        let (handle, session) = (self.progress.clone(), self.page.session.clone());
-        let (until, does) = (self.props.beat().until, self.props.beat().does.clone());
+        let handle = self.progress.clone();
+        let session = self.page.session.clone();
+        let until = self.props.beat().until;
+        let does = self.props.beat().does.clone();
         Callback::from(move |()| {
             handle.set(progress);
             if let Some(until) = until.filter(|_| runs) {
@@ -363,8 +369,9 @@ impl BeatSections<'_> {
         let progress = **self.progress;
         let answers = options.iter().map(|option| (markup(&option.text), option.right));
         let runs = self.press(BeatProgress { started: true, ..progress }, !progress.started);
-        let (session, lesson, beat) =
-            (self.page.session.clone(), self.props.lesson.clone(), self.props.place);
+        let session = self.page.session.clone();
+        let lesson = self.props.lesson.clone();
+        let beat = self.props.place;
         let onchoose = Callback::from(move |place| {
             lesson::answer(&session, &lesson, beat, Some(place));
             runs.emit(());
@@ -376,7 +383,8 @@ impl BeatSections<'_> {
 
     /// The button that starts the run, or skips to the beat's end while it plays.
     fn run(&self) -> Html {
-        let (progress, language) = (**self.progress, self.language());
+        let progress = **self.progress;
+        let language = self.language();
         let beat = self.props.beat();
         if progress.arrived || !advances_subject(beat) {
             return html! {};
@@ -402,7 +410,8 @@ impl BeatSections<'_> {
 
     /// The feedback for the chosen answer.
     fn feedback(&self) -> Html {
-        let (prediction, answer) = (&self.props.beat().prediction, self.props.answer);
+        let prediction = &self.props.beat().prediction;
+        let answer = self.props.answer;
         let option = prediction.as_ref().zip(answer).and_then(|(all, i)| all.options.get(i));
         let Some(AnswerOption { right, reveal, .. }) = option else { return html! {} };
         let verdict = if *right { RIGHT } else { WRONG }.say(self.language());
@@ -438,7 +447,8 @@ impl BeatSections<'_> {
 
     /// The first unmet goal, which stays visible on small screens.
     fn task_status(&self) -> Html {
-        let (props, progress) = (self.props, **self.progress);
+        let props = self.props;
+        let progress = **self.progress;
         let Some(task) = props.beat().task.as_ref().filter(|_| props.is_interactive(progress))
         else {
             return html! {};
@@ -461,10 +471,14 @@ impl BeatSections<'_> {
 
     /// The footer that navigates to other beats and, after the last, to the lesson list.
     fn footer(&self) -> Html {
-        let (language, props, progress) = (self.language(), self.props, **self.progress);
-        let (lesson, place) = (&props.lesson, props.place);
+        let language = self.language();
+        let props = self.props;
+        let progress = **self.progress;
+        let lesson = &props.lesson;
+        let place = props.place;
         let to = |to: usize| {
-            let (session, lesson) = (self.page.session.clone(), lesson.clone());
+            let session = self.page.session.clone();
+            let lesson = lesson.clone();
             move || {
                 lesson::go_to_beat(&session, &lesson, to);
                 browser::focus(BEAT_SELECTOR);
@@ -536,7 +550,8 @@ impl BeatSections<'_> {
     }
 
     fn task(&self, task: &LessonTask) -> Html {
-        let (progress, language) = (**self.progress, self.language());
+        let progress = **self.progress;
+        let language = self.language();
         let session = self.page.session.clone();
         let solution = task.solution.clone();
         let show = Callback::from(move |_: MouseEvent| session.demonstrate(&solution));
@@ -568,9 +583,11 @@ impl BeatSections<'_> {
     /// The buttons that restart the beat and that leave the lesson.
     fn exit_buttons(&self) -> Html {
         let language = self.language();
-        let (props, handle) = (self.props, self.progress.clone());
-        let (session, lesson, place) =
-            (self.page.session.clone(), props.lesson.clone(), props.place);
+        let props = self.props;
+        let handle = self.progress.clone();
+        let session = self.page.session.clone();
+        let lesson = props.lesson.clone();
+        let place = props.place;
         let again = Callback::from(move |_: MouseEvent| {
             handle.set(BeatProgress::default());
             lesson::answer(&session, &lesson, place, None);

@@ -139,7 +139,8 @@ fn TaskDiagram(props: &TaskDiagramProps) -> Html {
     let page = use_page();
     let source = use_state_eq(|| None::<AttrValue>);
     use_effect_with(props.link.clone(), {
-        let (session, source) = (page.session, source.setter());
+        let session = page.session;
+        let source = source.setter();
         move |link| {
             // The full drawing of a history lists its verdicts, which may give away the answer.
             let small = link.starts_with(HISTORY_PREFIX);

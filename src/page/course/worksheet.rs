@@ -43,14 +43,16 @@ struct WorksheetNavProps {
 #[component]
 fn WorksheetNav(props: &WorksheetNavProps) -> Html {
     let page = &use_page();
-    let (language, working) = (page.language, &props.working);
+    let language = page.language;
+    let working = &props.working;
     use_effect_with(page.session.clone(), |session| {
         let session = session.clone();
         browser::listen("storage", move |_| session.dispatch(CourseAction::ReloadProgress))
     });
     let is_saved = *use_memo(working.clone(), |_| browser::is_embedded() || progress::is_saved());
     let turn = |index: usize| {
-        let (session, working) = (page.session.clone(), working.clone());
+        let session = page.session.clone();
+        let working = working.clone();
         Callback::from(move |_: MouseEvent| {
             let mut working = working.clone();
             working.go_to(index);
@@ -58,7 +60,8 @@ fn WorksheetNav(props: &WorksheetNavProps) -> Html {
             session.open_single(working.task(), false);
         })
     };
-    let (count, done) = (working.worksheet.tasks.len(), working.solutions.len());
+    let count = working.worksheet.tasks.len();
+    let done = working.solutions.len();
     let step = |index: usize| {
         let number = index + 1;
         let is_done = working.solutions.contains_key(&index);

@@ -22,7 +22,8 @@ pub fn bug_scenario<'a>(
 
 /// Describes what triggers a seeded bug, with a button that opens its scenario.
 pub fn bug_scenario_hint(page: &PageContext, scenario: &ScenarioView) -> Html {
-    let (session, link) = (page.session.clone(), scenario.link.clone());
+    let session = page.session.clone();
+    let link = scenario.link.clone();
     let onclick = Callback::from(move |_: MouseEvent| scenarios::open_scenario(&session, &link));
     let ScenarioView { title, about, .. } = scenario;
     html! {

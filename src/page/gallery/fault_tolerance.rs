@@ -147,7 +147,8 @@ fn side_by_side(
     let run = |row: &FailureRow| {
         let cell = &row.cells[column];
         let verdict = cell.fate?;
-        let (session, link) = (page.session.clone(), cell.link.clone());
+        let session = page.session.clone();
+        let link = cell.link.clone();
         let onclick = Callback::from(move |_: MouseEvent| open_scenario(&session, &link));
         Some(html! {
             <li key={cell.link.clone()}>
@@ -185,7 +186,8 @@ fn verdict_button(page: &PageContext, cell: &FailureCell) -> Html {
     let Some(verdict) = cell.fate else {
         return html! { <span class="quiet" title={cell.told.clone()}>{ "–" }</span> };
     };
-    let (session, link) = (page.session.clone(), cell.link.clone());
+    let session = page.session.clone();
+    let link = cell.link.clone();
     let onclick = Callback::from(move |_: MouseEvent| open_scenario(&session, &link));
     let label = format!("{}: {}", cell.protocol, cell.told);
     html! {

@@ -23,7 +23,9 @@ pub fn use_lessons(language: Language) -> Option<Option<LessonList>> {
 pub fn lesson_entry(page: &PageContext, lesson: &LessonEntry) -> Html {
     let language = page.language;
     let LessonProgress { last_beat, done, .. } = LessonProgress::load(&lesson.id);
-    let (minutes, beats, done) = (lesson.minutes, lesson.beats, done.len());
+    let minutes = lesson.minutes;
+    let beats = lesson.beats;
+    let done = done.len();
     let length = match last_beat {
         None => {
             say!(language, "{beats} parts, {minutes} minutes", "{beats} 小节，约 {minutes} 分钟")
@@ -34,7 +36,8 @@ pub fn lesson_entry(page: &PageContext, lesson: &LessonEntry) -> Html {
             "{beats} 小节已完成 {done} 小节，约 {minutes} 分钟",
         ),
     };
-    let (session, id) = (page.session.clone(), lesson.id.clone());
+    let session = page.session.clone();
+    let id = lesson.id.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         browser::leave_dialog();
         lesson::open_lesson(&session, &id, last_beat.unwrap_or(0));

@@ -89,7 +89,8 @@ pub fn GalleryList(props: &GalleryProps) -> Html {
 }
 
 fn result_summary(page: &PageContext, sought: &str, found: &GalleryMatches<'_>) -> String {
-    let (language, sought) = (page.language, sought.trim());
+    let language = page.language;
+    let sought = sought.trim();
     let runs = match found.runs.iter().map(|(_, scenarios)| scenarios.len()).sum::<usize>() {
         0 => None,
         1 => Some(say!(language, "1 scenario", "1 个场景")),
@@ -177,7 +178,8 @@ impl GallerySections<'_> {
 
     /// A scenario's card. With `show_protocol`, it also names the algorithm.
     fn entry(&self, protocol: &ProtocolView, scenario: &ScenarioView, show_protocol: bool) -> Html {
-        let (session, link) = (self.page.session.clone(), scenario.link.clone());
+        let session = self.page.session.clone();
+        let link = scenario.link.clone();
         let onclick = Callback::from(move |_: MouseEvent| open_scenario(&session, &link));
         let open = *protocol.name == *self.props.protocol
             && self.props.scenario.as_deref() == Some(&*scenario.name);
@@ -256,7 +258,9 @@ pub fn Thumbnail(props: &ThumbnailProps) -> Html {
     let source = use_state_eq(|| None::<AttrValue>);
     let set_source = source.setter();
     use_effect_with((seen, props.shade, page.language), {
-        let (session, link, step) = (page.session.clone(), props.link.to_string(), props.step);
+        let session = page.session.clone();
+        let link = props.link.to_string();
+        let step = props.step;
         move |(seen, shade, _)| {
             let figure = FigureOptions { shade: *shade, small: true, ..FigureOptions::default() };
             let command = Command::Draw { link: Some(link), step: Some(step), figure };

@@ -109,17 +109,21 @@ impl BarContext<'_> {
         if order.len() == proposed.len() {
             order.push(place.to_string());
         }
-        let (session, act) = (self.page.session.clone(), format!("order.{}", order.join("-")));
+        let session = self.page.session.clone();
+        let act = format!("order.{}", order.join("-"));
         Callback::from(move |_| session.intervene(act.clone()))
     }
 
     fn ondown(&self, index: usize, operation: &OperationView) -> Callback<PointerEvent> {
-        let (drag, was, latest) = (self.drag.clone(), operation.clone(), self.axis_end.now);
+        let drag = self.drag.clone();
+        let was = operation.clone();
+        let latest = self.axis_end.now;
         let keep = self.axis_end.freeze.clone();
         Callback::from(move |event: PointerEvent| {
             let Some(bar) = bar_of(&event) else { return };
             let Ok(Some(track)) = bar.closest(".lab-track") else { return };
-            let (room, itself) = (track.get_bounding_client_rect(), bar.get_bounding_client_rect());
+            let room = track.get_bounding_client_rect();
+            let itself = bar.get_bounding_client_rect();
             let x = f64::from(event.client_x());
             let is_long = itself.width() > 3.0 * HANDLE_WIDTH;
             let part = match (x - itself.left(), itself.right() - x) {
@@ -142,7 +146,8 @@ impl BarContext<'_> {
     }
 
     fn onmove(&self) -> Callback<PointerEvent> {
-        let (drag, session) = (self.drag.clone(), self.page.session.clone());
+        let drag = self.drag.clone();
+        let session = self.page.session.clone();
         Callback::from(move |event: PointerEvent| {
             if let Some(drag) = drag.borrow_mut().as_mut() {
                 let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
@@ -161,7 +166,8 @@ impl BarContext<'_> {
     }
 
     fn onup(&self) -> Callback<PointerEvent> {
-        let (drag, keep) = (self.drag.clone(), self.axis_end.freeze.clone());
+        let drag = self.drag.clone();
+        let keep = self.axis_end.freeze.clone();
         Callback::from(move |_| {
             *drag.borrow_mut() = None;
             keep.set(None);
@@ -170,7 +176,8 @@ impl BarContext<'_> {
 
     /// The arrow keys move an operation, or with Shift its end. Delete removes it.
     fn onkey(&self, place: usize, operation: &OperationView) -> Callback<KeyboardEvent> {
-        let (session, operation) = (self.page.session.clone(), operation.clone());
+        let session = self.page.session.clone();
+        let operation = operation.clone();
         let chosen = self.set_selected.clone();
         Callback::from(move |event: KeyboardEvent| {
             let part = if event.shift_key() { BarPart::End } else { BarPart::Whole };

@@ -124,7 +124,9 @@ pub fn add_button(
     let end = Some(start + 8);
     let operation =
         OperationView { client, start, end, deed: op_kind, value, ..OperationView::default() };
-    let (session, choose, place) = (page.session.clone(), choose.clone(), view.operations.len());
+    let session = page.session.clone();
+    let choose = choose.clone();
+    let place = view.operations.len();
     let onclick = Callback::from(move |_: MouseEvent| {
         session.intervene(format!("add.{}", operation.text()));
         choose.set(Some(place));
@@ -143,7 +145,8 @@ pub struct OperationProps {
 #[component]
 pub fn OperationForm(props: &OperationProps) -> Html {
     let page = &use_page();
-    let (language, operation) = (page.language, &props.operation);
+    let language = page.language;
+    let operation = &props.operation;
     let op_kinds = operation.deed.object().deeds();
     let nth = op_kinds.iter().position(|op_kind| *op_kind == operation.deed).unwrap_or_default();
     let client = use_field_value(operation.client.to_string());
@@ -169,7 +172,9 @@ pub fn OperationForm(props: &OperationProps) -> Html {
             </label>
         }
     };
-    let (session, place, removed) = (page.session.clone(), props.place, props.onremove.clone());
+    let session = page.session.clone();
+    let place = props.place;
+    let removed = props.onremove.clone();
     let onremove = Callback::from(move |_: MouseEvent| {
         session.intervene(format!("remove.{place}"));
         removed.emit(());
@@ -223,13 +228,15 @@ impl OperationField {
         place: usize,
         operation: &OperationView,
     ) -> Callback<Event> {
-        let (session, operation) = (session.clone(), operation.clone());
+        let session = session.clone();
+        let operation = operation.clone();
         Callback::from(move |event: Event| {
             let mut now = operation.clone();
             let field = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value());
             let choice = event.target_dyn_into::<HtmlSelectElement>().map(|choice| choice.value());
             let text = field.or(choice).unwrap_or_default();
-            let (number, item) = (text.trim().parse::<u32>().ok(), HistoryValue::read(text.trim()));
+            let number = text.trim().parse::<u32>().ok();
+            let item = HistoryValue::read(text.trim());
             match self {
                 Self::Client => now.client = number.unwrap_or(now.client),
                 Self::Kind => {

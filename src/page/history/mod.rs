@@ -61,7 +61,8 @@ pub struct HistoryEditorProps {
 #[component]
 pub fn HistoryEditor(props: &HistoryEditorProps) -> Html {
     let page = &use_page();
-    let (language, view) = (page.language, &props.view);
+    let language = page.language;
+    let view = &props.view;
     let chosen = use_state_eq(|| None::<usize>);
     let asked = use_state_eq(|| None::<String>);
     let picks = use_state_eq(|| !props.view.proposed.is_empty());
@@ -80,8 +81,9 @@ pub fn HistoryEditor(props: &HistoryEditorProps) -> Html {
         has_objects: view.operations.iter().any(|it| it.of > 0),
     };
     let propose = {
-        let (session, picks, has_order) =
-            (page.session.clone(), picks.setter(), !view.proposed.is_empty());
+        let session = page.session.clone();
+        let picks = picks.setter();
+        let has_order = !view.proposed.is_empty();
         Callback::from(move |_: MouseEvent| {
             if has_order {
                 session.intervene("order.".to_owned());
@@ -211,7 +213,8 @@ fn verdicts(
 ) -> Html {
     let language = page.language;
     let card = |one: &ConsistencyVerdictView| {
-        let (asked, name) = (asked.setter(), one.name.clone());
+        let asked = asked.setter();
+        let name = one.name.clone();
         let onclick = Callback::from(move |_: MouseEvent| asked.set(Some(name.clone())));
         verdict(page, view, one, lane.is_some_and(|lane| lane.name == one.name), onclick)
     };

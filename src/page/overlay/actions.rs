@@ -80,7 +80,8 @@ pub struct ActionsPanelProps {
 #[component]
 pub fn ActionsPanel(props: &ActionsPanelProps) -> Html {
     let page = &use_page();
-    let (language, view) = (page.language, &props.view);
+    let language = page.language;
+    let view = &props.view;
     let supports = |verb: &str| view.verbs.iter().any(|known| known == verb);
     let all_back = view.live < view.nodes && supports("revive");
     let plain = |word: Phrase, act: &'static str| {
@@ -112,7 +113,8 @@ struct SliderProps {
 #[component]
 fn Slider(props: &SliderProps) -> Html {
     let page = &use_page();
-    let (language, action) = (page.language, &SLIDER_ACTIONS[props.nth]);
+    let language = page.language;
+    let action = &SLIDER_ACTIONS[props.nth];
     let (low, high, step, usual) = action.range;
     let value = use_state_eq(|| usual);
     let oninput = {
@@ -125,7 +127,9 @@ fn Slider(props: &SliderProps) -> Html {
         })
     };
     let onsubmit = {
-        let (session, verb, value) = (page.session.clone(), action.verb, *value);
+        let session = page.session.clone();
+        let verb = action.verb;
+        let value = *value;
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             session.intervene(format!("{verb}.{}", value.clamp(low, high)));

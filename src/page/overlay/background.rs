@@ -73,8 +73,8 @@ impl BaseLayer<'_> {
     }
 
     fn paint_plane(&mut self) {
-        let (low, high) =
-            (self.viewport.to_screen((0.0, 0.0)), self.viewport.to_screen((1.0, 1.0)));
+        let low = self.viewport.to_screen((0.0, 0.0));
+        let high = self.viewport.to_screen((1.0, 1.0));
         let size = self.painter.size;
         let visible = self.scene.visible_in_plane(self.viewport, size);
         let area = (high.0 - low.0).min(self.viewport.to_world((0.0, 0.0)).0.abs() + size.0)
@@ -112,10 +112,8 @@ impl BaseLayer<'_> {
         }
         let most = counts.iter().map(|(up, down)| up + down).max().unwrap_or(1).max(1);
         let unit = HISTOGRAM_HEIGHT / f64::from(most) / self.viewport.scale;
-        let (up, down) = (
-            self.painter.colour(PaletteColour::Foreground),
-            self.painter.colour(PaletteColour::Violated),
-        );
+        let up = self.painter.colour(PaletteColour::Foreground);
+        let down = self.painter.colour(PaletteColour::Violated);
         for (bin, count) in counts.into_iter().enumerate() {
             let angle = (from + (bin as f64 + 0.5) / bins as f64 * length) * TAU;
             let (x, y) = (angle.sin(), -angle.cos());
@@ -139,10 +137,8 @@ impl BaseLayer<'_> {
 
     /// Draws one pixel per node.
     fn paint_points(&mut self, visible: &[u32]) {
-        let (up, down) = (
-            self.painter.colour(PaletteColour::Foreground),
-            self.painter.colour(PaletteColour::Violated),
-        );
+        let up = self.painter.colour(PaletteColour::Foreground);
+        let down = self.painter.colour(PaletteColour::Violated);
         for node in visible {
             let colour = if self.scene.is_up(*node) { up } else { down };
             self.buffer.plot(
@@ -154,10 +150,8 @@ impl BaseLayer<'_> {
 
     /// Draws one small dot per node.
     fn paint_dots(&mut self, kind: PictureKind, visible: &[u32], radius: f64) {
-        let (up, down) = (
-            self.painter.colour(PaletteColour::Foreground),
-            self.painter.colour(PaletteColour::Faint),
-        );
+        let up = self.painter.colour(PaletteColour::Foreground);
+        let down = self.painter.colour(PaletteColour::Faint);
         for node in visible {
             let at = self.viewport.to_screen(self.scene.position(kind, *node));
             if self.scene.is_up(*node) {
@@ -232,7 +226,8 @@ impl BaseLayer<'_> {
                 let id = self.scene.outline.ids.get(node as usize).copied().unwrap_or_default();
                 f64::from(id) / FULL_TURN
             };
-            let (from, to) = (turn(arc.first), turn(next.first));
+            let from = turn(arc.first);
+            let to = turn(next.first);
             let to = if to <= from { to + 1.0 } else { to };
             // A gap of half a pixel between units.
             let gap = (0.75 / self.viewport.scale / TAU).min((to - from) / 4.0);

@@ -62,7 +62,8 @@ impl PixelBuffer {
         for row in pixel_range(y - outer - 0.5, y + outer + 0.5, self.height) {
             let beside = row as f64 + 0.5 - y;
             let half = |radius: f64| (radius * radius - beside * beside).max(0.0).sqrt();
-            let (edge, hole) = (half(outer + 0.5), half((inner - 0.5).max(0.0)));
+            let edge = half(outer + 0.5);
+            let hole = half((inner - 0.5).max(0.0));
             let left = pixel_range(x - edge, x - hole, self.width);
             let right = pixel_range(x + hole, x + edge, self.width);
             let right = right.start.max(left.end)..right.end;
@@ -89,7 +90,8 @@ impl PixelBuffer {
         for row in pixel_range(ay.min(by) - half, ay.max(by) + half, self.height) {
             for column in pixel_range(ax.min(bx) - half, ax.max(bx) + half, self.width) {
                 let (x, y) = (column as f64 + 0.5 - ax, row as f64 + 0.5 - ay);
-                let (along, beside) = (x * dx + y * dy, (x * dy - y * dx).abs());
+                let along = x * dx + y * dy;
+                let beside = (x * dy - y * dx).abs();
                 let end = (along.min(length - along) + 0.5).clamp(0.0, 1.0);
                 self.blend(column, row, colour, end * (half - beside).min(1.0));
             }
@@ -120,7 +122,8 @@ impl PixelBuffer {
 
     /// Returns the buffer as `ImageData`.
     pub fn image(&self) -> Option<ImageData> {
-        let (width, high) = (self.width as u32, self.height as u32);
+        let width = self.width as u32;
+        let high = self.height as u32;
         ImageData::new_with_u8_clamped_array_and_sh(Clamped(&self.bytes), width, high).ok()
     }
 }

@@ -23,7 +23,8 @@ pub fn histogram(counts: &[u64], published: Option<&PaperFigureView>, label: Att
     let letters = (step / 3.0).min(11.0);
     let high = |part: f64| part / most * (HEIGHT - BOTTOM_MARGIN - 14.0);
     let bar = |nth: usize| {
-        let (x, tall) = (nth as f64 * step, high(share(nth)));
+        let x = nth as f64 * step;
+        let tall = high(share(nth));
         let middle = || tenths(x + step / 2.0);
         html! {
             <g>

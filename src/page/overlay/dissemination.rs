@@ -40,7 +40,8 @@ pub fn DisseminationSlider(props: &DisseminationSliderProps) -> Html {
     let playing = use_memo((), |()| Rc::new(Cell::new(0_u32)));
     let now = props.moment.unwrap_or(last).clamp(first, last);
     let oninput = {
-        let (onmoment, playing) = (props.onmoment.clone(), playing.clone());
+        let onmoment = props.onmoment.clone();
+        let playing = playing.clone();
         Callback::from(move |event: InputEvent| {
             playing.set(playing.get() + 1);
             let field = event.target_dyn_into::<HtmlInputElement>();
@@ -48,7 +49,8 @@ pub fn DisseminationSlider(props: &DisseminationSliderProps) -> Html {
         })
     };
     let onclick = {
-        let (onmoment, playing) = (props.onmoment.clone(), (*playing).clone());
+        let onmoment = props.onmoment.clone();
+        let playing = (*playing).clone();
         Callback::from(move |()| {
             playing.set(playing.get() + 1);
             if browser::prefers_reduced_motion() {
@@ -58,7 +60,8 @@ pub fn DisseminationSlider(props: &DisseminationSliderProps) -> Html {
         })
     };
     let told = wave.iter().filter(|step| step.arrived <= now).count();
-    let (after, all) = (format_duration(language, now - first), wave.len());
+    let after = format_duration(language, now - first);
+    let all = wave.len();
     html! {
         <div class="wave-line">
             <IconButton icon={icons::play()} label={texts::PLAY.say(language)} {onclick} />
@@ -77,7 +80,8 @@ pub fn DisseminationSlider(props: &DisseminationSliderProps) -> Html {
 
 /// Animates the time from the first send to the last arrival.
 fn play(onmoment: Callback<Option<u64>>, playing: Rc<Cell<u32>>, (first, last): (u64, u64)) {
-    let (turn, begun) = (playing.get(), browser::now());
+    let turn = playing.get();
+    let begun = browser::now();
     fn go(
         onmoment: Callback<Option<u64>>,
         playing: Rc<Cell<u32>>,

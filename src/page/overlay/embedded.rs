@@ -77,7 +77,8 @@ pub fn controls(page: &PageContext, overlay: &OverlayState, readonly: bool) -> H
     if readonly {
         return html! {};
     }
-    let (session, overlay) = (page.session.clone(), overlay.clone());
+    let session = page.session.clone();
+    let overlay = overlay.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         let from = (0..overlay.view.nodes).find(|node| overlay.is_up(*node));
         if let (Some(from), Some(key)) = (from, browser::random_seed()) {

@@ -93,7 +93,8 @@ impl OverlayScene {
     ) {
         let begun = |step: &&DisseminationView| step.sent <= moment;
         for step in self.view.wave.iter().filter(begun) {
-            let (from, to) = (self.position(kind, step.from), self.position(kind, step.to));
+            let from = self.position(kind, step.from);
+            let to = self.position(kind, step.to);
             let span = step.arrived.saturating_sub(step.sent).max(1) as f64;
             let part = (moment.saturating_sub(step.sent) as f64 / span).min(1.0);
             let here = (from.0 + (to.0 - from.0) * part, from.1 + (to.1 - from.1) * part);
@@ -126,10 +127,8 @@ impl OverlayScene {
             2.0,
         );
         for (nth, hop) in route.hops.iter().take(hops).enumerate() {
-            let (from, to) = (
-                viewport.to_screen(self.position(kind, hop.from)),
-                viewport.to_screen(self.position(kind, hop.to)),
-            );
+            let from = viewport.to_screen(self.position(kind, hop.from));
+            let to = viewport.to_screen(self.position(kind, hop.to));
             painter.arrow(from, to, if nth + 1 == hops { 3.0 } else { 2.0 });
         }
         for (nth, hop) in route.hops.iter().take(hops).enumerate() {

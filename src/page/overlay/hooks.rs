@@ -98,7 +98,8 @@ pub fn use_announcement(
 ) -> UseStateHandle<String> {
     let announcement = use_state_eq(String::new);
     use_effect_with((language, view.link.clone(), view.work.is_none()), {
-        let (announcement, view) = (announcement.setter(), view.clone());
+        let announcement = announcement.setter();
+        let view = view.clone();
         move |(language, _, is_idle)| {
             let verdict = |property: &OverlayPropertyStatus| {
                 let stands = property.status.title().say(*language);

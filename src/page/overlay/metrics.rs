@@ -47,7 +47,8 @@ pub struct MeasurementsProps {
 #[component]
 pub fn MeasurementsPanel(props: &MeasurementsProps) -> Html {
     let page = &use_page();
-    let (language, measured) = (page.language, &props.view.measured);
+    let language = page.language;
+    let measured = &props.view.measured;
     if measured.lookups == 0 && props.view.samples.is_empty() {
         return html! {
             <>
@@ -68,10 +69,12 @@ pub fn MeasurementsPanel(props: &MeasurementsProps) -> Html {
 }
 
 fn lookups(language: Language, measured: &LookupStatsView) -> Html {
-    let (all, mean) = (group_digits(measured.lookups), format_thousandths(measured.mean));
+    let all = group_digits(measured.lookups);
+    let mean = format_thousandths(measured.mean);
     let right = format_percent(measured.right, measured.lookups);
     let stretch = format_thousandths(measured.stretch);
-    let (wrong, failed) = (group_digits(measured.wrong), group_digits(measured.failed));
+    let wrong = group_digits(measured.wrong);
+    let failed = group_digits(measured.failed);
     html! {
         <>
             <h3>{ HOPS.say(language) }</h3>
@@ -160,8 +163,8 @@ fn rates(language: Language, roles: &[BandwidthView]) -> Html {
 
 /// The size of the routing tables, and the number of simulated events.
 fn table_sizes(language: Language, view: &OverlayView) -> Html {
-    let (all, each) =
-        (format_bytes(view.bytes), format_bytes(view.bytes / u64::from(view.nodes.max(1))));
+    let all = format_bytes(view.bytes);
+    let each = format_bytes(view.bytes / u64::from(view.nodes.max(1)));
     let entries = format_thousandths(view.measured.state);
     let mut told = say!(
         language,
@@ -169,7 +172,8 @@ fn table_sizes(language: Language, view: &OverlayView) -> Html {
         "表共 {all}，每个节点 {each}，平均 {entries} 项。",
     );
     if view.events > 0 {
-        let (events, now) = (group_digits(view.events), format_duration(language, view.now));
+        let events = group_digits(view.events);
+        let now = format_duration(language, view.now);
         told += &say!(
             language,
             " {events} messages and timers in {now} of virtual time.",
@@ -190,8 +194,9 @@ pub struct CompareProps {
 pub fn ComparePanel(props: &CompareProps) -> Html {
     let page = &use_page();
     let language = page.language;
-    let (dead, many, length) =
-        (use_field_value("100"), use_field_value("2000"), use_field_value("20"));
+    let dead = use_field_value("100");
+    let many = use_field_value("2000");
+    let length = use_field_value("20");
     let stay = use_state(|| 0_u32);
     let onstay = {
         let stay = stay.clone();
@@ -201,8 +206,11 @@ pub fn ComparePanel(props: &CompareProps) -> Html {
         })
     };
     let onsubmit = {
-        let (dead, many, length) = (dead.clone(), many.clone(), length.clone());
-        let (session, stay) = (page.session.clone(), *stay);
+        let dead = dead.clone();
+        let many = many.clone();
+        let length = length.clone();
+        let session = page.session.clone();
+        let stay = *stay;
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let number = |field: &NodeRef| {

@@ -73,8 +73,10 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
     let page = &use_page();
     let PageContext { session, language, .. } = page;
     let overlay = &props.overlay;
-    let (language, view) = (*language, &overlay.view);
-    let (narrow, shade) = (use_narrow(), use_resolved_theme(props.theme));
+    let language = *language;
+    let view = &overlay.view;
+    let narrow = use_narrow();
+    let shade = use_resolved_theme(props.theme);
     let open = use_state_eq(|| false);
     let kind = use_state_eq(|| PictureKind::Ring);
     let moment = use_state_eq(|| None::<u64>);
@@ -84,7 +86,9 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
     let selection = use_selection(props, held);
     let OverlaySelection { selected, hovered, is_picking_key, tab } = &selection;
     let ongesture = {
-        let (selection, session, overlay) = (selection.clone(), session.clone(), overlay.clone());
+        let selection = selection.clone();
+        let session = session.clone();
+        let overlay = overlay.clone();
         Callback::from(move |gesture| selection.handle_input(&session, &overlay, held, gesture))
     };
     // While a node's tab is open, show its routing entries instead of the route, unless a lookup is
@@ -376,7 +380,8 @@ fn set<T: 'static>(state: &UseStateHandle<T>) -> Callback<T> {
 /// The switch between ring and plane, for layouts with one picture.
 fn picture_switch(language: Language, kind: &UseStateHandle<PictureKind>) -> Html {
     let button = |word: Phrase, to: PictureKind| {
-        let (pressed, kind) = (**kind == to, kind.setter());
+        let pressed = **kind == to;
+        let kind = kind.setter();
         let onclick = Callback::from(move |_: MouseEvent| kind.set(to));
         html! {
             <button type="button" class="chip" aria-pressed={pressed.to_string()} {onclick}>
@@ -431,7 +436,8 @@ fn property_row(
 ) -> Html {
     let language = page.language;
     let witness = property.witness.clone().map(|act| {
-        let (session, tab) = (page.session.clone(), tab.setter());
+        let session = page.session.clone();
+        let tab = tab.setter();
         let onclick = Callback::from(move |_: MouseEvent| {
             // Open the route tab even if the witness is the latest lookup, which the node tab would
             // hide.

@@ -102,7 +102,9 @@ fn KillArcForm(props: &KillArcProps) -> Html {
     let page = &use_page();
     let field = use_field_value(props.usual.to_string());
     let onsubmit = {
-        let (session, node, field) = (page.session.clone(), props.node, field.clone());
+        let session = page.session.clone();
+        let node = props.node;
+        let field = field.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let count = field.cast::<HtmlInputElement>().map(|field| field.value());

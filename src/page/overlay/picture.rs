@@ -136,8 +136,11 @@ impl PartialEq for PictureController {
 #[component]
 pub fn OverlayPicture(props: &OverlayPictureProps) -> Html {
     let page = &use_page();
-    let (language, kind) = (page.language, props.kind);
-    let (room, base, over) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let language = page.language;
+    let kind = props.kind;
+    let room = use_node_ref();
+    let base = use_node_ref();
+    let over = use_node_ref();
     let size = use_size(&room);
     let controller = use_memo((), |()| PictureController::new(kind, base.clone(), over.clone()));
     let controller = (*controller).clone();
@@ -346,7 +349,8 @@ impl PictureController {
     }
 
     fn press(&self, event: PointerEvent) {
-        let (at, touch) = (pointer_position(&event), event.pointer_type() == "touch");
+        let at = pointer_position(&event);
+        let touch = event.pointer_type() == "touch";
         if let Some(canvas) = self.foreground.cast::<Element>() {
             // Capturing a pointer that is down cannot fail.
             let _ = canvas.set_pointer_capture(event.pointer_id());

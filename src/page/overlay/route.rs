@@ -64,7 +64,8 @@ pub fn RoutePanel(props: &RouteProps) -> Html {
 }
 
 pub(super) fn route_title(language: Language, route: &RouteView) -> String {
-    let (from, key) = (route.from, short_id(&route.key));
+    let from = route.from;
+    let key = short_id(&route.key);
     // The overlay routes by digits that are not hexadecimal, so show the key in that base too.
     if let Some(bits) = route.bits.filter(|bits| *bits != 4) {
         let [_, next, rest] = split_key_digits(&route.key, bits, 0);
@@ -93,7 +94,9 @@ fn row(
     hop: &HopView,
 ) -> Html {
     let language = page.language;
-    let (onhops, onnode, to) = (props.onhops.clone(), props.onnode.clone(), hop.to);
+    let onhops = props.onhops.clone();
+    let onnode = props.onnode.clone();
+    let to = hop.to;
     let onclick = Callback::from(move |_: MouseEvent| {
         onhops.emit(nth + 1);
         onnode.emit(to);
@@ -120,9 +123,10 @@ fn row(
 }
 
 fn distances(language: Language, route: &RouteView) -> String {
-    let (travelled, direct) =
-        (format_thousandths(route.travelled), format_thousandths(route.direct));
-    let (messages, timeouts) = (route.messages, route.timeouts);
+    let travelled = format_thousandths(route.travelled);
+    let direct = format_thousandths(route.direct);
+    let messages = route.messages;
+    let timeouts = route.timeouts;
     let sent = if messages == 1 { "message" } else { "messages" };
     let waits = match timeouts {
         0 => say!(language, "no timeouts", "没有超时"),

@@ -139,7 +139,8 @@ impl OverlayScene {
         let xs = &self.outline.xs;
         let before =
             |end: f64| self.nodes_by_x.partition_point(|n| f64::from(xs[*n as usize]) < end);
-        let (from, to) = (before(across.start * 1e6), before(across.end * 1e6));
+        let from = before(across.start * 1e6);
+        let to = before(across.end * 1e6);
         &self.nodes_by_x[from..to.max(from)]
     }
 

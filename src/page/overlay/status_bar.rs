@@ -50,7 +50,8 @@ pub fn progress_bar(session: &SessionHandle, language: Language, work: &JobProgr
 
 /// Returns a sentence that says how many nodes are up.
 pub fn liveness_summary(language: Language, view: &OverlayView) -> String {
-    let (nodes, live) = (group_digits(view.nodes.into()), group_digits(view.live.into()));
+    let nodes = group_digits(view.nodes.into());
+    let live = group_digits(view.live.into());
     match view.nodes == view.live {
         true if view.nodes == 1 => say!(language, "The only node answers.", "唯一的节点有响应。"),
         true => say!(language, "All {nodes} nodes answer.", "{nodes} 个节点全部有响应。"),

@@ -33,7 +33,8 @@ pub fn drawer_tabs(
 ) -> Html {
     let button = |(nth, word): (usize, &Phrase)| {
         let is_open = **open && **tab == nth;
-        let (tab, open) = (tab.setter(), open.setter());
+        let tab = tab.setter();
+        let open = open.setter();
         let onclick = Callback::from(move |_: MouseEvent| {
             tab.set(nth);
             open.set(!is_open);

@@ -28,7 +28,8 @@ pub fn format_duration(language: Language, micros: u64) -> String {
             say!(language, "{minutes} min", "{minutes} 分钟")
         }
         _ => {
-            let (hours, tenth) = (seconds / 3_600, seconds % 3_600 / 360);
+            let hours = seconds / 3_600;
+            let tenth = seconds % 3_600 / 360;
             say!(language, "{hours}.{tenth} h", "{hours}.{tenth} 小时")
         }
     }

@@ -391,7 +391,8 @@ pub fn reveal(first: &Element, last: &Element, holder: &str) {
     let [first, last] = [first, last].map(Element::get_bounding_client_rect);
     let head = holder.query_selector(":scope > .sheet-head").ok().flatten();
     let top = head.map_or(room.top(), |head| head.get_bounding_client_rect().bottom());
-    let (end, beginning) = (last.bottom() - room.bottom(), first.top() - top);
+    let end = last.bottom() - room.bottom();
+    let beginning = first.top() - top;
     let by = (end + MARGIN).min(beginning - MARGIN).max(0.0);
     holder.set_scroll_top(holder.scroll_top() + by as i32);
 }

@@ -55,7 +55,8 @@ pub fn add_polygon(context: &CanvasRenderingContext2d, corners: &[Point]) {
 /// Resizes a canvas to `size` device pixels, only if it differs: setting the size always clears the
 /// canvas.
 fn resize(canvas: &HtmlCanvasElement, size: (f64, f64)) {
-    let (width, height) = (size.0.round() as u32, size.1.round() as u32);
+    let width = size.0.round() as u32;
+    let height = size.1.round() as u32;
     if (canvas.width(), canvas.height()) != (width, height) {
         canvas.set_width(width);
         canvas.set_height(height);
@@ -81,16 +82,19 @@ const CLIP_MARGIN: f64 = 8.0;
 /// visible or not. The start moves by whole dash periods, so the dashes stay in position.
 fn clip_line(from: Point, to: Point, size: (f64, f64), period: f64) -> Option<(Point, Point)> {
     let delta = (to.0 - from.0, to.1 - from.1);
-    let (mut first, mut last) = (0.0_f64, 1.0_f64);
+    let mut first = 0.0_f64;
+    let mut last = 1.0_f64;
     for (start, delta, size) in [(from.0, delta.0, size.0), (from.1, delta.1, size.1)] {
-        let (low, high) = (-CLIP_MARGIN - start, size + CLIP_MARGIN - start);
+        let low = -CLIP_MARGIN - start;
+        let high = size + CLIP_MARGIN - start;
         if delta == 0.0 {
             if low > 0.0 || high < 0.0 {
                 return None;
             }
             continue;
         }
-        let (enters, leaves) = (low / delta, high / delta);
+        let enters = low / delta;
+        let leaves = high / delta;
         first = first.max(enters.min(leaves));
         last = last.min(enters.max(leaves));
     }

@@ -57,7 +57,9 @@ impl EngineClient {
     pub fn send(&mut self, command: Command, lacks: u32, listener: Option<AnswerCallback>) -> u32 {
         let id = self.next_id;
         self.next_id = id.wrapping_add(1);
-        let (opens, is_stale, is_from_script) = (command.opens(), false, false);
+        let opens = command.opens();
+        let is_stale = false;
+        let is_from_script = false;
         self.pending.insert(id, PendingRequest { listener, opens, is_stale, is_from_script });
         if let Some(connection) = &self.connection {
             connection.send(&Request { id, command, lacks: Some(lacks) });
@@ -122,7 +124,8 @@ impl WorkerConnection {
         commands: Vec<Command>,
         then: impl Fn(Result<Answer, String>) + Clone + 'static,
     ) -> Option<Self> {
-        let (last, failing) = (commands.len() as u32, then.clone());
+        let last = commands.len() as u32;
+        let failing = then.clone();
         let on_response = move |response: Response| match response.answer {
             Answer::Error { message } => then(Err(message)),
             answer if response.id == last => then(Ok(answer)),

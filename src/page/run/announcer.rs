@@ -83,7 +83,9 @@ impl Announcer {
 }
 
 fn verdict(property: &PropertyStatus, language: Language) -> String {
-    let (title, word, why) = (&property.title, &property.verdict_title, &property.why);
+    let title = &property.title;
+    let word = &property.verdict_title;
+    let why = &property.why;
     say!(language, "{title}: {word}. {why}", "{title}：{word}。{why}")
 }
 
@@ -95,7 +97,8 @@ pub fn Narrator(props: &NarratorProps) -> Html {
     let said = use_state_eq(String::new);
     let announcer = use_mut_ref(Announcer::default);
     let is_followed = !props.playing || is_followable(props.speed);
-    let (saying, language) = (said.setter(), page.language);
+    let saying = said.setter();
+    let language = page.language;
     use_effect_with((props.view.clone(), is_followed), move |(view, is_followed)| {
         announcer.borrow_mut().observe(view, language, *is_followed);
         let is_waking = std::mem::replace(&mut announcer.borrow_mut().is_timer_set, true);

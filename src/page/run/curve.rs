@@ -56,7 +56,8 @@ pub fn TimeSeriesChart(props: &TimeSeriesChartProps) -> Html {
 
 /// Returns the chart's caption.
 fn caption(title: &str, last: u64, bound: u64, language: Language) -> String {
-    let (last, bound) = (millis(last, language), millis(bound, language));
+    let last = millis(last, language);
+    let bound = millis(bound, language);
     say!(
         language,
         "{title}: {last}. The dashed line is the bound, {bound}.",

@@ -189,13 +189,16 @@ impl ListViewport {
 #[component]
 pub fn EventList(props: &EventListProps) -> Html {
     let page = &use_page();
-    let (list, space, rows_node) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let list = use_node_ref();
+    let space = use_node_ref();
+    let rows_node = use_node_ref();
     let filter = use_state_eq(EventFilter::default);
     let height = use_memo((), |()| {
         let least = if browser::has_coarse_pointer() { TOUCH_ROW_HEIGHT } else { ROW_HEIGHT };
         least * browser::font_scale().max(1.0)
     });
-    let (height, view) = (*height, &props.view);
+    let height = *height;
+    let view = &props.view;
 
     let listed = (props.log.clone(), view.steps, (*filter).clone());
     let rows = use_memo(listed, |(log, steps, filter)| {
@@ -205,7 +208,8 @@ pub fn EventList(props: &EventListProps) -> Html {
         let fitting = log.range(..=*steps).filter(|(_, event)| filter.matches(event));
         ListedSteps::Filtered(fitting.map(|(step, _)| step).collect())
     });
-    let (present, count) = (rows.row(view.step), rows.count());
+    let present = rows.row(view.step);
+    let count = rows.count();
     let window = use_mut_ref(|| ListViewport { row_height: height, ..ListViewport::default() });
     // Predict the scroll position that the list will have after layout.
     use_memo((present, count), |(present, count)| {
@@ -248,10 +252,13 @@ pub fn EventList(props: &EventListProps) -> Html {
     // A key press may arrive before the list has scrolled to the current step. The latest request
     // wins.
     let reveal = {
-        let (list, look, laid) = (list.clone(), look.clone(), use_after_layout());
+        let list = list.clone();
+        let look = look.clone();
+        let laid = use_after_layout();
         move |row: u32| {
             let Some(list) = list.cast::<HtmlElement>() else { return };
-            let (shown, look) = (list.clone(), look.clone());
+            let shown = list.clone();
+            let look = look.clone();
             laid.schedule(&list, move || {
                 show_row(&shown, row, count, height);
                 look(&shown);
@@ -325,7 +332,8 @@ struct EventRows<'a> {
 
 impl EventRows<'_> {
     fn row(&self, row: u32) -> Option<Html> {
-        let (props, step) = (self.props, self.rows.step(row)?);
+        let props = self.props;
+        let step = self.rows.step(row)?;
         let event = self.props.log.get(&step);
         let is_current = step == props.view.step;
         let is_lit = props.highlight.as_ref().is_some_and(|lit| lit.witness.contains(&step));
@@ -373,7 +381,8 @@ impl EventRows<'_> {
         roving: Rc<RefCell<u32>>,
         reveal: impl Fn(u32) + 'static,
     ) -> Callback<KeyboardEvent> {
-        let (session, rows) = (self.page.session.clone(), self.rows.clone());
+        let session = self.page.session.clone();
+        let rows = self.rows.clone();
         Callback::from(move |event: KeyboardEvent| {
             let count = i64::from(rows.count());
             let at = i64::from(*roving.borrow());

@@ -60,7 +60,8 @@ fn use_valence(view: &IdentityRc<RunView>, computer_plays: bool) -> ValenceView 
     let page = &use_page();
     let valence = use_state_eq(ValenceView::default);
     use_effect_with((view.clone(), page.language, computer_plays), {
-        let (page, valence) = (page.clone(), valence.setter());
+        let page = page.clone();
+        let valence = valence.setter();
         move |_| {
             let is_wanted = Rc::new(Cell::new(true));
             let wanted = is_wanted.clone();
@@ -119,17 +120,20 @@ pub fn FlpGame(props: &FlpGameProps) -> Html {
     let page = &use_page();
     let computer = use_state_eq(|| false);
     let valence = use_valence(&props.view, *computer && !props.playing);
-    let (language, view) = (page.language, &props.view);
+    let language = page.language;
+    let view = &props.view;
     let is_decided = decided(view).is_some();
     let [now, change] = describe_valence(view, &valence, language);
     // The hint names the winning move, so it must be requested again at each step.
     let hinted = use_state_eq(|| None::<u32>);
     let hint = {
-        let (hinted, step) = (hinted.setter(), view.step);
+        let hinted = hinted.setter();
+        let step = view.step;
         Callback::from(move |_: MouseEvent| hinted.set(Some(step)))
     };
     let toggle = {
-        let (session, computer) = (page.session.clone(), computer.clone());
+        let session = page.session.clone();
+        let computer = computer.clone();
         Callback::from(move |_: MouseEvent| {
             session.pause();
             computer.set(!*computer);
@@ -178,9 +182,11 @@ fn button(
     future: &ContinuationView,
     valence: &ValenceView,
 ) -> Html {
-    let (language, until) = (page.language, valence.until);
+    let language = page.language;
+    let until = valence.until;
     let onclick = {
-        let (page, future) = (page.clone(), future.clone());
+        let page = page.clone();
+        let future = future.clone();
         Callback::from(move |_: MouseEvent| choose(&page, &future, until))
     };
     let who = future.silent.map_or_else(|| NOBODY.say(language).to_owned(), |id| view.name(id));
@@ -419,7 +425,8 @@ mod tests {
 
     #[test]
     fn hint_names_the_choice_that_changes_the_outcome() {
-        let (one, two) = (Some(1), Some(2));
+        let one = Some(1);
+        let two = Some(2);
         let open = "As things stand, they decide 2. That changes if p1 is slow.";
         assert_eq!(said([two, two, one, two], None), open);
         assert_eq!(said([two; 4], None), "They decide 2 now, whoever is slow.");

@@ -200,7 +200,8 @@ impl InspectorSections<'_> {
     }
 
     fn message_row(&self, message: &MessageView) -> Html {
-        let (from, to) = (self.name(message.from), self.name(message.to));
+        let from = self.name(message.from);
+        let to = self.name(message.to);
         html! {
                     <li key={message.id.clone()}>
                         <button type="button" class="row" onclick={self.on_select(Selection::Message(message.id.clone()))}>
@@ -468,7 +469,8 @@ impl InspectorSections<'_> {
     }
 
     fn sent(&self, sent: &EventMessage) -> Html {
-        let (from, to) = (self.name(sent.from), self.name(sent.to));
+        let from = self.name(sent.from);
+        let to = self.name(sent.to);
         html! {
             <li key={format!("{}-{}", sent.id, sent.lost.is_some())}>
                 <button type="button" class="row" onclick={self.on_select(Selection::Message(sent.id.clone()))}>
@@ -501,8 +503,10 @@ fn ClockForm(props: &ClockFormProps) -> Html {
     let ahead = use_field_value((props.offset / 1000).to_string());
     let drift = use_field_value(props.drift.to_string());
     let onsubmit = {
-        let (session, id) = (page.session.clone(), props.id);
-        let (ahead, drift) = (ahead.clone(), drift.clone());
+        let session = page.session.clone();
+        let id = props.id;
+        let ahead = ahead.clone();
+        let drift = drift.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let offset = number(&ahead).saturating_mul(1000);

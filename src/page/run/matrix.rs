@@ -69,7 +69,8 @@ type TotalsByRoute = BTreeMap<(Option<u32>, Option<u32>), MessageTotals>;
 fn sums(matrix: &MessageMatrix, kind: Option<u32>) -> TotalsByRoute {
     let mut sums = TotalsByRoute::new();
     for cell in matrix.cells.iter().filter(|cell| kind.is_none_or(|kind| cell.kind == kind)) {
-        let (from, to) = (Some(cell.from), Some(cell.to));
+        let from = Some(cell.from);
+        let to = Some(cell.to);
         for ends in [(from, to), (from, None), (None, to), (None, None)] {
             let sum = sums.entry(ends).or_default();
             *sum = sum.plus(cell);
@@ -82,7 +83,8 @@ fn sums(matrix: &MessageMatrix, kind: Option<u32>) -> TotalsByRoute {
 #[component]
 pub fn MessageMatrixPanel(props: &MessageMatrixPanelProps) -> Html {
     let page = &use_page();
-    let (language, view) = (page.language, &props.view);
+    let language = page.language;
+    let view = &props.view;
     let kind = use_state_eq(|| None::<u32>);
     let place = (current_branch_id(view), view.step, view.digest.clone(), language);
     let [place] = use_throttle(place, props.playing, REFRESH_MS);
@@ -132,7 +134,8 @@ fn table(
     matrix: &MessageMatrix,
     kind: Option<u32>,
 ) -> Html {
-    let (language, view) = (page.language, &props.view);
+    let language = page.language;
+    let view = &props.view;
     let ids: Vec<u32> = view.processes.iter().map(|process| process.id).collect();
     let sums = sums(matrix, kind);
     let fitting =
@@ -202,7 +205,8 @@ fn messages_per_request(complexity: &MessageComplexityView) -> u32 {
 
 /// Describes how many messages the requests so far would take without faults.
 fn expected(complexity: &MessageComplexityView, language: Language) -> String {
-    let (requests, each) = (complexity.requests, messages_per_request(complexity));
+    let requests = complexity.requests;
+    let each = messages_per_request(complexity);
     let all = requests.saturating_mul(each);
     say!(
         language,

@@ -28,11 +28,13 @@ pub struct NoteFormProps {
 #[component]
 pub fn NoteForm(props: &NoteFormProps) -> Html {
     let page = &use_page();
-    let (language, view) = (page.language, &props.view);
+    let language = page.language;
+    let view = &props.view;
     let here = view.notes.iter().find(|note| note.step == view.step);
     let text = use_field_value(here.map_or_else(String::new, |note| note.text.clone()));
     let onsubmit = {
-        let (session, text) = (page.session.clone(), text.clone());
+        let session = page.session.clone();
+        let text = text.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(field) = text.cast::<HtmlTextAreaElement>() {
@@ -67,7 +69,8 @@ pub fn NoteForm(props: &NoteFormProps) -> Html {
 }
 
 fn row(page: &PageContext, note: &StepNote) -> Html {
-    let (session, step) = (page.session.clone(), note.step);
+    let session = page.session.clone();
+    let step = note.step;
     let onclick = Callback::from(move |_: MouseEvent| {
         session.dispatch(LayoutAction::Close);
         session.seek(step);

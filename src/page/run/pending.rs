@@ -86,7 +86,8 @@ fn pending_events(view: &RunView) -> Vec<PendingEvent<'_>> {
 #[component]
 pub fn PendingEventList(props: &PendingEventListProps) -> Html {
     let page = &use_page();
-    let (language, view) = (page.language, &props.view);
+    let language = page.language;
+    let view = &props.view;
     let session = page.session.clone();
     use_effect_with((view.clone(), props.playing), move |(view, playing)| {
         if !playing {
@@ -155,12 +156,14 @@ fn row(
 }
 
 fn route_label(props: &PendingEventListProps, message: &MessageView) -> String {
-    let (from, to) = (props.view.name(message.from), props.view.name(message.to));
+    let from = props.view.name(message.from);
+    let to = props.view.name(message.to);
     format!("{from} → {to}")
 }
 
 fn message_row(page: &PageContext, message: &MessageView) -> Html {
-    let (session, thing) = (page.session.clone(), Selection::Message(message.id.clone()));
+    let session = page.session.clone();
+    let thing = Selection::Message(message.id.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         session.dispatch(SelectionAction::Inspect(thing.clone()))
     });

@@ -45,8 +45,9 @@ pub fn PropertyList(props: &PropertyListProps) -> Html {
 
 fn entry(page: &PageContext, props: &PropertyListProps, property: &PropertyStatus) -> Html {
     let highlight = props.highlight.as_ref().filter(|lit| lit.property == property.name);
-    let (session, property_name, witness) =
-        (page.session.clone(), property.name.clone(), property.witness.clone());
+    let session = page.session.clone();
+    let property_name = property.name.clone();
+    let witness = property.witness.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         let lit = WitnessHighlight {
             property: property_name.clone(),
@@ -107,7 +108,8 @@ fn violation_step(property: &PropertyStatus) -> Option<u32> {
 /// Buttons that seek to the steps that prove a verdict.
 fn evidence(page: &PageContext, highlight: &WitnessHighlight) -> Html {
     let jump = |step: &u32| {
-        let (session, step) = (page.session.clone(), *step);
+        let session = page.session.clone();
+        let step = *step;
         let onclick = Callback::from(move |_: MouseEvent| session.go_to_event(step));
         html! {
             <button type="button" class="chip" {onclick}>{ texts::step(page.language, step) }</button>

@@ -19,9 +19,11 @@ const OPEN: Phrase = phrase!("Go on from here", "从这里继续");
 pub fn SideBySide() -> Html {
     let page = &use_page();
     let language = page.language;
-    let (variants, open) = (use_state_eq(Vec::<SideBySideRun>::new), use_state_eq(|| 0));
+    let variants = use_state_eq(Vec::<SideBySideRun>::new);
+    let open = use_state_eq(|| 0);
     use_effect_with(language, {
-        let (session, variants) = (page.session.clone(), variants.setter());
+        let session = page.session.clone();
+        let variants = variants.setter();
         move |_| {
             session.pause();
             session.request_then(Command::SideBySide, move |answer| {
@@ -48,7 +50,9 @@ pub fn SideBySide() -> Html {
 }
 
 fn side(page: &PageContext, title: &str, SceneView { about, link, ledger }: &SceneView) -> Html {
-    let (session, link, language) = (page.session.clone(), link.clone(), page.language);
+    let session = page.session.clone();
+    let link = link.clone();
+    let language = page.language;
     let onclick = Callback::from(move |_: MouseEvent| {
         browser::leave_dialog();
         session.dispatch(LayoutAction::Close);

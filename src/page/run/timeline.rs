@@ -80,7 +80,8 @@ pub fn Timeline(props: &TimelineProps) -> Html {
 /// The buttons that toggle the panels beside the stage.
 fn panels(page: &PageContext, open: &[Pane]) -> Html {
     let button = |(panel, word): (Pane, Phrase)| {
-        let (session, is_open) = (page.session.clone(), open.contains(&panel));
+        let session = page.session.clone();
+        let is_open = open.contains(&panel);
         let onclick = Callback::from(move |_: MouseEvent| {
             session.dispatch(LayoutAction::ShowPane(panel, !is_open))
         });

@@ -51,13 +51,20 @@ const KINDS: [(ConditionKind, Phrase); 4] = [
 #[component]
 pub fn UntilForm(props: &UntilFormProps) -> Html {
     let page = &use_page();
-    let (language, view) = (page.language, &props.view);
+    let language = page.language;
+    let view = &props.view;
     let kind = use_state_eq(|| ConditionKind::Decision);
     let process_id = use_state_eq(|| 0_u32);
-    let (message, field, value) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let message = use_node_ref();
+    let field = use_node_ref();
+    let value = use_node_ref();
     let onsubmit = {
-        let (session, kind, process_id) = (page.session.clone(), *kind, *process_id);
-        let (message, field, value) = (message.clone(), field.clone(), value.clone());
+        let session = page.session.clone();
+        let kind = *kind;
+        let process_id = *process_id;
+        let message = message.clone();
+        let field = field.clone();
+        let value = value.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let until = match kind {
@@ -75,7 +82,8 @@ pub fn UntilForm(props: &UntilFormProps) -> Html {
         })
     };
     let choice = |(which, word): &(ConditionKind, Phrase)| {
-        let (setter, which) = (kind.setter(), *which);
+        let setter = kind.setter();
+        let which = *which;
         let onchange = Callback::from(move |_: Event| setter.set(which));
         html! {
             <label class="choice">

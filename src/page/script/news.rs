@@ -66,7 +66,9 @@ mod tests {
             view(2, VerdictStatus::Holds, [Some(7), Some(7)]),
             view(3, VerdictStatus::Holds, [Some(7), Some(7)]),
         ];
-        let (mut decided, mut verdicts, mut steps) = (Vec::new(), Vec::new(), 0);
+        let mut decided = Vec::new();
+        let mut verdicts = Vec::new();
+        let mut steps = 0;
         for pair in run.windows(2) {
             for item in script_events(Some(&pair[0]), &pair[1]) {
                 match item {

@@ -83,15 +83,21 @@ pub fn ExploreForm(props: &ExploreFormProps) -> Html {
     let pool = use_mut_ref(|| None::<WorkerPool>);
     let limits = use_state_eq(|| None::<FaultBudget>);
     let search = {
-        let (session, pool, progress) = (page.session.clone(), pool.clone(), progress.setter());
-        let (link, step, goal) = (props.view.link.clone(), props.view.step, props.sought);
+        let session = page.session.clone();
+        let pool = pool.clone();
+        let progress = progress.setter();
+        let link = props.view.link.clone();
+        let step = props.view.step;
+        let goal = props.sought;
         let limits = *limits;
         Callback::from(move |()| {
             session.pause();
-            let (link, assumed) = (link.clone(), SearchAssumptions::default());
+            let link = link.clone();
+            let assumed = SearchAssumptions::default();
             let request =
                 SearchRequest { link, step, goal, limits, assumed, rounds: None, language };
-            let (session, progress) = (session.clone(), progress.clone());
+            let session = session.clone();
+            let progress = progress.clone();
             let on_progress = Callback::from(move |news: SearchProgress| {
                 let finding = news.search.counterexample().filter(|_| !news.is_running).cloned();
                 progress.set(Some(news));
@@ -118,7 +124,9 @@ pub fn ExploreForm(props: &ExploreFormProps) -> Html {
         && (limits.is_some() || props.sought == SearchTarget::Violation && violated.is_none());
     let deps = (props.view.link.clone(), *limits, is_wanted);
     use_effect_with(deps, {
-        let (search, pool, progress) = (search.clone(), pool.clone(), progress.setter());
+        let search = search.clone();
+        let pool = pool.clone();
+        let progress = progress.setter();
         move |(_, _, is_wanted)| {
             // Cancel the previous search, whose results would start from another step.
             pool.replace(None);
@@ -129,7 +137,8 @@ pub fn ExploreForm(props: &ExploreFormProps) -> Html {
         }
     });
     let stop = {
-        let (pool, progress) = (pool.clone(), progress.clone());
+        let pool = pool.clone();
+        let progress = progress.clone();
         Callback::from(move |_: MouseEvent| {
             pool.replace(None);
             let stopped = (*progress).clone().map(|it| SearchProgress { is_running: false, ..it });
@@ -141,14 +150,12 @@ pub fn ExploreForm(props: &ExploreFormProps) -> Html {
         SearchTarget::Violation => SEARCHING,
         SearchTarget::DecisionOtherThan(_) => SEARCHING_OTHER_DECISION,
     };
-    let (begin, word) = (
-        search.reform(|_: MouseEvent| ()),
-        match (&*progress, violated) {
-            (Some(_), _) => AGAIN,
-            (None, Some(_)) => SOMETHING_ELSE,
-            (None, None) => SEARCH,
-        },
-    );
+    let begin = search.reform(|_: MouseEvent| ());
+    let word = match (&*progress, violated) {
+        (Some(_), _) => AGAIN,
+        (None, Some(_)) => SOMETHING_ELSE,
+        (None, None) => SEARCH,
+    };
     if is_off {
         return html! { <p>{ OFF.say(language) }</p> };
     }
@@ -193,7 +200,8 @@ pub fn explain_finding(finding: &Counterexample, language: Language) -> String {
 /// Plays a counterexample from the step at which the search started.
 pub fn play_finding(session: &SessionHandle, start: u32, finding: Counterexample) {
     session.dispatch(LayoutAction::Close);
-    let (act, shown) = (finding.way.clone(), session.clone());
+    let act = finding.way.clone();
+    let shown = session.clone();
     session.request_then(Command::Act { act }, move |answer| {
         if let Answer::View(view) = answer {
             shown.dispatch(PageAction::Found(current_branch_id(view), finding));
@@ -204,7 +212,9 @@ pub fn play_finding(session: &SessionHandle, start: u32, finding: Counterexample
 
 /// A button that plays a trace that gets stuck.
 fn watch_stuck_button(page: &PageContext, props: &ExploreFormProps, trace: &str) -> Html {
-    let (session, start, trace) = (page.session.clone(), props.view.step, trace.to_owned());
+    let session = page.session.clone();
+    let start = props.view.step;
+    let trace = trace.to_owned();
     let onclick = Callback::from(move |_: MouseEvent| {
         session.dispatch(LayoutAction::Close);
         session.intervene(trace.clone());
@@ -256,7 +266,8 @@ fn prepared_counterexample(
     {
         return None;
     }
-    let (gallery, view) = (page.session.state().gallery.clone()?, &props.view);
+    let gallery = page.session.state().gallery.clone()?;
+    let view = &props.view;
     let shown =
         view.parameters.iter().find_map(|one| bug_scenario(&gallery, &view.protocol, one))?;
     Some(bug_scenario_hint(page, shown))
@@ -267,7 +278,8 @@ fn suggestions(page: &PageContext, props: &ExploreFormProps) -> Html {
     if props.sought != SearchTarget::Violation {
         return html! {};
     }
-    let (view, language) = (&props.view, page.language);
+    let view = &props.view;
+    let language = page.language;
     let button = |word: Phrase, follow: Rc<dyn Fn()>| {
         let onclick = Callback::from(move |_: MouseEvent| follow());
         html! {
@@ -276,7 +288,9 @@ fn suggestions(page: &PageContext, props: &ExploreFormProps) -> Html {
     };
     let is_variant = |one: &ParameterView| one.name == "bug" && one.value == one.usual;
     let session = page.session.clone();
-    let (seek, advance, later) = (session.clone(), session.clone(), view.step + LATER_STEPS);
+    let seek = session.clone();
+    let advance = session.clone();
+    let later = view.step + LATER_STEPS;
     let fewer = session.clone();
     html! {
         <p class="next">
@@ -288,7 +302,8 @@ fn suggestions(page: &PageContext, props: &ExploreFormProps) -> Html {
             }
             if view.processes.len() > FEW_PROCESSES && view.parameters.iter().any(|one| one.name == "n" && one.low <= FEW_PROCESSES as u64) {
                 { button(FEWER, Rc::new(move || {
-                    let (parameter, value) = ("n".to_owned(), FEW_PROCESSES.to_string());
+                    let parameter = "n".to_owned();
+                    let value = FEW_PROCESSES.to_string();
                     fewer.execute(Command::Set { parameter, value });
                 })) }
             }
@@ -313,7 +328,8 @@ fn FaultLimits(props: &FaultLimitsProps) -> Html {
         props.limits.unwrap_or(FaultBudget { crashes: 1, timeouts: 1, ..FaultBudget::default() })
     });
     let limit = |(word, field): &FaultField| {
-        let (field, chosen) = (*field, chosen.clone());
+        let field = *field;
+        let chosen = chosen.clone();
         let value = *field(&mut chosen.borrow_mut());
         let oninput = Callback::from(move |event: InputEvent| {
             let input = event.target_dyn_into::<HtmlInputElement>();

@@ -69,7 +69,8 @@ impl WorkerPool {
 
     fn spawn_worker(&self) {
         let index = self.0.borrow().workers.len();
-        let (hearing, failing) = (Rc::downgrade(&self.0), Rc::downgrade(&self.0));
+        let hearing = Rc::downgrade(&self.0);
+        let failing = Rc::downgrade(&self.0);
         let hear =
             move |response| update_pool(&hearing, |work| work.handle_response(index, response));
         let fail = move |message: String| {

@@ -42,7 +42,8 @@ impl SessionHandle {
         }
         self.address.fallback_link.borrow_mut().clear();
         let turn = self.next_write();
-        let (session, before) = (self.clone(), browser::fragment());
+        let session = self.clone();
+        let before = browser::fragment();
         browser::set_timeout(URL_DEBOUNCE_MS, move || {
             let now = browser::fragment();
             // The user has just entered another URL, which is about to be opened.
@@ -88,7 +89,8 @@ impl SessionHandle {
         if self.state().view().is_none() {
             return;
         }
-        let (session, link) = (self.clone(), browser::fragment());
+        let session = self.clone();
+        let link = browser::fragment();
         self.request_then(Command::Keep, move |answer| {
             if let Answer::Kept(tree) = answer {
                 session.saved_runs.borrow_mut().save(&link, tree.clone());

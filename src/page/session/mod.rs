@@ -122,7 +122,8 @@ impl SessionHandle {
     }
 
     fn connect(&self) {
-        let (hearing, failing) = (self.clone(), self.clone());
+        let hearing = self.clone();
+        let failing = self.clone();
         let client = EngineClient::start(
             move |response| hearing.receive(response),
             move |message| {
@@ -166,7 +167,8 @@ impl SessionHandle {
         if self.is_watchdog_set.replace(true) {
             return;
         }
-        let (session, response_count) = (self.clone(), self.client.borrow().response_count);
+        let session = self.clone();
+        let response_count = self.client.borrow().response_count;
         // On a slow connection, downloading the engine takes longer than any response.
         let could_answer = browser::is_engine_loaded();
         browser::set_timeout(UNRESPONSIVE_MS, move || {
@@ -377,7 +379,8 @@ impl SessionHandle {
     /// Intervenes at the current step. If `resume` is true, a finished run resumes playback.
     fn send_intervention(&self, act: String, resume: bool) {
         let was_over = self.state().view().is_some_and(|view| view.quiescent);
-        let (session, resume) = (self.clone(), resume && was_over);
+        let session = self.clone();
+        let resume = resume && was_over;
         self.request_then(Command::Act { act }, move |answer| {
             if resume && matches!(answer, Answer::View(view) if !view.quiescent) {
                 browser::next_frame(move |_| session.play_from(None));

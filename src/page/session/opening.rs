@@ -114,7 +114,8 @@ impl SessionHandle {
         let asked = self.state().course.open_question.clone();
         if let Some(asked) = asked {
             // Branches are not saved while a question is open.
-            let (link, first) = (self.link(), asked.start.as_ref().map_or(0, |start| start.step));
+            let link = self.link();
+            let first = asked.start.as_ref().map_or(0, |start| start.step);
             self.restart_with_question(asked, link);
             if let Some((_, step)) = last.filter(|(_, step)| *step > first) {
                 self.request(Command::Seek { step: step - 1 });
@@ -229,7 +230,8 @@ impl SessionHandle {
             self.request(Command::Open { link: DEFAULT_LINK.to_owned() });
             return;
         }
-        let (session, link) = (self.clone(), link.to_owned());
+        let session = self.clone();
+        let link = link.to_owned();
         self.request_then(Command::Mend { link: link.clone() }, move |answer| match answer {
             Answer::View(view) => {
                 let program = view.program.as_ref().map(|program| program.source.clone());

@@ -192,7 +192,8 @@ impl SessionHandle {
 
     /// Pauses, or starts autoplay, as required after a new view is shown.
     pub(super) fn after_view_shown(&self, view: &RunView) {
-        let (step, is_opening) = (view.step, self.client.borrow().is_opening());
+        let step = view.step;
+        let is_opening = self.client.borrow().is_opening();
         let (stop, autoplay) = {
             let mut player = self.player.borrow_mut();
             let stop = player.stop_at.take_if(|stop| step >= *stop);

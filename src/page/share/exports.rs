@@ -143,7 +143,8 @@ pub fn use_export(
     let page = &use_page();
     let file = use_state_eq(ExportResult::default);
     use_effect_with((format, shade, page.language, given.link.clone()), {
-        let (session, file) = (page.session.clone(), file.setter());
+        let session = page.session.clone();
+        let file = file.setter();
         move |&(format, shade, ..)| {
             file.set(None);
             let is_wanted = Rc::new(Cell::new(true));
@@ -193,7 +194,8 @@ fn use_snapshot(given: &ShareTarget, format: Option<ExportFormat>) -> ExportResu
 #[component]
 pub fn Exports(props: &ExportsProps) -> Html {
     let page = &use_page();
-    let (language, given) = (page.language, &props.given);
+    let language = page.language;
+    let given = &props.given;
     let fits = |kind: &ExportKind| match kind.format {
         ExportFormat::Edn => given.has_history,
         format => given.run.is_some() || (format.is_picture() && !kind.is_snapshot),

@@ -96,12 +96,14 @@ struct ShareLinkProps {
 #[component]
 fn ShareLink(props: &ShareLinkProps) -> Html {
     let page = &use_page();
-    let (language, given) = (page.language, &props.given);
+    let language = page.language;
+    let given = &props.given;
     // The open document's link is packed only if it would otherwise be long.
     let packed = use_state_eq(|| given.link.starts_with("#v1z/"));
     let link = use_state_eq(|| given.link.clone());
     use_effect_with((given.link.clone(), *packed), {
-        let (session, link) = (page.session.clone(), link.setter());
+        let session = page.session.clone();
+        let link = link.setter();
         move |(_, packed)| {
             session.request_then(Command::Link { packed: *packed }, move |answer| {
                 if let Answer::Link(text) = answer {
@@ -163,12 +165,15 @@ struct NoteProps {
 #[component]
 fn InlineNoteForm(props: &NoteProps) -> Html {
     let page = &use_page();
-    let (language, view) = (page.language, &props.view);
+    let language = page.language;
+    let view = &props.view;
     let saved = use_state_eq(|| false);
     let here = view.notes.iter().find(|note| note.step == view.step);
     let text = use_field_value(here.map_or_else(String::new, |note| note.text.clone()));
     let onsubmit = {
-        let (session, text, saved) = (page.session.clone(), text.clone(), saved.setter());
+        let session = page.session.clone();
+        let text = text.clone();
+        let saved = saved.setter();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(field) = text.cast::<HtmlTextAreaElement>() {
@@ -196,7 +201,8 @@ fn OpenFileForm() -> Html {
     let language = page.language;
     let error = use_state_eq(|| None::<AttrValue>);
     let onchange = {
-        let (session, error) = (page.session.clone(), error.setter());
+        let session = page.session.clone();
+        let error = error.setter();
         Callback::from(move |event: Event| {
             let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
             let file = field.files().and_then(|files| files.get(0));

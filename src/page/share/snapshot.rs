@@ -64,7 +64,8 @@ pub async fn file(name: &str, as_png: bool) -> Option<ExportedFile> {
 
 /// Returns the stage as standalone SVG text.
 fn stage_svg() -> Option<String> {
-    let (window, document) = (browser::window()?, browser::document()?);
+    let window = browser::window()?;
+    let document = browser::document()?;
     let stage = document.query_selector(".stage-drawing").ok()??;
     let copy = styled_copy(&window, &stage)?;
     let size = stage.get_bounding_client_rect();
@@ -123,11 +124,13 @@ async fn rasterize(svg: &str) -> Option<Vec<u8>> {
     JsFuture::from(image.decode()).await.ok()?;
     let canvas = browser::document()?.create_element("canvas").ok()?;
     let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
-    let (width, height) = (image.natural_width() * PNG_SCALE, image.natural_height() * PNG_SCALE);
+    let width = image.natural_width() * PNG_SCALE;
+    let height = image.natural_height() * PNG_SCALE;
     canvas.set_width(width);
     canvas.set_height(height);
     let to: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-    let (width, height) = (f64::from(width), f64::from(height));
+    let width = f64::from(width);
+    let height = f64::from(height);
     to.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height).ok()?;
     Base64::decode_vec(canvas.to_data_url().ok()?.split_once(',')?.1).ok()
 }

@@ -63,7 +63,8 @@ pub struct EmbedSnippetProps {
 #[component]
 pub fn EmbedSnippet(props: &EmbedSnippetProps) -> Html {
     let page = &use_page();
-    let (language, given) = (page.language, &props.given);
+    let language = page.language;
+    let given = &props.given;
     let attributes = use_state_eq(|| EmbedAttributes {
         width: "",
         theme: "auto",
@@ -144,7 +145,8 @@ fn snippet(
     attributes: EmbedAttributes,
     picture: Option<&ExportedFile>,
 ) -> String {
-    let (title, link) = (escape_attribute(&given.title), escape_attribute(&given.link));
+    let title = escape_attribute(&given.title);
+    let link = escape_attribute(&given.link);
     let EmbedAttributes { width, theme, language } = attributes;
     let width = if width.is_empty() { String::new() } else { format!(" width=\"{width}\"") };
     let picture = picture.map(|file| {

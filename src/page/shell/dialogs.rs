@@ -37,7 +37,8 @@ const SETUP_HISTORY: Phrase = phrase!(
 #[component]
 pub fn ActiveDialog(props: &LayoutProps) -> Html {
     let page = &use_page();
-    let (session, state) = (&page.session, &props.state);
+    let session = &page.session;
+    let state = &props.state;
     let Some(dialog) = state.layout.dialog else { return html! {} };
     let Some((title, content)) = title_and_content(dialog, session, state) else {
         return toast(state);

@@ -36,7 +36,8 @@ pub struct Heading {
 impl Heading {
     /// Creates the heading of a run or overlay.
     pub fn of_run(title: &str, about: &str, rules: &[SeededBug]) -> Self {
-        let (title, about) = (title.to_owned().into(), about.to_owned().into());
+        let title = title.to_owned().into();
+        let about = about.to_owned().into();
         Self { title, about, bugs: rules.to_vec(), ..Self::default() }
     }
 
@@ -114,8 +115,8 @@ pub struct HeaderProps {
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
     let page = &use_page();
-    let (language, Heading { title, about, bugs, is_lesson, is_finding }) =
-        (page.language, &props.heading);
+    let language = page.language;
+    let Heading { title, about, bugs, is_lesson, is_finding } = &props.heading;
     let opener = |icon: Html, word: bivalent_wire::words::Phrase, dialog: Dialog| {
         let session = page.session.clone();
         let onclick = Callback::from(move |()| session.dispatch(LayoutAction::OpenDialog(dialog)));

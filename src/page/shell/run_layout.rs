@@ -47,7 +47,9 @@ pub struct LayoutProps {
 pub fn RunLayout(props: &LayoutProps) -> Html {
     let page = &use_page();
     let narrow = use_narrow();
-    let (places, pictures, reasons) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let places = use_node_ref();
+    let pictures = use_node_ref();
+    let reasons = use_node_ref();
     // The drawings update on every frame. Text is throttled to a readable rate.
     let state = &props.state;
     let latest = (state.view().cloned(), state.log.clone());

@@ -20,10 +20,12 @@ pub struct SeededBugListProps {
 pub fn SeededBugList(props: &SeededBugListProps) -> Html {
     let page = &use_page();
     let line = |rule: &SeededBug| {
-        let (session, rule) = (page.session.clone(), rule.clone());
+        let session = page.session.clone();
+        let rule = rule.clone();
         let title = rule.title.clone();
         let restore = move |_: MouseEvent| {
-            let (parameter, value) = (rule.parameter.clone(), rule.restored.clone());
+            let parameter = rule.parameter.clone();
+            let value = rule.restored.clone();
             session.execute(Command::Set { parameter, value });
         };
         html! {

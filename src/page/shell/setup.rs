@@ -43,7 +43,8 @@ type InputError = Option<(String, String)>;
 pub fn SetupForm(props: &SetupFormProps) -> Html {
     let page = &use_page();
     let input_error = use_state_eq(InputError::default);
-    let (onset, setter) = (props.onset.clone(), input_error.setter());
+    let onset = props.onset.clone();
+    let setter = input_error.setter();
     let onset = Callback::from(move |change| {
         setter.set(None);
         onset.emit(change);
@@ -175,9 +176,11 @@ fn ParameterField(props: &ParameterFieldProps) -> Html {
     let ParameterFieldProps { parameter, help, onset, onrefuse } = props.clone();
     let ParameterView { name, value, low, high, options, per_mille, text, .. } = parameter.clone();
     let before = format_value(&value, per_mille);
-    let (id, field) = (field_id(&parameter), use_field_value(before.clone()));
+    let id = field_id(&parameter);
+    let field = use_field_value(before.clone());
     let onblur = {
-        let (field, before) = (field.clone(), before.clone());
+        let field = field.clone();
+        let before = before.clone();
         move |_: FocusEvent| set_field_value(&field, &before)
     };
     if !options.is_empty() {
@@ -258,7 +261,8 @@ fn percentage_error(typed: &str, language: Language) -> String {
 }
 
 fn integer_error(value: &str, range: &RangeInclusive<u64>, language: Language) -> String {
-    let (low, high) = (range.start(), range.end());
+    let low = range.start();
+    let high = range.end();
     match value {
         "" => say!(
             language,
@@ -275,9 +279,11 @@ fn integer_error(value: &str, range: &RangeInclusive<u64>, language: Language) -
 
 /// A checkbox for a parameter with two options. It is checked for the second.
 fn flag(props: &SetupFormProps, parameter: &ParameterView, help: &str) -> Html {
-    let (onset, name) = (props.onset.clone(), parameter.name.clone());
+    let onset = props.onset.clone();
+    let name = parameter.name.clone();
     let value = |index: usize| parameter.options.get(index).map(|(value, _)| value.clone());
-    let (off, on) = (value(0).unwrap_or_default(), value(1).unwrap_or_default());
+    let off = value(0).unwrap_or_default();
+    let on = value(1).unwrap_or_default();
     let checked = parameter.value == on;
     let onchange = Callback::from(move |event: Event| {
         if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
@@ -296,7 +302,9 @@ fn flag(props: &SetupFormProps, parameter: &ParameterView, help: &str) -> Html {
 }
 
 fn new_seed(page: &PageContext, props: &SetupFormProps, parameter: &ParameterView) -> Html {
-    let (onset, low, high) = (props.onset.clone(), parameter.low, parameter.high);
+    let onset = props.onset.clone();
+    let low = parameter.low;
+    let high = parameter.high;
     let onclick = Callback::from(move |_: MouseEvent| {
         if let Some(seed) = browser::random_seed() {
             // Short seeds make short links.

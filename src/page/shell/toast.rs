@@ -24,7 +24,8 @@ fn Toast(props: &ToastProps) -> Html {
     use_effect_with((page.session.clone(), props.number), |(session, number)| {
         session.dismiss_toast_later(*number);
     });
-    let (session, number) = (page.session.clone(), props.number);
+    let session = page.session.clone();
+    let number = props.number;
     let onclick = Callback::from(move |()| session.dispatch(PageAction::DismissToast(number)));
     html! {
         <div class="toast" role="alert">

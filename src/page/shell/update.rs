@@ -21,7 +21,8 @@ const EVENT: &str = "bivalent-update";
 pub fn UpdateBanner() -> Html {
     let page = &use_page();
     let waits = use_state_eq(browser::is_update_waiting);
-    let (set_waiting, waits_now) = (waits.setter(), waits.setter());
+    let set_waiting = waits.setter();
+    let waits_now = waits.setter();
     use_effect_with((), move |()| {
         let on_update = Closure::<dyn Fn()>::new(move || set_waiting.set(true));
         let window = browser::window();

@@ -97,7 +97,8 @@ mod tests {
 
     #[test]
     fn displayed_steps_are_fetched_first_and_the_rest_when_idle() {
-        let (mut fetcher, mut known) = (EventFetcher::default(), EventCache::default());
+        let mut fetcher = EventFetcher::default();
+        let mut known = EventCache::default();
         add(&mut known, events(4500, 5001));
         assert!(fetcher.set_wanted(EventConsumer::Diagram, vec![(700, 900)]));
         assert!(!fetcher.set_wanted(EventConsumer::Diagram, vec![(700, 900)]), "nothing new");
@@ -116,7 +117,8 @@ mod tests {
 
     #[test]
     fn pending_range_is_not_requested_twice() {
-        let (mut fetcher, known) = (EventFetcher::default(), EventCache::default());
+        let mut fetcher = EventFetcher::default();
+        let known = EventCache::default();
         assert_eq!(fetcher.next_range(&known, 9, true), Some((0, 10)));
         assert_eq!(fetcher.next_range(&known, 9, true), None);
         fetcher.reset();
@@ -138,7 +140,8 @@ mod tests {
         let causes: [&[u32]; 5] = [&[], &[0], &[0], &[1, 2], &[3]];
         let mut known = EventCache::default();
         for (step, causes) in (0..).zip(causes) {
-            let (causes, process) = (causes.to_vec(), Some(0));
+            let causes = causes.to_vec();
+            let process = Some(0);
             known.insert(EventView { step, causes, process, ..EventView::default() });
         }
         assert_eq!(causal_cone(&known, 1), (BTreeSet::from([0]), BTreeSet::from([3, 4])));

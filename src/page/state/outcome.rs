@@ -108,7 +108,8 @@ fn describe_missed_message(view: &RunView, language: Language) -> Option<String>
     let has_decided = |id: u32| view.process(id).is_some_and(|one| one.decided.is_some());
     let is_missed = |one: &&MessageView| one.held && one.from != one.to && has_decided(one.to);
     let MessageView { from, to, title, .. } = view.messages.iter().find(is_missed)?;
-    let (from, to) = (view.name(*from), view.name(*to));
+    let from = view.name(*from);
+    let to = view.name(*to);
     Some(say!(
         language,
         "{to} has not received {from}'s {title}: you are holding it back.",
@@ -144,9 +145,11 @@ mod tests {
         let said = |view: &RunView| RunOutcome::of(view).describe(view, Language::English);
         assert_eq!(RunOutcome::of(&view), RunOutcome::Violated(&view.lanes[2], 9));
         assert_eq!(said(&view).map(|said| said.0), Some("You broke agreement.".to_owned()));
-        let (name, decided) = ("p1".to_owned(), Some(2));
+        let name = "p1".to_owned();
+        let decided = Some(2);
         view.processes = vec![ProcessView { id: 1, name, decided, ..ProcessView::default() }];
-        let (title, held) = ("value".to_owned(), true);
+        let title = "value".to_owned();
+        let held = true;
         view.messages = vec![MessageView { title, held, to: 1, ..MessageView::default() }];
         let why = "why agreement p1 has not received p0's value: you are holding it back.";
         assert_eq!(said(&view).map(|said| said.1), Some(why.to_owned()));

@@ -154,7 +154,8 @@ mod tests {
 
     #[test]
     fn reduced_motion_limits_the_fastest_speed() {
-        let (mut playback, fastest) = (Playback::default(), SPEEDS.len() - 1);
+        let mut playback = Playback::default();
+        let fastest = SPEEDS.len() - 1;
         playback.tick(0.0, &view(0), fastest, true);
         assert_eq!(playback.tick(100.0, &view(0), fastest, true), PacingDecision::Wait);
     }

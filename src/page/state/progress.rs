@@ -60,7 +60,8 @@ fn draft_key(task: &str) -> String {
 
 /// Carries the work on a built-in exercise over to its current link, which depends on the language and the version.
 pub fn migrate_exercise(exercise: &ExerciseView) {
-    let (key, link) = (format!("bivalent.exercise.{}", exercise.name), digest(&exercise.link));
+    let key = format!("bivalent.exercise.{}", exercise.name);
+    let link = digest(&exercise.link);
     if let Some(before) = load(&key).filter(|before| *before != link) {
         for kind in ["solution", "draft"] {
             let [from, to] = [&before, &link].map(|link| format!("bivalent.{kind}.{link}"));

@@ -31,7 +31,8 @@ pub struct QuestionStart {
 impl OpenQuestion {
     /// Creates the state of a link's question: unanswered, unless the link is a solution.
     pub fn new(link: &str, question: Question) -> Self {
-        let (mut answer, mut typed) = (None, String::new());
+        let mut answer = None;
+        let mut typed = String::new();
         if let (Some(solution), QuestionKind::Answers(answers)) =
             (&question.solution, &question.asks)
         {

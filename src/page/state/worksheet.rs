@@ -25,7 +25,8 @@ impl OpenWorksheet {
     /// Opens the worksheet of a link with the stored progress. Solutions in the link are added to that progress.
     pub fn open(sheet: Worksheet, link: &str) -> Self {
         import_sheet_entry(link, &sheet.tasks);
-        let (mut solutions, mut submitted_by) = (BTreeMap::new(), None);
+        let mut solutions = BTreeMap::new();
+        let mut submitted_by = None;
         for (index, link) in sheet.tasks.iter().enumerate() {
             let Ok(Some(Question { solution: Some(signature), asks, .. })) =
                 Question::of_link(link)

@@ -43,7 +43,8 @@ fn play(link: &str, speed: usize) -> PlayedRun {
     let mut worker = Worker::default();
     let mut playback = Playback::default();
     let mut last = open(&mut worker, link);
-    let (mut steps, mut shown) = (Vec::new(), 0);
+    let mut steps = Vec::new();
+    let mut shown = 0;
     playback.sync_to_step(last.step);
     playback.start(None);
     for now in (0..MAX_PLAY_MS).step_by(FRAME_MS as usize) {

@@ -88,15 +88,21 @@ fn page(
     theme: ColourTheme,
     language: Language,
 ) -> String {
-    let (title, about, link) = (escape(&view.title), escape(&view.about), escape(&view.link));
+    let title = escape(&view.title);
+    let about = escape(&view.about);
+    let link = escape(&view.link);
     let heading = escape(&title_with_bugs(&view.title, &view.broken_rules));
     let rules: String = view.broken_rules.iter().map(bug_html).collect();
-    let (code, scheme) = (language_tag(language), scheme(theme));
+    let code = language_tag(language);
+    let scheme = scheme(theme);
     let sheet = format!("{}{STYLESHEET}", colours(theme));
-    let (script_hash, sheet_hash) = (csp_hash(SCRIPT), csp_hash(&sheet));
+    let script_hash = csp_hash(SCRIPT);
+    let sheet_hash = csp_hash(&sheet);
     let word =
         |name| LABELS.iter().find(|(it, _)| *it == name).map_or("", |(_, it)| it.say(language));
-    let (diagram, lanes, events) = (word("diagram"), word("lanes"), word("events"));
+    let diagram = word("diagram");
+    let lanes = word("lanes");
+    let events = word("events");
     let verdicts: String = view.lanes.iter().map(verdict_html).collect();
     let list: String = data.frames.iter().zip(data.first..).map(event_html).collect();
     // A script element ends at the first `</`, even inside a JSON string.
@@ -131,12 +137,10 @@ fn bug_html(rule: &SeededBug) -> String {
 }
 
 fn verdict_html(property: &bivalent_wire::PropertyStatus) -> String {
-    let (name, title, verdict, why) = (
-        &property.verdict,
-        escape(&property.title),
-        escape(&property.verdict_title),
-        escape(&property.why),
-    );
+    let name = &property.verdict;
+    let title = escape(&property.title);
+    let verdict = escape(&property.verdict_title);
+    let why = escape(&property.why);
     format!(
         "<li data-verdict=\"{name}\"><b>{title}</b> <span class=\"verdict\">{verdict}</span> \
          <span class=\"why\">{why}</span></li>"
@@ -144,7 +148,8 @@ fn verdict_html(property: &bivalent_wire::PropertyStatus) -> String {
 }
 
 fn event_html((frame, step): (&Frame, u32)) -> String {
-    let (time, text) = (milliseconds(frame.time), escape(&frame.text));
+    let time = milliseconds(frame.time);
+    let text = escape(&frame.text);
     format!(
         "<li data-step=\"{step}\" value=\"{step}\"><span class=\"time\">{step} · {time} ms</span> {text}</li>\n"
     )
@@ -154,7 +159,8 @@ fn event_html((frame, step): (&Frame, u32)) -> String {
 fn record(session: &mut Session, view: &RunView, language: Language) -> PlayerData {
     let first = (view.step + 1).saturating_sub(MAX_STEPS);
     let mut film = StageRecorder::new(view.processes.len(), language);
-    let (mut frames, mut known) = (Vec::new(), Vec::new());
+    let mut frames = Vec::new();
+    let mut known = Vec::new();
     session.seek(first);
     for step in first..=view.step {
         // A step onward remembers the one before it, which a view is compared with; a jump has to play it again.

@@ -46,7 +46,8 @@ pub fn mermaid(report: &RunReport) -> String {
                     ArrowOutcome::Lost => "-x",
                     ArrowOutcome::InTransit => "--)",
                 };
-                let (from, to) = (report.view.name(from), report.view.name(to));
+                let from = report.view.name(from);
+                let to = report.view.name(to);
                 put(&mut text, format_args!("  {from}{arrow}{to}: {}\n", escape_mermaid(&what)));
             }
             DiagramItem::Note { at, text: what } => {
@@ -73,7 +74,8 @@ pub fn plantuml(report: &RunReport) -> String {
                     ArrowOutcome::Lost => "->x",
                     ArrowOutcome::InTransit => "-->",
                 };
-                let (from, to) = (report.view.name(from), report.view.name(to));
+                let from = report.view.name(from);
+                let to = report.view.name(to);
                 put(&mut text, format_args!("{from} {arrow} {to} : {}\n", escape_plantuml(&what)));
             }
             DiagramItem::Note { at, text: what } => {
@@ -92,7 +94,8 @@ fn items(report: &RunReport) -> Vec<DiagramItem> {
     let mut parts: Vec<DiagramItem> =
         report.events.iter().flat_map(|event| event_items(report, event)).collect();
     parts.extend(report.view.messages.iter().map(|message| {
-        let (title, text) = (&message.title, &message.text);
+        let title = &message.title;
+        let text = &message.text;
         let text = say!(
             report.language,
             "{title} ({text}), still in flight",

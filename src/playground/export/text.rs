@@ -6,17 +6,20 @@ use bivalent_wire::say;
 
 /// Returns the run's title, its events and its current verdicts.
 pub fn text(report: &RunReport) -> String {
-    let (language, RunView { title, about, link, lanes, digest, step, .. }) =
-        (report.language, &report.view);
+    let language = report.language;
+    let RunView { title, about, link, lanes, digest, step, .. } = &report.view;
     let rules = report.view.broken_rules.iter().map(|rule| format!("{}\n", rule.title));
     let mut text = format!("{title}\n{}{about}\n{link}\n\n", rules.collect::<String>());
     let steps = report.view.step.to_string().len();
     let times = milliseconds(report.view.now).len();
     for event in &report.events {
-        let (at, time, what) = (event.step, milliseconds(event.time), single_line(&event.text));
+        let at = event.step;
+        let time = milliseconds(event.time);
+        let what = single_line(&event.text);
         text += &format!("{at:>steps$}  {time:>times$} ms  {what}\n");
         if let Some(note) = report.note(at) {
-            let (indent, note) = (" ".repeat(steps + times + 7), single_line(note));
+            let indent = " ".repeat(steps + times + 7);
+            let note = single_line(note);
             text += &say!(language, "{indent}Note: {note}\n", "{indent}备注：{note}\n");
         }
     }
@@ -26,7 +29,9 @@ pub fn text(report: &RunReport) -> String {
         "\n第 {step} 步（摘要 {digest}）：\n",
     );
     for property in lanes {
-        let (title, verdict, why) = (&property.title, &property.verdict_title, &property.why);
+        let title = &property.title;
+        let verdict = &property.verdict_title;
+        let why = &property.why;
         text += &say!(language, "{title}: {verdict}. {why}\n", "{title}：{verdict}。{why}\n");
     }
     text

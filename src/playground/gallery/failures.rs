@@ -228,7 +228,8 @@ fn cell(model: &FailureMode, column: &Column, language: Language) -> FailureCell
     let runs: Vec<(String, VerdictStatus)> =
         (0..RUNS).filter_map(|seed| simulate(model, column, seed)).collect();
     let count = |outcome| runs.iter().filter(|(_, other)| *other == outcome).count();
-    let (broken, waiting) = (count(VerdictStatus::Violated), count(VerdictStatus::Pending));
+    let broken = count(VerdictStatus::Violated);
+    let waiting = count(VerdictStatus::Pending);
     let found = if model.crashes == "amnesia" { amnesia_link(column) } else { None };
     let (outcome, text) = match found {
         _ if runs.is_empty() => {

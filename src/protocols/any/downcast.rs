@@ -25,7 +25,8 @@ where
     AnyProcess: Downcast<P>,
 {
     let LocalState { process, stable, status, is_byzantine, behaviour } = state;
-    let (process, stable) = (AnyProcess::process(process), AnyProcess::stable(stable));
+    let process = AnyProcess::process(process);
+    let stable = AnyProcess::stable(stable);
     LocalState { process, stable, status, is_byzantine, behaviour }
 }
 

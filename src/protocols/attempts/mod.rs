@@ -274,7 +274,8 @@ fn quorum_progress(process: &NaiveProcess, n: u32, language: Language) -> Option
         return Some(run::quorum_progress(phrase!("values", "提议"), have, need, None, language));
     }
     let (value, voters) = disk.votes.iter().max_by_key(|(_, voters)| voters.len())?;
-    let (title, need) = (phrase!("votes", "赞成票"), process.rule().quorum(*value, n));
+    let title = phrase!("votes", "赞成票");
+    let need = process.rule().quorum(*value, n);
     Some(run::quorum_progress(title, voters.iter(), need, Some(*value), language))
 }
 

@@ -101,7 +101,8 @@ impl<'a> TerminationAnalysis<'a> {
 
     /// True if the surviving processes can reach a decision on their own. This is the common case.
     fn survivors_suffice(&self, rule: Strategy) -> bool {
-        let (n, left) = (self.configuration.processes(), self.survivors.len());
+        let n = self.configuration.processes();
+        let left = self.survivors.len();
         match rule {
             Strategy::Own | Strategy::Constant => true,
             Strategy::First | Strategy::GiveWay => left > 1,
@@ -161,7 +162,9 @@ impl<'a> TerminationAnalysis<'a> {
     /// Explains why no value can get a majority of the votes.
     fn no_majority(&self, p: ProcessId, language: Language) -> ProgressObstacle {
         let n = self.configuration.processes();
-        let (need, mut votes, mut lost) = (majority(n), Vec::new(), Vec::new());
+        let need = majority(n);
+        let mut votes = Vec::new();
+        let mut lost = Vec::new();
         let mut voters = ProcessSet::default();
         for q in self.configuration.ids() {
             let accepted = self.state(q).accepted;
@@ -174,7 +177,8 @@ impl<'a> TerminationAnalysis<'a> {
                 None => lost.push(q),
             }
         }
-        let (cast, gone) = (list(language, &votes), list(language, &lost));
+        let cast = list(language, &votes);
+        let gone = list(language, &lost);
         let why = match (votes.is_empty(), lost.is_empty()) {
             (_, true) => say!(
                 language,
@@ -215,8 +219,10 @@ impl Consensus for NaiveProcess {
 
     fn waiting_for(configuration: &dyn GlobalState<Self>, p: ProcessId) -> WaitingFor {
         let outlook = TerminationAnalysis::new(configuration, false);
-        let (rule, me) = (outlook.rule(p), ProcessSet::from_iter([p]));
-        let (n, appointed) = (configuration.processes(), ProcessSet::from_iter([APPOINTED]));
+        let rule = outlook.rule(p);
+        let me = ProcessSet::from_iter([p]);
+        let n = configuration.processes();
+        let appointed = ProcessSet::from_iter([APPOINTED]);
         let value = |message: &Message| matches!(message, Message::Value(_));
         let vote = |message: &Message| matches!(message, Message::Accepted(_));
         // Messages are resent only on request. The `busy` processes are about to send one.
@@ -270,7 +276,8 @@ impl Consensus for NaiveProcess {
                 let heard: ProcessSet = outlook.state(p).received.keys().copied().collect();
                 let all = rule.values_needed(n).unwrap_or_default();
                 let from = outlook.possible_senders(p).without(heard);
-                let (need, sent) = (all.saturating_sub(heard.len()), outlook.in_flight(p, value));
+                let need = all.saturating_sub(heard.len());
+                let sent = outlook.in_flight(p, value);
                 (phrase!("value", "个提议"), need, from, sent, ProcessSet::default())
             }
             Strategy::VoteOnce | Strategy::VoteAgain => {
@@ -330,7 +337,8 @@ impl Consensus for NaiveProcess {
         language: Language,
     ) -> ProgressObstacle {
         let outlook = TerminationAnalysis::new(configuration, false);
-        let (n, rule) = (configuration.processes(), outlook.rule(p));
+        let n = configuration.processes();
+        let rule = outlook.rule(p);
         let gone = ProcessSet::first(n).without(outlook.possible_senders(p));
         let who = list(language, gone.iter());
         let (why, gone) = match rule {

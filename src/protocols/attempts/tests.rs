@@ -21,7 +21,9 @@ fn naive_process(set: &[(&str, &str)]) -> NaiveProcess {
 }
 
 fn effects(list: &[Effect<NaiveProcess>]) -> (Vec<Value>, Vec<Message>, Vec<Reason>) {
-    let (mut decided, mut sent, mut ignored) = (Vec::new(), Vec::new(), Vec::new());
+    let mut decided = Vec::new();
+    let mut sent = Vec::new();
+    let mut ignored = Vec::new();
     for effect in list {
         match effect {
             Effect::Output(ConsensusEvent::Decided { value, .. }) => decided.push(*value),

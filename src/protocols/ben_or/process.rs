@@ -301,7 +301,9 @@ fn may_decide(
     p: ProcessId,
     forgetful: ProcessSet,
 ) -> bool {
-    let (n, left, blank) = (configuration.processes(), configuration.surviving(), Disk::default());
+    let n = configuration.processes();
+    let left = configuration.surviving();
+    let blank = Disk::default();
     let state = |q: ProcessId| match forgetful.contains(q) {
         true => &blank,
         false => state_of(configuration, q),

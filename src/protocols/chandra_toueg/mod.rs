@@ -140,8 +140,8 @@ impl Protocol for ChandraToueg {
 
     fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> ChandraTouegProcess {
         let proposal = Value(settings.choice(&VALUES, &PROPOSALS)(p));
-        let (bug, suspicion_timeout) =
-            (settings.choice(&BUG, &BUGS), settings.get(&SUSPICION_TIMEOUT));
+        let bug = settings.choice(&BUG, &BUGS);
+        let suspicion_timeout = settings.get(&SUSPICION_TIMEOUT);
         ChandraTouegProcess::new(Config { bug, proposal, suspicion_timeout })
     }
 

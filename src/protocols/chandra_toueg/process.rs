@@ -448,7 +448,8 @@ fn has_replies_in_flight(
     p: ProcessId,
     wiped: ProcessSet,
 ) -> bool {
-    let (state, n) = (state_of(configuration, p), configuration.processes());
+    let state = state_of(configuration, p);
+    let n = configuration.processes();
     let begins_anew = wiped.contains(p);
     let ignores_nacks = configuration.state_of(p).process.config.bug == Bug::IgnoresNacks;
     let answered = |message: &Message| match *message {
@@ -505,7 +506,8 @@ impl Consensus for ChandraTouegProcess {
     }
 
     fn waiting_for(configuration: &dyn GlobalState<Self>, p: ProcessId) -> WaitingFor {
-        let (state, n) = (state_of(configuration, p), configuration.processes());
+        let state = state_of(configuration, p);
+        let n = configuration.processes();
         let (round, coordinator) = (state.round, coordinator(state.round, n));
         let others = configuration.surviving().without(ProcessSet::from_iter([p]));
         let can_begin = configuration.surviving().len() >= majority(n);
@@ -583,7 +585,8 @@ impl Consensus for ChandraTouegProcess {
     /// With a surviving majority, a later round can succeed. Without one, replies already received
     /// or in flight may suffice.
     fn prospect(configuration: &dyn GlobalState<Self>, _: ProcessId) -> DecisionProspect {
-        let (left, need) = (configuration.surviving(), majority(configuration.processes()));
+        let left = configuration.surviving();
+        let need = majority(configuration.processes());
         let may_decide = |wiped| left.iter().any(|q| self::may_decide(configuration, q, wiped));
         if left.len() >= need || may_decide(ProcessSet::default()) {
             return DecisionProspect::Possible;

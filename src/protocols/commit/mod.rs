@@ -208,7 +208,8 @@ impl ProtocolText for TwoPhaseCommit {
         let now = StateEntry::new(phrase!("state", "状态"), now);
         let mut state = vec![now.clone()];
         if is_coordinator {
-            let (votes, done) = (member.votes, member.acknowledged);
+            let votes = member.votes;
+            let done = member.acknowledged;
             state
                 .push(StateEntry::new(phrase!("voted yes", "赞成"), list_or_dash(votes, language)));
             state.push(StateEntry::new(

@@ -46,7 +46,8 @@ pub struct CommitProcess {
 
 impl CommitProcess {
     pub fn new(config: Config) -> Self {
-        let (votes, acknowledged) = (ProcessSet::default(), ProcessSet::default());
+        let votes = ProcessSet::default();
+        let acknowledged = ProcessSet::default();
         Self { config, record: LogRecord::default(), votes, acknowledged }
     }
 

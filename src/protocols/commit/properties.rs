@@ -297,7 +297,8 @@ impl Monitor<CommitProcess> for Assumptions {
     ) -> PropertyVerdict {
         let status = self.status(engine);
         let lost: ProcessSet = engine.storage_losses().iter().map(|(_, p)| *p).collect();
-        let (hands, disks) = (list(language, self.heuristic.iter()), list(language, lost.iter()));
+        let hands = list(language, self.heuristic.iter());
+        let disks = list(language, lost.iter());
         let why = match (status, self.heuristic.is_empty(), lost.is_empty()) {
             (VerdictStatus::Holds, ..) => say!(
                 language,

@@ -27,7 +27,8 @@ impl Consensus for CommitProcess {
     }
 
     fn waiting_for(configuration: &dyn GlobalState<Self>, p: ProcessId) -> WaitingFor {
-        let (member, left) = (&configuration.state_of(p).process, configuration.surviving());
+        let member = &configuration.state_of(p).process;
+        let left = configuration.surviving();
         let others = left.without(ProcessSet::from_iter([p]));
         let coordinator = ProcessSet::from_iter([COORDINATOR]);
         let sent = |is_match: fn(&Message) -> bool| senders_in_transit(configuration, p, is_match);

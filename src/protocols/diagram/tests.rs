@@ -46,9 +46,12 @@ fn message_can_be_inserted_before_others_and_moved_after_them() {
 #[test]
 fn drawing_a_message_preserves_the_order_of_other_events() {
     for seed in 0..200 {
-        let (mut tree, mut rng) = (tree(), KeyedRng::new(seed, 0));
+        let mut tree = tree();
+        let mut rng = KeyedRng::new(seed, 0);
         for drawn in 1..12 {
-            let (from, sent, arrival) = (rng.below(4), rng.below(30), rng.below(30));
+            let from = rng.below(4);
+            let sent = rng.below(30);
+            let arrival = rng.below(30);
             let to = (from + 1 + rng.below(3)) % 4;
             let before = events(&tree);
             tree.send((from, to), sent, arrival).expect("it can be drawn");

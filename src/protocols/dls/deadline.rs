@@ -106,7 +106,8 @@ impl Monitor<DlsProcess> for Deadline {
                 say!(language, "All that are up have decided.", "正在运行的进程都已做出决定。")
             }
             (None, Some(from)) if self.has_bug => {
-                let (who, last) = (list(language, &owing), from + within);
+                let who = list(language, &owing);
+                let last = from + within;
                 say!(
                     language,
                     "The paper's bound for {who} is round {last}, if messages go on arriving in time. With the injected bug it may be missed.",
@@ -120,7 +121,8 @@ impl Monitor<DlsProcess> for Deadline {
                 "目前消息可能丢失或迟到，或者停掉的进程太多，期限还没有开始计算。等一切正常后，论文给出的上限是 {within} 轮。由于引入了缺陷，可能会超过这个上限。"
             ),
             (None, Some(from)) => {
-                let (who, last) = (list(language, &owing), from + within);
+                let who = list(language, &owing);
+                let last = from + within;
                 say!(
                     language,
                     "If messages go on arriving in time, {who} will have decided by round {last}, by the paper's bound.",

@@ -459,7 +459,8 @@ impl Consensus for DlsProcess {
     /// With enough survivors, a later phase can succeed. With fewer, a decision needs messages that
     /// the crashed processes have already sent.
     fn prospect(configuration: &dyn GlobalState<Self>, _: ProcessId) -> DecisionProspect {
-        let (left, n) = (configuration.surviving(), configuration.processes());
+        let left = configuration.surviving();
+        let n = configuration.processes();
         if left.len() >= processes_needed(configuration) {
             return DecisionProspect::Possible;
         }

@@ -98,7 +98,8 @@ impl InitiallyDeadProcess {
             let first = clique.iter().find_map(|p| self.state.reports.get(&p));
             let value = first.map_or(value, |report| report.value);
             self.state.decided = Some(value);
-            let (ballot, voters) = (Ballot { round: 0, leader: cx.me }, ProcessSet::default());
+            let ballot = Ballot { round: 0, leader: cx.me };
+            let voters = ProcessSet::default();
             fx.output(ConsensusEvent::Decided { value, ballot, voters });
             fx.cancel_timer(RetryTimer);
         }

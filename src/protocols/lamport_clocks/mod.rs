@@ -119,7 +119,8 @@ impl Protocol for LamportClocks {
     }
 
     fn process(&self, _: ProcessId, _: u32, settings: &ProtocolSettings) -> LamportProcess {
-        let (bug, pattern) = (settings.choice(&BUG, &BUGS), settings.choice(&PATTERN, &PATTERNS));
+        let bug = settings.choice(&BUG, &BUGS);
+        let pattern = settings.choice(&PATTERN, &PATTERNS);
         LamportProcess::new(bug, pattern, settings.get(&PACE))
     }
 

@@ -83,7 +83,8 @@ impl Protection {
                 repaired((a & b | a & c | b & c) as u8)
             }
             Self::Hamming | Self::HammingWithoutParity => {
-                let (position, is_odd) = (syndrome(word), word.count_ones() % 2 == 1);
+                let position = syndrome(word);
+                let is_odd = word.count_ones() % 2 == 1;
                 let is_single = is_odd || self == Self::HammingWithoutParity;
                 match position {
                     0 => repaired(data(word)),

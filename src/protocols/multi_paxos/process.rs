@@ -161,7 +161,8 @@ impl Server {
 
     /// Applies the chosen entries in order, up to the first gap.
     fn apply(&mut self, fx: &mut Effects<Self>) {
-        let (before, mut command) = (self.applied, None);
+        let before = self.applied;
+        let mut command = None;
         let last = match self.has_bug(Bug::SkipGaps) {
             true => self.disk.log.after(before).filter(|(_, it)| it.is_chosen).last(),
             false => None,
@@ -192,8 +193,8 @@ impl Server {
 impl Server {
     /// Starts phase 1 for all slots that are not applied yet.
     fn prepare(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let (ballot, after) =
-            (ballot_above(cx, self.disk.promised.max(self.highest_seen)), self.applied);
+        let ballot = ballot_above(cx, self.disk.promised.max(self.highest_seen));
+        let after = self.applied;
         self.disk.promised = ballot;
         let promises = ProcessSet::default();
         self.role = Role::Preparing { ballot, after, promises, adopted: BTreeMap::new() };
@@ -249,7 +250,9 @@ impl Server {
     /// commands.
     fn become_leader(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let Role::Preparing { ballot, after, adopted, .. } = &mut self.role else { return };
-        let (ballot, after, adopted) = (*ballot, *after, std::mem::take(adopted));
+        let ballot = *ballot;
+        let after = *after;
+        let adopted = std::mem::take(adopted);
         self.role = Role::Leading { ballot, votes: BTreeMap::new() };
         self.leader = Some(cx.me);
         fx.cancel_timer(Timer::Election);
@@ -348,7 +351,9 @@ impl Server {
             Role::Leading { ballot, votes } => {
                 for (index, voters) in votes {
                     let Some(Entry { content, .. }) = self.disk.log.get(*index) else { continue };
-                    let (ballot, index, chosen) = (*ballot, *index, self.applied);
+                    let ballot = *ballot;
+                    let index = *index;
+                    let chosen = self.applied;
                     let silent = cx.others().filter(|p| !voters.contains(*p));
                     fx.send_all(silent, &Message::Accept { ballot, index, content, chosen });
                 }
@@ -462,7 +467,8 @@ impl Server {
         match self.is_leader() {
             true => self.propose_next(cx, SlotValue::Request(request), fx),
             false => {
-                let (number, leader) = (request.number, self.leader);
+                let number = request.number;
+                let leader = self.leader;
                 fx.send(request.client, Message::NotLeader { number, leader });
             }
         }

@@ -41,7 +41,8 @@ impl AtomicBroadcast for Server {
     }
 
     fn lacks_quorum(all: &dyn GlobalState<Self>) -> bool {
-        let (left, need) = (all.surviving(), majority(all.processes()));
+        let left = all.surviving();
+        let need = majority(all.processes());
         let is_powerless = |server: &Server| match &server.role {
             _ if server.config.bug != Bug::None => false,
             Role::Follower => true,
@@ -191,7 +192,8 @@ fn is_known_chosen(all: &dyn GlobalState<Server>, index: u32) -> bool {
 /// True if a minority may still learn a chosen entry, from a leader or from messages that crashed
 /// servers have sent.
 fn may_learn(all: &dyn GlobalState<Server>) -> bool {
-    let (left, need) = (all.surviving(), majority(all.processes()));
+    let left = all.surviving();
+    let need = majority(all.processes());
     let may_tell = |server: &Server| match &server.role {
         Role::Follower => false,
         Role::Preparing { promises, .. } => promises.or(left).len() >= need,

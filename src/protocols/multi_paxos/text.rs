@@ -60,7 +60,8 @@ fn who_could_lead(
     language: Language,
 ) -> (Phrase, Vec<SummaryLineView>) {
     let up: Vec<ProcessId> = all.ids().filter(|p| !all.state_of(*p).status.is_down()).collect();
-    let (count, need) = (up.len(), majority(all.processes()));
+    let count = up.len();
+    let need = majority(all.processes());
     let last =
         up.iter().map(|p| all.state_of(*p).process.disk.log.length()).max().unwrap_or_default();
     let line = |p: &ProcessId| {
@@ -241,7 +242,8 @@ impl ProtocolText for MultiPaxos {
                     "轮次 {ballot}，那里什么也没接受过"
                 ),
                 [(index, entry)] => {
-                    let (what, of) = (describe_value(entry.content, language), entry.ballot);
+                    let what = describe_value(entry.content, language);
+                    let of = entry.ballot;
                     let did = concat_spaced("接受过", &what);
                     say!(
                         language,

@@ -54,7 +54,8 @@ fn granted(machine: &TimeMachine<MutualExclusion>) -> Vec<Timestamp> {
 #[test]
 fn grants_follow_timestamps_despite_reordering_and_duplicates() {
     for seed in 0..200 {
-        let (n, seed) = ((seed % 6 + 1).to_string(), seed.to_string());
+        let n = (seed % 6 + 1).to_string();
+        let seed = seed.to_string();
         let schedule = if seed.len() % 2 == 0 { "async" } else { "timed" };
         let set = [
             ("n", &*n),
@@ -83,7 +84,9 @@ fn each_request_costs_three_messages_per_peer() {
 fn omitting_acks_costs_two_to_three_messages_per_peer() {
     let mut fewest = u32::MAX;
     for seed in 0..50 {
-        let (n, turns, seed) = (5, 3, seed.to_string());
+        let n = 5;
+        let turns = 3;
+        let seed = seed.to_string();
         let set =
             [("seed", &*seed), ("turns", "3"), ("spare", "on"), ("pause", "1"), ("stay", "1")];
         let machine = run_to_end(&set, "");

@@ -123,7 +123,8 @@ impl ScriptProcess {
                 fx.output(Output::Notice(ConsensusEvent::Proposed(Value(value))))
             }
             Effect::Decide(value) => {
-                let (value, voters) = (Value(value), ProcessSet::default());
+                let value = Value(value);
+                let voters = ProcessSet::default();
                 fx.output(Output::Notice(ConsensusEvent::Decided { value, ballot, voters }));
             }
             Effect::Deliver(value) => fx.output(Output::Delivered(value)),

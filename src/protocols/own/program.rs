@@ -53,7 +53,9 @@ pub fn load_program(code: &str) -> Arc<LoadedProgram> {
 
 fn compile(source: String) -> LoadedProgram {
     let program = language::compile(&source);
-    let (mut parameters, mut inputs, mut kinds) = (Vec::new(), Vec::new(), Vec::new());
+    let mut parameters = Vec::new();
+    let mut inputs = Vec::new();
+    let mut kinds = Vec::new();
     if let Ok(program) = &program {
         parameters =
             program.settings().filter_map(|(one, value)| parameter(&one.name, &value)).collect();
@@ -64,7 +66,9 @@ fn compile(source: String) -> LoadedProgram {
             .map(|one| (InternedName::new(&one.name).0, title(&one.name)))
             .collect();
     }
-    let (parameters, inputs, kinds) = (intern(parameters), intern(inputs), intern(kinds));
+    let parameters = intern(parameters);
+    let inputs = intern(inputs);
+    let kinds = intern(kinds);
     LoadedProgram { source, program, parameters, inputs, kinds }
 }
 

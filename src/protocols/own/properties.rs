@@ -13,7 +13,8 @@ use std::sync::Arc;
 
 /// Formats a diagnostic as `line 12: ...`.
 pub fn describe_diagnostic(diagnostic: &Diagnostic, language: Language) -> String {
-    let (line, sentence) = (diagnostic.at.line, diagnostic.message(language));
+    let line = diagnostic.at.line;
+    let sentence = diagnostic.message(language);
     say!(language, "line {line}: {sentence}", "第 {line} 行：{sentence}")
 }
 

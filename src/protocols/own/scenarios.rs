@@ -81,7 +81,8 @@ fn built_in(
     let name = super::InternedName::new(&name).0;
     let judged = EXPECTATIONS.iter().find(|(of, ..)| *of == name);
     let (_, interventions, at, broken) = judged.copied().unwrap_or_default();
-    let (code, settings) = (pack(source), SETTINGS.iter().find(|(of, _)| *of == name));
+    let code = pack(source);
+    let settings = SETTINGS.iter().find(|(of, _)| *of == name);
     let settings = settings.map_or(&[][..], |(_, set)| set);
     let set = [&[("n", "3"), (CODE.name, &*code)], settings].concat();
     let scenario = Own.scripted_scenario(&set, interventions, at);

@@ -186,7 +186,8 @@ impl Protocol for Paxos {
 
     fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> PaxosProcess {
         let value = settings.choice(&VALUES, &PROPOSALS)(p);
-        let (retry, spread) = (settings.get(&RETRY), settings.get(&SPREAD));
+        let retry = settings.get(&RETRY);
+        let spread = settings.get(&SPREAD);
         PaxosProcess::new(Config {
             bug: settings.choice(&BUG, &BUGS),
             retry: (retry, retry + spread),

@@ -215,7 +215,8 @@ impl PaxosProcess {
         if *count < majority(cx.processes) {
             return;
         }
-        let (ballot, highest_vote) = (*ballot, *highest_vote);
+        let ballot = *ballot;
+        let highest_vote = *highest_vote;
         match highest_vote.map(|vote| vote.value).or(self.own_value) {
             Some(value) => {
                 let votes = ProcessSet::default();
@@ -292,7 +293,9 @@ impl PaxosProcess {
         }
         *count += 1;
         if *count >= majority(cx.processes) {
-            let (ballot, value, votes) = (*ballot, *value, *votes);
+            let ballot = *ballot;
+            let value = *value;
+            let votes = *votes;
             self.announce_chosen(cx, ballot, value, votes, fx);
         }
     }
@@ -501,7 +504,8 @@ impl PossibleReplies {
                 (phrase!("vote", "张赞成票"), ballot, votes, true)
             }
         };
-        let (mut sent, mut asked) = (ProcessSet::default(), ProcessSet::default());
+        let mut sent = ProcessSet::default();
+        let mut asked = ProcessSet::default();
         for (_, envelope) in configuration.messages() {
             let local_state = configuration.state_of(envelope.to);
             let (of, is_answer, is_for_votes) = match *envelope.message {
@@ -577,7 +581,8 @@ fn may_succeed(configuration: &dyn GlobalState<PaxosProcess>, p: ProcessId) -> b
     if local_state.status.is_down() {
         return false;
     }
-    let (process, left) = (&local_state.process, configuration.surviving());
+    let process = &local_state.process;
+    let left = configuration.surviving();
     let need = majority(configuration.processes());
     let is_voting = matches!(process.proposer, ProposerState::Proposing { .. });
     let of_ballot = PossibleReplies::of(configuration, p).filter(|_| is_voting);
@@ -682,7 +687,8 @@ impl Consensus for PaxosProcess {
     /// With a surviving majority, another ballot can succeed. Without one, a process can still
     /// receive the outcome or collect votes that were already cast.
     fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
-        let (left, need) = (configuration.surviving(), majority(configuration.processes()));
+        let left = configuration.surviving();
+        let need = majority(configuration.processes());
         if left.len() >= need {
             return DecisionProspect::Possible;
         }

@@ -190,8 +190,9 @@ impl ReplicaStep<'_> {
     /// be missing.
     pub fn on_status_timer(&mut self) {
         let replica = &self.state;
-        let (view, stable, executed) =
-            (replica.view, replica.low_water_mark, replica.last_executed);
+        let view = replica.view;
+        let stable = replica.low_water_mark;
+        let executed = replica.last_executed;
         let status = self.cx.sign(ReplicaStatus { view, stable, executed });
         self.send_to_others(&Message::ProcessStatus(status));
         if !self.state.active
@@ -237,7 +238,8 @@ impl ReplicaStep<'_> {
     /// Retransmits this replica's messages of the current view for sequence numbers after
     /// `executed`.
     fn send_votes_again(&mut self, to: ProcessId, executed: SequenceNumber) {
-        let (replica, me) = (Arc::clone(self.state), self.cx.me);
+        let replica = Arc::clone(self.state);
+        let me = self.cx.me;
         for entry in replica.log.range(executed + 1..).map(|(_, entry)| entry) {
             let Some(proposal) = entry.pre_prepare else { continue };
             if proposal.by() == me {

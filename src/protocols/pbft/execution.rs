@@ -130,7 +130,9 @@ impl ReplicaStep<'_> {
             true => ReplyResult::Digest(Digest::of_result(result)),
             false => ReplyResult::Full(result),
         };
-        let (client, timestamp, view) = (request.by(), request.timestamp, self.state.view);
+        let client = request.by();
+        let timestamp = request.timestamp;
+        let view = self.state.view;
         let reply = self.cx.sign(Reply { view, timestamp, client, outcome, tentative });
         self.fx.send(client, Message::Reply(reply));
     }

@@ -292,7 +292,8 @@ fn forge_change(cx: Context, change: &ViewChange, field: &str, value: u32) -> Vi
         }
         "omit" => forged.prepared.retain(|one| one.sequence != value),
         _ => {
-            let (view, digest) = (forged.view.saturating_sub(1), Digest::NULL);
+            let view = forged.view.saturating_sub(1);
+            let digest = Digest::NULL;
             let claim = Arc::new(PreparedClaim { view, sequence: value, digest, proof: None });
             let claims = match field {
                 "vouch" => &mut forged.pre_prepared,

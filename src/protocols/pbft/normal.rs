@@ -25,7 +25,8 @@ impl ReplicaStep<'_> {
         if request.read_only && self.config.fast_reads {
             return self.on_read(request);
         }
-        let (client, last) = (request.by(), self.reply_of(request.by()));
+        let client = request.by();
+        let last = self.reply_of(request.by());
         if request.timestamp < last.timestamp {
             return self.fx.ignored(Reason::StaleRequest);
         }
@@ -96,7 +97,8 @@ impl ReplicaStep<'_> {
     /// Assigns the next sequence number and multicasts PRE-PREPARE with the request.
     pub fn propose(&mut self, digest: Digest) {
         let sequence = self.state.last_assigned + 1;
-        let (view, high) = (self.state.view, self.high_water_mark());
+        let view = self.state.view;
+        let high = self.high_water_mark();
         let body = self.state.bodies.get(&digest).cloned();
         let vote = self.cx.sign(Vote { phase: Phase::PrePrepare, view, sequence, digest });
         let replica = self.state_mut();

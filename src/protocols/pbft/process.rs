@@ -69,7 +69,8 @@ impl Client {
         fx: &mut Effects<PbftProcess>,
         react: impl FnOnce(&mut Client, &mut Effects<PbftProcess>),
     ) {
-        let (before, first) = (self.state.clone(), fx.list().len());
+        let before = self.state.clone();
+        let first = fx.list().len();
         react(self, fx);
         if self.behaviour == Some(Behaviour::Silent) {
             fx.tamper(first, |_, _| None);
@@ -323,7 +324,8 @@ impl Replication for PbftProcess {
     fn tolerance(&self) -> FaultTolerance {
         let rules = self.config();
         let Config { replicas, faults, quorum, timeout, .. } = *rules;
-        let (matching_replies, view_timeout) = (rules.reply_quorum(), Time::millis(timeout.into()));
+        let matching_replies = rules.reply_quorum();
+        let view_timeout = Time::millis(timeout.into());
         FaultTolerance {
             replicas,
             faults,

@@ -145,7 +145,8 @@ impl ReplicaStep<'_> {
     }
 
     pub fn check_water_marks(&self, sequence: SequenceNumber) -> Result<(), Reason> {
-        let (low, high) = (self.state.settled(), self.high_water_mark());
+        let low = self.state.settled();
+        let high = self.high_water_mark();
         let has_room = sequence <= high || self.config.ignores_high_water_mark();
         if low < sequence && has_room { Ok(()) } else { Err(Reason::OutsideWaterMarks(low, high)) }
     }

@@ -106,7 +106,8 @@ fn quorum_sizes_match_the_paper() {
 #[test]
 fn backup_prepares_only_the_first_proposal_per_sequence_number() {
     let mut backup = node(1, &[]);
-    let (one, other) = (request(4, 1), request(5, 2));
+    let one = request(4, 1);
+    let other = request(5, 2);
     let first = receive(&mut backup, 1, 0, &pre_prepare(1, &one));
     assert_eq!(votes(&first, Phase::Prepare), 3, "to all other replicas");
     let second = receive(&mut backup, 1, 0, &pre_prepare(1, &other));
@@ -119,7 +120,8 @@ fn backup_prepares_only_the_first_proposal_per_sequence_number() {
 #[test]
 fn backup_rejects_invalid_pre_prepares() {
     let mut backup = node(1, &[]);
-    let (one, digest) = (request(4, 1), Digest::of_request(&request(4, 1)));
+    let one = request(4, 1);
+    let digest = Digest::of_request(&request(4, 1));
     let mut refused = |message: Message| ignored(&receive(&mut backup, 1, 0, &message));
     let by_a_backup = vote(2, Phase::PrePrepare, 0, 1, digest);
     let body = Some(Arc::clone(&one));
@@ -214,7 +216,9 @@ fn certificate(view: u32, sequence: u32, digest: Digest, backups: &[u32]) -> Arc
 }
 
 fn change(by: u32, view: u32, prepared: Vec<Arc<PreparedClaim>>) -> Arc<Signed<ViewChange>> {
-    let (proof, pre_prepared, checkpoints) = (Vec::new(), Vec::new(), Vec::new());
+    let proof = Vec::new();
+    let pre_prepared = Vec::new();
+    let checkpoints = Vec::new();
     let stable = 0;
     Arc::new(cx(by).sign(ViewChange { view, stable, proof, prepared, pre_prepared, checkpoints }))
 }
@@ -225,7 +229,9 @@ fn digest(number: u32) -> Digest {
 
 #[test]
 fn new_view_selects_highest_certificate_and_fills_gaps_with_null() {
-    let (old, new, late) = (digest(1), digest(2), digest(3));
+    let old = digest(1);
+    let new = digest(2);
+    let late = digest(3);
     let changes = [
         change(1, 2, vec![certificate(0, 1, old, &[2, 3])]),
         change(2, 2, vec![certificate(1, 1, new, &[2, 3])]),
@@ -306,7 +312,8 @@ fn claims(
 
 #[test]
 fn mac_claims_must_satisfy_conditions_a1_and_a2() {
-    let (m, lie) = (digest(1), digest(2));
+    let m = digest(1);
+    let lie = digest(2);
     let rules = config_with(&[("auth", "macs")]);
     let at_1 = |changes: &[Arc<Signed<ViewChange>>]| {
         compute_view_start(&rules, changes)
@@ -538,7 +545,8 @@ fn cheap_reads_are_sequentially_consistent_but_not_linearizable() {
 #[test]
 fn every_behaviour_is_named_and_clients_support_a_subset() {
     let names = super::byzantine::NAMES;
-    let (replica, client) = (node(0, &[]), node(4, &[]));
+    let replica = node(0, &[]);
+    let client = node(4, &[]);
     let all: Vec<Behaviour> =
         (0..names.len()).filter_map(|i| Behaviour::from_index(i as u8)).collect();
     assert_eq!(all.len(), names.len());

@@ -61,7 +61,8 @@ fn describe_log(replica_state: &ReplicaState, language: Language) -> String {
 /// Returns the progress of the next certificate: that of a view change, or of the first unexecuted
 /// sequence number.
 fn quorum_progress(replica: &Replica, language: Language) -> Option<QuorumProgress> {
-    let (replica_state, need) = (&replica.state, replica.config.quorum);
+    let replica_state = &replica.state;
+    let need = replica.config.quorum;
     if !replica_state.active {
         let changes = replica_state
             .view_changes
@@ -299,7 +300,8 @@ impl ProtocolText for Pbft {
             }
             Message::Checkpoint(vote) => format!("{}: {}", vote.sequence, vote.digest),
             Message::ViewChange(change) => {
-                let (view, stable) = (change.view, change.stable);
+                let view = change.view;
+                let stable = change.stable;
                 let prepared = change.prepared.iter();
                 let prepared = join_or_dash(
                     prepared.map(|one| format!("{}: {} ({})", one.sequence, one.digest, one.view)),
@@ -326,7 +328,8 @@ impl ProtocolText for Pbft {
                 )
             }
             Message::ProcessStatus(status) => {
-                let (view, executed) = (status.view, status.executed);
+                let view = status.view;
+                let executed = status.executed;
                 say!(language, "view {view}, executed {executed}", "视图 {view}，执行到 {executed}",)
             }
             Message::Fetch(missing) => match **missing {

@@ -99,7 +99,8 @@ impl Monitor<PbftProcess> for Totality {
     }
 
     fn verdict(&self, all: &dyn GlobalState<PbftProcess>, language: Language) -> PropertyVerdict {
-        let ((most, late), status) = (lagging_replicas(all), self.status(all));
+        let (most, late) = lagging_replicas(all);
+        let status = self.status(all);
         let who = list(language, late.iter());
         let why = match status {
             VerdictStatus::Holds if most == 0 => {
@@ -117,7 +118,9 @@ impl Monitor<PbftProcess> for Totality {
                 let gone = rules
                     .replica_ids()
                     .filter(|p| all.state_of(*p).status == ProcessStatus::Stopped);
-                let (gone, quorum, replicas) = (list(language, gone), rules.quorum, rules.replicas);
+                let gone = list(language, gone);
+                let quorum = rules.quorum;
+                let replicas = rules.replicas;
                 say!(
                     language,
                     "Sequence number {most} was executed, and never will be by {stuck}: {gone} crashed for good, and {quorum} of {replicas} replicas are needed.",

@@ -294,7 +294,8 @@ impl ReplicaStep<'_> {
                 (Vec::new(), pre_prepared, held.collect())
             }
         };
-        let (view, stable) = (replica.view, replica.low_water_mark);
+        let view = replica.view;
+        let stable = replica.low_water_mark;
         ViewChange { view, stable, proof, prepared, pre_prepared, checkpoints }
     }
 

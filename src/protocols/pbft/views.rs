@@ -118,7 +118,8 @@ fn replica_header(
     replica: &Replica,
     language: Language,
 ) -> ReplicaView {
-    let (state, rules) = (&replica.state, &replica.config);
+    let state = &replica.state;
+    let rules = &replica.config;
     let view = state.view;
     let leads = rules.primary(view) == process;
     let part = match (state.active, leads) {
@@ -196,7 +197,8 @@ fn votes(replica: &Replica, entry: &LogEntry, language: Language) -> Vec<(u32, Q
 /// Returns a note for a request that committed in an earlier view and lacks a quorum of votes in
 /// the current one.
 fn committed_before(replica: &Replica, entry: &LogEntry, language: Language) -> Option<String> {
-    let (proposal, rules) = (entry.pre_prepare?, &replica.config);
+    let proposal = entry.pre_prepare?;
+    let rules = &replica.config;
     entry.committed?;
     let here = entry.prepared.as_ref().is_some_and(|one| one.view == proposal.view);
     let commits = entry.commits.iter().filter(|vote| vote.digest == proposal.digest).count() as u32;
@@ -296,7 +298,8 @@ fn describe_replica_views(
 ) -> Vec<SummaryLineView> {
     let line = |(p, replica): &(ProcessId, &Replica)| {
         let state = &replica.state;
-        let (own, last) = (state.view, replica.config.primary(state.last_active));
+        let own = state.view;
+        let last = replica.config.primary(state.last_active);
         let text = match (state.active, own == view) {
             _ if is_down(configuration, *p) => say!(language, "is down", "已崩溃"),
             (true, true) => say!(language, "has entered view {own}", "已进入视图 {own}"),
@@ -336,7 +339,8 @@ fn describe_view_changes(
         lines.push(SummaryLineView { who: Some(change.by().0), text: says, mark: None });
         lines.extend(change.prepared.iter().map(|one| describe_claim(one, names, language)));
     }
-    let (have, need) = (held.len() as u32, rules.quorum);
+    let have = held.len() as u32;
+    let need = rules.quorum;
     if !begun {
         let text = match have < need {
             true => say!(
@@ -373,7 +377,8 @@ fn describe_claim(
     let there = concat_spaced(&what, "在视图");
     let text = match proof {
         Some(PreparedCertificate { pre_prepare, prepares }) => {
-            let (by, backups) = (pre_prepare.by(), list(language, signers(prepares).iter()));
+            let by = pre_prepare.by();
+            let backups = list(language, signers(prepares).iter());
             let backups = match backups.is_empty() {
                 true => String::new(),
                 false => say!(language, ", {backups} (PREPARE)", "，{backups}（准备）"),
@@ -419,7 +424,8 @@ fn explain_new_view(
     let planned: BTreeSet<SequenceNumber> =
         begins.order.iter().map(|(sequence, _)| *sequence).collect();
     for vote in &new_view.pre_prepares {
-        let (sequence, digest) = (vote.sequence, vote.digest);
+        let sequence = vote.sequence;
+        let digest = vote.digest;
         let what = names.name(digest, language);
         let expected =
             begins.order.iter().find(|(at, _)| *at == sequence).map(|(_, digest)| *digest);
@@ -469,8 +475,8 @@ fn describe_justification(justification: &Justification, language: Language) -> 
             "因为这里没有副本出示证书，而序列不能有空缺",
         ),
         Justification::Vouched { view, consistent, vouchers } => {
-            let (consistent, vouchers) =
-                (list(language, consistent.iter()), list(language, vouchers.iter()));
+            let consistent = list(language, consistent.iter());
+            let vouchers = list(language, vouchers.iter());
             say!(
                 language,
                 "of view {view}: A1, not contradicted by {consistent}; A2, vouched for by {vouchers}",

@@ -42,7 +42,8 @@ impl Node {
 
     /// Returns the period, shortened so that it stays within τ even on the slowest clock.
     fn period(&self) -> Time {
-        let (drift, million) = (u64::from(self.config.drift), 1_000_000);
+        let drift = u64::from(self.config.drift);
+        let million = 1_000_000;
         Time(self.config.period.0 * (million - drift) / million)
     }
 

@@ -123,7 +123,8 @@ impl BoundedSkew {
             corrected_time(all.clock(p).reading(all.now()), correction)
         };
         let readings = || all.ids().filter(is_up).map(reading);
-        let (first, last) = (readings().max().unwrap_or(0), readings().min().unwrap_or(0));
+        let first = readings().max().unwrap_or(0);
+        let last = readings().min().unwrap_or(0);
         first.abs_diff(last)
     }
 
@@ -214,7 +215,8 @@ impl Monitor<Node> for BoundedSkew {
     }
 
     fn verdict(&self, all: &dyn GlobalState<Node>, language: Language) -> PropertyVerdict {
-        let (status, bound) = (self.status(all), Time(self.parameters.bound()));
+        let status = self.status(all);
+        let bound = Time(self.parameters.bound());
         if let Some((step, apart)) = self.violation {
             let apart = Time(apart);
             let why = say!(
@@ -224,7 +226,8 @@ impl Monitor<Node> for BoundedSkew {
             );
             return PropertyVerdict { status, why, witness: vec![step] };
         }
-        let (apart, worst) = (Time(self.skew), Time(self.max_skew));
+        let apart = Time(self.skew);
+        let worst = Time(self.max_skew);
         let why = if self.bound_applies {
             say!(
                 language,
@@ -265,8 +268,10 @@ impl Monitor<Node> for BoundedSkew {
 
     fn time_series(&self, language: Language) -> Option<TimeSeriesView> {
         let BoundParameters { diameter: d, drift, period, .. } = self.parameters;
-        let (drift, period) = (Time(drift), Time(period));
-        let (xi, bound) = (Time(self.parameters.uncertainty()), self.parameters.bound());
+        let drift = Time(drift);
+        let period = Time(period);
+        let xi = Time(self.parameters.uncertainty());
+        let bound = self.parameters.bound();
         let total = Time(self.parameters.approximate_bound());
         let promised = say!(
             language,

@@ -36,7 +36,8 @@ fn max_delay(machine: &TimeMachine<PhysicalClocks>) -> u64 {
 #[test]
 fn skew_stays_within_the_bound_after_convergence() {
     for seed in 0..60u32 {
-        let (n, seed_text) = ((1 + seed % 7).to_string(), seed.to_string());
+        let n = (1 + seed % 7).to_string();
+        let seed_text = seed.to_string();
         let drift = [0, 1, 1000, 100_000][seed as usize % 4].to_string();
         let set = [
             ("n", &*n),
@@ -70,7 +71,8 @@ fn skew_approaches_the_bound_with_the_fast_clock_at_the_end_of_the_line() {
     while machine.engine().now() < Time::millis(300_000) && machine.advance() {
         worst = worst.max(skew(&machine));
     }
-    let (approximate, bound) = (network.approximate_bound(), network.bound());
+    let approximate = network.approximate_bound();
+    let bound = network.bound();
     assert!(worst <= bound, "{worst} of {bound}");
     assert!(2 * worst > approximate, "{worst} of {approximate}");
     println!("{worst} of d(2κτ + ξ) = {approximate}, exactly {bound}; μ = {MIN_DELAY}");

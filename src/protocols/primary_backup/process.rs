@@ -329,7 +329,8 @@ impl SharedRegister for PrimaryBackupProcess {
         let is_reply =
             |it: &Message| matches!(it, Message::Reply(serial, _) if *serial == process.begun);
         let sent = senders_in_transit(configuration, p, is_reply);
-        let (kind, primary) = (phrase!("answer", "个应答"), ProcessSet::from_iter([PRIMARY]));
+        let kind = phrase!("answer", "个应答");
+        let primary = ProcessSet::from_iter([PRIMARY]);
         let answer = MessageWait { sent, ..MessageWait::new(p, kind, 1, primary) };
         // The primary may wait for the backups before it answers.
         let PrimaryBackupProcess { config, disk, acked_versions, .. } =

@@ -167,7 +167,8 @@ impl Server {
         let reads = &self.leader_state.reads;
         if reads.pending.iter().any(|it| it.round.is_some()) {
             let silent = self.others(cx).without(reads.confirmed_by(reads.round));
-            let (term, round) = (self.disk.current_term, reads.round);
+            let term = self.disk.current_term;
+            let round = reads.round;
             fx.send_all(silent.iter(), &Message::ConfirmLeader { term, round });
         }
     }
@@ -202,7 +203,8 @@ impl Server {
 
     /// Answers the reads whose round a majority has confirmed.
     fn answer_reads(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let (members, value) = (self.members(cx.processes), self.store.value);
+        let members = self.members(cx.processes);
+        let value = self.store.value;
         let reads = &mut self.leader_state.reads;
         let mine = ProcessSet::from_iter([cx.me]);
         let waiting = std::mem::take(&mut reads.pending);

@@ -74,8 +74,8 @@ impl<'a> ClusterLogs<'a> {
                 Role::Candidate { votes, .. } if is_up => Some(votes),
                 _ => None,
             };
-            let (is_leader, disk) =
-                (is_up && process.is_leader(), if is_up { &process.disk } else { stable });
+            let is_leader = is_up && process.is_leader();
+            let disk = if is_up { &process.disk } else { stable };
             Voter { p, disk, is_leader, may_lead: is_leader, votes }
         };
         let servers: Vec<Voter<'_>> = all.surviving().iter().map(voter).collect();
@@ -106,7 +106,8 @@ impl<'a> ClusterLogs<'a> {
     /// True if a candidate can still win its current term, given the votes and requests in flight.
     fn can_win(&self, candidate: &Voter<'_>, all: &dyn GlobalState<Server>) -> bool {
         let Some(votes) = candidate.votes.filter(|_| !candidate.may_lead) else { return false };
-        let (term, last) = (candidate.disk.current_term, candidate.disk.log.last());
+        let term = candidate.disk.current_term;
+        let last = candidate.disk.log.last();
         let would = |voter: &Voter<'_>| {
             let Disk { current_term: own, voted_for, log, .. } = voter.disk;
             let is_free =
@@ -245,7 +246,8 @@ pub fn durability_ranges(
         entries.dedup();
         let before = found.len();
         for entry in entries {
-            let (durability, term) = (cluster.durability(index, entry), entry.term);
+            let durability = cluster.durability(index, entry);
+            let term = entry.term;
             let follows = |it: &&mut EntryRange| {
                 let is_same =
                     |log: &Log| log.get(index) == Some(entry) && log.at(it.last).term == it.term;

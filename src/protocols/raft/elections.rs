@@ -41,7 +41,8 @@ impl Server {
         (self.disk.voted_for, self.leader) = (Some(cx.me), None);
         self.role = Role::Candidate { votes, count: 0 };
         self.reset_election_timer(fx);
-        let (term, last_log) = (self.disk.current_term, self.disk.log.last());
+        let term = self.disk.current_term;
+        let last_log = self.disk.log.last();
         let request = match is_transfer {
             true => Message::RequestTransferVote { term, last_log },
             false => Message::RequestVote { term, last_log },
@@ -52,8 +53,8 @@ impl Server {
 
     /// Counts a vote, and converts to leader on a majority.
     fn count_vote(&mut self, cx: Context, from: ProcessId, fx: &mut Effects<Self>) {
-        let (counts_duplicates, members) =
-            (self.has_bug(Bug::CountDuplicateVotes), self.members(cx.processes));
+        let counts_duplicates = self.has_bug(Bug::CountDuplicateVotes);
+        let members = self.members(cx.processes);
         let Role::Candidate { votes, count } = &mut self.role else { return };
         votes.insert(from);
         *count += 1;
@@ -67,7 +68,8 @@ impl Server {
     }
 
     fn become_leader(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let (n, term) = (cx.processes as usize, self.disk.current_term);
+        let n = cx.processes as usize;
+        let term = self.disk.current_term;
         self.role = Role::Leader {
             next_index: vec![self.disk.log.length() + 1; n],
             match_index: vec![0; n],
@@ -148,7 +150,8 @@ impl Server {
     fn start_pre_vote(&mut self, cx: Context, fx: &mut Effects<Self>) {
         self.role = Role::PreCandidate { votes: ProcessSet::default() };
         self.reset_election_timer(fx);
-        let (term, last_log) = (self.disk.current_term + 1, self.disk.log.last());
+        let term = self.disk.current_term + 1;
+        let last_log = self.disk.log.last();
         fx.send_all(self.others(cx).iter(), &Message::PreVote { term, last_log });
         self.on_pre_vote_reply(cx, cx.me, term, fx);
     }

@@ -65,7 +65,8 @@ fn leaders_logs(logs: &[Vec<u32>]) -> Result<BTreeMap<u32, (ProcessId, &[u32])>,
             if ours == theirs {
                 continue;
             }
-            let (here, there) = (ours.len() + 1, theirs.len() + 1);
+            let here = ours.len() + 1;
+            let there = theirs.len() + 1;
             let index = 1 + ours.iter().zip(theirs).take_while(|(a, b)| a == b).count();
             return Err(TextError::rule(|language| match here == there {
                 true => say!(
@@ -113,7 +114,8 @@ pub fn impossible_election(logs: &[Vec<u32>], n: u32, language: Language) -> Opt
         (votes < majority).then(|| {
             let mut holders: Vec<ProcessId> = newer.iter().map(|(_, p)| *p).collect();
             holders.sort_unstable();
-            let (holders, index) = (list(language, holders), leader.len() + 1);
+            let holders = list(language, holders);
+            let index = leader.len() + 1;
             say!(
                 language,
                 "These logs cannot arise in Raft: no leader of term {term} could have been elected. That term starts at index {index}, so the entries of earlier terms at {holders} were more up to date than its leader's log. The servers that held them refused to vote, which leaves at most {votes} of the {majority} votes needed.",

@@ -31,7 +31,8 @@ impl Monitor<Server> for LeaseAssumptions {
 
     fn on_state(&mut self, step: u32, p: ProcessId, it: LocalState<'_, Server>) {
         self.holders.remove(&p);
-        let (server, term) = (it.process, it.process.disk.current_term);
+        let server = it.process;
+        let term = it.process.disk.current_term;
         let Role::Leader { next_index, .. } = &server.role else { return };
         if it.status.is_down() {
             return;

@@ -58,7 +58,8 @@ impl Log {
     /// Returns the first index whose term is at least `term`, or the next free index.
     pub fn first_of(&self, term: u32) -> u32 {
         // Binary search works because terms never decrease.
-        let (mut low, mut high) = (self.start.index + 1, self.length() + 1);
+        let mut low = self.start.index + 1;
+        let mut high = self.length() + 1;
         while low < high {
             let middle = low.midpoint(high);
             if self.at(middle).term < term { low = middle + 1 } else { high = middle }

@@ -115,7 +115,8 @@ fn may_have_quorum(all: &dyn GlobalState<Server>, left: ProcessSet) -> bool {
 /// True if a server without a quorum may still commit its whole log and replicate it as leader.
 fn may_finish(all: &dyn GlobalState<Server>, p: ProcessId) -> bool {
     let server = all.state_of(p).process;
-    let (log, members) = (&server.disk.log, server.members(all.processes()));
+    let log = &server.disk.log;
+    let members = server.members(all.processes());
     let is_done = server.commit_index > 0 && server.commit_index == log.length();
     let senders = |counts: &dyn Fn(&Message) -> bool| {
         let coming = all.messages().filter(|(_, one)| one.to == p && counts(one.message));

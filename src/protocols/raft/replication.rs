@@ -54,10 +54,13 @@ impl Server {
         fx: &mut Effects<Self>,
     ) {
         let Role::Leader { next_index, .. } = &self.role else { return };
-        let (log, index) = (&self.disk.log, next_index[to.0 as usize] - 1);
-        let (term, leader_commit) = (self.disk.current_term, self.commit_index);
+        let log = &self.disk.log;
+        let index = next_index[to.0 as usize] - 1;
+        let term = self.disk.current_term;
+        let leader_commit = self.commit_index;
         if index < log.start().index {
-            let (last_included, snapshot) = (log.start(), self.disk.snapshot.clone());
+            let last_included = log.start();
+            let snapshot = self.disk.snapshot.clone();
             return fx.send(to, Message::InstallSnapshot { term, last_included, snapshot });
         }
         let same =
@@ -76,7 +79,8 @@ impl Server {
             true => log.last(),
             false => log.at(next_index[to.0 as usize] - 1),
         };
-        let (term, leader_commit) = (self.disk.current_term, self.commit_index);
+        let term = self.disk.current_term;
+        let leader_commit = self.commit_index;
         fx.send(
             to,
             Message::AppendEntries { term, prev_log, entries: Arc::default(), leader_commit },
@@ -87,7 +91,8 @@ impl Server {
     /// Earlier entries are committed with it.
     pub fn advance_commit_index(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let Role::Leader { match_index, .. } = &self.role else { return };
-        let (log, members) = (&self.disk.log, self.members(cx.processes));
+        let log = &self.disk.log;
+        let members = self.members(cx.processes);
         let is_known = |p: &ProcessId, index| *p == cx.me || match_index[p.0 as usize] >= index;
         let is_on_majority = |index: &u32| {
             let have: ProcessSet = members.all().iter().filter(|p| is_known(p, *index)).collect();
@@ -115,7 +120,8 @@ impl Server {
     /// Raises the commit index to `index` and applies the new entries.
     fn commit_and_apply(&mut self, index: u32, fx: &mut Effects<Self>) {
         if index > self.commit_index {
-            let (log, before) = (self.disk.log.clone(), self.commit_index);
+            let log = self.disk.log.clone();
+            let before = self.commit_index;
             let new = || (before + 1..=index).filter_map(|index| log.get(index));
             self.commit_index = index;
             fx.output(ServerOutput::Applied(index, new().rev().find_map(|entry| entry.command())));
@@ -175,7 +181,8 @@ impl Server {
             }
             log.push(*entry);
         }
-        let (known, length) = (prev_log.index + entries.len() as u32, log.length());
+        let known = prev_log.index + entries.len() as u32;
+        let length = log.length();
         let most =
             if self.has_bug(Bug::CommitsUncheckedEntries) { length } else { known.min(length) };
         self.commit_and_apply(commit.min(most), fx);
@@ -193,7 +200,8 @@ impl Server {
         result: AppendResult,
         fx: &mut Effects<Self>,
     ) {
-        let (assumes_whole_log, length) = (self.has_bug(Bug::MatchFromNow), self.disk.log.length());
+        let assumes_whole_log = self.has_bug(Bug::MatchFromNow);
+        let length = self.disk.log.length();
         let log = &self.disk.log;
         let Role::Leader { next_index, match_index } = &mut self.role else {
             return fx.ignored(Reason::NotLeader(self.leader));

@@ -325,8 +325,9 @@ pub fn read_mode(settings: &ProtocolSettings) -> Option<ReadMode> {
 }
 
 pub fn config(settings: &ProtocolSettings) -> Config {
-    let (timeout, bug, reads) =
-        (settings.get(&TIMEOUT), settings.choice(&BUG, &BUGS), read_mode(settings));
+    let timeout = settings.get(&TIMEOUT);
+    let bug = settings.choice(&BUG, &BUGS);
+    let reads = read_mode(settings);
     let needs_snapshots = matches!(bug, Bug::SnapshotCutsTail | Bug::SnapshotKeepsConflict);
     Config {
         bug,

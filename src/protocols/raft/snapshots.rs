@@ -20,7 +20,8 @@ pub struct Snapshot {
 impl Server {
     /// Takes a snapshot if enough entries were applied since the last one.
     pub fn compact(&mut self, cx: Context) {
-        let (start, interval) = (self.disk.log.start().index, self.config.snapshot_interval);
+        let start = self.disk.log.start().index;
+        let interval = self.config.snapshot_interval;
         if interval > 0 && self.commit_index >= start + interval {
             let members = Some(self.members_at(cx.processes, self.commit_index));
             self.disk.snapshot = Arc::new(Snapshot { store: self.store.clone(), members });

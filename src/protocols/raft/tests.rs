@@ -53,7 +53,9 @@ fn figure_7_vote_and_rejection_counts_match() {
     // Delivers the first heartbeat to each follower, then each reply and retry in turn.
     let refusals = (1..7).map(|follower| {
         let won = "fire.0-1;next.0-1;next.1-1;next.0-2;next.2-1;next.0-5;next.5-1";
-        let (mut interventions, mut sent, mut step) = (won.to_owned(), 6 + follower, 7);
+        let mut interventions = won.to_owned();
+        let mut sent = 6 + follower;
+        let mut step = 7;
         let answered = [0, 1, 1, 0, 0, 1, 0][follower];
         for nth in 1.. {
             interventions += &format!(";next.0-{sent};next.{follower}-{}", answered + nth);
@@ -175,7 +177,8 @@ impl ElectionModel {
     fn can_lose(&self, index: usize, term: u32) -> bool {
         let latest = self.servers.iter().map(|it| it.1).max().unwrap_or_default() + 2;
         let longest = self.servers.iter().map(|it| it.0.len()).max().unwrap_or_default();
-        let (mut seen, mut left) = (BTreeSet::new(), vec![self.clone()]);
+        let mut seen = BTreeSet::new();
+        let mut left = vec![self.clone()];
         while let Some(one) = left.pop() {
             if one.servers.iter().all(|it| it.0.get(index - 1) != Some(&term)) {
                 return true;
@@ -203,7 +206,8 @@ fn small_logs(length: usize) -> Vec<String> {
 
 #[test]
 fn durability_matches_an_exhaustive_search_of_elections() {
-    let (logs, mut tried) = (small_logs(2), [0, 0]);
+    let logs = small_logs(2);
+    let mut tried = [0, 0];
     let triples = logs.iter().flat_map(|a| logs.iter().map(move |b| (a, b)));
     for (a, b, c) in triples.flat_map(|(a, b)| logs.iter().map(move |c| (a, b, c))) {
         let given = format!("{a}/{b}/{c}");
@@ -275,7 +279,8 @@ fn in_random_runs(mut check: impl FnMut(&str, &TimeMachine<Raft>)) {
     for (set, seed) in settings.iter().flat_map(|set| (0..30).map(move |seed| (set, seed))) {
         let seed = seed.to_string();
         let set = [*set, &[("seed", &*seed)]].concat();
-        let (name, mut machine) = (format!("{set:?}"), run(&set, "", 0));
+        let name = format!("{set:?}");
+        let mut machine = run(&set, "", 0);
         while machine.step() < 300 && machine.advance() {
             check(&name, &machine);
         }
@@ -303,10 +308,11 @@ fn committed_entries_are_classified_as_safe() {
 
 #[test]
 fn safe_classification_is_permanent() {
-    let (mut safe, mut checked) = (Vec::new(), 0);
+    let mut safe = Vec::new();
+    let mut checked = 0;
     in_random_runs(|name, machine| {
-        let (cluster, step) =
-            (ClusterLogs::new(machine.engine()).expect("all is plain"), machine.step());
+        let cluster = ClusterLogs::new(machine.engine()).expect("all is plain");
+        let step = machine.step();
         if step == 1 {
             safe.clear();
         }

@@ -78,8 +78,8 @@ fn who_could_win(
     language: Language,
 ) -> (Phrase, Vec<SummaryLineView>) {
     let line = |p: ProcessId| {
-        let (votes, members) =
-            (possible_voters(all, p), all.state_of(p).process.members(all.processes()));
+        let votes = possible_voters(all, p);
+        let members = all.state_of(p).process.members(all.processes());
         let who = list(language, votes.iter());
         let text = match members.is_quorum(votes) {
             true => say!(language, "yes, with the votes of {who}", "能，得到 {who} 的票"),
@@ -400,7 +400,8 @@ impl ProtocolText for Raft {
             })
         };
         let logs = servers.iter().map(|(p, server)| {
-            let (part, term) = (describe_role(server, language), server.disk.current_term);
+            let part = describe_role(server, language);
+            let term = server.disk.current_term;
             LogRow {
                 p: *p,
                 role: say!(language, "{part}, term {term}", "{part}，任期 {term}"),

@@ -103,7 +103,9 @@ impl AbdProcess {
                 fx,
             );
         }
-        let (phase, replied, version) = (Phase::Query, ProcessSet::default(), Version::default());
+        let phase = Phase::Query;
+        let replied = ProcessSet::default();
+        let version = Version::default();
         self.operation = Some(PendingOperation { key, writes, phase, replied, version });
         self.send_requests(cx, fx);
         if self.is_replica(cx.me) {
@@ -345,10 +347,12 @@ impl SharedRegister for AbdProcess {
         language: Language,
     ) -> ProgressObstacle {
         let process = &configuration.state_of(p).process;
-        let (need, copies) = (process.majority(), process.config.replicas);
+        let need = process.majority();
+        let copies = process.config.replicas;
         let all: ProcessSet = configuration.ids().filter(|q| process.is_replica(*q)).collect();
         let gone = all.without(configuration.surviving());
-        let (who, left) = (list(language, gone.iter()), all.len() - gone.len());
+        let who = list(language, gone.iter());
+        let left = all.len() - gone.len();
         if copies == 1 {
             let why = say!(
                 language,

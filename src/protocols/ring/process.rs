@@ -154,7 +154,8 @@ fn informs(
     p: ProcessId,
 ) -> bool {
     let n = all.processes();
-    let (mut at, mut message) = (first, message);
+    let mut at = first;
+    let mut message = message;
     // A number goes round once at most, and the announcement once more.
     for _ in 0..2 * n {
         let local_state = all.state_of(at);

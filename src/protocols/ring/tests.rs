@@ -37,7 +37,8 @@ fn message_counts_match_the_paper() {
 #[test]
 fn highest_number_wins_under_any_schedule() {
     for seed in 0..200 {
-        let (n, seed) = ((seed % 9 + 1).to_string(), seed.to_string());
+        let n = (seed % 9 + 1).to_string();
+        let seed = seed.to_string();
         let set = [("n", &*n), ("seed", &*seed), ("schedule", "async"), ("beginners", "1")];
         let machine = run_to_end(&set, "");
         assert_eq!(statuses(&machine), [VerdictStatus::Holds; 2], "{n} {seed}");

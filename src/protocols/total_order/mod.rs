@@ -287,7 +287,8 @@ impl ProtocolText for TotalOrder {
         let length = |it: &Replica| it.log.len() + it.queue.len();
         let last = replicas.iter().map(|(_, it)| length(it)).max()?;
         let cell = |it: &Replica, index: usize| {
-            let (done, known) = (it.log.get(index), it.log.iter().chain(&it.queue).nth(index));
+            let done = it.log.get(index);
+            let known = it.log.iter().chain(&it.queue).nth(index);
             known.map_or_else(LogEntryView::default, |&(stamp, command)| LogEntryView {
                 what: Some(format!("{stamp} {}", describe_command(command, language))),
                 mark: write_mark(command).map(|value| value.0),

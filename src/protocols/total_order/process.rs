@@ -51,7 +51,8 @@ impl Replica {
     pub fn new(config: Config, processes: u32) -> Self {
         let mut peer = Peer::new(processes);
         peer.is_fifo = config.bug != Bug::NonFifo;
-        let (queue, log) = (Vec::new(), Vec::new());
+        let queue = Vec::new();
+        let log = Vec::new();
         Self { config, peer, queue, log, value: Value(0), pending: None, begun: 0 }
     }
 

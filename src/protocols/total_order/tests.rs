@@ -22,7 +22,8 @@ fn replica(machine: &TimeMachine<TotalOrder>, p: u32) -> &Replica {
 #[test]
 fn replicas_execute_in_timestamp_order_despite_reordering_and_duplicates() {
     for seed in 0..200u32 {
-        let (n, seed_text) = (1 + seed % 5, seed.to_string());
+        let n = 1 + seed % 5;
+        let seed_text = seed.to_string();
         let n_text = n.to_string();
         let set = [
             ("n", &*n_text),

@@ -32,7 +32,8 @@ impl OpenRun {
             let branch = self.tree.branches().iter().find(|branch| branch.id == id);
             branch.ok_or(RunError::NoSuchBranch(id))
         };
-        let (left, right) = (find(left)?, find(right)?);
+        let left = find(left)?;
+        let right = find(right)?;
         let known_steps = self.tree.known_steps(left).max(self.tree.known_steps(right));
         let run =
             |branch: &Branch| Branch { known_steps, ..branch.clone() }.machine(*self.protocol());
@@ -164,7 +165,8 @@ fn messages_sent<P: Process>(done: &[LoggedEffect<P>]) -> u64 {
 /// Returns the last step up to which two runs are identical, or `None` if they differ from the
 /// start.
 fn same_until(left: &TimeMachine<AnyProtocol>, right: &TimeMachine<AnyProtocol>) -> Option<u32> {
-    let (left, right) = (left.log(), right.log());
+    let left = left.log();
+    let right = right.log();
     let is_same = |step: &u32| {
         let (a, b) = (left.record(*step), right.record(*step));
         let pair = a.zip(b);

@@ -28,8 +28,8 @@ fn message_text(
     is_forged: bool,
     language: Language,
 ) -> String {
-    let (title, text) =
-        (protocol.kind(message).1.say(language), protocol.describe_message(message, language));
+    let title = protocol.kind(message).1.say(language);
+    let text = protocol.describe_message(message, language);
     let is_word = match language {
         Language::English => !text.contains(' '),
         Language::Chinese => text.is_ascii(),
@@ -54,8 +54,8 @@ pub fn message(
     language: Language,
 ) -> String {
     let Some((to, sent)) = log.last_send(id, end) else { return message_by_id(id, language) };
-    let (from, named) =
-        (id.from, message_text(log.protocol(), sent.message, sent.forged, language));
+    let from = id.from;
+    let named = message_text(log.protocol(), sent.message, sent.forged, language);
     say!(language, "{from}'s {named} to {to}", "{from} 发给 {to} 的“{named}”")
 }
 
@@ -165,7 +165,8 @@ fn describe_trigger(
             (if arrived { EventKind::Deliver } else { EventKind::Lost }, description)
         }
         Event::Fire { id, timer, .. } => {
-            let (p, title) = (id.process, log.protocol().timer_title(*timer).say(language));
+            let p = id.process;
+            let title = log.protocol().timer_title(*timer).say(language);
             (
                 EventKind::Timer,
                 say!(language, "{p}'s timer fires ({title})", "{p} 的定时器触发（{title}）"),
@@ -329,7 +330,8 @@ fn describe_sends(
         }
     }
     let description = kinds.into_iter().map(|(_, title, mut senders)| {
-        let (title, count) = (title.say(language), senders.len());
+        let title = title.say(language);
+        let count = senders.len();
         senders.dedup();
         let what = match count {
             1 => say!(language, "{title}", "“{title}”"),

@@ -11,7 +11,8 @@ use std::hash::{Hash, Hasher};
 
 /// Counts the messages sent, delivered and lost up to the current step of a run.
 pub fn matrix(machine: &TimeMachine<AnyProtocol>, language: Language) -> MessageMatrix {
-    let (log, step) = (machine.log(), machine.step());
+    let log = machine.log();
+    let step = machine.step();
     let mut cells = Cells::default();
     for at in 0..=step {
         if let Some(Event::Deliver { id, to, origin }) = log.record(at).map(|record| &record.event)
@@ -41,7 +42,8 @@ pub fn matrix(machine: &TimeMachine<AnyProtocol>, language: Language) -> Message
             }
         }
     }
-    let (kinds, cells) = (message_kinds(machine, language), cells.0.into_values().collect());
+    let kinds = message_kinds(machine, language);
+    let cells = cells.0.into_values().collect();
     MessageMatrix { step, kinds, cells, tariff: message_complexity(machine) }
 }
 
@@ -73,7 +75,9 @@ impl Cells {
         to: ProcessId,
         message: &AnyMessage,
     ) -> &mut MessageMatrixCell {
-        let (from, to, kind) = (from.0, to.0, protocol.kind_of(message) as u32);
+        let from = from.0;
+        let to = to.0;
+        let kind = protocol.kind_of(message) as u32;
         let empty = MessageMatrixCell { from, to, kind, sent: 0, delivered: 0, lost: 0, bytes: 0 };
         self.0.entry((from, to, kind)).or_insert(empty)
     }

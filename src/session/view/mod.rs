@@ -123,7 +123,8 @@ impl OpenRun {
     /// Returns the process summaries of the previous step, to show what changed.
     fn previous_summaries(&mut self, language: Language) -> Option<Vec<ProcessSummary>> {
         let step = self.tree.machine().step();
-        let (before, branch) = (step.checked_sub(1)?, self.tree.current().id);
+        let before = step.checked_sub(1)?;
+        let branch = self.tree.current().id;
         let is_it = |earlier: &&PreviousState| earlier.branch == branch && earlier.step == before;
         if let Some(earlier) = self.previous.as_ref().filter(is_it) {
             return Some(process_summaries(self.protocol(), &earlier.configuration, language));
@@ -157,7 +158,8 @@ impl OpenRun {
     ) -> ProcessView {
         let engine = self.tree.machine().engine();
         let slot = engine.configuration().state_of(p);
-        let (index, clock) = (engine.position(p), engine.clock(p));
+        let index = engine.position(p);
+        let clock = engine.clock(p);
         let timers = slot.timers.iter().map(|pending| TimerView {
             id: format!("{}-{}", p.0, pending.nth),
             title: self.protocol().timer_title(pending.timer).say(language).to_owned(),
@@ -196,7 +198,8 @@ impl OpenRun {
     }
 
     fn messages(&self, language: Language) -> Vec<MessageView> {
-        let (engine, log) = (self.tree.machine().engine(), self.tree.machine().log());
+        let engine = self.tree.machine().engine();
+        let log = self.tree.machine().log();
         let show = |(key, envelope): (u32, &Envelope<_>)| {
             let flight = engine.delivery(key);
             let (kind, title) = self.protocol().kind(&envelope.message);
@@ -305,7 +308,8 @@ impl OpenRun {
         let invites = original.title.en.ends_with('.');
         let parts_from = original.scenario.parts_from(now);
         if parts_from.is_none_or(|step| invites && step > 0) {
-            let (title, about) = (original.title.say(language), original.about.say(language));
+            let title = original.title.say(language);
+            let about = original.about.say(language);
             return (title.to_owned(), about.to_owned());
         }
         let title = if invites { title } else { original.title };
@@ -355,7 +359,8 @@ fn digest_mismatch_warning(
     mismatch: DigestMismatch,
     language: Language,
 ) -> String {
-    let (same, differs) = (mismatch.same_until, mismatch.differs_at);
+    let same = mismatch.same_until;
+    let differs = mismatch.differs_at;
     let range = say!(
         language,
         "This link was made by another version of the engine, or changed on its way. The run is the same up to step {same}, and differs by step {differs}.",

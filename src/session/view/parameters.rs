@@ -48,7 +48,8 @@ pub fn parameters(scenario: &Scenario, language: Language) -> Vec<ParameterView>
             let is_known = all.iter().any(|(option, _)| *option == word);
             if is_known { word.to_owned() } else { value.to_owned() }
         };
-        let (value, usual) = (first(&view.value), first(&view.usual));
+        let value = first(&view.value);
+        let usual = first(&view.usual);
         ParameterView { value, usual, options: option_views(all, language), ..view }
     };
     let processes = number(

@@ -23,7 +23,8 @@ impl OpenRun {
     /// Returns the link to the same scenario under another protocol.
     pub(super) fn counterpart(&self, language: Language) -> Option<CounterpartRun> {
         let [_, (protocol, other)] = self.paired_scenarios()?;
-        let (of, title) = (protocol.info().title.say(language), other.title.say(language));
+        let of = protocol.info().title.say(language);
+        let title = other.title.say(language);
         Some(CounterpartRun {
             title: say!(language, "{of}: {title}", "{of}：{title}"),
             protocol: of.to_owned(),

@@ -452,7 +452,9 @@ fn figure_11(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
     };
     let run = |&(per_mille, paper): &(u64, i64)| -> Box<dyn Measurement> {
         let dead = Vec::new();
-        let (ring, lost, asked) = (None, 0, 0);
+        let ring = None;
+        let lost = 0;
+        let asked = 0;
         Box::new(MassFailure { per_mille, paper, nodes, keys, seed, ring, dead, lost, asked })
     };
     points.iter().map(run).collect()

@@ -44,7 +44,8 @@ impl Geometry {
     fn rank(self, at: u32, next: u32, goal: u32) -> Option<u32> {
         let ahead = |node: u32| goal.wrapping_sub(node) % NODES;
         let apart = |node: u32| ahead(node).min(NODES - ahead(node));
-        let (before, after) = (at ^ goal, next ^ goal);
+        let before = at ^ goal;
+        let after = next ^ goal;
         let shares = |difference: u32| difference.leading_zeros();
         match self {
             Geometry::Xor => Some(after).filter(|_| after < before),
@@ -94,7 +95,8 @@ impl GeometryNetwork {
 
     /// Returns the hop count from `from` to `goal`, or `None` if routing gets stuck.
     pub(super) fn hops(&self, from: u32, goal: u32) -> Option<u32> {
-        let (mut at, mut hops) = (from, 0);
+        let mut at = from;
+        let mut hops = 0;
         while at != goal {
             let first = (at * BITS) as usize;
             let neighbours = self.neighbours[first..first + BITS as usize].iter();

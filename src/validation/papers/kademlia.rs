@@ -156,7 +156,8 @@ fn depth(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
         ExperimentSize::Full => (&[6, 8, 10, 12, 14, 16, 17, 20], 20_000),
     };
     let run = |&bits: &u32| -> Box<dyn Measurement> {
-        let (hops, queries) = (Histogram::default(), Histogram::default());
+        let hops = Histogram::default();
+        let queries = Histogram::default();
         Box::new(LookupDepth { bits, lookups, seed, forest: None, hops, queries })
     };
     bits.iter().map(run).collect()

@@ -262,7 +262,8 @@ impl LeaderDowntime {
         let nth = (self.row as u64) << 32 | self.downtimes.len() as u64;
         let mut rng = KeyedRng::keyed(self.seed, RngStream::Workload, 16, nth);
         let seed = rng.next_u32().to_string();
-        let (timeout, spread) = (timeout.to_string(), spread.to_string());
+        let timeout = timeout.to_string();
+        let spread = spread.to_string();
         let set = [
             ("seed", &*seed),
             ("crashes", "stop"),
@@ -284,7 +285,8 @@ impl LeaderDowntime {
             && cluster.engine.step(&mut cluster.observations)
         {}
         let heartbeat = u64::from(FIGURE_16[self.row].0) * 1000 / 2;
-        let (latency, crash) = (rng.between(1_500, 4_500), rng.between(0, heartbeat));
+        let latency = rng.between(1_500, 4_500);
+        let crash = rng.between(0, heartbeat);
         (cluster.engine.now().0 + latency).saturating_sub(crash)
     }
 }

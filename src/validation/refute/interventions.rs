@@ -48,7 +48,9 @@ fn random_intervention<P: Protocol>(
     let engine = run_state.engine();
     let configuration = engine.configuration();
     let n = configuration.processes();
-    let (p, q, number) = (ProcessId(rng.below(n)), ProcessId(rng.below(n)), rng.below(200));
+    let p = ProcessId(rng.below(n));
+    let q = ProcessId(rng.below(n));
+    let number = rng.below(200);
     let messages: Vec<_> = configuration.buffer.iter().map(|(_, envelope)| envelope).collect();
     let message = messages.get(rng.below(messages.len() as u32) as usize);
     let id = message.map(|message| message.id);

@@ -292,8 +292,8 @@ fn try_continuation<P: Protocol>(
     heal_all(&mut run_state);
     // In every second continuation messages arrive before any timer fires, and in half of them all
     // coins show the same side.
-    let (is_prompt, coin) =
-        (continuation % 2 == 1, Some(continuation / 4 % 2).filter(|_| continuation / 2 % 2 == 1));
+    let is_prompt = continuation % 2 == 1;
+    let coin = Some(continuation / 4 % 2).filter(|_| continuation / 2 % 2 == 1);
     // Without client requests, further rounds seldom satisfy a property that is reported as
     // impossible.
     let rounds = if verdict == VerdictStatus::Impossible && inputs.is_empty() { 1 } else { ROUNDS };
@@ -439,7 +439,8 @@ fn deliver_oldest<P: Protocol>(run_state: &mut RunState<P>) -> bool {
 /// Heals all faults: makes the network reliable and timely, stops clock drift and brings back the
 /// processes.
 pub fn heal_all<P: Protocol>(run_state: &mut RunState<P>) {
-    let (engine, mut interventions) = (run_state.engine(), Vec::new());
+    let engine = run_state.engine();
+    let mut interventions = Vec::new();
     let network = engine.network();
     let reliable = LinkQuality::default();
     interventions.extend([

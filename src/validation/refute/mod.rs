@@ -90,8 +90,8 @@ pub fn refute_until(
     stop: &(dyn Fn() -> bool + Sync),
 ) -> Option<Result<(), Box<Refutation>>> {
     let index = (seed % AnyProtocol::ALL.len() as u64) as usize;
-    let (protocol, mut rng) =
-        (AnyProtocol::ALL[index], KeyedRng::keyed(seed, RngStream::Workload, 7, 0));
+    let protocol = AnyProtocol::ALL[index];
+    let mut rng = KeyedRng::keyed(seed, RngStream::Workload, 7, 0);
     check_and_shrink(&protocol, &random_scenario(&protocol, &mut rng), StopSignal(stop))
 }
 

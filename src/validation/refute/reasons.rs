@@ -134,7 +134,8 @@ fn make_all_honest<P: Protocol>(run_state: &mut RunState<P>) {
 fn is_idle<P: Protocol>(start: &RunState<P>, who: ProcessId) -> bool {
     let state =
         |run_state: &RunState<P>| digest_of(run_state.engine().configuration().state_of(who));
-    let (mut run_state, before) = (start.clone(), state(start));
+    let mut run_state = start.clone();
+    let before = state(start);
     let has_timer = !start.engine().configuration().state_of(who).timers.is_empty();
     !has_timer && !(0..STEPS).any(|_| run_state.step() && state(&run_state) != before)
 }

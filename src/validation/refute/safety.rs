@@ -82,7 +82,8 @@ impl SafetyOracle {
             let Some(status) = status(property) else { continue };
             let is_reported = status == VerdictStatus::Violated;
             if is_broken && !is_reported || is_known && is_reported && !is_broken {
-                let (decided, proposed) = (&self.decided, &self.proposed);
+                let decided = &self.decided;
+                let proposed = &self.proposed;
                 return Err(FalseClaim {
                     claim: property,
                     description: format!(
@@ -108,7 +109,8 @@ impl SafetyOracle {
         &mut self,
         machine: &TimeMachine<P>,
     ) -> Result<(), FalseClaim> {
-        let (log, step) = (machine.log(), machine.step());
+        let log = machine.log();
+        let step = machine.step();
         let outputs = log.effects(step).iter().filter_map(|done| match done {
             LoggedEffect::Output(_, output) => machine.protocol().values(output).1,
             _ => None,

@@ -19,7 +19,8 @@ pub fn check_explanations<P: Protocol + ProtocolText>(
 ) -> Result<(), FalseClaim> {
     let chinese = machine.properties(Language::Chinese);
     for (english, chinese) in english.iter().zip(&chinese) {
-        let (english_text, chinese_text) = (&english.verdict.why, &chinese.verdict.why);
+        let english_text = &english.verdict.why;
+        let chinese_text = &chinese.verdict.why;
         let wrong = |what: &str, text: &str| {
             Err(FalseClaim {
                 claim: "a sentence",

@@ -163,7 +163,8 @@ fn untimely_link<P: Protocol>(machine: &TimeMachine<P>, why: &str) -> Option<Str
     if before.ends_with("until") || before.ends_with("If") || is_abridged(before) {
         return None;
     }
-    let (configuration, network) = (machine.engine().configuration(), machine.engine().network());
+    let configuration = machine.engine().configuration();
+    let network = machine.engine().network();
     let excepted: ProcessSet = before.split(' ').filter_map(parse_process).collect();
     let is_covered = |p: &ProcessId| {
         let slot = configuration.state_of(*p);

@@ -290,7 +290,8 @@ fn parse_arguments(verb: &str, rest: &str) -> Option<Action<String>> {
         },
         "link" => match parts[..] {
             [link, loss, duplicate, reorder] => {
-                let (loss, duplicate) = (loss.parse().ok()?, duplicate.parse().ok()?);
+                let loss = loss.parse().ok()?;
+                let duplicate = duplicate.parse().ok()?;
                 let reorder = reorder.parse().ok()?;
                 Action::SetLink(links(link)?, LinkQuality { loss, duplicate, reorder })
             }

@@ -186,7 +186,8 @@ impl SearchPortfolio {
 
     /// Returns the round with this number.
     fn round(&self, nth: u32) -> SearchRound {
-        let (mut turn, mut drawn) = (0, nth);
+        let mut turn = 0;
+        let mut drawn = nth;
         for (index, &(faults, most)) in self.exhaustive.iter().enumerate() {
             if index > 0 {
                 turn += 1 + most.div_ceil(STATES_PER_RANDOM_ROUND);

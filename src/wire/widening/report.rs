@@ -95,7 +95,8 @@ impl SearchPortfolio {
     /// Describes the result for a program's safety properties, once the search has ended or was
     /// stopped.
     pub fn safety(&self, language: Language) -> String {
-        let (excluded, notes) = (self.describe_verified(language), self.notes(language));
+        let excluded = self.describe_verified(language);
+        let notes = self.notes(language);
         join(&[&self.cut_off(language), &excluded, &notes], language)
     }
 
@@ -109,8 +110,8 @@ impl SearchPortfolio {
         let is_complete = self.is_exhausted();
         let result =
             if is_complete { self.describe_verified(language) } else { self.cut_off(language) };
-        let (notes, others) =
-            (scope_notes(&self.scope, language), describe_unchecked(&self.scope, language));
+        let notes = scope_notes(&self.scope, language);
+        let others = describe_unchecked(&self.scope, language);
         SearchBounds { told: join(&[&result, &notes, &others], language), is_complete }
     }
 
@@ -119,7 +120,8 @@ impl SearchPortfolio {
         if self.is_exhausted() {
             return String::new();
         }
-        let (count, limits) = (group_digits(self.configurations), self.sampled_limits(language));
+        let count = group_digits(self.configurations);
+        let limits = self.sampled_limits(language);
         say!(
             language,
             "No counterexample within {count} configurations{limits}. The search was cut off, so this is not a proof.",
@@ -172,7 +174,8 @@ impl SearchPortfolio {
 
     /// Describes the result of the random rounds, unless exhaustive rounds make it irrelevant.
     fn sampled_runs(&self, language: Language) -> String {
-        let (samples, limits) = (group_digits(self.samples), self.sampled_limits(language));
+        let samples = group_digits(self.samples);
+        let limits = self.sampled_limits(language);
         match self.verified.is_empty() {
             _ if self.samples == 0 || self.is_exhausted() => String::new(),
             true => say!(

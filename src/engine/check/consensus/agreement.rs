@@ -67,8 +67,8 @@ impl Agreement {
     ) -> String {
         let who = list(language, voters.iter());
         let attempt = P::describe_ballot(ballot, language);
-        let (accepted, later) =
-            (P::TERMINOLOGY.accepted.say(language), P::TERMINOLOGY.later.say(language));
+        let accepted = P::TERMINOLOGY.accepted.say(language);
+        let later = P::TERMINOLOGY.later.say(language);
         let condition = match engine.any_may_lose_storage() {
             true => say!(language, ". As long as no disk is lost,", "。只要没有磁盘数据丢失，"),
             false => say!(language, ":", "："),
@@ -86,7 +86,8 @@ impl Agreement {
         let voters = |one: &Option<Decision>| {
             one.and_then(|it| it.quorum).map_or(ProcessSet::default(), |(_, voters)| voters)
         };
-        let (first, other) = (voters(&self.first), voters(&self.other));
+        let first = voters(&self.first);
+        let other = voters(&self.other);
         let forgetful: ProcessSet = engine.storage_losses().iter().map(|(_, p)| *p).collect();
         let is_sound = P::is_sound(engine);
         let groups = [first.and(other), first.or(other), forgetful];
@@ -152,7 +153,8 @@ impl<P: Consensus> Monitor<P> for Agreement {
                 }
             }
             (Some(first), None) => {
-                let (who, value) = (list(language, self.decided.iter()), first.value);
+                let who = list(language, self.decided.iter());
+                let value = first.value;
                 let decided = match self.decided.len() {
                     1 => say!(language, "{who} decided {value}", "{who} 决定了 {value}"),
                     2 => say!(language, "{who} both decided {value}", "{who} 都决定了 {value}"),

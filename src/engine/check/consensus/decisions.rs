@@ -51,7 +51,8 @@ pub(super) fn decision_digest<P: Consensus>(
     let notices = outputs.iter().filter_map(P::consensus_event);
     let notices: Vec<ConsensusEvent> =
         notices.filter(|notice| !matches!(notice, ConsensusEvent::Voted { .. })).collect();
-    let (decision, proposal) = (P::decision(state), P::proposal(state));
+    let decision = P::decision(state);
+    let proposal = P::proposal(state);
     let is_nothing = notices.is_empty() && decision.is_none() && proposal.is_none();
     (!is_nothing).then(|| digest_of(&(notices, decision, proposal)))
 }
@@ -77,8 +78,8 @@ pub(super) fn explain_decision<P: Consensus>(
     let (cast, counted): (Vec<ProcessId>, Vec<ProcessId>) =
         voters.iter().partition(|p| votes.contains_key(&(ballot, *value, *p)));
     let who = list(language, cast);
-    let (accepted, attempt) =
-        (P::TERMINOLOGY.accepted.say(language), P::describe_ballot(ballot, language));
+    let accepted = P::TERMINOLOGY.accepted.say(language);
+    let attempt = P::describe_ballot(ballot, language);
     let reason = match (who.is_empty(), ballot.round) {
         (true, _) => say!(
             language,

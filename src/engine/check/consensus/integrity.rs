@@ -54,7 +54,8 @@ impl<P: Consensus> Monitor<P> for Integrity {
         let status = Monitor::<P>::status(self, engine);
         match self.twice {
             Some((Decision { process, value, step, .. }, again)) => {
-                let (other, later) = (again.value, again.step);
+                let other = again.value;
+                let later = again.step;
                 let why = say!(
                     language,
                     "{process} decided {value} at step {step} and {other} at step {later}.",

@@ -266,7 +266,8 @@ pub fn too_few_survivors<P: Process>(
     need: u32,
     language: Language,
 ) -> ProgressObstacle {
-    let (left, n) = (configuration.surviving(), configuration.processes());
+    let left = configuration.surviving();
+    let n = configuration.processes();
     let gone = ProcessSet::first(n).without(left);
     let who = list(language, gone.iter());
     let why = match left.len() {

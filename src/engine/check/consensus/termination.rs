@@ -221,7 +221,8 @@ fn describe_wait<P: Consensus>(
         }
     }
     if let Some((value, from)) = decision_in_transit(engine, p) {
-        let (who, what) = (one_of(language, from.iter()), P::TERMINOLOGY.outcome.say(language));
+        let who = one_of(language, from.iter());
+        let what = P::TERMINOLOGY.outcome.say(language);
         let sentence = say!(
             language,
             "{p} waits for {what} {value} from {who}",

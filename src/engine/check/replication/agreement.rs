@@ -48,7 +48,8 @@ impl<P: Replication> Monitor<P> for CommitAgreement {
     fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
         let why = match &self.0.conflict {
             Some((sequence, one, other)) => {
-                let (these, those) = (list_replicas(one, language), list_replicas(other, language));
+                let these = list_replicas(one, language);
+                let those = list_replicas(other, language);
                 let (view, later) = (one.view, other.view);
                 say!(
                     language,
@@ -70,7 +71,8 @@ impl<P: Replication> Monitor<P> for CommitAgreement {
                 ),
             },
         };
-        let (status, witness) = (Monitor::<P>::status(self, engine), self.0.witness());
+        let status = Monitor::<P>::status(self, engine);
+        let witness = self.0.witness();
         with_faulty_replicas(engine, PropertyVerdict { status, why, witness }, language)
     }
 

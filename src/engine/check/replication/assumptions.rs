@@ -242,7 +242,8 @@ impl<P: Replication> Monitor<P> for AssumptionMonitor {
             }
         };
         let byzantine = self.byzantine.and(ProcessSet::first(n));
-        let (count, who) = (byzantine.len(), named(byzantine));
+        let count = byzantine.len();
+        let who = named(byzantine);
         let mut figures = say!(
             language,
             "n = {n}, f = {f}, traitors so far {count}{who}",
@@ -255,7 +256,9 @@ impl<P: Replication> Monitor<P> for AssumptionMonitor {
             (faulty.isolated, phrase!("not reached in time", "无法按时联系")),
         ] {
             if !set.is_empty() {
-                let (count, who, title) = (set.len(), named(set), title.say(language));
+                let count = set.len();
+                let who = named(set);
+                let title = title.say(language);
                 figures += &say!(language, ", {title} {count}{who}", "，{title} {count} 个{who}");
             }
         }

@@ -173,10 +173,8 @@ pub fn describe_faulty_replicas<P: Replication>(
     if told.is_empty() {
         return None;
     }
-    let (count, told) = (
-        lied().chain(forgot()).map(|(_, p)| *p).collect::<ProcessSet>().len(),
-        told.join(&say!(language, ", ", "，")),
-    );
+    let count = lied().chain(forgot()).map(|(_, p)| *p).collect::<ProcessSet>().len();
+    let told = told.join(&say!(language, ", ", "，"));
     let steps = lied().chain(forgot()).map(|(since, _)| *since).collect();
     let told = match count > faults {
         true => say!(

@@ -55,7 +55,8 @@ impl KeyValueOperation {
                 )));
             }
         };
-        let (expected, new) = (i64::from(expected).into(), i64::from(new).into());
+        let expected = i64::from(expected).into();
+        let new = i64::from(new).into();
         RegisterEvent::Respond(RegisterAction::CompareAndSet { expected, new, was_set: Some(true) })
     }
 }

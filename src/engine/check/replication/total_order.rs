@@ -76,12 +76,15 @@ impl<P: Replication> Monitor<P> for TotalOrder {
         let null = || say!(language, "the null request", "空请求");
         let why = match &self.claims.conflict {
             Some((sequence, one, other)) => {
-                let (these, those) = (list_replicas(one, language), list_replicas(other, language));
+                let these = list_replicas(one, language);
+                let those = list_replicas(other, language);
                 let name =
                     |claim: &ReplicaStatement| claim.request.map_or_else(null, |r| r.to_string());
-                let (this, that) = (name(one), name(other));
+                let this = name(one);
+                let that = name(other);
                 let done = |what: &str| concat_spaced("执行了", what);
-                let (did_this, did_that) = (done(&this), done(&that));
+                let did_this = done(&this);
+                let did_that = done(&that);
                 say!(
                     language,
                     "The states diverge at sequence number {sequence}: {these} executed {this}, {those} executed {that}.",

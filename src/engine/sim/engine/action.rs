@@ -488,7 +488,8 @@ fn in_range(
     value: i64,
     range: std::ops::RangeInclusive<i32>,
 ) -> Result<(), InterventionRefusal> {
-    let (low, high) = (i64::from(*range.start()), i64::from(*range.end()));
+    let low = i64::from(*range.start());
+    let high = i64::from(*range.end());
     if (low..=high).contains(&value) {
         Ok(())
     } else {

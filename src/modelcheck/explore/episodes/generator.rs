@@ -191,7 +191,9 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
 
     /// Creates the first wave of an episode.
     fn start_episode(&mut self) {
-        let (actor, group, trace) = (self.state.actor, self.state.group, &self.state.rollout.trace);
+        let actor = self.state.actor;
+        let group = self.state.group;
+        let trace = &self.state.rollout.trace;
         let is_first = trace.is_empty();
         if trace.iter().all(|it| it.process != actor) && self.chance(80) {
             self.wave_from_links(&|from, _| from == actor || is_first && group.contains(from));
@@ -213,7 +215,8 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
 
     /// May repeat the actor's action, either at its peers in the group or at the actor itself.
     fn maybe_repeat_action(&mut self, kind: u64) {
-        let (actor, first) = (self.state.actor, self.state.wave.len());
+        let actor = self.state.actor;
+        let first = self.state.wave.len();
         let is_same = |other, _| other == kind;
         if self.chance(self.swarm.group_repeats) {
             for other in self.state.group.iter().filter(|p| *p != actor) {
@@ -316,7 +319,8 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
     }
 
     fn form_group(&mut self, mut size: usize) {
-        let (mut lineup, actor) = (self.state.lineup.clone(), self.state.actor);
+        let mut lineup = self.state.lineup.clone();
+        let actor = self.state.actor;
         if self.chance(self.swarm.random_quorum) {
             self.rng.shuffle(&mut lineup);
         } else if size == self.quorum && lineup.len() > size && self.chance(self.swarm.both_ends) {
@@ -331,8 +335,9 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
     /// Forms a wave from all or some delayed messages: those from the actor, to the actor, or from
     /// the group.
     fn release_delayed(&mut self) {
-        let (which, actor, group) =
-            (self.rng.below(3) as usize, self.state.actor, self.state.group);
+        let which = self.rng.below(3) as usize;
+        let actor = self.state.actor;
+        let group = self.state.group;
         self.wave_from_links(&|from, to| [from == actor, to == actor, group.contains(from)][which]);
         if self.chance(50) {
             self.state.wave.retain(|_| self.rng.chance(300));
@@ -349,7 +354,8 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
     /// Offers the current state to the archive.
     fn archive_state(&mut self) {
         if self.guidance != Guidance::None && !self.is_over() {
-            let (features, rollout) = (self.state.novelty.take_new_features(), &self.state.rollout);
+            let features = self.state.novelty.take_new_features();
+            let rollout = &self.state.rollout;
             let spent = self.budget.checked_sub(rollout.remaining_budget).unwrap_or_default();
             let faults = [spent.crashes, spent.duplicates, spent.byzantine].map(usize::from);
             let steps = rollout.trace.len() + FAULT_COST * faults.iter().sum::<usize>();

@@ -72,7 +72,9 @@ impl EpisodeConfig {
         {
             play.run_rollout(&start);
         }
-        let (steps, effort, rollout) = (play.steps, play.effort(), play.state.rollout);
+        let steps = play.steps;
+        let effort = play.effort();
+        let rollout = play.state.rollout;
         EpisodeResult { steps, effort, trace: rollout.reached_target.then_some(rollout.trace) }
     }
 }

@@ -103,7 +103,9 @@ impl<P: Process> EpisodeGenerator<'_, P> {
     /// Forges a message of the current wave so that its receiver reacts to it, either for that
     /// receiver or for all receivers of the same message.
     pub fn forge_message(&mut self) {
-        let (rollout, group, wave) = (&self.state.rollout, self.state.group, &self.state.wave);
+        let rollout = &self.state.rollout;
+        let group = self.state.group;
+        let wave = &self.state.wave;
         if rollout.remaining_budget.byzantine == 0 {
             return;
         }
@@ -113,7 +115,8 @@ impl<P: Process> EpisodeGenerator<'_, P> {
         let Some(envelope) = (0..MAX_TRIES).map(|_| self.rng.pick(wave)).find(can_be_forged) else {
             return;
         };
-        let (byzantine, original) = (envelope.from, &envelope.message);
+        let byzantine = envelope.from;
+        let original = &envelope.message;
         let mut values: Vec<_> =
             P::forgeable_fields(byzantine, original).iter().flat_map(forged_values).collect();
         self.rng.shuffle(&mut values);
@@ -149,7 +152,8 @@ impl<P: Process> EpisodeGenerator<'_, P> {
     /// it lacks one vote and counts one that it should not. Returns true if a message was
     /// delivered.
     pub fn deliver_stale_message(&mut self) -> bool {
-        let (rollout, actor) = (&self.state.rollout, self.state.actor);
+        let rollout = &self.state.rollout;
+        let actor = self.state.actor;
         if !rollout.is_ready(actor) || self.is_over() {
             return false;
         }

@@ -49,8 +49,8 @@ pub struct SwarmConfig {
 
 impl SwarmConfig {
     pub fn random(guidance: Guidance, rng: &mut KeyedRng) -> Self {
-        let (is_guided, is_varied) =
-            (guidance != Guidance::None, guidance == Guidance::FeatureCoverage);
+        let is_guided = guidance != Guidance::None;
+        let is_varied = guidance == Guidance::FeatureCoverage;
         let omit_seed = rng.next_u32();
         let mut pick = |chances: &[u16]| *rng.pick(chances);
         Self {

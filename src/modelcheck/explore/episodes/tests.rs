@@ -37,8 +37,8 @@ fn replay_rollouts(link: &str) -> BTreeSet<&'static str> {
             let run = counterexample::run_after(machine.state(), &rollout.trace);
             let run = run.unwrap_or_else(|| panic!("{link}: a move is not possible"));
             for p in rollout.environment.processes().iter() {
-                let (ours, theirs) =
-                    (rollout.process_state(p), run.engine().configuration().state_of(p));
+                let ours = rollout.process_state(p);
+                let theirs = run.engine().configuration().state_of(p);
                 let theirs = ProcessState { byzantine: ours.byzantine.clone(), ..theirs.clone() };
                 assert_eq!(*ours, theirs, "{link}");
             }

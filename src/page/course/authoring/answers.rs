@@ -103,7 +103,8 @@ pub struct AnswersFormProps {
 #[component]
 pub fn AnswersForm(props: &AnswersFormProps) -> Html {
     let page = &use_page();
-    let (language, given) = (page.language, &props.given);
+    let language = page.language;
+    let given = &props.given;
     // If the author has played further, the question plays to that step by default.
     let known = given.run.as_ref().filter(|view| view.steps > view.step).map(|view| view.steps);
     let draft = use_state_eq(|| QuestionDraft {
@@ -113,7 +114,8 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
     });
     let outcome = use_state_eq(|| None::<RunOutcomeView>);
     use_effect_with((given.link.clone(), draft.until, given.run.is_some()), {
-        let (session, outcome) = (page.session.clone(), outcome.setter());
+        let session = page.session.clone();
+        let outcome = outcome.setter();
         move |(_, until, is_run)| {
             if *is_run {
                 session.request_then(Command::Outcome { until: *until }, move |answer| {
@@ -178,7 +180,8 @@ fn change<T: 'static>(
 
 /// One answer: a checkbox that marks it correct, its text and its feedback.
 fn row(page: &PageContext, draft: &UseStateHandle<QuestionDraft>, index: usize) -> Html {
-    let (language, number) = (page.language, index + 1);
+    let language = page.language;
+    let number = index + 1;
     let AnswerOption { text, right: is_right, reveal } = &draft.options[index];
     let onmark = change(draft, move |draft, _: Event| {
         let option = &mut draft.options[index];

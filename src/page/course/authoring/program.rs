@@ -74,7 +74,8 @@ fn all_hold_condition(view: &RunView, language: Language) -> Result<String, Stri
     if let Some(property) =
         view.lanes.iter().find(|property| property.verdict != VerdictStatus::Holds)
     {
-        let (title, why) = (&property.title, &property.why);
+        let title = &property.title;
+        let why = &property.why;
         return Err(say!(
             language,
             "An ordinary run of your solution does not keep {title}: {why}",

@@ -84,7 +84,8 @@ pub struct TaskFormProps {
 #[component]
 pub fn TaskForm(props: &TaskFormProps) -> Html {
     let page = &use_page();
-    let (language, given) = (page.language, &props.given);
+    let language = page.language;
+    let given = &props.given;
     let draft = use_state_eq(TaskDraft::default);
     let posed = use_task_options(&given.link, draft.from);
     let Some(posed) = &*posed else { return html! {} };
@@ -146,7 +147,8 @@ fn use_task_options(
     let page = &use_page();
     let posed = use_state_eq(|| None::<TaskSuggestions>);
     use_effect_with((link.clone(), from, page.language), {
-        let (session, posed) = (page.session.clone(), posed.setter());
+        let session = page.session.clone();
+        let posed = posed.setter();
         move |(_, from, _)| {
             session.request_then(Command::Pose { from: *from }, move |answer| {
                 if let Answer::Posed(now) = answer {
@@ -167,7 +169,8 @@ fn goal_fields(
 ) -> Html {
     let aim = |aim: &GoalCandidate| {
         let now: BTreeSet<String> = chosen.iter().map(|aim| aim.condition.clone()).collect();
-        let (draft, condition) = (draft.clone(), aim.condition.clone());
+        let draft = draft.clone();
+        let condition = aim.condition.clone();
         let is_on = now.contains(&condition);
         let onset = Callback::from(move |is_on: bool| {
             let mut aims = now.clone();
@@ -204,7 +207,8 @@ fn means_fields(
             )
         };
     let TaskRestrictions { only_timing, crashes, acts, setup, search, .. } = draft.means;
-    let (crashed, done) = (posed.crashes, posed.acts);
+    let crashed = posed.crashes;
+    let done = posed.acts;
     let most_crashes = say!(language, "crashes: at most {crashed}", "崩溃：最多 {crashed} 次");
     let most_acts = say!(language, "interventions: at most {done}", "干预：最多 {done} 次");
     html! {

@@ -36,7 +36,8 @@ pub fn AnswerSection(props: &AnswerSectionProps) -> Html {
     let AnswerSectionProps { asked, answers } = props;
     let language = page.language;
     let reply = {
-        let (session, answers) = (page.session.clone(), answers.clone());
+        let session = page.session.clone();
+        let answers = answers.clone();
         Callback::from(move |(chosen, typed): (Vec<usize>, String)| {
             session.dispatch(CourseAction::AnswerQuestion(chosen, typed));
             continue_next_frame(&session, &answers);
@@ -79,7 +80,8 @@ pub fn AnswerSection(props: &AnswerSectionProps) -> Html {
 
 /// Continues the run on the next frame, when the state contains the answer.
 fn continue_next_frame(session: &SessionHandle, answers: &AnswerKey) {
-    let (session, answers) = (session.clone(), answers.clone());
+    let session = session.clone();
+    let answers = answers.clone();
     browser::next_frame(move |_| continue_after_answer(&session, &answers));
 }
 
@@ -164,7 +166,8 @@ fn MultipleChoice(props: &AnswerInputProps) -> Html {
             </label>
         }
     };
-    let (reply, chosen) = (props.reply.clone(), (*ticked).clone());
+    let reply = props.reply.clone();
+    let chosen = (*ticked).clone();
     let onclick = Callback::from(move |_: MouseEvent| reply.emit((chosen.clone(), String::new())));
     html! {
         <>
@@ -187,7 +190,9 @@ fn TypedAnswer(props: &AnswerInputProps) -> Html {
     let language = use_page().language;
     let field = use_node_ref();
     let onsubmit = {
-        let (field, reply, answers) = (field.clone(), props.reply.clone(), props.answers.clone());
+        let field = field.clone();
+        let reply = props.reply.clone();
+        let answers = props.answers.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let text =

@@ -61,7 +61,8 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
 
 /// The buttons that restart the question and that close it.
 fn exit_buttons(page: &PageContext, asked: &OpenQuestion) -> Html {
-    let (session, link) = (page.session.clone(), asked.link.clone());
+    let session = page.session.clone();
+    let link = asked.link.clone();
     let onagain = Callback::from(move |_: MouseEvent| session.open_single(&link, false));
     let session = page.session.clone();
     let onclose = Callback::from(move |_: MouseEvent| session.close_question());

@@ -34,7 +34,8 @@ pub fn TaskSection(props: &TaskSectionProps) -> Html {
     let is_program = task.means.program.is_some();
     let TaskChecklist { goals, rules, refused, .. } = use_checklist(&asked.link, link.clone());
     let has_hint = use_state_eq(|| false);
-    let (session, shown) = (page.session.clone(), has_hint.clone());
+    let session = page.session.clone();
+    let shown = has_hint.clone();
     let onundo = Callback::from(move |_: MouseEvent| session.execute(Command::Undo));
     let onhint = Callback::from(move |_: MouseEvent| shown.set(true));
     let note = if is_program { Some(EDIT) } else { (!task.means.search).then_some(NO_SEARCH) };
@@ -104,12 +105,14 @@ fn use_checklist(task: &str, link: Option<AttrValue>) -> TaskChecklist {
     let page = use_page();
     let checklist = use_state_eq(TaskChecklist::default);
     use_effect_with((link, task.to_owned(), page.language, page.session.restarts()), {
-        let (session, checklist) = (page.session, checklist.setter());
+        let session = page.session;
+        let checklist = checklist.setter();
         move |(link, task, ..)| {
             if link.is_none() {
                 return;
             }
-            let (asked, task_link) = (session.clone(), task.clone());
+            let asked = session.clone();
+            let task_link = task.clone();
             session.request_then(Command::Checklist { task: task.clone() }, move |answer| {
                 let Answer::Checklist(now) = answer else { return };
                 // Answers come in order, so the link shown now is that of the run that was judged.

@@ -34,8 +34,8 @@ pub struct BranchDiffProps {
 #[component]
 pub fn BranchDiff(props: &BranchDiffProps) -> Html {
     let page = &use_page();
-    let (language, BranchComparison { same_until, left, right }) =
-        (page.language, &*props.comparison);
+    let language = page.language;
+    let BranchComparison { same_until, left, right } = &*props.comparison;
     let divergence = same_until.map_or(0, |same| same + 1);
     let steps = left.step.max(right.step);
     html! {
@@ -99,7 +99,9 @@ fn summary(language: Language, comparison: &BranchComparison) -> String {
     };
     let pairs = left.lanes.iter().zip(&right.lanes);
     let differing = pairs.filter(|(a, b)| a.verdict != b.verdict).map(|(a, b)| {
-        let (lane, one, other) = (&a.title, &a.verdict_title, &b.verdict_title);
+        let lane = &a.title;
+        let one = &a.verdict_title;
+        let other = &b.verdict_title;
         say!(
             language,
             "{lane} ({one} on the left, {other} on the right)",
@@ -177,7 +179,8 @@ fn decided(page: &PageContext, side: &ComparedBranch) -> Html {
 }
 
 fn go_to_divergence(page: &PageContext, side: &ComparedBranch, divergence: u32) -> Html {
-    let (session, branch) = (page.session.clone(), side.branch.id);
+    let session = page.session.clone();
+    let branch = side.branch.id;
     let onclick = Callback::from(move |_: MouseEvent| {
         session.dispatch(LayoutAction::Close);
         session.execute(Command::Branch { branch });
@@ -226,13 +229,14 @@ mod tests {
 
     #[test]
     fn summary_names_the_common_prefix_and_differing_verdicts() {
-        let (left, right) =
-            (side(VerdictStatus::Holds, Some("a")), side(VerdictStatus::Violated, Some("b")));
+        let left = side(VerdictStatus::Holds, Some("a"));
+        let right = side(VerdictStatus::Violated, Some("b"));
         let comparison = BranchComparison { same_until: Some(4), left, right };
         let told = summary(Language::English, &comparison);
         assert!(told.starts_with("Up to step 4 they are identical"), "{told}");
         assert!(told.contains("agreement (holds on the left, violated on the right)"), "{told}");
-        let (left, right) = (side(VerdictStatus::Holds, None), side(VerdictStatus::Holds, None));
+        let left = side(VerdictStatus::Holds, None);
+        let right = side(VerdictStatus::Holds, None);
         let same = BranchComparison { same_until: Some(9), left, right };
         assert_eq!(summary(Language::English, &same), IDENTICAL.en);
     }

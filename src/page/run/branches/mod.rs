@@ -42,11 +42,13 @@ pub struct BranchesProps {
 #[component]
 pub fn Branches(props: &BranchesProps) -> Html {
     let page = &use_page();
-    let (language, view) = (page.language, &props.view);
+    let language = page.language;
+    let view = &props.view;
     let marked = use_state_eq(Vec::<u32>::new);
     let rows = tree_order(&view.branches);
     let mark = {
-        let (marked, session) = (marked.clone(), page.session.clone());
+        let marked = marked.clone();
+        let session = page.session.clone();
         Callback::from(move |id: u32| {
             let pair = toggled(&marked, id);
             match pair[..] {
@@ -103,8 +105,10 @@ struct BranchRowProps {
 #[component]
 fn BranchRow(props: &BranchRowProps) -> Html {
     let page = &use_page();
-    let (language, branch) = (page.language, &props.branch);
-    let (session, id) = (page.session.clone(), branch.id);
+    let language = page.language;
+    let branch = &props.branch;
+    let session = page.session.clone();
+    let id = branch.id;
     let onclick = Callback::from(move |_: MouseEvent| {
         session.execute(Command::Branch { branch: id });
         session.dispatch(LayoutAction::Close);
@@ -140,7 +144,8 @@ fn compare_with_parent(
     props: &BranchRowProps,
     parent: u32,
 ) -> Callback<MouseEvent> {
-    let (session, id) = (page.session.clone(), props.branch.id);
+    let session = page.session.clone();
+    let id = props.branch.id;
     Callback::from(move |_| {
         session.request(Command::Compare { left: parent, right: id });
     })

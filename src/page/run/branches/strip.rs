@@ -31,10 +31,13 @@ pub fn BranchStrip(props: &BranchStripProps) -> Html {
     let down = |row: usize| (row as f64 + 0.5) * ROW_HEIGHT;
     let branch_line = |(row, branch): (usize, &&BranchView)| {
         let above = rows.iter().position(|other| Some(other.id) == branch.parent);
-        let (from, to, y) = (across(branch.at), across(branch.steps), tenths(down(row)));
+        let from = across(branch.at);
+        let to = across(branch.steps);
+        let y = tenths(down(row));
         let begin = tenths(down(above.unwrap_or(row)));
         let path = format!("M{} {begin}V{y}H{}", tenths(from), tenths(to.max(from + 4.0)));
-        let (session, id) = (page.session.clone(), branch.id);
+        let session = page.session.clone();
+        let id = branch.id;
         let onclick = Callback::from(move |_: MouseEvent| {
             session.execute(Command::Branch { branch: id });
         });

@@ -51,7 +51,9 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
         move |_| error.set(None)
     });
     let arrive = {
-        let (session, message, error) = (page.session.clone(), message.clone(), error.setter());
+        let session = page.session.clone();
+        let message = message.clone();
+        let error = error.setter();
         Callback::from(move |step: u32| {
             let error = error.clone();
             let on_error = move |why: &str| error.set(Some(why.to_owned()));
@@ -59,7 +61,8 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
         })
     };
     let onsubmit = {
-        let (wanted, arrive) = (wanted.clone(), arrive.clone());
+        let wanted = wanted.clone();
+        let arrive = arrive.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let typed = wanted.cast::<HtmlInputElement>().map(|input| input.value());

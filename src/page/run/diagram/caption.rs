@@ -141,7 +141,8 @@ fn clock_comparisons(page: &PageContext, props: &CaptionProps, cone: &CausalCone
 
 /// Describes the happened-before relation between the hovered event and the current event.
 fn relation(page: &PageContext, props: &CaptionProps, cone: &CausalCone) -> String {
-    let (language, now) = (page.language, props.view.step);
+    let language = page.language;
+    let now = props.view.step;
     let is_somewhere = props.events.get(&now).is_some_and(|event| event.process.is_some());
     match cone.relation(now) {
         CausalRelation::Future => say!(

@@ -97,8 +97,11 @@ pub struct DiagramProps {
 pub fn Diagram(props: &DiagramProps) -> Html {
     let page = &use_page();
     let language = page.language;
-    let (room, canvas, menu) = (use_node_ref(), use_node_ref(), use_node_ref());
-    let (size, shade) = (use_size(&room), use_resolved_theme(props.theme));
+    let room = use_node_ref();
+    let canvas = use_node_ref();
+    let menu = use_node_ref();
+    let size = use_size(&room);
+    let shade = use_resolved_theme(props.theme);
     let axis = use_state_eq(DiagramAxis::default);
     let chosen = use_state_eq(|| None::<String>);
     let events = props.log.clone();
@@ -119,9 +122,12 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let timestamps = use_memo((events.clone(), rows, *clocks), |(events, rows, clocks)| {
         Timestamps::new(events, *rows, *clocks)
     });
-    let (cut, is_straight) = (use_state_eq(|| None::<Cut>), use_state_eq(|| false));
+    let cut = use_state_eq(|| None::<Cut>);
+    let is_straight = use_state_eq(|| false);
     let scene = use_memo((), |()| {
-        let (choose, bend, straighten) = (chosen.setter(), cut.setter(), is_straight.setter());
+        let choose = chosen.setter();
+        let bend = cut.setter();
+        let straighten = is_straight.setter();
         let bend = Callback::from(move |cut| {
             straighten.set(false);
             bend.set(Some(cut));
@@ -144,7 +150,9 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         cut.as_ref().filter(|_| *is_bent).map(|cut| cut.reorder(run))
     });
     let bend = {
-        let (axis, straighten, next) = (axis.setter(), is_straight.setter(), !is_bent);
+        let axis = axis.setter();
+        let straighten = is_straight.setter();
+        let next = !is_bent;
         let onclick = Callback::from(move |_: MouseEvent| {
             axis.set(DiagramAxis::Order);
             straighten.set(next);
@@ -201,7 +209,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
 
 /// Returns the diagram's description for screen readers.
 fn summary(language: Language, view: &RunView, events: usize) -> String {
-    let (processes, step) = (view.processes.len(), view.step);
+    let processes = view.processes.len();
+    let step = view.step;
     say!(
         language,
         "Space-time diagram of {events} events at {processes} processes, at step {step}; the list of events says the same in words",
@@ -251,7 +260,8 @@ fn clock_toggles(
     let now = **clocks;
     let (hide, about_hide) = if now.hidden { (SHOW, ABOUT_SHOW) } else { (HIDE, ABOUT_HIDE) };
     let set = |next: ShownClocks| {
-        let (session, clocks) = (page.session.clone(), clocks.setter());
+        let session = page.session.clone();
+        let clocks = clocks.setter();
         Callback::from(move |_: MouseEvent| {
             clocks.set(next);
             session.show_clocks(next);

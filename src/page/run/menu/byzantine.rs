@@ -70,8 +70,10 @@ struct ByzantineFormProps {
 #[component]
 fn BehaviourForm(props: &ByzantineFormProps) -> Html {
     let page = &use_page();
-    let (menu, id) = (&props.menu, props.id);
-    let (language, view) = (page.language, &menu.view);
+    let menu = &props.menu;
+    let id = props.id;
+    let language = page.language;
+    let view = &menu.view;
     let accomplices = use_state_eq(CheckedProcesses::default);
     // Clients collude only with clients, and replicas only with replicas.
     let ids = view.processes.iter().map(|process| process.id);
@@ -144,12 +146,16 @@ fn warning(view: &RunView, group: &[u32], language: Language) -> Option<String> 
 #[component]
 fn ReplayForm(props: &ByzantineFormProps) -> Html {
     let page = &use_page();
-    let (menu, id) = (&props.menu, props.id);
-    let (language, view) = (page.language, &menu.view);
-    let (message, receiver) = (use_node_ref(), use_node_ref());
+    let menu = &props.menu;
+    let id = props.id;
+    let language = page.language;
+    let view = &menu.view;
+    let message = use_node_ref();
+    let receiver = use_node_ref();
     let onclick = {
-        let (message, receiver, session) =
-            (message.clone(), receiver.clone(), page.session.clone());
+        let message = message.clone();
+        let receiver = receiver.clone();
+        let session = page.session.clone();
         Callback::from(move |_: MouseEvent| {
             let chosen = |node: &NodeRef| node.cast::<HtmlSelectElement>().map(|it| it.value());
             let message = chosen(&message).and_then(|id| MessageId::parse(&id));
@@ -197,7 +203,8 @@ pub fn forge_section(page: &PageContext, props: &MenuProps, message: &MessageVie
         message.parts.iter().partition(|part| part.sealed.is_some());
     let sender = props.name(message.from);
     let part = |part: &&ForgeableField| {
-        let (name, session) = (part.name.clone(), page.session.clone());
+        let name = part.name.clone();
+        let session = page.session.clone();
         let deed = Callback::from(move |value: i64| {
             session.apply(&[Action::Forge(id, name.clone(), value as u32)])
         });
@@ -259,7 +266,8 @@ struct ForgeChoiceProps {
 fn ForgeChoice(props: &ForgeChoiceProps) -> Html {
     let choice = use_node_ref();
     let onsubmit = {
-        let (choice, deed) = (choice.clone(), props.deed.clone());
+        let choice = choice.clone();
+        let deed = props.deed.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(choice) = choice.cast::<HtmlSelectElement>()

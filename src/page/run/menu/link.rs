@@ -121,8 +121,11 @@ pub fn QualityForm(props: &QualityFormProps) -> Html {
         use_field_value(slow.to_string()),
     ];
     let onsubmit = {
-        let (session, thing) = (page.session.clone(), props.thing.clone());
-        let (fields, link, before) = (fields.clone(), props.link, props.quality);
+        let session = page.session.clone();
+        let thing = props.thing.clone();
+        let fields = fields.clone();
+        let link = props.link;
+        let before = props.quality;
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let acts = quality_interventions(link, before, read(&fields));

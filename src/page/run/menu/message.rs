@@ -41,7 +41,8 @@ pub fn menu_items(message: &MessageView) -> Vec<MenuItem> {
 pub fn menu_content(page: &PageContext, props: &MenuProps, message: &MessageView) -> Html {
     let Some(id) = MessageId::parse(&message.id) else { return html! {} };
     let language = page.language;
-    let (from, to) = (props.name(message.from), props.name(message.to));
+    let from = props.name(message.from);
+    let to = props.name(message.to);
     let by = |action: fn(MessageId, Time) -> Action| {
         props.on_apply_with(page, move |by| action(id, Time::millis(by as u64)))
     };
@@ -73,7 +74,8 @@ fn same_link_messages(page: &PageContext, props: &MenuProps, message: &MessageVi
         return html! {};
     }
     let choose = |other: &MessageView| {
-        let (session, thing) = (page.session.clone(), Selection::Message(other.id.clone()));
+        let session = page.session.clone();
+        let thing = Selection::Message(other.id.clone());
         let onclick = move |_: MouseEvent| session.dispatch(SelectionAction::Select(thing.clone()));
         html! {
             <button key={other.id.clone()} type="button" class="row" {onclick}>

@@ -55,7 +55,8 @@ impl MenuProps {
 
     /// Returns a callback that applies the interventions and closes the menu.
     fn on_apply(&self, page: &PageContext, acts: Vec<Action>) -> Callback<()> {
-        let (session, thing) = (page.session.clone(), self.thing.clone());
+        let session = page.session.clone();
+        let thing = self.thing.clone();
         Callback::from(move |()| {
             session.apply(&acts);
             close_menu(&session, &thing);
@@ -69,7 +70,8 @@ impl MenuProps {
         page: &PageContext,
         act: impl Fn(i64) -> Action + 'static,
     ) -> Callback<i64> {
-        let (session, thing) = (page.session.clone(), self.thing.clone());
+        let session = page.session.clone();
+        let thing = self.thing.clone();
         Callback::from(move |number| {
             session.apply(&[act(number)]);
             close_menu(&session, &thing);
@@ -105,7 +107,9 @@ pub fn ContextMenu(props: &MenuProps) -> Html {
     let page = &use_page();
     let node = use_node_ref();
     let put = {
-        let (node, at, room) = (node.clone(), props.at, props.room);
+        let node = node.clone();
+        let at = props.at;
+        let room = props.room;
         move || {
             if let Some(menu) = node.cast::<HtmlElement>() {
                 position_menu(&menu, at, room);
@@ -141,11 +145,14 @@ pub fn ContextMenu(props: &MenuProps) -> Html {
         }
     });
     let close = {
-        let (session, thing) = (page.session.clone(), props.thing.clone());
+        let session = page.session.clone();
+        let thing = props.thing.clone();
         Callback::from(move |()| close_menu(&session, &thing))
     };
     let onkeydown = {
-        let (page, props, close) = (page.clone(), props.clone(), close.clone());
+        let page = page.clone();
+        let props = props.clone();
+        let close = close.clone();
         Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Escape" {
                 event.prevent_default();
@@ -238,7 +245,8 @@ fn interventions_to_check(view: &RunView, thing: &Selection) -> Vec<Action> {
 /// Positions the menu beside its target, within the stage horizontally and within the viewport
 /// vertically.
 fn position_menu(menu: &HtmlElement, at: (f64, f64), room: (f64, f64)) {
-    let (width, height) = (f64::from(menu.offset_width()), f64::from(menu.offset_height()));
+    let width = f64::from(menu.offset_width());
+    let height = f64::from(menu.offset_height());
     let beside = at.0 + TARGET_OFFSET;
     let left =
         if beside + width + MARGIN <= room.0 { beside } else { at.0 - TARGET_OFFSET - width };
@@ -307,7 +315,8 @@ fn NumberForm(props: &NumberFormProps) -> Html {
         field.report_validity().then(|| field.value_as_number() as i64)
     };
     let press = |deed: &Callback<i64>| {
-        let (field, deed) = (field.clone(), deed.clone());
+        let field = field.clone();
+        let deed = deed.clone();
         move || {
             if let Some(number) = number(&field) {
                 deed.emit(number);

@@ -152,7 +152,8 @@ fn PartitionForm(props: &PartitionProps) -> Html {
     let all = processes.len();
     let whole = picked.is_empty() || picked.len() == all;
     let onclick = {
-        let (doing, picked) = (props.doing.clone(), picked.clone());
+        let doing = props.doing.clone();
+        let picked = picked.clone();
         Callback::from(move |_: MouseEvent| {
             doing.emit(partition_intervention(&picked.iter().copied().collect::<Vec<u32>>()));
         })
@@ -200,7 +201,9 @@ fn ScheduleForm(props: &ChoiceProps) -> Html {
         })
     };
     let onsubmit = {
-        let (doing, moment, kind) = (props.doing.clone(), moment.clone(), (*kind).clone());
+        let doing = props.doing.clone();
+        let moment = moment.clone();
+        let kind = (*kind).clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let moment = moment.cast::<HtmlInputElement>().map(|field| field.value_as_number());
@@ -245,7 +248,8 @@ fn CrashModelForm(props: &ChoiceProps) -> Html {
         use_field_value(part(3)),
     ];
     let onsubmit = {
-        let (doing, fields) = (props.doing.clone(), fields.clone());
+        let doing = props.doing.clone();
+        let fields = fields.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let value =

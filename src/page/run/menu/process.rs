@@ -122,7 +122,8 @@ fn unless_refused(props: &MenuProps, act: &Action, content: impl FnOnce() -> Htm
 }
 
 fn inputs(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
-    let (id, language) = (process.id, page.language);
+    let id = process.id;
+    let language = page.language;
     // If clients are separate processes, only they take inputs, not the replicas.
     let has_clients = |it: &&ReplicatedLogView| it.holders.len() < props.view.processes.len();
     let ledger = props.view.ledger.as_ref().filter(has_clients);
@@ -180,7 +181,8 @@ fn input_control(page: &PageContext, props: &MenuProps, id: u32, input: &InputVi
 }
 
 fn crash_during(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
-    let (id, language) = (process.id, page.language);
+    let id = process.id;
+    let language = page.language;
     let deeds = vec![(
         SCHEDULE_CRASH.say(language).into(),
         props.on_apply_with(page, move |after| Action::CrashDuring(ProcessId(id), after as u32)),
@@ -209,8 +211,10 @@ fn timers(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html 
 }
 
 fn clock(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
-    let (id, language) = (process.id, page.language);
-    let (offset, drift) = (process.clock_offset / 1000, process.clock_drift);
+    let id = process.id;
+    let language = page.language;
+    let offset = process.clock_offset / 1000;
+    let drift = process.clock_drift;
     let set_clock = move |offset: i64, drift| {
         Action::SetClock(ProcessId(id), LocalClock { offset: offset * 1000, drift })
     };
@@ -252,7 +256,8 @@ fn links(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
         .map(omission);
     let one_by_one = if others.len() <= MAX_BUTTONS {
         let button = |other: &u32| {
-            let (session, thing) = (page.session.clone(), Selection::link(id, *other));
+            let session = page.session.clone();
+            let thing = Selection::link(id, *other);
             let onclick =
                 move |_: MouseEvent| session.dispatch(SelectionAction::Select(thing.clone()));
             html! {
@@ -300,7 +305,9 @@ fn LinkSelect(props: &LinkSelectProps) -> Html {
     let page = use_page();
     let other = use_node_ref();
     let onclick = {
-        let (session, other, id) = (page.session.clone(), other.clone(), props.id);
+        let session = page.session.clone();
+        let other = other.clone();
+        let id = props.id;
         Callback::from(move |_: MouseEvent| {
             let other =
                 other.cast::<HtmlSelectElement>().and_then(|other| other.value().parse().ok());

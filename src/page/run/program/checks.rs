@@ -127,18 +127,23 @@ pub fn ProgramCheck(props: &ProgramCheckProps) -> Html {
     let report = use_state_eq(CheckReport::default);
     let work = use_mut_ref(|| None::<RunningStage>);
     use_effect_with(props.source.clone(), {
-        let (report, work) = (report.setter(), work.clone());
+        let report = report.setter();
+        let work = work.clone();
         move |_| {
             work.replace(None);
             report.set(CheckReport::default());
         }
     });
     let begin = {
-        let (page, report, work) = (page.clone(), report.setter(), work.clone());
+        let page = page.clone();
+        let report = report.setter();
+        let work = work.clone();
         Callback::from(move |_: MouseEvent| {
             page.session.pause();
             let task = CheckedTask::of(&page.session.state());
-            let (page, report, work) = (page.clone(), report.clone(), work.clone());
+            let page = page.clone();
+            let report = report.clone();
+            let work = work.clone();
             page.session.clone().request_then(Command::Link { packed: false }, move |answer| {
                 if let Answer::Link(link) = answer {
                     let (link, from) = (link.clone(), last_intervention_step(link));
@@ -149,7 +154,8 @@ pub fn ProgramCheck(props: &ProgramCheckProps) -> Html {
         })
     };
     let stop = {
-        let (report, work) = (report.clone(), work.clone());
+        let report = report.clone();
+        let work = work.clone();
         Callback::from(move |_: MouseEvent| {
             work.replace(None);
             let mut rows = report.rows.clone();
@@ -257,16 +263,19 @@ impl CheckRun {
     }
 
     fn search(self) -> Option<RunningStage> {
-        let (language, from, link) = (self.page.language, self.from, self.link.clone());
+        let language = self.page.language;
+        let from = self.from;
+        let link = self.link.clone();
         let limits = self.task.as_ref().map(|task| task.faults);
         let rounds = Some(if limits.is_some() { TASK_ROUNDS } else { PROGRAM_ROUNDS });
-        let (goal, assumed) =
-            (SearchTarget::Violation, limits.map(SearchAssumptions::of_task).unwrap_or_default());
+        let goal = SearchTarget::Violation;
+        let assumed = limits.map(SearchAssumptions::of_task).unwrap_or_default();
         let request = SearchRequest { link, step: from, goal, limits, assumed, rounds, language };
         let is_over = Cell::new(false);
         let on_progress = Callback::from(move |SearchProgress { search, error, is_running }| {
             if is_running {
-                let (rows, search) = (self.rows.clone(), Some((from, search)));
+                let rows = self.rows.clone();
+                let search = Some((from, search));
                 return self.report.set(CheckReport { rows, running_stage: Some(SEARCH), search });
             }
             if is_over.replace(true) {

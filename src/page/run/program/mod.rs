@@ -130,9 +130,12 @@ fn reset_button(
     language: Language,
 ) -> Html {
     let label = if replaced.is_some() { UNDO_RESET } else { RESET };
-    let (editor, original, replaced) = (editor.clone(), task.original.clone(), replaced.clone());
+    let editor = editor.clone();
+    let original = task.original.clone();
+    let replaced = replaced.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        let (restored, current) = ((*replaced).clone(), editor.text());
+        let restored = (*replaced).clone();
+        let current = editor.text();
         editor.replace(restored.as_ref().unwrap_or(&original));
         replaced.set(current.filter(|_| restored.is_none()));
     });
@@ -144,7 +147,8 @@ fn diagnostic_list(errors: &[DiagnosticView], is_typed: bool, language: Language
         return html! { <p class="quiet">{ RUNS.say(language) }</p> };
     }
     let row = |diagnostic: &DiagnosticView| {
-        let (line, text) = (diagnostic.line, &diagnostic.text);
+        let line = diagnostic.line;
+        let text = &diagnostic.text;
         let place = say!(language, "Line {line}: ", "第 {line} 行：");
         html! { <li><b>{ place }</b>{ text }</li> }
     };

@@ -36,7 +36,8 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
     let page = &use_page();
     // The slot that the user selected. Without one, the slot in progress is shown.
     let chosen = use_state_eq(|| None::<u32>);
-    let (language, view) = (page.language, &props.view);
+    let language = page.language;
+    let view = &props.view;
     let Some(ledger) = &view.ledger else { return html! {} };
     if ledger.parts {
         return diverging_logs(page, props, ledger);
@@ -235,7 +236,8 @@ fn table(
         }
     };
     let row = |row: &LogRowView| {
-        let (choose, place) = (choose.clone(), row.place);
+        let choose = choose.clone();
+        let place = row.place;
         let onclick = Callback::from(move |_: MouseEvent| choose.emit(Some(place)));
         let is_focus = place == focus;
         let cells = ledger.holders.iter().zip(&row.cells);

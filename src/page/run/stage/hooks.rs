@@ -58,10 +58,12 @@ pub fn use_motion(
     let session = use_page().session;
     let spans = use_mut_ref(motion::TimerDurations::new);
     let drawn = drawn.clone();
-    let (drawing, crowd) = (drawing.clone(), crowd.clone());
+    let drawing = drawing.clone();
+    let crowd = crowd.clone();
     use_effect_with((picture.clone(), roving), move |(picture, _)| {
         if let Some(drawing) = drawing.cast::<Element>() {
-            let (crowd, spans) = (crowd.cast::<Element>(), &mut spans.borrow_mut());
+            let crowd = crowd.cast::<Element>();
+            let spans = &mut spans.borrow_mut();
             session.set_playhead_listener(motion::playhead_listener(
                 &drawing,
                 crowd,

@@ -76,13 +76,16 @@ pub struct StageProps {
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
     let page = &use_page();
-    let (panel, drawing_ref, crowd_layer) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let panel = use_node_ref();
+    let drawing_ref = use_node_ref();
+    let crowd_layer = use_node_ref();
     let size = use_size(&panel);
     let pull = use_state_eq(DragPreview::default);
     let armed = use_state_eq(|| false);
     let drag = use_mut_ref(|| None);
     let drawn = use_mut_ref(PreviousFrame::default);
-    let (roving, roving_link) = (use_state_eq(|| None), use_state_eq(|| None));
+    let roving = use_state_eq(|| None);
+    let roving_link = use_state_eq(|| None);
     let is_presented = page.session.state().layout.is_presenting();
     let frame = if is_presented { StageViewport::for_presentation } else { StageViewport::new };
     let frame = frame(size, &props.view.processes);
@@ -90,7 +93,8 @@ pub fn Stage(props: &StageProps) -> Html {
     let count = props.view.processes.len();
     let groups = use_memo((props.view.cuts.clone(), count), |_| partition_groups(&props.view));
 
-    let (held, back) = (drag.clone(), pull.setter());
+    let held = drag.clone();
+    let back = pull.setter();
     use_effect_with((props.view.clone(), props.toast_id), move |_| {
         if !pointer::is_dragging(&held) {
             back.set(DragPreview::Nothing);
@@ -111,7 +115,8 @@ pub fn Stage(props: &StageProps) -> Html {
         roving: RovingFocus { message: roving.setter(), takes_focus, link: roving_link.setter() },
     };
     let up = {
-        let (armed, done) = (armed.setter(), controller.on_pointer_up());
+        let armed = armed.setter();
+        let done = controller.on_pointer_up();
         Callback::from(move |event: PointerEvent| {
             armed.set(false);
             done.emit(event);
@@ -163,7 +168,8 @@ pub fn Stage(props: &StageProps) -> Html {
 fn tools(page: &PageContext, props: &StageProps, armed: &UseStateHandle<bool>) -> Html {
     let session = page.session.clone();
     let open = Callback::from(move |_: MouseEvent| session.select(Selection::Network));
-    let (arm, now) = (armed.setter(), **armed);
+    let arm = armed.setter();
+    let now = **armed;
     let arm = Callback::from(move |_: MouseEvent| arm.set(!now));
     let summary = summary(&props.view, page.language);
     html! {
@@ -281,14 +287,16 @@ impl StageRenderer<'_> {
 
     /// A status line that describes the effect of the current drag.
     fn drag_status(&self, armed: bool) -> Html {
-        let (language, view) = (self.page.language, &self.props.view);
+        let language = self.page.language;
+        let view = &self.props.view;
         let words = match self.sides() {
             _ if let DragPreview::Message(from, to) = self.pull => {
                 texts::sends(language, &view.name(from), &view.name(to))
             }
             Some((off, rest)) if !off.is_empty() && !rest.is_empty() => {
                 let who = |ids: &[u32]| list(language, ids.iter().map(|id| view.name(*id)));
-                let (off, rest) = (who(&off), who(&rest));
+                let off = who(&off);
+                let rest = who(&rest);
                 say!(language, "Cuts {off} off from {rest}", "将 {off} 与 {rest} 隔离")
             }
             Some(_) => ONE_SIDE.say(language).to_owned(),

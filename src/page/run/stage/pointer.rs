@@ -158,8 +158,9 @@ impl PointerController {
                 DragSource::Background => DragPreview::Line(start, at),
             };
             if latest.replace(Some(preview)).is_none() {
-                let (latest, pulled, drag) =
-                    (latest.clone(), controller.preview.clone(), controller.drag.clone());
+                let latest = latest.clone();
+                let pulled = controller.preview.clone();
+                let drag = controller.drag.clone();
                 browser::next_frame(move |_| {
                     let preview = latest.take().filter(|_| is_dragging(&drag));
                     if let Some(preview) = preview {
@@ -233,7 +234,8 @@ impl PointerController {
             let Some(mut drag) = controller.drag.take().filter(DragState::is_dragging) else {
                 return;
             };
-            let (source, start) = (drag.source, drag.start);
+            let source = drag.source;
+            let start = drag.start;
             drag.phase = DragPhase::Released;
             controller.drag.replace(Some(drag));
             match source {
@@ -270,7 +272,8 @@ impl PointerController {
     /// Returns the `pointercancel` handler, which runs when the browser takes over, for example to
     /// scroll.
     pub fn on_pointer_cancel(&self) -> Callback<PointerEvent> {
-        let (drag, preview) = (self.drag.clone(), self.preview.clone());
+        let drag = self.drag.clone();
+        let preview = self.preview.clone();
         Callback::from(move |_| {
             drag.take();
             preview.set(DragPreview::Nothing);
@@ -385,7 +388,8 @@ impl PointerController {
 
     fn point_of(&self, event: &MouseEvent) -> Point {
         let Some(drawing) = self.drawing.cast::<Element>() else { return (0.0, 0.0) };
-        let (rect, zoom) = (drawing.get_bounding_client_rect(), self.picture.viewport.zoom);
+        let rect = drawing.get_bounding_client_rect();
+        let zoom = self.picture.viewport.zoom;
         let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
         ((x - rect.left()) / zoom, (y - rect.top()) / zoom)
     }

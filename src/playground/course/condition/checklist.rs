@@ -46,7 +46,8 @@ impl Condition {
 
 impl Vocabulary {
     fn of(opened: &mut Document, language: Language) -> Self {
-        let (mut properties, mut view) = (Vec::new(), RunView::default());
+        let mut properties = Vec::new();
+        let mut view = RunView::default();
         let mut add = |name: &str, title: &str| properties.push((name.into(), title.into()));
         match opened {
             Document::Run(run) => {
@@ -159,7 +160,8 @@ impl Vocabulary {
                 )
             }
             Quantity::Past { of, whose } => {
-                let (of, whose) = (name(of), name(whose));
+                let of = name(of);
+                let whose = name(whose);
                 say!(
                     language,
                     "events of {whose} that happened before {of}'s latest event",

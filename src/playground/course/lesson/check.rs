@@ -56,7 +56,8 @@ fn structure(beat: &LessonSection) -> SectionStructure<'_> {
 }
 
 fn compare_languages(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<String> {
-    let (left, right) = (&english.lesson, &chinese.lesson);
+    let left = &english.lesson;
+    let right = &chinese.lesson;
     let mut problems = Vec::new();
     if left.beats.len() != right.beats.len() || left.minutes != right.minutes {
         problems.push("the languages do not have as many beats and minutes".to_owned());

@@ -77,8 +77,10 @@ fn link<'a>(to: &str, line: usize) -> Result<Event<'a>, LessonError> {
     if !to.starts_with("https://") {
         return Err(LessonError::at(line, "a link is to a step (@12) or to a page (https://...)"));
     }
-    let (link_type, dest_url) = (LinkType::Inline, CowStr::from(to.to_owned()));
-    let (title, id) = (CowStr::from(""), CowStr::from(""));
+    let link_type = LinkType::Inline;
+    let dest_url = CowStr::from(to.to_owned());
+    let title = CowStr::from("");
+    let id = CowStr::from("");
     Ok(Event::Start(Tag::Link { link_type, dest_url, title, id }))
 }
 

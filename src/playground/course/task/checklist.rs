@@ -35,14 +35,16 @@ pub fn checklist(
     let (set, start) = assignment(task, language)?;
     let condition: Condition =
         set.condition.parse().map_err(|error: ConditionError| error.explain(language))?;
-    let (facts, link) = (opened.facts(language), opened.link(LinkEncoding::Readable));
+    let facts = opened.facts(language);
+    let link = opened.link(LinkEncoding::Readable);
     let goals = condition.checklist(&facts, opened, language);
     if let Some(faults) = set.means.program {
         let rules = program_rules(faults, &start, &link, language)?;
         return Ok(TaskChecklist { goals, rules, solved: false, refused: None });
     }
     let read = |link: &str| LinkInterventions::of(link).map_err(|error| error.explain(language));
-    let (begin, now) = (read(&start)?, read(&link)?);
+    let begin = read(&start)?;
+    let now = read(&link)?;
     let rules = run_rules(set.means, &begin, &now, language);
     let TaskAttempt { solved, refused, .. } =
         grade_run(set.means, condition.judge(&facts), &begin, now, opened, language);
@@ -106,7 +108,8 @@ fn program_rules(
     language: Language,
 ) -> Result<Vec<ChecklistItem>, String> {
     let read = |link: &str| Link::read(link).map_err(|error| error.explain(language));
-    let (begin, mut now) = (read(start)?.scenario, read(link)?.scenario);
+    let begin = read(start)?.scenario;
+    let mut now = read(link)?.scenario;
     let mut rules = Vec::new();
     if own::is_program(&begin) && own::is_program(&now) {
         let wanted = own::property_sources(begin.settings.text(&own::CODE)).unwrap_or_default();

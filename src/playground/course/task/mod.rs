@@ -79,7 +79,8 @@ pub fn grade(
     let read = |link: &str| {
         LinkInterventions::of(link).map_err(|error: OpenError| error.explain(language))
     };
-    let (begin, now) = (read(start)?, read(&opened.link(LinkEncoding::Readable))?);
+    let begin = read(start)?;
+    let now = read(&opened.link(LinkEncoding::Readable))?;
     let judgement = condition.judge(&opened.facts(language));
     Ok(grade_run(assignment.means, judgement, &begin, now, opened, language))
 }

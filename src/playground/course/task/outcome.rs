@@ -49,7 +49,8 @@ fn describe(view: &RunView, language: Language) -> String {
     let values: BTreeSet<u32> = view.processes.iter().filter_map(|it| it.decided).collect();
     let decided = values.into_iter().map(|value| {
         let who = view.processes.iter().filter(|it| it.decided == Some(value)).map(|it| &it.name);
-        let (who, value) = (list(language, who), value_name(view, value));
+        let who = list(language, who);
+        let value = value_name(view, value);
         say!(language, "{who} decided {value}. ", "{who} 决定了 {value}。")
     });
     let properties = view.lanes.iter().map(|PropertyStatus { title, verdict_title, .. }| {

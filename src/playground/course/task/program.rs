@@ -40,7 +40,8 @@ pub fn grade(
     language: Language,
 ) -> Result<TaskAttempt, String> {
     let read = |link: &str| Link::read(link).map_err(|error| error.explain(language));
-    let (mut begin, now) = (read(start)?, read(solution)?);
+    let mut begin = read(start)?;
+    let now = read(solution)?;
     if !own::is_program(&begin.scenario) {
         return Err(NO_TASK.say(language).to_owned());
     }

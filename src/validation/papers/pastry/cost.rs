@@ -65,7 +65,8 @@ fn cost(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
 
 /// Returns the binary logarithm in thousandths, computed by repeated squaring.
 fn log2(count: u32) -> u64 {
-    let (mut log, mut rest) = (u64::from(count.max(1).ilog2()) * 1024, u128::from(count.max(1)));
+    let mut log = u64::from(count.max(1).ilog2()) * 1024;
+    let mut rest = u128::from(count.max(1));
     rest = (rest << 40) >> count.max(1).ilog2();
     for bit in (0..10).rev() {
         rest = (rest * rest) >> 40;

@@ -193,7 +193,8 @@ fn repair(results: &[TaskResult]) -> ResultTable {
             _ => None,
         })
         .collect();
-    let (first, last) = (repairs.first(), repairs.get(1));
+    let first = repairs.first();
+    let last = repairs.get(1);
     let counted = |kind: usize| match kind {
         0 => first.map(|it| it.leaves),
         1 => first.map(|it| it.entries),

@@ -81,7 +81,8 @@ pub(super) fn scripted(
     });
     let total = total.sum();
     let pastry = Pastry::new(Settings::default(), 0);
-    let (running, results) = (None, Vec::new());
+    let running = None;
+    let results = Vec::new();
     Box::new(ScriptedExperiment {
         tasks,
         at: 0,

@@ -245,7 +245,9 @@ impl CanvasState {
         }
         let before = self.data.replace(data);
         let Some(data) = &self.data else { return };
-        let (run, rows, axis) = (data.run(), data.view.processes.len(), data.axis);
+        let run = data.run();
+        let rows = data.view.processes.len();
+        let axis = data.axis;
         let extent = run.extent(axis);
         if data.size.0 < 1.0 || data.size.1 < 1.0 {
             return;
@@ -264,7 +266,8 @@ impl CanvasState {
             camera.ensure_spacing(data.clocks.spacing(), run.current_position(axis), extent);
         }
         if camera.axis != axis {
-            let (was, old) = (run.current_position(camera.axis), run.extent(camera.axis));
+            let was = run.current_position(camera.axis);
+            let old = run.extent(camera.axis);
             camera.switch_axis(axis, was, run.current_position(axis), old, extent);
         }
         let place =
@@ -306,7 +309,8 @@ impl CanvasState {
     /// Returns the range of visible steps, with a margin on both sides.
     fn visible_steps(&self) -> (u32, u32) {
         let (Some(run), Some(camera)) = (self.run(), &self.camera) else { return (0, 0) };
-        let (extent, (from, to)) = (run.extent(camera.axis), camera.window());
+        let extent = run.extent(camera.axis);
+        let (from, to) = camera.window();
         // Steps are unevenly spaced on the other axes, so this is an estimate. It only decides what
         // is fetched first.
         let step = |unit: f64| (unit / extent.units * extent.steps).clamp(0.0, extent.steps);
@@ -348,7 +352,8 @@ impl CanvasState {
         let unit = delivery.arrival.and_then(|step| run.unit(camera.axis, step));
         let x = camera.x(unit.unwrap_or_else(|| run.current_position(camera.axis)));
         let y = run.row(delivery.to).map_or(0.0, |row| camera.y(row));
-        let (width, height) = (f64::from(menu.offset_width()), f64::from(menu.offset_height()));
+        let width = f64::from(menu.offset_width());
+        let height = f64::from(menu.offset_height());
         let left = (x + 18.0).min(camera.size.0 - width - 8.0).max(camera.margins.names);
         // Keep the menu off the process's line.
         let is_low = y + 16.0 + height > camera.size.1;

@@ -131,7 +131,8 @@ impl DiagramCanvas {
     pub fn leave(&self, event: &PointerEvent) {
         let state = self.0.borrow();
         if matches!(state.gesture, PointerMode::None) && event.pointer_type() == "mouse" {
-            let (session, selected) = (state.session.clone(), state.selected);
+            let session = state.session.clone();
+            let selected = state.selected;
             drop(state);
             session.dispatch(SelectionAction::HoverStep(selected));
         }
@@ -240,7 +241,8 @@ impl CanvasState {
 
     /// Returns the existing step closest to the x coordinate.
     fn step_at(&self, x: f64) -> Option<u32> {
-        let (run, camera) = (self.run()?, self.camera.as_ref()?);
+        let run = self.run()?;
+        let camera = self.camera.as_ref()?;
         let place = camera.unit(x);
         if camera.axis == DiagramAxis::Order {
             return Some((place.round().max(0.0) as u32).min(run.view.steps));
@@ -264,7 +266,8 @@ impl CanvasState {
     }
 
     fn press(&mut self, event: &PointerEvent) {
-        let (at, is_touch) = (self.point(event), event.pointer_type() != "mouse");
+        let at = self.point(event);
+        let is_touch = event.pointer_type() != "mouse";
         if let Some(canvas) = self.canvas.cast::<Element>() {
             // If the capture fails, a drag merely ends at the canvas's edge.
             let _ = canvas.set_pointer_capture(event.pointer_id());
@@ -298,7 +301,8 @@ impl CanvasState {
             PointerMode::Press { start, hit, is_touch } => {
                 let slack = if *is_touch { DRAG_THRESHOLD.1 } else { DRAG_THRESHOLD.0 };
                 if distance(*start, at) > slack {
-                    let (start, is_touch) = (*start, *is_touch);
+                    let start = *start;
+                    let is_touch = *is_touch;
                     let dragged = hit.as_ref().and_then(|hit| self.dragged_delivery(hit, is_touch));
                     self.gesture = match (self.sender(start, at, is_touch), dragged) {
                         (Some(from), _) => PointerMode::Send(from, start.0),
@@ -319,7 +323,8 @@ impl CanvasState {
                 self.drag_arrow(&delivery, at.0);
             }
             PointerMode::Send(from, tail) => {
-                let (from, tail) = (*from, *tail);
+                let from = *from;
+                let tail = *tail;
                 self.ghost = self.message_to((from, tail), at);
             }
             PointerMode::DragCut(process) => {
@@ -331,7 +336,8 @@ impl CanvasState {
 
     /// Returns the process at whose line the pointer is on the cut.
     fn cut_handle_at(&self, at: Point, is_touch: bool) -> Option<u32> {
-        let (data, camera) = (self.data.as_ref()?, self.camera.as_ref()?);
+        let data = self.data.as_ref()?;
+        let camera = self.camera.as_ref()?;
         let layout = DiagramLayout::new(data.run(), camera);
         let process = data.run().process_at(camera.row_at(at.1))?;
         let (x, _) = data.cut.as_ref()?.crossing(&layout, process)?;
@@ -362,7 +368,8 @@ impl CanvasState {
     /// Returns the sender if this drag draws a message: the protocol accepts a send request, and
     /// the pointer starts on a process's line and moves away from it.
     fn sender(&self, start: Point, at: Point, is_touch: bool) -> Option<u32> {
-        let (data, camera) = (self.data.as_ref()?, self.camera.as_ref()?);
+        let data = self.data.as_ref()?;
+        let camera = self.camera.as_ref()?;
         let row = camera.row_at(start.1);
         let reach = if is_touch { HIT_RADIUS.1 } else { HIT_RADIUS.0 };
         let is_on_line = (camera.y(row) - start.1).abs() <= reach;
@@ -396,8 +403,10 @@ impl CanvasState {
     /// Returns the preview of a message from a point on the sender's line to the line nearest the
     /// pointer.
     fn message_to(&self, (from, tail): (u32, f64), at: Point) -> Option<DragPreview> {
-        let (data, camera) = (self.data.as_ref()?, self.camera.as_ref()?);
-        let (run, view) = (data.run(), &data.view);
+        let data = self.data.as_ref()?;
+        let camera = self.camera.as_ref()?;
+        let run = data.run();
+        let view = &data.view;
         let to = run.process_at(camera.row_at(at.1)).filter(|to| *to != from)?;
         let (a, b) = (view.name(from), view.name(to));
         let present = camera.x(run.current_position(camera.axis));
@@ -415,7 +424,8 @@ impl CanvasState {
 
     fn pinch(&mut self, was: f64, from: Point) {
         let [(_, a), (_, b)] = self.pointers[..] else { return };
-        let (now, to) = (distance(a, b).max(1.0), midpoint(a, b));
+        let now = distance(a, b).max(1.0);
+        let to = midpoint(a, b);
         self.gesture = PointerMode::Pinch(now, to);
         self.update_camera(|camera, extent| {
             camera.zoom(now / was.max(1.0), to.0, extent);
@@ -465,7 +475,8 @@ impl CanvasState {
 
     /// Returns the step at which the dragged arrow would end.
     fn target(&self, delivery: &MovableDelivery) -> Option<u32> {
-        let (camera, ghost) = (self.camera.as_ref()?, self.ghost.as_ref()?);
+        let camera = self.camera.as_ref()?;
+        let ghost = self.ghost.as_ref()?;
         Some(delivery.step_at(self.run()?, camera.axis, camera.unit(ghost.x)))
     }
 
