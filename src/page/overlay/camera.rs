@@ -39,7 +39,7 @@ impl OverlayCamera {
 
 impl OverlayViewport {
     /// Converts world coordinates to screen coordinates.
-    pub fn to_screen(&self, (x, y): Point) -> Point {
+    pub fn to_screen(self, (x, y): Point) -> Point {
         let centre = self.camera.centre;
         (
             (x - centre.0) * self.scale + self.size.0 / 2.0,
@@ -48,7 +48,7 @@ impl OverlayViewport {
     }
 
     /// Converts screen coordinates to world coordinates.
-    pub fn to_world(&self, (x, y): Point) -> Point {
+    pub fn to_world(self, (x, y): Point) -> Point {
         let centre = self.camera.centre;
         (
             (x - self.size.0 / 2.0) / self.scale + centre.0,

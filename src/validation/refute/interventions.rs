@@ -99,7 +99,7 @@ fn random_intervention<P: Protocol>(
             3 => crashes(Recovery::Stable),
             _ => crashes(Recovery::Amnesia),
         },
-        27 if number % 3 == 0 => {
+        27 if number.is_multiple_of(3) => {
             let all = FailureModel::ALL;
             Action::SetFailures(p, all[number as usize % all.len()])
         }

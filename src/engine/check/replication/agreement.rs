@@ -24,8 +24,7 @@ impl<P: Replication> Monitor<P> for CommitAgreement {
     fn on_output(&mut self, step: u32, p: ProcessId, output: &P::Output) {
         match P::replication_event(output) {
             Some(ReplicationEvent::Committed { sequence, view, digest }) => {
-                let claim =
-                    ReplicaStatement { digest: digest, view, request: None, replicas: Vec::new() };
+                let claim = ReplicaStatement { digest, view, request: None, replicas: Vec::new() };
                 self.0.record(sequence, (p, step), claim);
             }
             Some(ReplicationEvent::LostStorage) => self.0.exclude(p),
