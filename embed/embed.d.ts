@@ -147,22 +147,21 @@ declare global {
   }
 }
 
-/** What the processes are doing together, as a short text. */
+/** A short text summary of the protocol's progress across all processes. */
 export interface AccountView {
-  /** Its title. */
   title: string;
-  /** Its parts. */
+  /** The sections. */
   parts: Array<ChapterView>;
 }
 
-/** A condition that holds in the open run. */
+/** A condition that holds in the open run and could be the goal of a task. */
 export interface Aim {
   condition: string;
-  /** The condition in words. */
+  /** A description of the condition. */
   title: string;
   /** True if it already holds when the task begins. */
   at_start: boolean;
-  /** True if it also comes about when nobody intervenes. */
+  /** True if it also becomes true without any intervention. */
   by_itself: boolean;
 }
 
@@ -173,7 +172,7 @@ export type Answer =
   | { gallery: Gallery }
   | {
       ran: {
-        /** The run as it is now. */
+        /** The run at the step where it stopped. */
         view: View;
         met: boolean;
       };
@@ -201,14 +200,14 @@ export type Answer =
   | "nothing"
   | { mistakes: Array<MistakeView> };
 
-/** A unit of a slice of the ring. */
+/** A unit of a slice of One-Hop's ring. */
 export interface ArcView {
   slice: number;
   /** Its number within the slice. */
   unit: number;
   /** Its first node. */
   first: number;
-  /** How many nodes it has, up or down. */
+  /** The number of its nodes, up or down. */
   count: number;
   /** The unit leader. */
   leader: number | null;
@@ -222,17 +221,17 @@ export interface Assumed {
   lossless_fifo: boolean;
 }
 
-/** How what is open stands to a task. */
+/** The result of grading the open session against a task. */
 export interface Attempt {
-  /** True if the task is solved, with nothing that it forbids. */
+  /** True if the goal is reached and no restriction is violated. */
   solved: boolean;
-  /** For a task that counts something: (present number, required number). */
+  /** For a task that counts: (current number, required number). */
   progress: [number, number] | null;
-  /** What was done that the task forbids, in words; null if nothing was. */
+  /** A description of the violated restriction; null if there is none. */
   refused: string | null;
-  /** How many interventions were made since the task began. */
+  /** The number of interventions since the task began. */
   acts: number;
-  /** These interventions by kind: (kind in words, number). */
+  /** Those interventions by kind: (display name, count). */
   means: Array<[string, number]>;
   /** For a program that solves its task: the bounds of the search that found no counterexample. */
   bounds: Bounds | null;
@@ -241,11 +240,11 @@ export interface Attempt {
 /** The horizontal axis of a space-time diagram. */
 export type Axis = "order" | "lamport" | "time";
 
-/** Another run that tells the same story. */
+/** A run of the same scenario under another protocol. */
 export interface Beside {
-  /** Its protocol, in words. */
+  /** The protocol's display name. */
   protocol: string;
-  /** What it is called. */
+  /** The run's display name. */
   title: string;
   /** Its link. */
   link: string;
@@ -253,7 +252,7 @@ export interface Beside {
 
 /** The bounds of a search that found no counterexample. */
 export interface Bounds {
-  /** The result with its bounds, in words. */
+  /** A description of the result and its bounds. */
   told: string;
   /** True if every run within the fault budget was visited; false if the search was cut off. */
   is_complete: boolean;
@@ -263,11 +262,11 @@ export interface Bounds {
 export interface BranchView {
   /** Its number. */
   id: number;
-  /** The branch that it grew from. */
+  /** The branch that it forked from. */
   parent: number | null;
-  /** The step at which it left its parent. */
+  /** The step at which it forked. */
   at: number;
-  /** Its interventions, in words. */
+  /** A description of its interventions. */
   title: string;
   /** Its known length. */
   steps: number;
@@ -275,17 +274,20 @@ export interface BranchView {
   current: boolean;
 }
 
-/** A rule of the algorithm that is switched off. What happens in such a run says nothing against the algorithm. */
+/**
+ * A seeded bug: a rule of the algorithm that is deliberately disabled. A violation in such a run
+ * is not a flaw of the algorithm.
+ */
 export interface BrokenRule {
-  /** The rule in a sentence: `Rule broken: promises are not written to disk`. */
+  /** A one-sentence description: `Rule broken: promises are not written to disk`. */
   title: string;
-  /** The parameter that switches it off. */
+  /** The parameter that enables the bug. */
   parameter: string;
-  /** The value of that parameter that restores it. */
+  /** The value of that parameter that restores the correct algorithm. */
   restored: string;
 }
 
-/** The messages of one kind from one process to another. */
+/** Counts of the messages of one kind from one process to another. */
 export interface Cell {
   /** The sender. */
   from: number;
@@ -293,34 +295,29 @@ export interface Cell {
   to: number;
   /** An index in `kinds`. */
   kind: number;
-  /** How many were sent, without duplicates made by the network. */
+  /** The number sent, excluding duplicates made by the network. */
   sent: number;
-  /** How many arrived, duplicates included. */
+  /** The number delivered, including duplicates. */
   delivered: number;
-  /** How many were lost, duplicates included. */
+  /** The number lost, including duplicates. */
   lost: number;
-  /** The total size of their contents. */
+  /** The total size of their contents, in bytes. */
   bytes: number;
 }
 
-/** A section of an account. */
-export interface ChapterView {
-  /** Its heading. */
-  title: string;
-  /** Its lines. */
-  lines: Array<LineView>;
-}
+/** A section of a progress summary. */
+export interface ChapterView { title: string; lines: Array<LineView> }
 
 /** One condition of a task. */
 export interface Check {
   text: string;
-  /** `holds` if it is met, `pending` if it is not met yet, `violated` for a broken rule. */
+  /** `holds` if it is met, `pending` if it is not met yet, `violated` for a violated restriction. */
   status: VerdictName;
   /** The current value of the quantity that it constrains, if any. */
   current: number | null;
 }
 
-/** Every condition that a task checks, with its state in what is open. */
+/** The conditions that a task checks, each with its current state. */
 export interface Checklist {
   /** The clauses of the task's condition. */
   goals: Array<Check>;
@@ -328,16 +325,22 @@ export interface Checklist {
   rules: Array<Check>;
   /** True if the task is solved. Always false for a program task, which needs a search. */
   solved: boolean;
-  /** An explanation of the first broken rule; null if there is none, and for a program task. */
+  /**
+   * An explanation of the first violated restriction; null if there is none, and for a program
+   * task.
+   */
   refused: string | null;
 }
 
-/** Logical clocks that can be read at the events of any run. In a link: `lamport.vector.hidden`. */
+/**
+ * The logical clocks whose timestamps are shown at the events of a run. In a link:
+ * `lamport.vector.hidden`.
+ */
 export interface Clocks {
   lamport?: boolean;
   vector?: boolean;
   hybrid?: boolean;
-  /** True if the timestamps are hidden, to be worked out first. */
+  /** True if the timestamps are hidden, so that the reader can work them out first. */
   hidden?: boolean;
 }
 
@@ -347,7 +350,7 @@ export interface ColumnView {
   title: string;
 }
 
-/** The next step. */
+/** A preview of the next step. */
 export interface Coming {
   /** Virtual time, in microseconds. */
   time: number;
@@ -364,8 +367,8 @@ export interface Coming {
 }
 
 /**
- * A command for what is open, as the page, the embed's script interface and the tests send it. Whatever can be done
- * with a mouse can be done with one of these.
+ * A command for the open run, overlay or history, sent by the page, the embed's script interface
+ * or a test. Every action of the user interface has a command.
  */
 export type Command =
   | { open: { link: string } }
@@ -380,7 +383,7 @@ export type Command =
     }
   | {
       act: {
-        /** The intervention, without its step. */
+        /** The intervention, without a step number. */
         act: string;
       };
     }
@@ -391,8 +394,8 @@ export type Command =
         /** The condition to stop at. */
         until: Until;
         /**
-         * The most steps that are taken: a longer search is asked for piece by piece, so that it
-         * can be shown and broken off.
+         * The maximum number of steps. Callers split a longer run into several commands, so that
+         * they can show progress and cancel.
          */
         steps: number;
       };
@@ -402,7 +405,7 @@ export type Command =
         sought?: Sought;
         /** The fault budget. */
         faults: Faults;
-        /** How many more configurations are visited before the answer comes. */
+        /** The number of further configurations to visit before answering. */
         more: number;
       };
     }
@@ -433,9 +436,9 @@ export type Command =
       send: {
         from: number;
         to: number;
-        /** The step that sends it; any number beyond the last for the end of the run. */
+        /** The step that sends it. Any number beyond the last step means the end of the run. */
         sent: number;
-        /** The step in which it arrives, counted with the one that sends it. */
+        /** The step in which it arrives, numbered after the sending step is inserted. */
         arrival: number;
       };
     }
@@ -448,28 +451,28 @@ export type Command =
   | { judge: { conditions: Array<string> } }
   | {
       attempt: {
-        /** The link, with its task. */
+        /** The link that contains the task. */
         task: string;
       };
     }
   | {
       checklist: {
-        /** The link, with its task. */
+        /** The link that contains the task. */
         task: string;
       };
     }
   | {
       pose: {
         /**
-         * The step after which the task begins, or for an overlay the number of acts before it; null for the step
-         * before the first intervention.
+         * The step after which the task begins; for an overlay, the number of interventions before
+         * it. Null means the step before the first intervention.
          */
         from: number | null;
       };
     }
   | {
       outcome: {
-        /** The step up to which it goes on; null for its end. */
+        /** The step to continue to; null for the end of the run. */
         until: number | null;
       };
     }
@@ -503,23 +506,26 @@ export type Command =
   | {
       events: {
         from: number;
-        /** The step after the last. */
+        /** The end of the range, exclusive. */
         to: number;
       };
     }
   | {
       draw: {
-        /** The run; null for the open one. */
+        /** The link of the run to draw; null for the open run. */
         link: string | null;
-        /** The last step to draw of a run that is given as a link; null for the one in the link. */
+        /** The last step to draw, if `link` is given; null for the step in the link. */
         step: number | null;
-        /** How it is drawn. */
+        /** The drawing options. */
         figure: Figure;
       };
     }
   | {
       link: {
-        /** True for the packed form, which is shorter after many interventions; false for the readable one. */
+        /**
+         * True for the compressed form, which is shorter after many interventions; false for the
+         * readable form.
+         */
         packed: boolean;
       };
     }
@@ -527,7 +533,7 @@ export type Command =
       export: {
         /** The format of the file. */
         format: Format;
-        /** How a diagram in it is drawn. */
+        /** The drawing options, if the file contains a diagram. */
         figure: Figure;
       };
     }
@@ -541,11 +547,11 @@ export type Command =
 export interface ComparedView {
   /** Its name in links. */
   name: string;
-  /** Its name in words. */
+  /** The display name. */
   title: string;
-  /** A histogram: how many lookups took 0, 1, 2, ... hops. */
+  /** A histogram: the number of lookups that took 0, 1, 2, ... hops. */
   hops: Array<number>;
-  /** How many lookups have ended. */
+  /** The number of lookups that have ended. */
   lookups: number;
   /** The mean number of hops, in thousandths. */
   mean: number;
@@ -563,7 +569,7 @@ export interface ComparedView {
   upkeep: number;
   /** Lookup traffic, in the same unit. */
   looking: number;
-  /** The memory that the tables take here, without churn. */
+  /** The simulator's memory for the tables without churn, in bytes. */
   bytes: number;
   /** The route of the open lookup's key in this overlay. */
   path: Array<number>;
@@ -573,22 +579,25 @@ export interface ComparedView {
 export interface Comparison {
   /** The last step that they have in common; null if they begin differently. */
   same_until: number | null;
-  /** The one. */
+  /** The first branch. */
   left: Side;
-  /** The other. */
+  /** The second branch. */
   right: Side;
 }
 
-/** A measure over the time of a run, beside the bound that is promised for it. All numbers are in microseconds. */
+/**
+ * A quantity plotted over virtual time, with the bound that the protocol guarantees for it. All
+ * numbers are in microseconds.
+ */
 export interface CurveView {
-  /** What is measured, in words. */
+  /** The display name of the quantity. */
   title: string;
-  /** (virtual time, value) in order. Each value is the largest since the point before. */
+  /** (virtual time, value) pairs in order. Each value is the maximum since the previous point. */
   points: Array<[number, number]>;
   bound: number;
-  /** The virtual time from which on the bound is promised. */
+  /** The virtual time from which the bound is guaranteed. */
   since: number;
-  /** How the bound comes about, in words. */
+  /** An explanation of the bound. */
   promised: string;
 }
 
@@ -624,16 +633,16 @@ export interface EntryView {
 /** The kind of a step. */
 export type EventKind = "start" | "deliver" | "lost" | "timer" | "choose" | "act" | "refused" | "idle";
 
-/** An event: what happened in one step. */
+/** The event of one step. */
 export interface EventView {
   /** The step. */
   step: number;
   /** Virtual time, in microseconds. */
   time: number;
   kind: EventKind;
-  /** Where it happened. */
+  /** The process at which it happened. */
   process: number | null;
-  /** The event in a sentence. */
+  /** A one-sentence description. */
   text: string;
   /** The message that arrived or was lost. */
   received: Passage | null;
@@ -643,7 +652,7 @@ export interface EventView {
   decided: number | null;
   /** The value that the process proposed. */
   proposed: number | null;
-  /** Why the process ignored it. */
+  /** The reason why the process ignored the event, if it did. */
   ignored: string | null;
   /**
    * Its direct predecessors in the happened-before order: the last step of the same process, and the one that sent
@@ -664,13 +673,13 @@ export interface EventView {
   turned: Array<number>;
 }
 
-/** Events of one branch. */
+/** Consecutive events of one branch. */
 export interface Events {
   /** The number of the branch. */
   branch: number;
   /** The step of the first event in the list. */
   from: number;
-  /** The events, one a step. */
+  /** The events, one per step. */
   events: Array<EventView>;
 }
 
@@ -678,73 +687,76 @@ export interface Events {
 export interface Expectation {
   /** The property's name in scripts. */
   lane: string;
-  /** The property's name in words. */
+  /** The property's display name. */
   title: string;
   verdict: VerdictName;
 }
 
 /** The progress of a search, or its result. */
 export interface Explored {
-  /** How many configurations were visited. */
+  /** The number of configurations visited. */
   configurations: number;
   /** The depth that was reached, in steps. */
   steps: number;
-  /** The result in words; null while the search goes on. */
+  /** A description of the result; null while the search is running. */
   told: string | null;
-  /** The run that was found: interventions as `act` takes them. */
+  /** The trace that was found, as interventions in the syntax of `act`. */
   way: string | null;
-  /** True if that run violates nothing, but cannot make progress any more. */
+  /** True if the trace violates no property but ends in a state that cannot make progress. */
   is_stuck: boolean;
-  /** True if the search can go on for a shorter run. */
+  /** True if the search can continue, to look for a shorter trace. */
   goes_on: boolean;
 }
 
-/** How one protocol fares. */
+/** The result for one protocol under one failure model. */
 export interface FailureCell {
-  /** The protocol's name in words. */
+  /** The protocol's display name. */
   protocol: string;
   /**
-   * `holds` if the other processes finish, `pending` if they wait in vain, `violated` if a property is; null if no
-   * process of the protocol fails in this way.
+   * `holds` if the other processes finish, `pending` if they block, `violated` if a property is
+   * violated. Null if no process of the protocol fails this way.
    */
   fate: VerdictName | null;
-  /** What was tried, and its result, in words. */
+  /** A description of the experiment and its result. */
   told: string;
-  /** A run that shows it. */
+  /** The link to a run that shows the result. */
   link: string;
 }
 
-/** How a process may fail, from the weakest assumption to the strongest. Each model includes those below it. */
+/**
+ * The ways in which a process may fail, from the weakest assumption to the strongest. Each model
+ * includes those below it.
+ */
 export type FailureModel = "any" | "amnesia" | "recovery" | "omission" | "stop" | "correct";
 
-/** A failure model, and how each protocol fares when one process fails in that way. */
+/** A failure model, and the result for each protocol when one process fails that way. */
 export interface FailureRow {
   title: string;
   about: string;
-  /** How many processes are needed in theory to tolerate one such failure. */
+  /** The number of processes needed in theory to tolerate one such failure. */
   needed: string;
   cells: Array<FailureCell>;
 }
 
 /** The fault budget of a search. Messages may always be late or lost. */
 export interface Faults {
-  /** How many crashes with recovery. */
+  /** The maximum number of crashes with recovery. */
   crashes: number;
-  /** How many timers may fire. */
+  /** The maximum number of timers that fire. */
   timeouts: number;
-  /** How many messages may be duplicated. */
+  /** The maximum number of duplicated messages. */
   duplicates: number;
-  /** How often one process may lie. */
+  /** The maximum number of Byzantine actions by one process. */
   lies?: number;
 }
 
-/** A labelled value. */
+/** A labelled value of a process's state. */
 export interface Field {
-  /** Its label, in words. */
+  /** The label. */
   name: string;
-  /** Its present value. */
+  /** The current value. */
   value: string;
-  /** The proposed value in it, for its colour and shape. */
+  /** The proposed value in it, which determines its colour and shape. */
   mark: number | null;
   /** True if this step changed it. */
   changed: boolean;
@@ -752,15 +764,15 @@ export interface Field {
   was: string | null;
 }
 
-/** How a space-time diagram is drawn as a picture. */
+/** Options for drawing a space-time diagram. */
 export interface Figure {
   /** The horizontal axis. */
   axis?: Axis;
   /** Light or dark colours. */
   shade?: Shade;
-  /** True for a thumbnail, which has no words but names. */
+  /** True for a thumbnail, which has no text except names. */
   small?: boolean;
-  /** The clocks whose timestamps stand at the events. */
+  /** The clocks whose timestamps are shown at events. */
   clocks?: Clocks;
 }
 
@@ -771,45 +783,51 @@ export interface File {
   /** The media type. */
   media: string;
   content: FileContent;
-  /** What to know about it, in words. */
+  /** A remark to show to the user. */
   remark: string | null;
 }
 
 /** The content of a file. */
 export type FileContent = { text: string } | { bytes: Array<number> };
 
-/** A run that a search found. */
+/** A counterexample that a search found. */
 export interface Finding {
-  /** What was found, in words. */
+  /** A description of the finding. */
   told: string;
-  /** The interventions that lead there, as `act` takes them. */
+  /** The trace, as interventions in the syntax of `act`. */
   way: string;
-  /** The number of those interventions. */
+  /** The number of interventions in the trace. */
   steps: number;
-  /** Why the property is violated. */
+  /** An explanation of why the property is violated. */
   why: string;
-  /** The faults in the run, a sentence each; of many the most unusual, and their number. Late messages are not listed. */
+  /**
+   * The faults in the trace, one sentence each. If there are many, only the most unusual ones
+   * and their number. Delays are not listed.
+   */
   faults: Array<string>;
-  /** True if the same steps violate nothing once the broken rule of the algorithm is restored. */
+  /** True if the same trace violates no property once the seeded bug is fixed. */
   is_rule_at_fault: boolean;
 }
 
 /** The format of an exported file. */
 export type Format = "json" | "text" | "mermaid" | "plantuml" | "svg" | "png" | "html" | "edn";
 
-/** The decision if this process is silent and nobody intervenes again. */
+/** The decision reached if one process stays silent and there are no further interventions. */
 export interface Future {
   /** The silent process; null if there is none. */
   silent: number | null;
-  /** The value that is decided first; null if there is no decision for long. */
+  /** The first value decided; null if there is no decision within the look-ahead. */
   value: number | null;
-  /** The interventions that bring it about, as `act` takes them; null if none are needed. */
+  /**
+   * The interventions that cause this continuation, in the syntax of `act`; null if none are
+   * needed.
+   */
   act: string | null;
 }
 
 /** All protocols and their scenarios. */
 export interface Gallery {
-  /** The first scenarios for newcomers: (protocol, scenario). */
+  /** The scenarios recommended for newcomers: (protocol, scenario). */
   start: Array<[string, string]>;
   /** The protocols. */
   protocols: Array<ProtocolView>;
@@ -821,11 +839,11 @@ export interface Gallery {
   subjects: Array<Subject>;
 }
 
-/** A quorum that a process is gathering. */
+/** The progress of a process towards a quorum. */
 export interface Gathering {
-  /** The kind of answer, in words. */
+  /** The display name of the kind of reply. */
   title: string;
-  /** The processes that answered. */
+  /** The processes that have replied. */
   have: Array<number>;
   /** The size of the quorum. */
   need: number;
@@ -833,28 +851,28 @@ export interface Gathering {
   mark: number | null;
 }
 
-/** A lookup that is forwarded by hand. */
+/** A lookup that the user forwards hop by hop. */
 export interface HandView {
-  /** The node that holds it. */
+  /** The node that currently holds the lookup. */
   at: number;
-  /** How many digits of the key the holder shares. */
+  /** The length of the prefix that this node shares with the key, in digits. */
   shared: number;
   /** The next digit of the key. */
   next: string;
   /** True if the lookup has ended. */
   over: boolean;
-  /** How many hops the overlay itself takes from the same start. */
+  /** The number of hops that the overlay's own routing takes from the same start. */
   usual: number;
 }
 
-/** The type of the objects that clients share. */
+/** The data type of the shared objects in a history. */
 export type HistoryObject = "register" | "queue" | "lock";
 
 /** A replica of the log. */
 export interface HolderView {
   /** The process. */
   process: number;
-  /** Its role, in words. */
+  /** The display name of its role. */
   part: string;
   /** True for the leader. */
   leads: boolean;
@@ -862,19 +880,19 @@ export interface HolderView {
   room: [number, number];
 }
 
-/** What one replica has at one place. */
+/** One replica's entry at one log index. */
 export interface HoldingView {
-  /** The entry in words; null if it has none. */
+  /** A description of the entry; null if the replica has none. */
   what: string | null;
-  /** The proposed value in it, for its colour and shape. */
+  /** The proposed value in the entry, which determines its colour and shape. */
   mark: number | null;
   /** The term of the entry, if logs can diverge. */
   term: number | null;
-  /** How many stages the entry has passed. */
+  /** The number of stages that the entry has passed. */
   stage: number;
   /** The quorums being gathered: (index of the stage, votes). */
   votes: Array<[number, Gathering]>;
-  /** A remark in words. */
+  /** An optional remark for display. */
   note: string | null;
 }
 
@@ -888,7 +906,10 @@ export interface HopView {
   rule: string;
   /** The rule and its reason, in a sentence. */
   why: string;
-  /** How many digits of the key the receiver shares, or bits where there are no digits. */
+  /**
+   * The length of the prefix that the receiver shares with the key, in digits (bits if the
+   * overlay has no digits).
+   */
   shared: number;
   /** The entry that was used in the sender's tables: (table, row, column). */
   used: [number, number, number] | null;
@@ -896,13 +917,13 @@ export interface HopView {
   distance: number;
 }
 
-/** A request that a process accepts. */
+/** A kind of client request that a process accepts. */
 export interface InputView {
   /** Its verb in links: `propose`. */
   name: string;
-  /** Its name in words. */
+  /** The display name. */
   title: string;
-  /** The label of its argument, in words, if it takes one. */
+  /** The label of its argument, if it takes one. */
   number: string | null;
   /** The maximum of its argument. */
   high: number;
@@ -913,37 +934,43 @@ export interface InputView {
 /** A value in a history. */
 export type Item = "nothing" | { number: number } | { text: string };
 
-/** The state of a condition. */
+/** The result of evaluating a condition. */
 export interface Judgement {
   /** True if it holds. */
   met: boolean;
-  /** For a condition that counts something: (present number, required number). */
+  /** For a condition that counts: (current number, required number). */
   progress: [number, number] | null;
 }
 
-/** The history of operations that is open, with its verdicts. */
+/** The open history of operations, with its verdicts. */
 export interface LabView {
   title: string;
   about: string;
-  /** The name of the built-in history, as long as nothing was changed. */
+  /** The name of the built-in history, until it is edited. */
   scenario: string | null;
-  /** The link of exactly this: the fragment, `#` included. */
+  /** The link to exactly this state: the URL fragment, including `#`. */
   link: string;
   object: HistoryObject;
   /** The initial value of each register. */
   initial: Item;
   operations: Array<OperationView>;
-  /** Names of the clients that have one. */
+  /** The names of the clients that have one. */
   clients: Array<string>;
-  /** False for files that are too large to draw, or about other objects. They have verdicts only. */
+  /**
+   * False for imported files that are too large to draw or use other data types. Only their
+   * verdicts are shown.
+   */
   is_drawn: boolean;
-  /** The operations that contradict each other, where `is_drawn` is false. */
+  /** Descriptions of the conflicting operations, if `is_drawn` is false. */
   listed: Array<string>;
-  /** When each value had to be current, if there is one register and all values differ. */
+  /**
+   * The interval in which each value had to be current, if there is one register and all values
+   * are distinct.
+   */
   zones: Array<ZoneView>;
-  /** The beginning of the order that the reader proposes, as indexes of `operations`. */
+  /** A prefix of the linearization that the user proposes, as indexes into `operations`. */
   proposed: Array<number>;
-  /** The verdicts; that on the proposed order comes last. */
+  /** The verdicts. The last one is on the proposed order. */
   lanes: Array<OrderView>;
   /** Verdicts on weaker consistency models, for registers. */
   weaker: Array<OrderView>;
@@ -953,74 +980,72 @@ export interface LabView {
 
 /** A property with its verdict. */
 export interface Lane {
-  /** Its name in scripts: `agreement`. */
+  /** The property's name in scripts: `agreement`. */
   name: string;
-  /** Its name in words. */
+  /** The property's display name. */
   title: string;
   verdict: VerdictName;
-  /** The verdict in words. */
+  /** The verdict's display name. */
   verdict_title: string;
-  /** The reason, in a sentence. */
+  /** The reason for the verdict, in one sentence. */
   why: string;
   /** The evidence: steps that prove the verdict. */
   witness: Array<number>;
   /** The changes of the verdict: (first step, verdict). */
   strip: Array<[number, VerdictName]>;
-  /** The history of operations that it judges, as a link under which it can be edited. */
+  /** A link that opens the checked history of operations in the history editor. */
   history: string | null;
 }
 
 /** A property of the overlay with its verdict. */
 export interface LaneView {
-  /** Its name in code. */
+  /** The property's name in code. */
   name: string;
-  /** The property, in words. */
+  /** The property's display name. */
   title: string;
   status: VerdictName;
-  /** The reason, in a sentence. */
+  /** The reason for the verdict, in one sentence. */
   why: string;
-  /** The act that shows the evidence: `route.3.9f2c...`. */
+  /** An intervention that demonstrates the verdict: `route.3.9f2c...`. */
   witness: string | null;
 }
 
-/** A language of the page. */
+/** A language of the user interface. */
 export type Language = "en" | "zh-Hans";
 
 /** A replicated log as each replica holds it. Every entry advances through the same stages. */
 export interface LedgerView {
-  /** The kind of log, in words. */
+  /** The display name of the log. */
   title: string;
-  /** The stages in order, in words. */
+  /** The display names of the stages, in order. */
   stages: Array<string>;
   /** The replicas. */
   holders: Array<HolderView>;
   /** The entries in order. */
   rows: Array<RowView>;
-  /** The place of the entry that is worked on. */
+  /** The index of the entry in progress. */
   focus: number | null;
   /** True if the logs can diverge. They are compared by the terms of their entries. */
   parts: boolean;
-  /** What the protocol calls a term, in words; empty if logs cannot diverge. */
+  /** The protocol's word for a term; empty if logs cannot diverge. */
   number: string;
 }
 
-/** A line of an account. */
+/** A line of a progress summary. */
 export interface LineView {
   /** The process that the line is about. */
   who: number | null;
-  /** The line. */
   text: string;
-  /** The proposed value in it, for its colour and shape. */
+  /** The proposed value in the line, which determines its colour and shape. */
   mark: number | null;
 }
 
-/** One direction of a link. */
+/** One direction of a network link. */
 export interface LinkView {
   /** The sender. */
   from: number;
   /** The receiver. */
   to: number;
-  /** How well it works. */
   quality: QualityView;
 }
 
@@ -1028,7 +1053,7 @@ export interface LinkView {
 export interface Matrix {
   /** The step. */
   step: number;
-  /** The kinds of messages: (as in code, in words). */
+  /** The kinds of message: (name in code, display name). */
   kinds: Array<[string, string]>;
   /** The cells that are not empty. */
   cells: Array<Cell>;
@@ -1038,7 +1063,7 @@ export interface Matrix {
 
 /** Statistics of lookups. */
 export interface MeasureView {
-  /** How many there were. */
+  /** The number of lookups. */
   lookups: number;
   /** Delivered to the owner of the key. */
   right: number;
@@ -1046,7 +1071,7 @@ export interface MeasureView {
   wrong: number;
   /** Dropped, lost or given up. */
   failed: number;
-  /** A histogram: how many lookups took 0, 1, 2, ... hops. */
+  /** A histogram: the number of lookups that took 0, 1, 2, ... hops. */
   hops: Array<number>;
   /** The distribution of hops that a paper gives for this setting. */
   published: PublishedView | null;
@@ -1054,7 +1079,7 @@ export interface MeasureView {
   mean: number;
   /** The distance travelled relative to the direct one, in thousandths. */
   stretch: number;
-  /** How many timeouts occurred. */
+  /** The number of timeouts. */
   timeouts: number;
   /** The mean number of entries in a node's tables, in thousandths, from a sample. */
   state: number;
@@ -1066,21 +1091,21 @@ export interface MeasureView {
 
 /** A message that a Byzantine process can replay. */
 export interface Memento {
-  /** Its name: `2-4`. */
+  /** The message ID: `2-4`. */
   id: string;
   /** The sender. */
   from: number;
   /** The receiver. */
   to: number;
-  /** Its kind in words. */
+  /** The display name of its kind. */
   title: string;
-  /** Its content in words. */
+  /** A description of its content. */
   text: string;
 }
 
 /** A message in transit. */
 export interface MessageView {
-  /** Its name: `2-4`. */
+  /** The message ID: `2-4`. */
   id: string;
   /** The sender. */
   from: number;
@@ -1088,47 +1113,47 @@ export interface MessageView {
   to: number;
   /** Its kind, as in code: `prepare`. */
   kind: string;
-  /** Its kind in words. */
+  /** The display name of its kind. */
   title: string;
-  /** Its content in words. */
+  /** A description of its content. */
   text: string;
   /** The proposed value that it carries. */
   mark: number | null;
-  /** When it was sent, in microseconds. */
+  /** The send time, in microseconds. */
   sent: number;
-  /** When it arrives, in microseconds. */
+  /** The arrival time, in microseconds. */
   due: number;
-  /** True if it is held back by hand. */
+  /** True if an intervention holds it back. */
   held: boolean;
   /** The step that sent it. */
   sent_step: number;
-  /** True if a Byzantine process forged it or sent it out of turn. */
+  /** True if a Byzantine process forged it or sent it outside the protocol. */
   forged: boolean;
-  /** What can be forged in it, if its sender is Byzantine. */
+  /** The fields that can be forged, if its sender is Byzantine. */
   parts: Array<Part>;
 }
 
-/** A way to search at random. */
+/** A strategy of randomized search. */
 export type Method = "beam" | "walks" | "episodes";
 
-/** A paper's place in the history of the field. */
+/** A paper in the timeline of the field. */
 export interface MilestoneView {
   year: number;
-  /** What the paper asked or found, in a sentence. */
+  /** The paper's question or result, in one sentence. */
   idea: string;
   /** Its authors and its title. */
   paper: string;
-  /** What shows it. */
+  /** The lesson or run that illustrates it. */
   play: Play;
 }
 
-/** A mistake in a program. */
+/** An error or warning in a user-written program. */
 export interface MistakeView {
-  /** From 1. */
+  /** The line, counted from 1. */
   line: number;
-  /** From 1, in characters. */
+  /** The column in characters, counted from 1. */
   column: number;
-  /** What is wrong, and what to write instead. */
+  /** The message, with a suggested fix. */
   text: string;
 }
 
@@ -1142,13 +1167,13 @@ export interface NodeView {
   place: [number, number];
   /** True if it is up. */
   up: boolean;
-  /** Its roles, in words: joined, joining, unit leader, ... */
+  /** The display names of its roles: joined, joining, unit leader, ... */
   roles: Array<string>;
   /** Its tables, as the paper draws them. */
   tables: Array<TableView>;
 }
 
-/** A note at a step. */
+/** A user's note attached to a step. */
 export interface Note {
   /** The step. */
   step: number;
@@ -1156,11 +1181,14 @@ export interface Note {
   text: string;
 }
 
-/** An operation of a client. As text it is `1.w5.10-25`: client 1 wrote 5 from 10 to 25. */
+/**
+ * An operation of a client. In text form, `1.w5.10-25` means that client 1 wrote 5 between times
+ * 10 and 25.
+ */
 export interface OperationView {
   client: number;
   start: number;
-  /** When it returned; null if its outcome is unknown. */
+  /** The time at which it returned; null if its outcome is unknown. */
   end: number | null;
   /** The index of its object. */
   of: number;
@@ -1169,7 +1197,7 @@ export interface OperationView {
   value: Item;
   /** The expected value of a compare-and-set. */
   expected: Item;
-  /** The same in words. */
+  /** A description of the operation. */
   told: string;
   /** The results with which the history stays linearizable, in increasing order. */
   may_return: Array<Item>;
@@ -1177,7 +1205,7 @@ export interface OperationView {
 
 /** A verdict on a history under one consistency model. */
 export interface OrderView {
-  /** Its name in conditions. */
+  /** The model's name in conditions. */
   name: string;
   title: string;
   status: VerdictName;
@@ -1188,13 +1216,13 @@ export interface OrderView {
   conflict: Array<number>;
 }
 
-/** What the run shows if it goes on by itself. */
+/** The outcome of continuing a run without further interventions. */
 export interface Outcome {
-  /** The step at which this is so. */
+  /** The step that was reached. */
   step: number;
-  /** The decisions and the properties, in words. */
+  /** A description of the decisions and verdicts. */
   told: string;
-  /** The value that was decided, if it is only one. */
+  /** The decided value, if there is exactly one. */
   decided: string | null;
   /** The process that decided first. */
   first: string | null;
@@ -1210,24 +1238,27 @@ export interface OutlineView {
   ys: Array<number>;
 }
 
-/** The valence of a run: which value is decided, for each process that may be silent from now on. */
+/** The valence of a run: for each process, the value decided if it is silent from now on. */
 export interface Outlook {
-  /** Empty once a process has decided, or if none ever will. */
+  /** The possible continuations. Empty once a process has decided, or if none ever will. */
   futures: Array<Future>;
   /**
-   * How many fair rounds have passed without a decision. In each, all messages that were in transit at its beginning
-   * arrived, and every process took a step.
+   * The number of fair rounds without a decision. In a fair round, every message that was in
+   * transit at its start arrives and every process takes a step.
    */
   rounds: number;
-  /** The step up to which the run goes on until somebody has to choose who is silent, or a process decides. */
+  /** The step at which the silent process must next be chosen, or a process decides. */
   until: number;
-  /** True if it is about the next answer of a store instead of a decision. */
+  /** True if the values are a store's next response instead of a decision. */
   is_answer: boolean;
-  /** The choice that keeps the run bivalent, as an index of `futures`, if it was asked for and there is one. */
+  /**
+   * The index in `futures` of the choice that keeps the run bivalent, if it was requested and
+   * exists.
+   */
   advice: number | null;
 }
 
-/** What an overlay answers. */
+/** The answer to a command for an overlay. */
 export type OverlayAnswer =
   | { view: OverlayView }
   | { outline: OutlineView }
@@ -1235,9 +1266,9 @@ export type OverlayAnswer =
   | {
       compared: {
         work: WorkView | null;
-        /** How many nodes each of them has. */
+        /** The number of nodes in each overlay. */
         nodes: number;
-        /** What was measured so far, an overlay each. */
+        /** The measurements so far, one entry per overlay. */
         overlays: Array<ComparedView>;
       };
     };
@@ -1250,62 +1281,62 @@ export type OverlayCommand =
   | { look: { node: number } }
   | {
       compare: {
-        /** How many of a thousand nodes die before the lookups. */
+        /** The fraction of nodes that fail before the lookups, in thousandths. */
         dead: number;
         lookups: number;
-        /** If nodes come and go, how long one is up on average, in seconds; 0 if they are at rest. */
+        /** The mean session length under churn, in seconds; 0 for no churn. */
         session?: number;
-        /** How long they come and go, in seconds of virtual time. */
+        /** The duration of the churn, in seconds of virtual time. */
         time?: number;
       };
     };
 
-/** An overlay at the present moment. */
+/** The current state of an overlay. */
 export interface OverlayView {
   /** The overlay's name in links: `pastry`, `one-hop`, `chord`, `kademlia`. */
   name: string;
-  /** What it is called. */
+  /** The display name. */
   title: string;
-  /** What there is to see in it. */
+  /** A description of the scenario. */
   about: string;
-  /** The rules of the overlay that are switched off. */
+  /** The seeded bugs that are enabled. */
   broken_rules: Array<BrokenRule>;
   /** The paper that describes it. */
   paper: string;
-  /** The link of exactly this: the fragment, `#` included. */
+  /** The link to exactly this state: the URL fragment, including `#`. */
   link: string;
-  /** What is wrong with the link that it was opened by, if only a part of it could be read. */
+  /** Warnings about the link that opened the overlay, if only part of it could be read. */
   warnings: Array<string>;
   parameters: Array<ParameterView>;
-  /** How many nodes there are, those that are down included. */
+  /** The number of nodes, including those that are down. */
   nodes: number;
-  /** How many nodes are up. */
+  /** The number of nodes that are up. */
   live: number;
-  /** A bit per node, the lowest of the first byte first: 1 if it is up. */
+  /** A bitmap of the nodes that are up, least significant bit first. */
   up: Array<number>;
-  /** The nodes that drop what they should forward. */
+  /** The nodes that drop messages instead of forwarding them. */
   droppers: Array<number>;
-  /** The progress of the job under way, if one takes long. */
+  /** The progress of the current job, if it is a long one. */
   work: WorkView | null;
-  /** True if a comparison is under way beside it. `advance` goes on with both. */
+  /** True if a comparison is also running. `advance` continues both. */
   comparing: boolean;
   /** Virtual time, in microseconds. */
   now: number;
-  /** How many messages and timers were handled. */
+  /** The number of messages and timers handled. */
   events: number;
-  /** The memory that all routing tables take here, in bytes. */
+  /** The simulator's memory for all routing tables, in bytes. */
   bytes: number;
-  /** True if there is a gesture to undo. */
+  /** True if there is an intervention to undo. */
   can_undo: boolean;
-  /** True if there is a gesture to redo. */
+  /** True if there is an intervention to redo. */
   can_redo: boolean;
-  /** The verbs that this overlay knows: `kill`, `move`, ... */
+  /** The kinds of intervention that this overlay supports: `kill`, `move`, ... */
   verbs: Array<string>;
   /** The properties with their verdicts. */
   lanes: Array<LaneView>;
-  /** The last lookup made by hand. */
+  /** The last lookup that the user started. */
   route: RouteView | null;
-  /** The present holder of that lookup, if it is forwarded by hand. */
+  /** The state of that lookup, if the user forwards it hop by hop. */
   hand: HandView | null;
   /** Statistics of all lookups since the last change. */
   measured: MeasureView;
@@ -1313,7 +1344,7 @@ export interface OverlayView {
   samples: Array<SampleView>;
   /** The slices and units of the ring, in One-Hop. */
   arcs: Array<ArcView>;
-  /** The dissemination of the last membership event, where the overlay tells all nodes: who told whom. */
+  /** The messages that disseminated the last membership event, in overlays that notify all nodes. */
   wave: Array<WaveView>;
   /**
    * The fewest adjacent nodes whose simultaneous failure may break delivery, if the paper gives a bound: half of
@@ -1322,23 +1353,23 @@ export interface OverlayView {
   breaking: number | null;
 }
 
-/** The topic of a parameter, by which they are grouped. */
+/** The group under which a parameter is listed. */
 export type ParameterGroup = "basics" | "algorithm" | "lookups" | "network" | "timing" | "failures" | "churn";
 
 /** A parameter of the scenario. */
 export interface ParameterView {
   /** Its name in links. */
   name: string;
-  /** Its name in words. */
+  /** The display name. */
   title: string;
-  /** Its effect, in words. */
+  /** A description of its effect. */
   help: string;
   group: ParameterGroup;
   /** Its value as in a link. */
   value: string;
   /** Its default value. */
   usual: string;
-  /** The allowed values: (as in a link, in words); empty for a number. */
+  /** The allowed values: (name in links, display name). Empty for a number. */
   options: Array<[string, string]>;
   /** True for a switch: `options` has its two values, off first. */
   flag: boolean;
@@ -1346,19 +1377,19 @@ export interface ParameterView {
   low: number;
   /** The maximum, for a number. */
   high: number;
-  /** True if its number is in thousandths, which people read and type in percent. */
+  /** True if the number is in thousandths. It is displayed and typed as a percentage. */
   per_mille: boolean;
   /** True for a text. */
   text: boolean;
 }
 
-/** A part of a message that a Byzantine sender can forge. */
+/** A field of a message that a Byzantine sender can forge. */
 export interface Part {
   /** Its name in links. */
   name: string;
-  /** Its name in words. */
+  /** The display name. */
   title: string;
-  /** Its present value, if that is a number. */
+  /** Its current value, if that is a number. */
   value: number | null;
   /** The values that it can take, by number; empty if it takes any number. */
   options: Array<string>;
@@ -1366,9 +1397,9 @@ export interface Part {
   sealed: number | null;
 }
 
-/** A message at its sender or receiver. */
+/** A message as part of a send or receive event. */
 export interface Passage {
-  /** Its name: `2-4`. */
+  /** The message ID: `2-4`. */
   id: string;
   /** The sender. */
   from: number;
@@ -1376,40 +1407,40 @@ export interface Passage {
   to: number;
   /** Its kind, as in code. */
   kind: string;
-  /** Its content in words. */
+  /** A description of its content. */
   text: string;
   /** The proposed value that it carries. */
   mark: number | null;
   /** The step that sent it. */
   sent_step: number;
-  /** Why it was lost at this end, in words, if it was. */
+  /** The reason why it was lost at this end, if it was. */
   lost: string | null;
-  /** True if a Byzantine process forged it or sent it out of turn. */
+  /** True if a Byzantine process forged it or sent it outside the protocol. */
   forged: boolean;
 }
 
-/** Something to play. */
+/** The lesson or link that a milestone opens. */
 export type Play = { lesson: string } | { link: string };
 
-/** A task as its author could set it: the open run is its solution. */
+/** A draft of a task that the open run solves, offered to its author. */
 export interface Posed {
   /** The link at which the task begins. */
   start: string;
-  /** How many steps of the run come before the task; of an overlay, how many acts. */
+  /** The number of steps before the task begins; for an overlay, the number of interventions. */
   from: number;
-  /** The moments at which it could begin: (as in `from`, in words). */
+  /** The possible starting points: (value of `from`, description). */
   begins: Array<[number, string]>;
-  /** How many interventions the solution has. */
+  /** The number of interventions in the solution. */
   acts: number;
-  /** How many of them are crashes. */
+  /** The number of crashes among them. */
   crashes: number;
-  /** True if they change the timing alone. */
+  /** True if the interventions change only the timing. */
   only_timing: boolean;
-  /** What holds now, and can be asked for. */
+  /** The conditions that hold now and could serve as goals. */
   aims: Array<Aim>;
 }
 
-/** Whether a process is running. */
+/** The state of a process: up, paused or crashed. */
 export type ProcessStatus = "up" | "paused" | "crashed" | "stopped";
 
 /** A process. */
@@ -1419,7 +1450,7 @@ export interface ProcessView {
   /** Its name. */
   name: string;
   status: ProcessStatus;
-  /** Its status in words. */
+  /** The display name of its status. */
   status_title: string;
   /** Its horizontal position, 0 to 1000. */
   x: number;
@@ -1439,32 +1470,32 @@ export interface ProcessView {
   stable: Array<Field>;
   /** Its pending timers. */
   timers: Array<TimerView>;
-  /** The possible outcomes of its next random choice, in words; empty if it makes none. */
+  /** Descriptions of the possible outcomes of its next random choice; empty if it makes none. */
   choices: Array<string>;
   /** The quorum that it is gathering. */
   gathering: Gathering | null;
   /** The value that it decided. */
   decided: number | null;
-  /** If it will crash during its next event: after how many effects. */
+  /** If it will crash during its next event: the number of effects that happen before the crash. */
   doomed: number | null;
   /** Its failure model. */
   fails: FailureModel;
   /** True if it is or was Byzantine. No property covers it. */
   traitor: boolean;
-  /** Its present Byzantine behaviour: (as in a link, in words). */
+  /** Its current Byzantine behaviour: (name in links, display name). */
   conduct: [string, string] | null;
   /** The messages that it can replay, the oldest first. */
   seen: Array<Memento>;
 }
 
-/** The program that the processes run, if it can be read and changed. */
+/** The editable program that the processes run. */
 export interface ProgramView {
   source: string;
-  /** What keeps it from running. */
+  /** The errors that prevent it from running. */
   mistakes: Array<MistakeView>;
-  /** Probable mistakes that do not keep it from running. */
+  /** Probable errors that do not prevent it from running. */
   warnings: Array<MistakeView>;
-  /** The first and the last line that the last step ran, from 1. */
+  /** The first and last line (from 1) that the last step executed. */
   ran: [number, number] | null;
 }
 
@@ -1472,7 +1503,7 @@ export interface ProgramView {
 export interface ProtocolView {
   /** Its name in links. */
   name: string;
-  /** Its name in words. */
+  /** The display name. */
   title: string;
   /** Its purpose, in a sentence. */
   about: string;
@@ -1480,21 +1511,21 @@ export interface ProtocolView {
   paper: string;
   /** Its scenarios. */
   scenarios: Array<ScenarioView>;
-  /** Its papers' places in the tour of the field. */
+  /** Its papers' entries in the timeline of the field. */
   milestones: Array<MilestoneView>;
-  /** The link of a program that does the same and lacks one idea, for who wants to write it. */
+  /** The link to an exercise: the protocol as a user-written program with one idea left out. */
   exercise: string | null;
 }
 
 /** Values from a figure of a paper. */
 export interface PublishedView {
-  /** The figure, in words. */
+  /** A reference to the figure. */
   source: string;
   /** The values, in ten thousandths. */
   values: Array<number>;
 }
 
-/** Link quality as it is set. Probabilities are in thousandths. */
+/** The configured quality of a network link. Probabilities are in thousandths. */
 export interface QualityView {
   /** The probability that a message is lost. */
   loss: number;
@@ -1508,7 +1539,7 @@ export interface QualityView {
 
 /** The bandwidth of a node of one role, in thousandths of a byte per second. */
 export interface RateView {
-  /** The role, in words. */
+  /** The display name of the role. */
   role: string;
   measured: number;
   /** The paper's prediction. */
@@ -1517,7 +1548,10 @@ export interface RateView {
   text: string;
 }
 
-/** One round of a search that widens step by step. Its result depends only on where the search begins. */
+/**
+ * One round of the search portfolio. Its result depends only on the state in which the search
+ * starts.
+ */
 export type Round =
   | { exhaustive: { faults: Faults; most: number } }
   | { random: { method: Method; limits: Faults; from: number; work: number } };
@@ -1532,13 +1566,13 @@ export interface RouteView {
   at: number;
   /** The bits per digit of identifiers; null if they are not compared by digits. */
   bits: number | null;
-  /** How many digits of the key the first node shares. */
+  /** The length of the prefix that the first node shares with the key, in digits. */
   shared: number;
   /** The hops in order. */
   hops: Array<HopView>;
   /** The node at which it ended. */
   end: number;
-  /** How it ended, in words. */
+  /** A description of how it ended. */
   outcome: string;
   /** True if it ended at the owner of the key. */
   right: boolean;
@@ -1546,25 +1580,25 @@ export interface RouteView {
   owner: number | null;
   /** The distance travelled, in thousandths of a unit. */
   travelled: number;
-  /** The direct distance to where it ended. */
+  /** The direct distance from the first node to the last. */
   direct: number;
-  /** How many timeouts occurred. */
+  /** The number of timeouts. */
   timeouts: number;
-  /** How many messages it took, those without an answer included. */
+  /** The number of messages, including unanswered ones. */
   messages: number;
 }
 
-/** One place of the log. */
+/** One log index, across all replicas. */
 export interface RowView {
-  /** The place. */
+  /** The log index. */
   place: number;
-  /** What each replica has there, in the order of `holders`. */
+  /** Each replica's entry at this index, in the order of `holders`. */
   cells: Array<HoldingView>;
 }
 
 /** Statistics of an interval of virtual time. */
 export interface SampleView {
-  /** Its end, in microseconds. */
+  /** The end of the interval, in microseconds. */
   until: number;
   lookups: number;
   /** Lookups that failed or were delivered to another node. In One-Hop, those whose first attempt failed. */
@@ -1573,7 +1607,7 @@ export interface SampleView {
   hops: number;
   /** Bytes sent by all nodes. */
   bytes: number;
-  /** How many nodes were up at its end. */
+  /** The number of nodes up at the end of the interval. */
   live: number;
 }
 
@@ -1581,27 +1615,27 @@ export interface SampleView {
 export interface ScenarioView {
   /** Its name in scripts. */
   name: string;
-  /** Its name in words. */
+  /** The display name. */
   title: string;
-  /** What there is to see, in a sentence. */
+  /** A one-sentence description. */
   about: string;
-  /** The idea that it illustrates, in words. */
+  /** The idea that it illustrates. */
   idea: string;
-  /** Its link, at its beginning: the fragment, `#` included. */
+  /** The link to its first step: the URL fragment, including `#`. */
   link: string;
-  /** The step at which it shows what is expected. */
+  /** The step at which the expected verdicts hold. */
   until: number;
-  /** The verdicts that are expected there. */
+  /** The verdicts expected at that step. */
   expect: Array<Expectation>;
-  /** The rules of the algorithm that are switched off: (parameter, value), as in a link. */
+  /** The seeded bugs that are enabled: (parameter, value), as in a link. */
   broken: Array<[string, string]>;
 }
 
-/** One moment of a story. */
+/** One point in a side-by-side comparison. */
 export interface SceneView {
-  /** What there is to see. */
+  /** The caption. */
   about: string;
-  /** The link of the run at this moment. */
+  /** The link to the run at this point. */
   link: string;
   ledger: LedgerView;
 }
@@ -1614,40 +1648,40 @@ export interface Scope {
   has_buttons: boolean;
   /** True if no message is lost. */
   is_lossless: boolean;
-  /** The program's properties that are not searched for violations, as a list in words. */
+  /** The program's properties that the search does not check, as a list for display. */
   unchecked: string;
 }
 
 /** The result of a round. */
 export interface Searched {
-  /** How many configurations were visited. */
+  /** The number of configurations visited. */
   configurations: number;
-  /** How many searches at random were made. */
+  /** The number of randomized searches. */
   samples: number;
   /**
-   * If the search was exhaustive: the largest fault budget under which nothing is violated, with 255 for a kind of
-   * fault that changes nothing.
+   * For an exhaustive search: the largest fault budget within which no violation exists. 255
+   * marks a kind of fault that has no effect.
    */
   excluded: Faults | null;
-  /** True if processes could be asked for something, which an exhaustive search does not do. */
+  /** True if the processes accept client requests, which an exhaustive search does not issue. */
   omits_requests: boolean;
   /** True if an exhaustive search gave up because its memory was full. */
   is_full: boolean;
-  /** The properties that were searched for violations, as a list in words. */
+  /** The properties that were checked, as a list for display. */
   properties: string;
-  /** What else an exhaustive search without a violation found, in words. */
+  /** A description of other findings of an exhaustive search that found no violation. */
   besides: string;
-  /** The interventions that lead to the run without progress that `besides` mentions, if it does. */
+  /** The interventions that lead to a stuck state, if `besides` reports one. */
   stuck: string | null;
   finding: Finding | null;
-  /** If the search was random: its fault budget, with 255 for a kind of fault that cannot occur. */
+  /** For a randomized search: its fault budget. 255 marks a kind of fault that cannot occur. */
   sampled: Faults | null;
   scope: Scope;
   /** The handlers of a user's program that did not run. */
   unreached: Array<string>;
 }
 
-/** Light or dark drawing colours. */
+/** The colour theme of a drawing. */
 export type Shade = "light" | "dark";
 
 /** One of two branches that are compared. */
@@ -1659,7 +1693,7 @@ export interface Side {
   step: number;
   /** Virtual time at that step, in microseconds. */
   time: number;
-  /** How many messages were sent. */
+  /** The number of messages sent. */
   messages: number;
   /** The properties with their verdicts at that step. */
   lanes: Array<Lane>;
@@ -1670,15 +1704,15 @@ export interface Side {
 /** The target of a search. */
 export type Sought = "violation" | { decision_other_than: number };
 
-/** A topic that people search for. */
+/** A topic in the gallery's search index. */
 export interface Subject {
   /** Its names and abbreviations in both languages, in lower case. */
   names: Array<string>;
-  /** What shows it: names of protocols, or `protocol/scenario`. */
+  /** The runs that illustrate it: protocol names, or `protocol/scenario`. */
   runs: Array<string>;
   /** The lessons about it, by name. */
   lessons: Array<string>;
-  /** If it is not in the gallery: that, and what comes closest, in words. */
+  /** If the gallery does not cover the topic: a note that says so and names the closest match. */
   missing: string | null;
 }
 
@@ -1693,7 +1727,7 @@ export interface TableRowView {
 export interface TableView {
   /** Its name, as in code: `leaf-set`, `routing-table`, `neighbourhood`, `fingers`, `buckets`, ... */
   name: string;
-  /** Its name in words. */
+  /** The display name. */
   title: string;
   /** Its purpose, in a sentence. */
   about: string;
@@ -1702,37 +1736,37 @@ export interface TableView {
   rows: Array<TableRowView>;
 }
 
-/** Message complexity: how many messages a request takes without faults. */
+/** Message complexity: the number of messages per request in a run without faults. */
 export interface TariffView {
-  /** By kind: (index in `kinds`, formula, value of the formula here). */
+  /** For each kind of message: (index in `kinds`, formula, value of the formula in this run). */
   prices: Array<[number, string, number]>;
   /** The formula of the total. */
   formula: string;
-  /** How many requests were made up to this step. */
+  /** The number of requests up to this step. */
   requests: number;
 }
 
-/** A story as one protocol plays it. */
+/** One protocol's column in a side-by-side comparison of the same scenario. */
 export interface Telling {
-  /** The protocol, in words. */
+  /** The protocol's display name. */
   title: string;
-  /** As many as every other telling of the story has. */
+  /** The scenes. Every run of a comparison has the same number. */
   scenes: Array<SceneView>;
 }
 
 /** A pending timer. */
 export interface TimerView {
-  /** Its name: `2-4`. */
+  /** The timer ID: `2-4`. */
   id: string;
-  /** Its purpose, in words. */
+  /** A description of its purpose. */
   title: string;
-  /** When it fires, in microseconds. */
+  /** The time at which it fires, in microseconds. */
   due: number;
 }
 
 /** The messages of one kind. */
 export interface TrafficView {
-  /** The kind, in words. */
+  /** The display name of the kind. */
   kind: string;
   messages: number;
   bytes: number;
@@ -1754,7 +1788,7 @@ export type Until =
   | {
       field: {
         process: number;
-        /** The value's label, in the words of the language spoken. */
+        /** The field's label, in the current language. */
         field: string;
         /** The value to wait for; null for any change. */
         value: string | null;
@@ -1764,23 +1798,23 @@ export type Until =
 /** The verdict on a property at some step of a run. */
 export type VerdictName = "holds" | "pending" | "violated" | "impossible" | "unknown";
 
-/** A run at one step. */
+/** The state of a run at one step, as the page displays it. */
 export interface View {
   /** The protocol's name in links. */
   protocol: string;
-  /** The lesson about it, by name. */
+  /** The name of the lesson about this protocol. */
   lesson: string | null;
-  /** What the run is called. */
+  /** The run's display name. */
   title: string;
-  /** What there is to see in it. */
+  /** A description of the scenario. */
   about: string;
-  /** The same story under another protocol. */
+  /** The same scenario under another protocol. */
   beside: Beside | null;
-  /** The rules of the algorithm that are switched off. */
+  /** The seeded bugs that are enabled. */
   broken_rules: Array<BrokenRule>;
-  /** The built-in scenario that it began as. */
+  /** The built-in scenario that the run started from. */
   scenario: string | null;
-  /** The program of a protocol that a visitor wrote. */
+  /** The program, if the protocol is user-written. */
   program: ProgramView | null;
   /** The step that is shown. */
   step: number;
@@ -1804,7 +1838,7 @@ export interface View {
   processes: Array<ProcessView>;
   /** The messages in transit. Of very many, only the next to arrive and those that are held. */
   messages: Array<MessageView>;
-  /** How many messages are in transit, unlisted ones included. */
+  /** The number of messages in transit, including unlisted ones. */
   under_way: number;
   /** The links that the protocol uses, (from, to); empty if each process sends to all others. */
   topology: Array<[number, number]>;
@@ -1814,9 +1848,12 @@ export interface View {
   quality: QualityView;
   /** The links that have a quality of their own. */
   links: Array<LinkView>;
-  /** True if nothing happens by itself, so that messages can be drawn anywhere in the run. */
+  /**
+   * True for a manual run: nothing happens by itself, so the user can draw messages anywhere in
+   * it.
+   */
   by_hand: boolean;
-  /** The clocks whose timestamps stand at the events. */
+  /** The clocks whose timestamps are shown at events. */
   clocks: Clocks;
   /** The minimum latency of a link, in microseconds. */
   base: number;
@@ -1826,17 +1863,17 @@ export interface View {
   jitter: number;
   /** True if links are FIFO. */
   fifo: boolean;
-  /** What happened in this step, in one sentence. */
+  /** A one-sentence description of this step. */
   happened: string;
   /** The branches in the order in which they were made. */
   branches: Array<BranchView>;
-  /** True if there is a gesture to undo. */
+  /** True if there is an intervention to undo. */
   can_undo: boolean;
-  /** True if there is a gesture to redo. */
+  /** True if there is an intervention to redo. */
   can_redo: boolean;
-  /** The link of exactly this run at this step: the fragment, `#` included. */
+  /** The link to exactly this run and step: the URL fragment, including `#`. */
   link: string;
-  /** What to know about this run: an intervention that did not apply, a link of another version. */
+  /** Warnings, such as an intervention that did not apply or a link from another version. */
   warnings: Array<string>;
   /** The notes that the link carries. */
   notes: Array<Note>;
@@ -1846,28 +1883,28 @@ export interface View {
   inputs: Array<InputView>;
   /** The timing model as in a link: `timed`, `async`, `gst.300`. */
   schedule: string;
-  /** The timing model in words. */
+  /** A description of the timing model. */
   schedule_title: string;
-  /** What a crash erases, as in a link: `stable.lost.kept.lost`. */
+  /** The crash semantics (which state a crash erases), as in a link: `stable.lost.kept.lost`. */
   crashes: string;
-  /** What a crash erases, in words. */
+  /** A description of the crash semantics. */
   crashes_title: string;
-  /** The kinds of messages in the run so far: (as in code, in words). */
+  /** The kinds of message in the run so far: (name in code, display name). */
   kinds: Array<[string, string]>;
   /** The names of proposed values, by number; empty if they are shown as numbers. */
   values: Array<string>;
   /**
-   * The Byzantine behaviours that a process can be given: (as in a link, in words). Empty if the protocol has no
-   * Byzantine faults.
+   * The Byzantine behaviours that a process can be given: (name in links, display name). Empty
+   * if the protocol has no Byzantine faults.
    */
   conducts: Array<[string, string]>;
-  /** How many Byzantine processes are tolerated, if the protocol has such faults. */
+  /** The number of Byzantine processes tolerated, if the protocol has such faults. */
   tolerated: number | null;
   /** The replicated log, if the protocol has one. */
   ledger: LedgerView | null;
-  /** What the processes are doing together, if the protocol tells it. */
+  /** A summary of the protocol's progress, if it provides one. */
   account: AccountView | null;
-  /** A measure over time, if a property is about one. */
+  /** A time series, if a property bounds one. */
   curve: CurveView | null;
 }
 
@@ -1875,9 +1912,9 @@ export interface View {
 export interface WaveView {
   from: number;
   to: number;
-  /** When it was sent, in microseconds. */
+  /** The send time, in microseconds. */
   sent: number;
-  /** When it arrives, in microseconds. */
+  /** The arrival time, in microseconds. */
   arrived: number;
   /** Its purpose, as in code: `report`, `across`, `to unit`, `keep-alive`. */
   kind: string;
@@ -1885,11 +1922,11 @@ export interface WaveView {
 
 /** The progress of a job. */
 export interface WorkView {
-  /** The job, in words. */
+  /** A description of the job. */
   what: string;
   /** The steps done. */
   done: number;
-  /** The steps in all, estimated if the number cannot be known. */
+  /** The total number of steps, estimated if it is not known. */
   total: number;
   /** True if cancelling keeps what was done. */
   can_cancel: boolean;
@@ -1900,6 +1937,6 @@ export interface ZoneView {
   value: Item;
   from: number;
   to: number;
-  /** The same in words. */
+  /** A description of the interval. */
   told: string;
 }

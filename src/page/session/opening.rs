@@ -171,7 +171,7 @@ impl SessionHandle {
         if asked.start.is_none() && asked.allows_editing() {
             return self.open_single(&asked.opened, false);
         }
-        self.dispatch(CourseAction::SetQuestion(Some(asked)));
+        self.dispatch(CourseAction::SetQuestion(Some(Box::new(asked))));
         self.request(Command::Mend { link });
     }
 
@@ -220,7 +220,7 @@ impl SessionHandle {
         match Question::of_link(link) {
             Ok(question) => {
                 let asked = question.map(|question| OpenQuestion::new(link, question));
-                self.dispatch(CourseAction::SetQuestion(asked));
+                self.dispatch(CourseAction::SetQuestion(asked.map(Box::new)));
             }
             Err(error) => {
                 self.dispatch(PageAction::ShowToast(error.explain(self.state().language)))

@@ -27,7 +27,7 @@ pub enum CourseAction {
     /// Answers the current beat's question. `None` resets it.
     AnswerBeat(Option<usize>),
     /// Sets or clears the question of the opened link.
-    SetQuestion(Option<OpenQuestion>),
+    SetQuestion(Option<Box<OpenQuestion>>),
     /// Records the initial state of the question with this link, once the engine has opened it.
     QuestionStarted(String, QuestionStart),
     /// Answers the link's question with option indices and typed text.
@@ -74,7 +74,9 @@ impl CourseState {
                 self.open_lesson.iter_mut().for_each(|open| open.beat = beat)
             }
             CourseAction::AnswerBeat(answer) => self.answer_beat(answer),
-            CourseAction::SetQuestion(asked) => self.open_question = asked,
+            CourseAction::SetQuestion(asked) => {
+                self.open_question = asked.map(|question| *question)
+            }
             CourseAction::QuestionStarted(link, start) => self.set_question_start(&link, start),
             CourseAction::AnswerQuestion(chosen, typed) => self.answer_question(chosen, typed),
             CourseAction::Solve { task, run_link } => self.solve(&task, run_link),
