@@ -39,8 +39,8 @@ pub fn adversary(arguments: &Arguments, language: Language) -> CommandResult {
         let each = list(language, steps.iter().map(u32::to_string));
         let played = say!(
             language,
-            "Steps taken by each process: {each}. The longest that anything was under way: {longest_wait} actions. How it begins:",
-            "各进程走的步数：{each}。在途最久的一条等了 {longest_wait} 个动作。开头部分：",
+            "Steps taken by each process: {each}. Longest time in flight: {longest_wait} actions. The run begins:",
+            "各进程执行的步数：{each}。最长在途时间：{longest_wait} 个动作。运行的开头：",
         );
         format!("{description}\n{played}\n{link}\n")
     };

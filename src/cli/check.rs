@@ -75,8 +75,8 @@ pub fn check(arguments: &Arguments, language: Language) -> CommandResult {
     let mut notices = Vec::from_iter((code == UNKNOWN).then(|| {
         say!(
             language,
-            "What is unknown may be found out with a larger --memory, or in a history with fewer clients or with values that differ.",
-            "未知的答案也许可以这样得到：用更大的 --memory，或者减少客户端、让写入的值互不相同。"
+            "To resolve an unknown result, try a larger --memory, or a history with fewer clients or with distinct values.",
+            "结果未知时，可尝试增大 --memory、减少客户端，或让写入的值互不相同。"
         )
     }));
     let refused = record.refused_assumption(&conflict(&answers[0]), language);
@@ -119,7 +119,7 @@ fn history_from_link(
     opened.history().ok_or_else(|| {
         say!(
             language,
-            "this link has no history of operations: runs of a register or of a store have one",
+            "this link has no operation history: only runs of a register or a store have one",
             "这个链接没有操作历史：只有寄存器或存储的运行才有"
         )
         .into()
@@ -150,8 +150,8 @@ fn format_verdict(
     let rows: Vec<Vec<String>> = evidence.iter().map(row).collect();
     say!(
         language,
-        "{question}: {word}. {why} Operations judged: {count}.\n",
-        "{question}：{word}。{why}共判断了 {count} 个操作。\n"
+        "{question}: {word}. {why} Operations checked: {count}.\n",
+        "{question}：{word}。{why}共检查了 {count} 个操作。\n"
     ) + &text::columns(2, &rows)
 }
 

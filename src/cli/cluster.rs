@@ -24,7 +24,7 @@ use timely::execute::execute_from;
 use timely::worker::Worker;
 
 const REPLAY_MISMATCH: &str =
-    "the search found something that an ordinary run does not repeat: please report it";
+    "the search found a counterexample that does not replay: please report this bug";
 
 #[derive(clap::Args)]
 pub struct ClusterArguments {
@@ -66,7 +66,7 @@ impl ClusterArguments {
         let description = match &found {
             Some(found) => found.describe(language),
             None if self.process.is_some_and(|process| process > 0) => {
-                say!(language, "The first process tells the result.", "结果由第一个进程给出。")
+                say!(language, "The first process prints the result.", "结果由第一个进程给出。")
             }
             None => {
                 let configurations = group_digits(configurations);
@@ -74,8 +74,8 @@ impl ClusterArguments {
                 let limits = limits.map_err(|why| why.say(language))?;
                 say!(
                     language,
-                    "Nothing was found {limits}. All {configurations} configurations were visited; those that nobody can tell apart counted as one.",
-                    "{limits}时没有发现问题。全部 {configurations} 个配置都已检查；无法区分的配置只算作一个。"
+                    "No counterexample was found {limits}. All {configurations} states were visited; equivalent states counted as one.",
+                    "{limits}时没有发现反例。全部 {configurations} 个状态都已检查；等价的状态只算作一个。"
                 )
             }
         };

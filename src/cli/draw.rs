@@ -53,7 +53,7 @@ pub fn draw(arguments: &Arguments, language: Language) -> CommandResult {
     };
     let name = file.display();
     fs::write(file, picture).map_err(|error| format!("cannot write {name}: {error}"))?;
-    notices.push(say!(language, "{name} is written", "已写入 {name}"));
+    notices.push(say!(language, "wrote {name}", "已写入 {name}"));
     Ok(Report { notices, ..Report::default() })
 }
 

@@ -61,7 +61,7 @@ fn identity(
     if let Some(name) = &link.scenario.name {
         // If the link names a scenario that is not built in, the view has the protocol's title.
         let what = match view.title == *title {
-            true => say!(language, "none of the built-in ones", "不是内置场景"),
+            true => say!(language, "not a built-in scenario", "不是内置场景"),
             false => format!("{}. {}", view.title, view.about),
         };
         text += &say!(language, "scenario: {name}: {what}\n", "场景：{name}：{what}\n");
@@ -100,7 +100,7 @@ fn parameters(link: &Link, plain: &Link, view: &RunView, language: Language) -> 
     let rows: Vec<Vec<String>> = view.parameters.iter().map(row).collect();
     let crashes = &view.crashes_title;
     let text = say!(language, "parameters:\n", "参数：\n") + &text::columns(2, &rows);
-    text + &say!(language, "  a crash means: {crashes}\n", "  崩溃的含义：{crashes}\n")
+    text + &say!(language, "  failure model: {crashes}\n", "  故障模型：{crashes}\n")
 }
 
 /// Lists the interventions. Those after the current step are replayed too, because their effect is
@@ -113,8 +113,10 @@ fn interventions(link: &Link, session: &mut Session, language: Language) -> Stri
     session.seek(last.step.max(link.scenario.at));
     let describe = |step: u32| {
         let event = session.events(step, step + 1, language).events.into_iter().next();
-        event
-            .map_or_else(|| say!(language, "the run ends before", "运行在此之前结束"), |it| it.text)
+        event.map_or_else(
+            || say!(language, "the run ends before this step", "运行在此之前结束"),
+            |it| it.text,
+        )
     };
     let rows: Vec<Vec<String>> = interventions
         .iter()
@@ -152,7 +154,7 @@ fn checks(link: &Link, session: &mut Session, language: Language) -> String {
             let at = session.at();
             say!(language, "the replay ends at step {at}", "重放在第 {at} 步结束")
         } else if here == expected {
-            say!(language, "as in the replay", "与重放一致")
+            say!(language, "matches the replay", "与重放一致")
         } else {
             say!(language, "differs: the replay has {here:04x}", "不一致：重放得到 {here:04x}")
         };

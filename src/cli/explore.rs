@@ -78,7 +78,7 @@ fn parse_reductions(text: &str) -> Result<Reductions, String> {
             "order" => &mut all.order,
             _ => {
                 return Err(format!(
-                    "{name:?} is no reduction: there are merging, symmetry and order"
+                    "unknown reduction {name:?}: expected merging, symmetry or order"
                 ));
             }
         };
@@ -142,8 +142,8 @@ pub fn explore(arguments: &Arguments, language: Language) -> CommandResult {
         if arguments.reduce.is_some_and(|asked| asked != used) {
             print_notice(&say!(
                 language,
-                "Not every reduction can be used here; the result says which are.",
-                "这里并非每种化简都能用；结果会说明用了哪些。"
+                "Not every reduction applies here; the result lists those that were used.",
+                "并非每种约简都适用于此；结果会列出实际使用的约简。"
             ));
         }
     }
@@ -266,8 +266,8 @@ fn explore_single_threaded(
         let configurations = group_digits(configurations);
         print_notice(&say!(
             language,
-            "{configurations} configurations, up to {steps} steps from here",
-            "{configurations} 个配置，最远 {steps} 步"
+            "{configurations} states, up to {steps} steps from here",
+            "{configurations} 个状态，最远 {steps} 步"
         ));
     }
 }
@@ -390,8 +390,8 @@ impl ShardResult for RandomSearchResult {
             ),
             (None, _) => say!(
                 language,
-                "{searches} random searches found nothing in {steps} steps, {limits}. That proves nothing: there may be runs that none of them took.\n",
-                "{searches} 次随机搜索走了 {steps} 步（{limits}），没有发现问题。这并不能证明什么：可能还有它们没有走到的运行。\n",
+                "{searches} random searches found no counterexample in {steps} steps, {limits}. This is not a proof: random search is not exhaustive.\n",
+                "{searches} 次随机搜索共执行 {steps} 步（{limits}），没有发现反例。这不构成证明：随机搜索不是穷举。\n",
             ),
         };
         let code = if violation.is_some() || violated.is_some() { VIOLATED } else { 0 };

@@ -38,7 +38,7 @@ pub struct Arguments {
 fn format_parser() -> impl TypedValueParser<Value = ExportFormat> {
     let of = |name: String| ExportFormat::ALL.into_iter().find(|format| format.name() == name);
     PossibleValuesParser::new(ExportFormat::ALL.map(ExportFormat::name))
-        .try_map(move |name| of(name).ok_or("it is none of these"))
+        .try_map(move |name| of(name).ok_or("unknown format"))
 }
 
 /// Exports the run.
@@ -55,13 +55,13 @@ pub fn export(arguments: &Arguments, language: Language) -> CommandResult {
     let Some(out) = &arguments.out else {
         return match file.content {
             FileContent::Text(text) => Ok(Report { text, notices, ..Report::default() }),
-            FileContent::Bytes(_) => Err("a file that is no text needs --out FILE".into()),
+            FileContent::Bytes(_) => Err("a binary format needs --out FILE".into()),
         };
     };
     let out = if out.is_dir() { out.join(file.name) } else { out.clone() };
     let name = out.display();
     let written = fs::write(&out, file.content.bytes());
     written.map_err(|error| format!("cannot write {name}: {error}"))?;
-    notices.push(say!(language, "{name} is written", "已写入 {name}"));
+    notices.push(say!(language, "wrote {name}", "已写入 {name}"));
     Ok(Report { notices, ..Report::default() })
 }

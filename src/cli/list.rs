@@ -45,7 +45,7 @@ pub fn list(arguments: &Arguments, language: Language) -> CommandResult {
                 let known = known();
                 say!(
                     language,
-                    "there is no `{name}`; there are: {known}",
+                    "unknown name `{name}`; available: {known}",
                     "没有 `{name}`；现有：{known}"
                 )
             })?;

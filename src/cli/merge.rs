@@ -30,10 +30,10 @@ enum ResultFile {
 enum MergeError {
     #[error("{0}: {1}")]
     Unreadable(String, String),
-    #[error("{0} is no result of `sweep --json` or `explore --random --json`")]
+    #[error("{0} is not a result of `sweep --json` or `explore --random --json`")]
     NoResult(String),
     #[error(
-        "these are results of different commands, links or options, or some seeds are missing or twice there"
+        "these results come from different commands, links or options, or some seeds are missing or duplicated"
     )]
     Mismatch,
 }

@@ -74,14 +74,14 @@ fn step_notice(view: &RunView, to: u32, asked: bool, language: Language) -> Opti
     if step >= MAX_STEPS {
         return Some(say!(
             language,
-            "This is step {step}, the last that a run can have here. It would go on.",
-            "这是第 {step} 步，也是这里一次运行所能有的最后一步；它本可继续。",
+            "This is step {step}, the step limit. The run has not ended.",
+            "这是第 {step} 步，已达步数上限；运行尚未结束。",
         ));
     }
     if step < to && asked {
         return Some(say!(
             language,
-            "The run ends at step {step}; step {to} was asked for.",
+            "The run ends at step {step}, before the requested step {to}.",
             "运行在第 {step} 步结束；要求的是第 {to} 步。",
         ));
     }
@@ -91,7 +91,7 @@ fn step_notice(view: &RunView, to: u32, asked: bool, language: Language) -> Opti
     (!asked).then(|| {
         say!(
             language,
-            "The link names no step, so this is step {step}; more follow. Give another by --to.",
+            "The link specifies no step, so this is step {step}; the run continues. Choose a step with --to.",
             "链接没有指定步，因此显示第 {step} 步；之后还有。可用 --to 指定。",
         )
     })

@@ -32,7 +32,7 @@ pub struct Shard {
 pub enum SeedRangeError {
     #[error("expected A..B or A..=B, as in 0..1000, with whole numbers between 0 and {max}", max = u64::MAX)]
     Syntax,
-    #[error("there is no seed in this range: its end must come after its beginning")]
+    #[error("the seed range is empty: its end must come after its start")]
     Empty,
     #[error("expected I/N, as in 1/4, with I from 1 to N")]
     Shard,
@@ -194,7 +194,7 @@ pub fn install_seed_panic_hook() {
     std::panic::set_hook(Box::new(move |info| {
         hook(info);
         if let Some(seed) = SEED.get() {
-            print_notice(&format!("this happened under seed {seed}"));
+            print_notice(&format!("this happened with seed {seed}"));
         }
     }));
 }

@@ -207,8 +207,7 @@ impl SweepResult {
         let steps_each = group_digits((*steps_each).into());
         say!(
             language,
-            "{link}\n{runs} runs, seeds {seeds}, up to {steps_each} steps each: {steps} steps in all; \
-             {ended} of the runs ended by themselves\n\n",
+            "{link}\n{runs} runs, seeds {seeds}, up to {steps_each} steps each: {steps} steps in total; {ended} of the runs terminated\n\n",
             "{link}\n{runs} 次运行，种子 {seeds}，每次最多 {steps_each} 步：共 {steps} 步；\
              其中 {ended} 次自行结束\n\n",
         )
@@ -265,8 +264,8 @@ fn conclusion(
     let Some((Violation { seed, step, lane: property }, view)) = found else {
         return say!(
             language,
-            "Nothing was violated in these {runs} runs.\n",
-            "这 {runs} 次运行中没有出现违反。\n",
+            "No property was violated in these {runs} runs.\n",
+            "这 {runs} 次运行均未违反任何性质。\n",
         );
     };
     let (property, why, link) = (title(&view, property), why(&view, property), &view.link);

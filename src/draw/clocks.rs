@@ -138,13 +138,13 @@ impl Timestamps {
             match is_before {
                 true => say!(
                     language,
-                    "Vectors: no number of {a} is greater than in {b}, so one led to the other.",
-                    "向量：{a} 的每个数都不大于 {b}，所以一个先于另一个。"
+                    "Vectors: no entry of {a} is greater than in {b}, so one happened before the other.",
+                    "向量：{a} 的每个分量都不大于 {b}，所以一个先于另一个发生。"
                 ),
                 false => say!(
                     language,
-                    "Vectors: {a} and {b} are each greater somewhere, so they are concurrent.",
-                    "向量：{a} 和 {b} 各有较大的数，所以二者并发。"
+                    "Vectors: {a} and {b} each have a greater entry, so the events are concurrent.",
+                    "向量：{a} 和 {b} 各有较大的分量，所以二者并发。"
                 ),
             }
         });
@@ -173,12 +173,12 @@ fn explain_scalar_order(clock: Phrase, [a, b]: [String; 2], language: Language) 
     match a == b {
         true => say!(
             language,
-            "{clock}: {a} = {b}, so neither led to the other.",
+            "{clock}: {a} = {b}, so neither happened before the other.",
             "{clock}：{a} = {b}，所以互不先于对方。"
         ),
         false => say!(
             language,
-            "{clock}: {a} < {b}, which does not tell whether one led to the other.",
+            "{clock}: {a} < {b}, which does not imply that one happened before the other.",
             "{clock}：{a} < {b}，看不出一个是否先于另一个。"
         ),
     }

@@ -109,8 +109,8 @@ impl CrossingMessages<'_> {
             let messages = if count == 1 { "message" } else { "messages" };
             return say!(
                 language,
-                "A consistent cut: there could have been such a moment, with {count} {messages} under way.",
-                "一致割集：这样的时刻可能存在，当时有 {count} 条消息在途。"
+                "A consistent cut: a possible global state, with {count} {messages} in flight.",
+                "一致割集：这是一个可能的全局状态，有 {count} 条消息在途。"
             );
         };
         let from = run.view.name(message.from);
@@ -120,7 +120,7 @@ impl CrossingMessages<'_> {
         let text = &message.text;
         say!(
             language,
-            "Not a consistent cut: {to} has received “{text}” in step {came}, and {from} sends it only later, in step {sent}.",
+            "Not a consistent cut: {to} received “{text}” at step {came}, but {from} sends it after the cut, at step {sent}.",
             "不是一致割集：{to} 在第 {came} 步已收到“{text}”，而 {from} 要到之后的第 {sent} 步才发送它。"
         )
     }

@@ -4,7 +4,7 @@ use bivalent_wire::ProcessView;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 
-pub const BYZANTINE: Phrase = phrase!("traitor", "叛徒");
+pub const BYZANTINE: Phrase = phrase!("Byzantine", "拜占庭");
 const FORGED: Phrase = phrase!("forged", "伪造");
 
 /// Returns the label of a Byzantine process, with its current behaviour. `None` for other

@@ -72,12 +72,12 @@ pub trait FileCodec: DataModel {
 }
 
 const PAIR: Phrase =
-    phrase!("what is expected and what to set, as [0 1]", "期望值和新值，如 [0 1]");
+    phrase!("the expected value and the new value, as in [0 1]", "期望值和新值，如 [0 1]");
 const VALUE: Phrase = phrase!("a value", "一个值");
 const NUMBER: Phrase = phrase!("a whole number", "整数");
 const VALUES: Phrase = phrase!("a list of values", "值的列表");
 const VERSIONED: Phrase =
-    phrase!("a value and its version, as [\"a\" 1]", "值及其版本，如 [\"a\" 1]");
+    phrase!("a value and its version, as in [\"a\" 1]", "值及其版本，如 [\"a\" 1]");
 
 /// Lists the operation names of a data model, for error messages.
 pub fn operation_names(model: DataModelKind) -> Phrase {

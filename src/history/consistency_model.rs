@@ -61,21 +61,27 @@ impl ConsistencyModel {
 fn definition(guarantee: WeakModel) -> Phrase {
     match guarantee {
         WeakModel::Causal => {
-            phrase!("Nobody sees an effect without its cause.", "没有人会看到结果却看不到原因。")
+            phrase!(
+                "No client sees an effect without its cause.",
+                "没有客户端会看到结果却看不到原因。"
+            )
         }
         WeakModel::ReadYourWrites => {
-            phrase!("A client sees what it has written itself.", "客户端总能看到自己写入的内容。")
+            phrase!("A client sees its own writes.", "客户端总能看到自己写入的内容。")
         }
         WeakModel::MonotonicReads => {
-            phrase!("What a client has seen does not disappear.", "客户端看到过的内容不会消失。")
+            phrase!(
+                "Once a client has seen a write, it keeps seeing it.",
+                "客户端看到过的内容不会消失。"
+            )
         }
         WeakModel::MonotonicWrites => phrase!(
-            "The writes of a client are seen in the order in which it made them.",
+            "A client's writes are seen in the order in which it issued them.",
             "一个客户端的写入，会按其写入的顺序被看到。"
         ),
         WeakModel::WritesFollowReads => phrase!(
-            "Who sees a write also sees what its client had read before it.",
-            "看到一次写入的人，也能看到写入者此前读到的内容。"
+            "A client that sees a write also sees what the writer had read before it.",
+            "看到一次写入的客户端，也能看到写入者此前读到的内容。"
         ),
     }
 }
@@ -84,26 +90,28 @@ fn definition(guarantee: WeakModel) -> Phrase {
 fn violation_text(guarantee: WeakModel, came_late: bool) -> Phrase {
     match guarantee {
         WeakModel::Causal => phrase!(
-            "No order that keeps causes before their effects explains what a client saw.",
-            "只要先因后果，就没有哪种顺序能解释某个客户端所看到的内容。"
+            "No order that respects causality explains what a client saw.",
+            "任何符合因果关系的顺序，都无法解释某个客户端看到的内容。"
         ),
-        WeakModel::ReadYourWrites => phrase!(
-            "A client did not see what it had written itself.",
-            "有客户端看不到自己写入的内容。"
-        ),
+        WeakModel::ReadYourWrites => {
+            phrase!("A client did not see its own write.", "有客户端看不到自己写入的内容。")
+        }
         WeakModel::MonotonicReads => {
-            phrase!("What a client had already seen was gone.", "有客户端已经看到的内容又消失了。")
+            phrase!(
+                "A client no longer saw a write that it had seen before.",
+                "有客户端已经看到的内容又消失了。"
+            )
         }
         WeakModel::MonotonicWrites => phrase!(
-            "A client saw writes in another order than they were made in.",
+            "A client saw writes in a different order than they were issued.",
             "有客户端看到的写入顺序与写入者的顺序不同。"
         ),
         WeakModel::WritesFollowReads if came_late => phrase!(
-            "A client saw a write first, and only later what its author had read before.",
+            "A client saw a write first, and only later what the writer had read before it.",
             "有客户端先看到了一次写入，后来才看到写入者此前读到的内容。"
         ),
         WeakModel::WritesFollowReads => phrase!(
-            "A client saw a write, but not what its author had read before.",
+            "A client saw a write, but not what the writer had read before it.",
             "有客户端看到了一次写入，却看不到写入者此前读到的内容。"
         ),
     }
@@ -156,7 +164,7 @@ impl RecordedHistory {
         };
         let (status, why, conflict) = match kept {
             WeakVerdict::Yes => {
-                let why = phrase!("That was so for every client.", "所有客户端都得到了这一保证。");
+                let why = phrase!("This held for every client.", "所有客户端都得到了这一保证。");
                 (VerdictStatus::Holds, why.say(language).to_owned(), Vec::new())
             }
             WeakVerdict::NeverWritten(read) => {
@@ -171,7 +179,7 @@ impl RecordedHistory {
             }
             WeakVerdict::Unknown => {
                 let why = phrase!(
-                    "This can be told only of registers that are read and written, each time with another value.",
+                    "This can be checked only for read/write registers where every write has a distinct value.",
                     "只有对寄存器的读写，并且每次写入的值都不同时，才能判断。"
                 );
                 (VerdictStatus::Unknown, why.say(language).to_owned(), Vec::new())

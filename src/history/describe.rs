@@ -110,20 +110,20 @@ impl RecordedHistory {
             {
                 Some(firsts) => say!(
                     language,
-                    "One order of the operations explains every answer, if {firsts}.",
+                    "One order of the operations explains every result, if {firsts}.",
                     "存在一种操作顺序，能解释所有返回值，前提是{firsts}。"
                 ),
                 None => say!(
                     language,
-                    "One order of the operations explains every answer.",
+                    "One order of the operations explains every result.",
                     "存在一种操作顺序，能解释所有返回值。"
                 ),
             },
             ConsistencyVerdict::No(conflict) => self.explain_conflict(conflict, language),
             ConsistencyVerdict::Unknown { visited } => say!(
                 language,
-                "The search reached its limit after {visited} configurations, without an answer.",
-                "搜索了 {visited} 个配置后达到上限，仍无结论。"
+                "The search reached its limit after {visited} states, without a verdict.",
+                "搜索了 {visited} 个状态后达到上限，仍无结论。"
             ),
         }
     }
@@ -137,8 +137,8 @@ impl RecordedHistory {
             let key = clip(&self.keys[*object as usize]);
             let value = format_value(value);
             match (key.as_str(), nth) {
-                ("", _) => say!(language, "it began with {value}", "它最初为 {value}"),
-                (key, 0) => say!(language, "{key} began with {value}", "{key} 最初为 {value}"),
+                ("", _) => say!(language, "the initial value was {value}", "它最初为 {value}"),
+                (key, 0) => say!(language, "{key} started with {value}", "{key} 最初为 {value}"),
                 (key, _) => say!(language, "{key} with {value}", "{key} 为 {value}"),
             }
         };
@@ -161,8 +161,8 @@ impl RecordedHistory {
                 let observation = self.observation(read, language);
                 say!(
                     language,
-                    "{observation} before anybody began to write it.",
-                    "{observation} 时，还没有人开始写入它。"
+                    "{observation} before any client began to write it.",
+                    "{observation} 时，还没有客户端开始写入它。"
                 )
             }
             ConflictReason::Stale { read, known }
@@ -176,12 +176,12 @@ impl RecordedHistory {
                 match is_most {
                     true => say!(
                         language,
-                        "{client} read {value}; the additions until then make at most {bound}.",
+                        "{client} read {value}; the additions until then sum to at most {bound}.",
                         "{client} 读到 {value}，但到那时为止的加法最多得到 {bound}。"
                     ),
                     false => say!(
                         language,
-                        "{client} read {value}; the additions until then make at least {bound}.",
+                        "{client} read {value}; the additions until then sum to at least {bound}.",
                         "{client} 读到 {value}，但到那时为止的加法至少得到 {bound}。"
                     ),
                 }
@@ -197,7 +197,7 @@ impl RecordedHistory {
             }
             ConflictReason::LastResponse => say!(
                 language,
-                "Everything before it can be explained; with this answer no order is left.",
+                "The history before it can be explained; with this result, no valid order remains.",
                 "在此之前的一切都能解释；加上这个返回值，就没有任何顺序能成立。"
             ),
             ConflictReason::BothCurrent { values: [one, other], from, .. } => {
@@ -217,12 +217,12 @@ impl RecordedHistory {
                 match from.map(|from| self.describe_time(from, language)) {
                     Some(from) => say!(
                         language,
-                        "There was no moment for {missing}: {current} was current all along from {from} to {to}.",
+                        "{missing} cannot have taken effect: {current} was current throughout from {from} to {to}.",
                         "{missing} 没有机会成为当前值：从{from}到{to}，当前值一直是 {current}。"
                     ),
                     None => say!(
                         language,
-                        "There was no moment for {missing}: {current} was current all along until {to}.",
+                        "{missing} cannot have taken effect: {current} was current throughout until {to}.",
                         "{missing} 没有机会成为当前值：直到{to}，当前值一直是 {current}。"
                     ),
                 }
@@ -240,7 +240,7 @@ impl RecordedHistory {
             }
             ConflictReason::NoOrder if conflict.operations.len() == 1 => say!(
                 language,
-                "One operation got an answer that nothing explains.",
+                "One operation returned a result that no order explains.",
                 "有一个操作的返回值无法解释。"
             ),
             ConflictReason::NoOrder | ConflictReason::Stale { .. } => {
@@ -251,7 +251,7 @@ impl RecordedHistory {
                 };
                 say!(
                     language,
-                    "There is no order of these {count} operations in which every answer is right.",
+                    "No order of these {count} operations explains every result.",
                     "这 {count} 个操作无论如何排序，总有返回值不对。"
                 )
             }
@@ -313,21 +313,21 @@ impl RecordedHistory {
         if added == 0 {
             return Some(say!(
                 language,
-                "{client} dequeued {text}, which nobody had added.",
-                "{client} 出队得到 {text}，但当时还没有人把它加入队列。"
+                "{client} dequeued {text}, which no client had enqueued.",
+                "{client} 出队得到 {text}，但当时还没有客户端把它加入队列。"
             ));
         }
         if gone >= added {
             return Some(say!(
                 language,
-                "{client} dequeued {text}, which had been taken already.",
+                "{client} dequeued {text}, which had already been dequeued.",
                 "{client} 出队得到 {text}，但它早已被取走。"
             ));
         }
         (wanted > all).then(|| {
             say!(
                 language,
-                "{text} was taken more often than it was added.",
+                "{text} was dequeued more often than it was enqueued.",
                 "{text} 被取出的次数多于加入的次数。"
             )
         })
@@ -373,8 +373,8 @@ impl RecordedHistory {
             ),
             false => say!(
                 language,
-                "{observation}, which nobody wrote.",
-                "{observation}，但没有人写入过它。"
+                "{observation}, which no client wrote.",
+                "{observation}，但没有客户端写入过它。"
             ),
         }
     }
@@ -431,7 +431,7 @@ impl RecordedHistory {
             ),
             false => say!(
                 language,
-                "{observation} after {new} had replaced it.",
+                "{observation} after {new} had overwritten it.",
                 "{old} 已经被 {new} 取代，{reader}后来读到的却还是它。"
             ),
         })
@@ -493,7 +493,7 @@ impl DescribeAction for Register {
                     }
                     Some(false) => say!(
                         language,
-                        "did not find {expected}, to change it to {new}",
+                        "failed to change {expected} to {new} (value mismatch)",
                         "想把 {expected} 改为 {new}，但当前值不是 {expected}"
                     ),
                     None => say!(
@@ -583,7 +583,7 @@ impl DescribeAction for VersionedEntry {
                 let value = format_value(value);
                 say!(
                     language,
-                    "read {value} of version {version}",
+                    "read {value} at version {version}",
                     "读到 {value}（版本 {version}）"
                 )
             }
@@ -597,12 +597,12 @@ impl DescribeAction for VersionedEntry {
                     ),
                     PutResult::Refused => say!(
                         language,
-                        "did not find version {version}, to write {value}",
+                        "failed to write {value} (version was not {version})",
                         "想在版本 {version} 上写入 {value}，但当前是另一版本"
                     ),
                     PutResult::Maybe => say!(
                         language,
-                        "perhaps wrote {value} over version {version}",
+                        "may have written {value} over version {version}",
                         "可能在版本 {version} 上写入了 {value}"
                     ),
                 }

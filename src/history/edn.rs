@@ -221,7 +221,7 @@ impl<'a> EdnParser<'a> {
 
     fn form(&mut self, depth: usize) -> Result<EdnForm<'a>, HistoryError> {
         if depth == MAX_DEPTH {
-            return self.error(phrase!("fewer lists in one another", "更少的嵌套层数"));
+            return self.error(phrase!("less deeply nested lists", "更少的嵌套层数"));
         }
         match self.peek(depth)? {
             None => self.error(DATA),
@@ -322,7 +322,10 @@ impl<'a> EdnParser<'a> {
         let mut end = 1;
         loop {
             match self.rest[end..].find(['"', '\\']) {
-                None => return self.error(phrase!("a text that ends", "一段有结尾引号的文本")),
+                None => {
+                    return self
+                        .error(phrase!("a string with a closing quote", "有结尾引号的字符串"));
+                }
                 Some(at) if self.rest[end + at..].starts_with('"') => {
                     end += at + 1;
                     return Ok(&self.skip(end)[1..end - 1]);

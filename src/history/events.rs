@@ -38,7 +38,7 @@ pub enum EventType {
 const KIND: Phrase = phrase!(":invoke, :ok, :fail or :info", " :invoke、:ok、:fail 或 :info");
 const PROCESS: Phrase = phrase!(":process with a number or a name", " :process 和一个编号或名称");
 const NAME: Phrase = phrase!(":f with a name", " :f 和一个名称");
-const INVOKE: Phrase = phrase!("the :invoke of this operation before", "该操作之前的 :invoke");
+const INVOKE: Phrase = phrase!("an earlier :invoke for this operation", "该操作之前的 :invoke");
 
 impl EventType {
     /// Parses an event type, with or without its leading colon.

@@ -132,12 +132,12 @@ impl RecordedHistory {
         Some(match failure.kind {
             FailureKind::Absent => say!(
                 language,
-                "{value} is not taken for the initial value, because the key was reported absent.",
+                "{value} is not assumed to be the initial value, because the key was reported absent.",
                 "该键曾被报告为不存在，所以不把 {value} 当作初始值。"
             ),
             _ => say!(
                 language,
-                "{value} is not taken for the initial value, because a write of it failed.",
+                "{value} is not assumed to be the initial value, because a write of it failed.",
                 "写入 {value} 的操作失败过，所以不把它当作初始值。"
             ),
         })

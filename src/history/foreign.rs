@@ -136,7 +136,7 @@ impl FileKind {
                 )
             }
             Self::JepsenLog => phrase!(
-                "the log of a Jepsen test with no operations of clients",
+                "the log of a Jepsen test with no client operations",
                 "没有任何客户端操作的 Jepsen 测试日志"
             ),
             Self::JepsenStore => {

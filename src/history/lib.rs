@@ -255,19 +255,19 @@ pub enum HistoryError {
     #[error("line {line}: expected {}, found `{found}`", expected.en)]
     Line { line: usize, expected: Phrase, found: String },
     #[error(
-        "the file has no operations of clients: expected Jepsen's history.edn, history.txt or jepsen.log, or a history in Bivalent's JSON"
+        "the file has no client operations: expected Jepsen's history.edn, history.txt or jepsen.log, or a history in Bivalent's JSON"
     )]
     Empty,
-    #[error("every operation in the file failed, so there is nothing to judge")]
+    #[error("every operation in the file failed, so there is nothing to check")]
     AllFailed,
-    #[error("the file is about transactions, which are not judged here (line {line})")]
+    #[error("the file contains transactions, which are not supported (line {line})")]
     Transactions { line: usize },
     #[error(
-        "operations of client {client} overlap, and one client does one thing at a time: {} and {}",
+        "operations of client {client} overlap, but a client must be sequential: {} and {}",
         cite(&both[0], Language::English), cite(&both[1], Language::English)
     )]
     Overlap { client: String, both: [CitedOperation; 2] },
-    #[error("only registers can begin with another value, and this is a {}", model.name())]
+    #[error("only registers can have a custom initial value, and this is a {}", model.name())]
     NoInitial { model: DataModelKind },
     #[error("{0}")]
     OtherKind(FileKind),
@@ -288,12 +288,12 @@ impl LocalizedError for HistoryError {
                 format!("第 {line} 行：应为{}，实为 `{found}`", expected.zh)
             }
             Self::Empty => "文件中没有客户端的操作：应为 Jepsen 的 history.edn、history.txt、jepsen.log，或 Bivalent 的 JSON 历史".to_owned(),
-            Self::AllFailed => "文件中的操作全部失败，没有可以判断的内容".to_owned(),
+            Self::AllFailed => "文件中的操作全部失败，没有可以检查的内容".to_owned(),
             Self::Transactions { line } => {
-                format!("文件记录的是事务（第 {line} 行），这里不判断事务")
+                format!("文件记录的是事务（第 {line} 行），这里不支持事务")
             }
             Self::Overlap { client, both: [one, other] } => format!(
-                "客户端 {client} 的操作有重叠，而一个客户端一次只做一件事：{} 和 {}",
+                "客户端 {client} 的操作有重叠，而同一客户端的操作必须串行：{} 和 {}",
                 cite(one, Language::Chinese),
                 cite(other, Language::Chinese)
             ),

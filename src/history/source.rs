@@ -181,7 +181,7 @@ pub fn line_error(line: usize, expected: Phrase, found: Option<&EdnForm>) -> His
 }
 
 const START: Phrase = phrase!("\"start\" with a time", " \"start\" 和一个时刻");
-const TIME: Phrase = phrase!("a time that is not negative", "非负的时刻");
+const TIME: Phrase = phrase!("a non-negative time", "非负的时刻");
 const DO: Phrase = phrase!("\"do\" with a name", " \"do\" 和一个名称");
 const CLIENT: Phrase =
     phrase!("\"client\" with a number or a name", " \"client\" 和一个编号或名称");

@@ -24,23 +24,23 @@ fn check_function(program: &Program, index: usize) -> Option<Diagnostic> {
     if temporal_operator(name).is_some() && given != 1 {
         return Some(diagnostic!(
             at,
-            "A promise has one parameter, all processes: `def {name}(processes):`.",
-            "这类性质函数只有一个参数，即所有进程：`def {name}(processes):`。"
+            "A property takes one parameter, the list of processes: `def {name}(processes):`.",
+            "性质函数只有一个参数，即所有进程：`def {name}(processes):`。"
         ));
     }
     if name == "on_start" && given != 0 {
         return Some(diagnostic!(
             at,
-            "Nobody gives a value to `on_start`: `def on_start():`.",
-            "`on_start` 不接收任何值：`def on_start():`。"
+            "`on_start` takes no parameters: `def on_start():`.",
+            "`on_start` 没有参数：`def on_start():`。"
         ));
     }
     let is_here = |handlers: &[Handler]| handlers.iter().any(|handler| handler.function == index);
     if is_here(&program.timers) && given != 0 {
         return Some(diagnostic!(
             at,
-            "A timer brings no values: `def {name}():`. Keep what it needs in a variable at the top.",
-            "定时器不带任何值：`def {name}():`。请把需要的内容保存在最上面的变量里。"
+            "A timer handler takes no parameters: `def {name}():`. Keep its data in a top-level variable.",
+            "定时器的处理函数没有参数：`def {name}():`。请把所需数据存入顶层变量。"
         ));
     }
     let misspelt = name.strip_prefix("on_").and_then(|name| similar_name(name, ["start"]));
@@ -55,8 +55,8 @@ fn check_function(program: &Program, index: usize) -> Option<Diagnostic> {
         let kind = name.trim_start_matches("on_");
         return Some(diagnostic!(
             at,
-            "Nobody sends `{kind}`, so that it is a button on the page, which gives one number at most.",
-            "没有进程发送 `{kind}`，所以它会成为页面上的按钮，而按钮最多给一个数。"
+            "No process sends `{kind}`, so it becomes a button on the page, which passes at most one number.",
+            "没有进程发送 `{kind}`，所以它会成为页面上的按钮，而按钮最多传入一个数。"
         ));
     }
     None
@@ -71,8 +71,8 @@ fn check_use(program: &Program, one: &Reference) -> Option<Diagnostic> {
                 Suggestion(similar_name(name, program.timers.iter().map(|timer| &*timer.name)));
             Some(diagnostic!(
                 at,
-                "Nothing happens when `{name}` runs out: there is no `def on_{name}():`.{hint}",
-                "`{name}` 到期后什么也不会发生：没有 `def on_{name}():`。{hint}",
+                "The timer `{name}` has no handler: there is no `def on_{name}():`.{hint}",
+                "定时器 `{name}` 没有处理函数：缺少 `def on_{name}():`。{hint}",
                 hint = hint
             ))
         }
@@ -85,8 +85,8 @@ fn check_use(program: &Program, one: &Reference) -> Option<Diagnostic> {
             (takes != *given).then(|| {
                 diagnostic!(
                     at,
-                    "`{name}` is given {given} value{s} here, and takes {takes}: `{name}({parameters})`.",
-                    "这里给了 `{name}` {given} 个值，而它需要 {takes} 个：`{name}({parameters})`。"
+                    "`{name}` is called with {given} argument{s}, but takes {takes}: `{name}({parameters})`.",
+                    "调用 `{name}` 时传入了 {given} 个参数，而它需要 {takes} 个：`{name}({parameters})`。"
                 )
             })
         }
@@ -96,7 +96,7 @@ fn check_use(program: &Program, one: &Reference) -> Option<Diagnostic> {
             (variable.storage == Storage::Setting).then(|| {
                 diagnostic!(
                     at,
-                    "`{name}` is a setting: it stays as it is set on the page.",
+                    "`{name}` is a setting: it can only be changed on the page.",
                     "`{name}` 是设置项：它的值由页面设定，程序不能修改。"
                 )
             })
@@ -119,8 +119,8 @@ fn check_message(
             Suggestion(similar_name(kind, program.messages.iter().map(|handler| &*handler.name)));
         return Some(diagnostic!(
             one.at,
-            "Nothing happens when `{kind}` comes: there is no `def on_{kind}(sender):`.{hint}",
-            "`{kind}` 到达后什么也不会发生：没有 `def on_{kind}(sender):`。{hint}",
+            "The message `{kind}` has no handler: there is no `def on_{kind}(sender):`.{hint}",
+            "消息 `{kind}` 没有处理函数：缺少 `def on_{kind}(sender):`。{hint}",
             hint = hint
         ));
     };
@@ -135,7 +135,7 @@ fn check_message(
         let comma = if fields.is_empty() { "" } else { ", " };
         return Some(diagnostic!(
             at,
-            "`{kind}` is sent with {given} value{s}. Who sent it comes first, by the name `sender`: `def on_{kind}(sender{comma}{fields}):`.",
+            "`{kind}` is sent with {given} value{s}. Its handler's first parameter must be `sender`: `def on_{kind}(sender{comma}{fields}):`.",
             "发送 `{kind}` 时带了 {given} 个值。发送者是第一个参数，名字必须是 `sender`：`def on_{kind}(sender{comma}{fields}):`。"
         ));
     }
@@ -146,8 +146,8 @@ fn check_message(
     };
     Some(diagnostic!(
         at,
-        "`{kind}` is sent with {given} value{s}, and received with {takes}: `def on_{kind}({sender}{fields}):`.",
-        "发送 `{kind}` 时带了 {given} 个值，而接收它的函数需要 {takes} 个：`def on_{kind}({sender}{fields}):`。"
+        "`{kind}` is sent with {given} value{s}, but its handler takes {takes}: `def on_{kind}({sender}{fields}):`.",
+        "发送 `{kind}` 时带了 {given} 个值，而它的处理函数需要 {takes} 个：`def on_{kind}({sender}{fields}):`。"
     ))
 }
 
@@ -164,8 +164,8 @@ fn check_attribute(program: &Program, one: &Reference, name: &str) -> Option<Dia
     if program.properties.is_empty() {
         return Some(diagnostic!(
             one.at,
-            "Only promises look into processes. What a message brings are the parameters of its function.",
-            "只有性质函数才能查看进程。消息带来的内容是接收函数的参数。"
+            "Only properties can inspect processes. A message's fields are the parameters of its handler.",
+            "只有性质函数才能查看进程。消息的字段就是其处理函数的参数。"
         ));
     }
     let hint = Suggestion(similar_name(name, names));
@@ -184,8 +184,8 @@ fn check_order(program: &Program, one: &Reference, index: usize) -> Option<Diagn
     is_later.then(|| {
         diagnostic!(
             one.at,
-            "`{name}` has no value yet: values at the top are computed one after the other.",
-            "`{name}` 还没有值：最上面的初始值是从上到下依次计算的。"
+            "`{name}` has no value yet: top-level variables are initialized in order.",
+            "`{name}` 还没有值：顶层变量从上到下依次初始化。"
         )
     })
 }
@@ -202,8 +202,8 @@ fn check_property(
         (!uses.common[usize::from(index)]).then(|| {
             diagnostic!(
                 one.at,
-                "Each process has its own `{name}`. In a promise it is read as `p.{name}`, with a loop over all processes.",
-                "每个进程都有自己的 `{name}`。在性质函数里要循环所有进程，写成 `p.{name}`。"
+                "Each process has its own `{name}`. In a property, loop over the processes and read `p.{name}`.",
+                "每个进程都有自己的 `{name}`。在性质函数里要遍历所有进程，写成 `p.{name}`。"
             )
         })
     })

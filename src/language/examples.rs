@@ -50,7 +50,7 @@ pub const EXAMPLES: [Example; 11] = [
     },
     Example {
         name: "ring_election",
-        title: phrase!("Election in a ring", "环上选举"),
+        title: phrase!("Ring election", "环上选举"),
         text: include_str!("programs/ring_election.py"),
         exercise: None,
     },
@@ -86,19 +86,19 @@ pub const EXAMPLES: [Example; 11] = [
     },
     Example {
         name: "snapshot",
-        title: phrase!("A snapshot", "快照"),
+        title: phrase!("Snapshot", "快照"),
         text: include_str!("programs/snapshot.py"),
         exercise: None,
     },
     Example {
         name: "raft_election",
-        title: phrase!("Raft's election", "Raft 的选举"),
+        title: phrase!("Raft election", "Raft 选举"),
         text: include_str!("programs/raft_election.py"),
         exercise: Some(include_str!("programs/exercises/raft_election.py")),
     },
     Example {
         name: "raft_log",
-        title: phrase!("Raft's log", "Raft 的日志"),
+        title: phrase!("Raft log", "Raft 日志"),
         text: include_str!("programs/raft_log.py"),
         exercise: None,
     },

@@ -48,7 +48,7 @@ const UNSUPPORTED_SYMBOLS: [(&str, Option<Token<'static>>, Phrase); 20] = [
     (
         "**",
         Some(Token::Symbol("*")),
-        phrase!("There are no powers here. Multiply with `*`.", "这里没有乘方。请用 `*` 相乘。"),
+        phrase!("`**` is not supported. Multiply with `*`.", "这里没有乘方。请用 `*` 相乘。"),
     ),
     ("++", None, phrase!("Python has no `++`. Write `+= 1`.", "Python 没有 `++`。请写 `+= 1`。")),
     ("--", None, phrase!("Python has no `--`. Write `-= 1`.", "Python 没有 `--`。请写 `-= 1`。")),
@@ -66,23 +66,20 @@ const UNSUPPORTED_SYMBOLS: [(&str, Option<Token<'static>>, Phrase); 20] = [
         "->",
         None,
         phrase!(
-            "A function does not say here what it returns. Leave this out, up to the colon.",
+            "Return type annotations are not supported. Remove this, up to the colon.",
             "这里的函数不标注返回类型。请删去冒号之前的这一部分。"
         ),
     ),
     (
         ":=",
         Some(Token::Symbol("=")),
-        phrase!(
-            "A variable gets its value with `=`, in a line of its own.",
-            "请单独用一行，以 `=` 给变量赋值。"
-        ),
+        phrase!("Assign with `=`, on a separate line.", "请单独用一行，以 `=` 给变量赋值。"),
     ),
     (
         "/=",
         Some(Token::Symbol("//=")),
         phrase!(
-            "Only whole numbers are known here. Divide with `//=`, which rounds down.",
+            "Only integers are supported. Divide with `//=`, which rounds down.",
             "这里只有整数。请用 `//=`，结果向下取整。"
         ),
     ),
@@ -94,13 +91,13 @@ const UNSUPPORTED_SYMBOLS: [(&str, Option<Token<'static>>, Phrase); 20] = [
     (
         ";",
         Some(Token::Newline),
-        phrase!("Leave the semicolon out, and begin a new line.", "请去掉分号，另起一行。"),
+        phrase!("Remove the semicolon and start a new line.", "请去掉分号，另起一行。"),
     ),
     (
         "/",
         Some(Token::Symbol("//")),
         phrase!(
-            "Only whole numbers are known here. Divide with `//`, which rounds down.",
+            "Only integers are supported. Divide with `//`, which rounds down.",
             "这里只有整数。请用 `//` 相除，结果向下取整。"
         ),
     ),
@@ -108,7 +105,7 @@ const UNSUPPORTED_SYMBOLS: [(&str, Option<Token<'static>>, Phrase); 20] = [
         "@",
         None,
         phrase!(
-            "Decorators are not known here. A function whose name begins with `on_` needs none.",
+            "Decorators are not supported. A function whose name starts with `on_` needs none.",
             "这里没有装饰器。名字以 `on_` 开头的函数不需要它。"
         ),
     ),
@@ -116,7 +113,7 @@ const UNSUPPORTED_SYMBOLS: [(&str, Option<Token<'static>>, Phrase); 20] = [
         "\\",
         None,
         phrase!(
-            "A line does not go on after `\\`. Put brackets around what takes several lines.",
+            "Line continuation with `\\` is not supported. Use parentheses to span several lines.",
             "这里不能用 `\\` 续行。请用括号把跨行的内容括起来。"
         ),
     ),
@@ -124,7 +121,7 @@ const UNSUPPORTED_SYMBOLS: [(&str, Option<Token<'static>>, Phrase); 20] = [
         "^",
         Some(Token::Symbol("|")),
         phrase!(
-            "There is no `^` here. Sets know `|`, `&` and `-`.",
+            "`^` is not supported. Sets support `|`, `&` and `-`.",
             "这里没有 `^`。集合可以用 `|`、`&` 和 `-`。"
         ),
     ),
@@ -287,7 +284,7 @@ impl<'a> Lexer<'a> {
         if width != self.width() {
             self.diagnostics.push(diagnostic!(
                 at,
-                "This line begins in a column of its own. Lines of one block begin in the same column.",
+                "This indentation matches no outer block. Indent all lines of a block equally.",
                 "这一行的缩进与上面各行都对不上。同一个代码块的各行要从同一列开始。"
             ));
         }
@@ -305,7 +302,7 @@ impl<'a> Lexer<'a> {
             self.mixes_tabs = true;
             self.diagnostics.push(diagnostic!(
                 at,
-                "Some lines begin with tabs, others with spaces. Use four spaces everywhere.",
+                "The indentation mixes tabs and spaces. Use four spaces everywhere.",
                 "有些行用制表符缩进，有些行用空格。请统一用四个空格。"
             ));
         }
@@ -333,7 +330,7 @@ impl<'a> Lexer<'a> {
         if blanks.contains(WIDE_SPACE) {
             self.diagnostics.push(diagnostic!(
                 at,
-                "Beside this stands a wide space, as Chinese keyboards type it. Write an ordinary one.",
+                "There is a full-width space here, as typed by Chinese keyboards. Use an ordinary space.",
                 "这里有全角空格。请切换到英文输入法，改成普通空格。"
             ));
         }
@@ -345,14 +342,14 @@ impl<'a> Lexer<'a> {
             Token::Symbol(symbol @ (")" | "]" | "}")) => match self.open_brackets.pop() {
                 None => self.diagnostics.push(diagnostic!(
                     at,
-                    "This `{symbol}` closes nothing.",
+                    "This `{symbol}` has no opening bracket.",
                     "这个 `{symbol}` 没有对应的左括号。"
                 )),
                 Some((open, _)) if closing_bracket(open) != symbol => {
                     let right = closing_bracket(open);
                     self.diagnostics.push(diagnostic!(
                         at,
-                        "The `{open}` before is closed by `{right}`, not by `{symbol}`.",
+                        "Expected `{right}` to close the `{open}`, but found `{symbol}`.",
                         "前面的 `{open}` 要用 `{right}` 闭合，而不是 `{symbol}`。"
                     ));
                 }
@@ -404,14 +401,14 @@ impl<'a> Lexer<'a> {
             let what = first.escape_debug();
             self.diagnostics.push(diagnostic!(
                 at,
-                "`{what}` means nothing here.",
-                "`{what}` 在这里没有意义。"
+                "Unexpected character `{what}`.",
+                "无法识别的字符 `{what}`。"
             ));
             return (None, first.len_utf8());
         };
         self.diagnostics.push(diagnostic!(
             at,
-            "`{first}` is not the sign that programs use. Write `{plain}`, with the keyboard set to English.",
+            "`{first}` is not an ASCII symbol. Write `{plain}`, with the keyboard set to English.",
             "`{first}` 是中文（全角）符号。请切换到英文输入法，写成 `{plain}`。"
         ));
         let symbol = SYMBOLS.iter().find(|symbol| **symbol == plain);
@@ -428,7 +425,7 @@ impl<'a> Lexer<'a> {
         if let Some(fraction) = after.strip_prefix('.') {
             self.diagnostics.push(diagnostic!(
                 at,
-                "Only whole numbers are known here, so that every computer gets the same result.",
+                "Only integers are supported, so that every computer gets the same result.",
                 "这里只有整数，这样每台计算机算出的结果都相同。"
             ));
             let end = fraction.find(|c| !is_word(c)).unwrap_or(fraction.len());
@@ -470,7 +467,7 @@ impl<'a> Lexer<'a> {
         let Some(end) = rest[begin..].find(is_end).or_else(|| rest[begin..].rfind(is_quote)) else {
             self.diagnostics.push(diagnostic!(
                 at,
-                "This text has no end: the quote after it is missing.",
+                "Unterminated string: the closing quote is missing.",
                 "这段字符串没有结束：后面少了一个引号。"
             ));
             self.close();
@@ -487,13 +484,13 @@ impl<'a> Lexer<'a> {
         if !quote.is_ascii() || !is_closed {
             self.diagnostics.push(diagnostic!(
                 at,
-                "These are the quotes of a word processor. Write straight ones: `\"`.",
+                "These are curly quotes. Use straight ones: `\"`.",
                 "这是中文（弯）引号。请切换到英文输入法，写成 `\"`。"
             ));
         } else if text.contains('\\') {
             self.diagnostics.push(diagnostic!(
                 at,
-                "A text cannot contain `\\` here.",
+                "A string cannot contain `\\` here.",
                 "这里的字符串不能含有 `\\`。"
             ));
         }
@@ -509,7 +506,7 @@ impl<'a> Lexer<'a> {
     ) -> (Option<Token<'a>>, usize) {
         self.diagnostics.push(diagnostic!(
             at,
-            "Texts in three quotes are not known here. Begin each line of a comment with `#`.",
+            "Triple-quoted strings are not supported. Start each line of a comment with `#`.",
             "这里没有三引号字符串。请让注释的每一行都以 `#` 开头。"
         ));
         let begin = start + quotes.len();

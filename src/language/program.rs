@@ -118,7 +118,7 @@ pub fn compile(source: &str) -> Result<Arc<Program>, Vec<Diagnostic>> {
     if source.len() > MAX_SOURCE_BYTES {
         return Err(vec![diagnostic!(
             SourceLocation { line: 1, column: 1 },
-            "This program is too long: 64 KB are read at most.",
+            "This program is too long: the limit is 64 KB.",
             "这个程序太长了：最多 64 KB。"
         )]);
     }

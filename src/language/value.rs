@@ -163,7 +163,7 @@ impl Value {
             Self::None => phrase!("None", "None"),
             Self::Bool(_) => phrase!("True or False", "True 或 False"),
             Self::Int(_) => phrase!("a number", "数"),
-            Self::Text(_) => phrase!("a text", "字符串"),
+            Self::Text(_) => phrase!("a string", "字符串"),
             Self::Tuple(_) => phrase!("a tuple", "元组"),
             Self::List(_) => phrase!("a list", "列表"),
             Self::Set(_) => phrase!("a set", "集合"),

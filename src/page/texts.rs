@@ -31,7 +31,7 @@ pub fn language(name: &str) -> Option<Language> {
 pub const GALLERY: Phrase = phrase!("Gallery", "示例");
 pub const LESSONS: Phrase = phrase!("Lessons", "课程");
 pub const EXERCISES: Phrase = phrase!("Exercises", "练习");
-pub const SETUP: Phrase = phrase!("Set up", "设置");
+pub const SETUP: Phrase = phrase!("Settings", "设置");
 pub const SHARE: Phrase = phrase!("Share", "分享");
 pub const HELP: Phrase = phrase!("Help", "帮助");
 pub const CLOSE: Phrase = phrase!("Close", "关闭");
@@ -54,9 +54,9 @@ pub const PROGRAM: Phrase = phrase!("Program", "程序");
 pub const REPLICATED_LOG: Phrase = phrase!("Log", "日志");
 pub const QUESTION: Phrase = phrase!("Question", "问题");
 pub const ANSWER_FIRST: Phrase =
-    phrase!("Answer the question first: then the run goes on.", "请先回答问题，然后运行才会继续。");
+    phrase!("Answer the question first to continue the run.", "请先回答问题，然后运行才会继续。");
 pub const YOUR_TURN: Phrase = phrase!("Your turn", "轮到你了");
-pub const EXPLORE: Phrase = phrase!("Break it from here", "让计算机找反例");
+pub const EXPLORE: Phrase = phrase!("Find a counterexample", "寻找反例");
 pub const UNTIL: Phrase = phrase!("Run until", "运行到");
 pub const TIMELINE: Phrase = phrase!("Timeline", "时间轴");
 
@@ -72,7 +72,7 @@ pub const SPEED: Phrase = phrase!("Speed", "速度");
 pub const BRANCHES: Phrase = phrase!("Branches", "分支");
 pub const BRANCHES_ABOUT: Phrase = phrase!(
     "When you change an earlier step, what followed it is kept as a branch.",
-    "在较早的一步动手时，原来的后续会保留为一个分支。"
+    "修改较早的一步时，原来的后续会保留为一个分支。"
 );
 pub const CONDITION_NEVER_MET: Phrase =
     phrase!("The run ended before this happened.", "直到运行结束，它也没有发生。");
@@ -84,8 +84,8 @@ pub const AXIS: Phrase = phrase!("Axis", "横轴");
 
 pub const NO_SELECTION: Phrase =
     phrase!("Choose a process or a message on the stage.", "在图中选择一个进程或一条消息。");
-pub const IN_FLIGHT: Phrase = phrase!("Messages in flight", "途中的消息");
-pub const NONE_IN_FLIGHT: Phrase = phrase!("No messages in flight.", "途中没有消息。");
+pub const IN_FLIGHT: Phrase = phrase!("Messages in flight", "在途消息");
+pub const NONE_IN_FLIGHT: Phrase = phrase!("No messages in flight.", "没有在途消息。");
 pub const STATE: Phrase = phrase!("Memory", "内存");
 pub const STABLE: Phrase = phrase!("Disk", "磁盘");
 pub const NOTHING_THERE: Phrase = phrase!("nothing", "空");
@@ -124,13 +124,13 @@ pub const HELP_KEYS: Phrase = phrase!("Keys", "按键");
 pub const HELP_LEGEND: Phrase = phrase!("Legend", "图例");
 pub const HELP_ABOUT: Phrase = phrase!(
     "Drag a process, or select a process or a message and tamper with it. Watch which properties still hold.",
-    "拖动进程，或者选中进程、消息对它动手，看看哪些性质还成立。"
+    "拖动进程，或者选中进程、消息进行干预，看看哪些性质还成立。"
 );
 pub const KEY_SPACE: Phrase = phrase!("Space", "空格");
 pub const LEGEND_UP: Phrase = phrase!("up", "正常");
 pub const LEGEND_PAUSED: Phrase = phrase!("paused", "暂停");
 pub const LEGEND_CRASHED: Phrase = phrase!("crashed", "崩溃");
-pub const LEGEND_STOPPED: Phrase = phrase!("crashed for good", "永久停止");
+pub const LEGEND_STOPPED: Phrase = phrase!("crashed permanently", "永久崩溃");
 
 /// Formats the position in a run. At the latest step the total is omitted, because more steps may
 /// follow.
@@ -159,7 +159,7 @@ pub fn unlisted(language: Language, view: &RunView) -> Option<String> {
         say!(
             language,
             "{shown} of {all} messages in flight are shown.",
-            "途中共有 {all} 条消息，仅显示其中 {shown} 条。"
+            "共有 {all} 条在途消息，仅显示其中 {shown} 条。"
         )
     })
 }

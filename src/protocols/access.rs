@@ -84,8 +84,8 @@ pub fn parse(forms: &[InputSpec], text: &str) -> Result<Input, InputError> {
 /// Describes a request to `p`.
 pub fn describe_input(p: ProcessId, input: Input, language: Language) -> String {
     match input {
-        Input::Read(of) => say!(language, "{p} is to read{of}", "要求 {p} 读取{of}"),
-        Input::Write(of) => say!(language, "{p} is to write{of}", "要求 {p} 写入{of}"),
+        Input::Read(of) => say!(language, "{p} is asked to read{of}", "要求 {p} 读取{of}"),
+        Input::Write(of) => say!(language, "{p} is asked to write{of}", "要求 {p} 写入{of}"),
     }
 }
 
@@ -107,10 +107,10 @@ impl Output {
     pub fn describe(self, language: Language) -> String {
         let Self(of, moment) = self;
         match moment {
-            ReadWriteEvent::InvokeRead => say!(language, "begins to read{of}", "开始读取{of}"),
+            ReadWriteEvent::InvokeRead => say!(language, "starts reading{of}", "开始读取{of}"),
             ReadWriteEvent::InvokeWrite(value) => {
                 let value = of.format_value(":=", value);
-                say!(language, "begins to write {value}", "开始写入 {value}")
+                say!(language, "starts writing {value}", "开始写入 {value}")
             }
             ReadWriteEvent::ReadReturned(value) => {
                 let value = of.format_value("=", value);

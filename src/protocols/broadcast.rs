@@ -73,8 +73,8 @@ pub trait AtomicBroadcast: Process {
 
 /// The explanation for a server that cannot make progress because no quorum is left.
 pub const NO_QUORUM: Phrase = phrase!(
-    "a majority of all servers has to take part, and too few are left",
-    "需要所有服务器中的多数参与，而剩下的太少"
+    "a quorum needs a majority of all servers, and too few are left",
+    "需要多数派的服务器参与，而剩下的太少"
 );
 
 /// Returns the monitors for validity, agreement and integrity. They require servers with clients.
@@ -163,7 +163,7 @@ where
     ) -> (String, Vec<u32>) {
         let description = say!(
             language,
-            "{p} applied one entry at index {index} (step {then}), and {q} another (step {step}).",
+            "{p} (step {then}) and {q} (step {step}) applied different entries at index {index}.",
             "在索引 {index} 处，{p} 执行了一个条目（第 {then} 步），{q} 执行的却是另一个（第 {step} 步）。"
         );
         (description, vec![*then, *step])
@@ -277,7 +277,7 @@ impl<P: AtomicBroadcast> Monitor<P> for Agreement {
             ),
             VerdictStatus::Holds => say!(
                 language,
-                "All have executed everything up to entry {most}.",
+                "Every server has executed all entries up to {most}.",
                 "所有服务器都已执行到条目 {most}。"
             ),
             VerdictStatus::Impossible if self.is_lost => say!(
@@ -292,12 +292,12 @@ impl<P: AtomicBroadcast> Monitor<P> for Agreement {
             }
             _ if engine.ids().all(|p| executed(engine.state_of(p)) < most) => say!(
                 language,
-                "{first} executed entry {most} at step {step}, but no running server is that far now. Still to execute it: {who}.",
+                "{first} executed entry {most} at step {step}, but no running server has reached it now. Still pending at {who}.",
                 "{first} 在第 {step} 步执行了条目 {most}，但目前没有运行中的服务器执行到这里。还要执行它的有：{who}。"
             ),
             _ => say!(
                 language,
-                "Some have executed everything up to entry {most}; not yet {who}.",
+                "Some servers have executed all entries up to {most}; not yet {who}.",
                 "有服务器已执行到条目 {most}，而 {who} 还没有。"
             ),
         };
@@ -367,12 +367,12 @@ impl<P: AtomicBroadcast> Invariant<P> for Integrity {
         let description = match was_asked {
             true => say!(
                 language,
-                "At step {step} operation {number} of {client} took effect at {p} once more.",
+                "At step {step}, operation {number} of {client} took effect again at {p}.",
                 "第 {step} 步时，{client} 的操作 {number} 在 {p} 上又生效了一次。"
             ),
             false => say!(
                 language,
-                "At step {step} {p} executed an operation that {client} had not asked for.",
+                "At step {step}, {p} executed an operation that {client} never requested.",
                 "第 {step} 步时，{p} 执行了 {client} 从未请求过的操作。"
             ),
         };

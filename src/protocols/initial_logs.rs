@@ -25,8 +25,8 @@ pub fn parse(text: &str) -> Result<(String, Vec<Vec<u32>>), TextError> {
         return Err(TextError::rule(|language| {
             say!(
                 language,
-                "at most {MAX_PROCESSES} logs can be given",
-                "最多只能给定 {MAX_PROCESSES} 份日志"
+                "at most {MAX_PROCESSES} initial logs are allowed",
+                "初始日志最多 {MAX_PROCESSES} 份"
             )
         }));
     }
@@ -99,8 +99,8 @@ pub fn extra_logs_warning(logs: &[Vec<u32>], n: u32, language: Language) -> Opti
     (count > n as usize).then(|| {
         say!(
             language,
-            "{count} logs are given, but the number of servers is {n}: the logs from p{n} on are left out. Set the number of processes to {count} (n={count}) to use all.",
-            "给定了 {count} 份日志，但只有 {n} 台服务器：从 p{n} 起的日志被略去。把进程数设为 {count}（n={count}）即可全部使用。"
+            "There are {count} initial logs, but the number of servers is {n}: the logs from p{n} on are ignored. Set the number of processes to {count} (n={count}) to use them all.",
+            "有 {count} 份初始日志，但只有 {n} 台服务器：从 p{n} 起的日志被忽略。把进程数设为 {count}（n={count}）即可全部使用。"
         )
     })
 }

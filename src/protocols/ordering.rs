@@ -147,7 +147,7 @@ impl Reason {
     pub fn describe(self, busy: Phrase, language: Language) -> String {
         let text = match self {
             Self::Busy => busy,
-            Self::Duplicate => phrase!("it has this message already", "这条消息已经收到过"),
+            Self::Duplicate => phrase!("the message is a duplicate", "这条消息已经收到过"),
             Self::LostState => LOST_STATE,
         };
         text.say(language).to_owned()
@@ -155,8 +155,8 @@ impl Reason {
 }
 
 pub const LOST_STATE: Phrase = phrase!(
-    "it crashed and forgot everything, and the paper knows no way back",
-    "它崩溃后忘记了一切，而论文没有给出恢复的办法"
+    "it crashed and lost its state, and the paper defines no recovery",
+    "它崩溃后丢失了状态，而论文没有给出恢复的办法"
 );
 
 /// The largest system in which lost messages are detected at every step. Detection scans all
@@ -223,13 +223,13 @@ pub fn blocked_reason<P: FifoProcess>(
     }
     if is_gone {
         return Some(phrase!(
-            "it needs to hear from everybody, and somebody is gone",
-            "它要等所有进程的消息，而有进程已经不在了"
+            "it needs to hear from every process, and one has crashed",
+            "它要等所有进程的消息，而有进程已经崩溃"
         ));
     }
     let is_lost = mine.is_fifo && theirs.sent[p.0 as usize] > mine.received[q.0 as usize];
     is_lost.then_some(phrase!(
-        "a message to it was lost, and nobody sends it again",
-        "发给它的一条消息丢了，没有进程会重发"
+        "a message to it was lost and is never retransmitted",
+        "发给它的一条消息丢失了，而且不会重传"
     ))
 }

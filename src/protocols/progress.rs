@@ -84,7 +84,7 @@ impl<P: LogReplica> Monitor<P> for Progress {
     }
 
     fn title(&self) -> Phrase {
-        phrase!("progress", "进展")
+        phrase!("liveness", "活性")
     }
 
     fn on_state(&mut self, _: u32, p: ProcessId, state: LocalState<'_, P>) {
@@ -116,7 +116,7 @@ impl<P: LogReplica> Monitor<P> for Progress {
         let who = list(language, waiting.iter());
         let why = match status {
             VerdictStatus::Holds if target == 0 => {
-                say!(language, "No member is left to wait.", "已没有成员在等待。")
+                say!(language, "No remaining member is waiting.", "已没有成员在等待。")
             }
             VerdictStatus::Holds => say!(
                 language,
@@ -130,10 +130,10 @@ impl<P: LogReplica> Monitor<P> for Progress {
             }
             _ if all.is_quiescent() => say!(
                 language,
-                "Not yet at {who}, and nothing more happens by itself.",
-                "{who} 还在等，而且不会再自动发生什么。"
+                "Still pending at {who}, and no more events are scheduled.",
+                "{who} 还在等，而且已没有待发生的事件。"
             ),
-            _ => say!(language, "Not yet at {who}.", "{who} 还在等。"),
+            _ => say!(language, "Still pending at {who}.", "{who} 还在等。"),
         };
         PropertyVerdict { status, why, witness: Vec::new() }
     }

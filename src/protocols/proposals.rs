@@ -10,9 +10,9 @@ use bivalent_wire::words::Phrase;
 pub type Proposal = fn(ProcessId) -> u32;
 
 pub const DISTINCT: EnumOption<Proposal> =
-    (|p| p.0 + 1, "distinct", phrase!("each its own", "各不相同"));
+    (|p| p.0 + 1, "distinct", phrase!("all different", "各不相同"));
 pub const MIXED: EnumOption<Proposal> =
-    (|p| p.0 % 2, "mixed", phrase!("0 and 1 in turn", "0 和 1 交替"));
+    (|p| p.0 % 2, "mixed", phrase!("alternating 0, 1", "0 和 1 交替"));
 pub const SAME: EnumOption<Proposal> = (|_| 1, "same", phrase!("all 1", "全部为 1"));
 
 /// Returns the `values` parameter, which selects the proposed values.

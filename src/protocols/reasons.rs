@@ -10,17 +10,17 @@ pub fn already_decided(value: Value, language: Language) -> String {
 }
 
 pub fn round_is_over(round: u32, language: Language) -> String {
-    say!(language, "round {round} is over for it", "第 {round} 轮对它来说已经结束")
+    say!(language, "it has finished round {round}", "它已结束第 {round} 轮")
 }
 
 pub fn already_received(p: ProcessId, language: Language) -> String {
-    say!(language, "it has already heard this from {p}", "它已从 {p} 听到过这句话")
+    say!(language, "it has already received this from {p}", "它已收到过 {p} 的这条消息")
 }
 
 pub fn operation_pending(language: Language) -> String {
-    say!(language, "it is at another operation", "它正在进行另一个操作")
+    say!(language, "another operation is in progress", "它正在进行另一个操作")
 }
 
 pub fn stale_reply(language: Language) -> String {
-    say!(language, "it does not need this answer any more", "它已不需要这个应答")
+    say!(language, "it no longer needs this reply", "它已不需要这个应答")
 }

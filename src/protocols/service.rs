@@ -112,9 +112,11 @@ impl ServerOutput {
     pub fn describe(&self, language: Language) -> Option<String> {
         Some(match self {
             Self::Corrected => return None,
-            Self::BecameLeader(term) => say!(language, "leads term {term}", "领导任期 {term}"),
+            Self::BecameLeader(term) => {
+                say!(language, "becomes leader of term {term}", "成为任期 {term} 的领导者")
+            }
             Self::Applied(index, _) => {
-                say!(language, "applies its log up to entry {index}", "把日志执行到条目 {index}")
+                say!(language, "applies its log up to index {index}", "把日志执行到索引 {index}")
             }
             Self::Client(output) => {
                 let description = output.describe(language);
@@ -247,14 +249,14 @@ pub trait ClientHost: Process {
 /// The input that submits a command directly to the leader, for runs without clients.
 pub const COMMAND: InputSpec = InputSpec {
     name: "command",
-    title: phrase!("give it a command", "给它一条命令"),
+    title: phrase!("submit a command", "发送一条命令"),
     number: Some(phrase!("command", "命令")),
     high: 999,
     is_process: false,
 };
 
 pub fn describe_command(p: ProcessId, value: Value, language: Language) -> String {
-    say!(language, "{p} is given the command {value}", "给 {p} 命令 {value}")
+    say!(language, "{p} receives command {value}", "{p} 收到命令 {value}")
 }
 
 /// Describes a request as a log entry.
@@ -283,9 +285,9 @@ pub fn describe_reply(number: u32, value: Value, language: Language) -> String {
 /// Explains why a server that is not the leader rejects a command.
 pub fn describe_not_leader(leader: Option<ProcessId>, language: Language) -> String {
     match leader {
-        Some(p) => say!(language, "it does not lead, {p} does", "它不是领导者，{p} 才是"),
+        Some(p) => say!(language, "it is not the leader, {p} is", "它不是领导者，{p} 才是"),
         None => {
-            say!(language, "it does not lead, and knows no leader", "它不是领导者，也不知道谁是")
+            say!(language, "it is not the leader and knows of none", "它不是领导者，也不知道谁是")
         }
     }
 }
@@ -293,8 +295,8 @@ pub fn describe_not_leader(leader: Option<ProcessId>, language: Language) -> Str
 /// Describes the redirect from a server that is not the leader.
 pub fn describe_redirect(leader: Option<ProcessId>, language: Language) -> String {
     match leader {
-        Some(leader) => say!(language, "ask {leader}", "去问 {leader}"),
-        None => say!(language, "knows no leader", "不知道谁是领导者"),
+        Some(leader) => say!(language, "try {leader}", "请联系 {leader}"),
+        None => say!(language, "leader unknown", "领导者未知"),
     }
 }
 
@@ -303,13 +305,15 @@ impl ClientIgnoreReason {
         match self {
             Self::NoClients => say!(language, "there are no clients", "没有客户端"),
             Self::Busy => {
-                say!(language, "its client is at another operation", "它的客户端正在进行另一个操作")
+                say!(
+                    language,
+                    "its client is busy with another operation",
+                    "它的客户端正在进行另一个操作"
+                )
             }
-            Self::StaleReply => say!(
-                language,
-                "the client does not need this answer any more",
-                "客户端已不需要这个应答"
-            ),
+            Self::StaleReply => {
+                say!(language, "the client no longer needs this reply", "客户端已不需要这个应答")
+            }
         }
     }
 }

@@ -17,7 +17,7 @@ impl LocalizedError for LinkError {
                 )
             }
             LinkError::History => format!(
-                "`{}` 是操作历史，不是运行：请在网页中打开它的链接，或用 `bivalent check` 判断文件",
+                "`{}` 是操作历史，不是运行：请在网页中打开它的链接，或用 `bivalent check` 检查文件",
                 lab::NAME
             ),
             LinkError::Protocol { name } => {

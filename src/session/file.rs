@@ -64,11 +64,11 @@ pub enum RunFileError {
     Empty,
     /// The file is not valid JSON, or is truncated.
     #[error(
-        "this is not a JSON file: something is wrong at line {line}, column {column}; it may have been cut off or changed"
+        "this is not a JSON file: syntax error at line {line}, column {column}; it may have been truncated or changed"
     )]
     NotJson { line: usize, column: usize },
     /// The file is JSON but not an exported run.
-    #[error("this is no run of Bivalent: `\"format\": \"{FORMAT}\"` is missing")]
+    #[error("this is not a Bivalent run: `\"format\": \"{FORMAT}\"` is missing")]
     NotARun,
     /// The file has an unsupported format version.
     #[error("this file has version {0}; this page reads version {VERSION}: reload the page")]

@@ -74,7 +74,7 @@ pub enum LinkError {
     Overlay { name: &'static str },
     /// The link opens a history of operations, but a run is needed.
     #[error(
-        "`{}` is a history of operations, not a run, and has no steps: the page and `bivalent run` open its links, and `bivalent check` judges files",
+        "`{}` is a history of operations, not a run, and has no steps: the page and `bivalent run` open its links, and `bivalent check` checks files",
         lab::NAME
     )]
     History,

@@ -22,10 +22,10 @@ const MAX_BRANCHES: usize = 500;
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SavedTreeError {
     /// The line with this number is malformed.
-    #[error("what was kept of this run cannot be read (line {0})")]
+    #[error("the saved run cannot be read (line {0})")]
     Form(usize),
     /// A branch's link cannot be parsed.
-    #[error("what was kept of this run cannot be read (line {line}): {error}")]
+    #[error("the saved run cannot be read (line {line}): {error}")]
     Link {
         line: usize,
         /// The error in the link.

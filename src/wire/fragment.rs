@@ -20,12 +20,12 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 /// The warning shown when only part of a link could be read. The command line reports the exact
 /// error instead.
 pub const PARTIAL_LINK_WARNING: Phrase = phrase!(
-    "Part of this link could not be read; a chat program may have cut it off. The rest is shown.",
+    "Part of this link could not be read; a chat app may have truncated it. The rest is shown.",
     "链接有一部分无法读取，可能被聊天软件截断了。这里显示的是其余部分。"
 );
 /// The warning shown for a link that a newer version created.
 pub const NEWER_VERSION_WARNING: Phrase = phrase!(
-    "This link was made by a newer version. What this version understands of it is shown.",
+    "This link was made by a newer version. Only the parts that this version supports are shown.",
     "这个链接由更新的版本生成。这里显示的是当前版本能读懂的部分。"
 );
 
@@ -56,16 +56,16 @@ pub struct LinkFragment {
 pub enum FragmentError {
     #[error("this is not a link: expected #v1/PROTOCOL?..., as in #v1/paxos?n=5")]
     NotALink,
-    #[error("the link is too long: at most {MAX_LENGTH} characters, also when it is unpacked")]
+    #[error("the link is too long: at most {MAX_LENGTH} characters, even when unpacked")]
     TooLong,
     /// The link has a format version that this build does not know.
     #[error(
         "this link has version `{0}`; this page reads v1: reload it, or open the link where it was made"
     )]
     Version(String),
-    #[error("the packed link is damaged: it was cut off or changed on its way")]
+    #[error("the packed link is damaged: it was truncated or changed in transit")]
     Damaged,
-    #[error("its end is missing, perhaps cut off by a chat program")]
+    #[error("its end is missing, perhaps truncated by a chat app")]
     CutOff,
     #[error("`name`: expected letters, digits and hyphens, at most {MAX_NAME}")]
     Name,

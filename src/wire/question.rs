@@ -114,7 +114,7 @@ pub struct TaskRestrictions {
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error(
-    "The question in this link cannot be read, perhaps because a chat program cut it off. The run is shown without it."
+    "The question in this link cannot be read, perhaps because a chat app truncated it. The run is shown without it."
 )]
 pub struct QuestionError;
 

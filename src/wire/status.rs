@@ -108,7 +108,7 @@ impl ProcessStatus {
             Self::Up => phrase!("up", "正常"),
             Self::Paused => phrase!("paused", "已暂停"),
             Self::Crashed => phrase!("crashed", "已崩溃"),
-            Self::Stopped => phrase!("crashed for good", "已永久停止"),
+            Self::Stopped => phrase!("crashed permanently", "已永久停止"),
         }
     }
 }
@@ -152,23 +152,23 @@ impl FailureModel {
     pub const fn title(self) -> Phrase {
         match self {
             Self::Any => {
-                phrase!("Byzantine: all that can be done to it here", "拜占庭：这里能对它做的一切")
+                phrase!("Byzantine: any fault that is available here", "拜占庭：这里支持的任何故障")
             }
             Self::Amnesia => phrase!(
                 "crash-recovery with amnesia: its disk may be lost",
-                "带遗忘的崩溃恢复：磁盘数据可能全丢"
+                "崩溃-恢复（健忘）：磁盘数据可能全丢"
             ),
             Self::Recovery => {
                 phrase!(
-                    "crash-recovery: it comes back with its disk",
-                    "崩溃恢复：重启后磁盘数据还在"
+                    "crash-recovery: it restarts with its disk",
+                    "崩溃-恢复：重启后磁盘数据还在"
                 )
             }
             Self::Omission => phrase!(
                 "omission: its messages may be lost, and it may stop",
                 "遗漏：它收发的消息可能丢失，也可能停止"
             ),
-            Self::Stop => phrase!("crash-stop: it may stop", "崩溃-停止：它可能停止，不再恢复"),
+            Self::Stop => phrase!("crash-stop: it may stop", "崩溃-停止：它可能停止，不再重启"),
             Self::Correct => phrase!("correct: it never fails", "正确：它从不出错"),
         }
     }

@@ -62,7 +62,7 @@ pub fn figures(arguments: &Arguments, language: Language) -> CommandResult {
         let known = known.collect::<Vec<_>>().join(", ");
         return Err(say!(
             language,
-            "no figure's name begins with `{prefix}`; there are: {known}",
+            "no figure name starts with `{prefix}`; available: {known}",
             "没有以 `{prefix}` 开头的图；现有：{known}",
         )
         .into());
@@ -112,7 +112,7 @@ fn as_text(figure: &PaperFigure, table: &ResultTable, language: Language) -> Str
     let setup = figure.setup.say(language);
     let legend = say!(
         language,
-        "measured (the source's, held to a tolerance) [the source's, not held]",
+        "measured (source value, checked within a tolerance) [source value, not checked]",
         "测量值（来源值，须在容差内）[来源值，仅供对照]"
     );
     let head = format!("{}: {title}\n  {}\n  {setup}\n  {legend}\n", figure.name, figure.source);

@@ -47,7 +47,7 @@ pub fn flag_duplicates(marks: &mut [GradedSubmission], language: Language) {
             let bounds = mark.why.take().map(|it| it + language.gap()).unwrap_or_default();
             let remark = say!(
                 language,
-                "The very link of line {first}, signature included.",
+                "Identical to the link in line {first}, including the signature.",
                 "与行 {first} 的链接完全相同，署名也一样。"
             );
             mark.why = Some(bounds + &remark);

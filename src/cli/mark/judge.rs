@@ -17,22 +17,23 @@ const MAX_GRADED_STEPS: u32 = 20_000;
 const MAX_OVERLAY_BATCHES: u32 = 50;
 
 const TRUNCATED: Phrase = phrase!(
-    "The link was cut off or changed: ask for it again, as a file or by a channel that leaves long links whole.",
+    "The link was truncated or modified: ask for it again, as a file or through a channel that preserves long links.",
     "链接被截断或改动过：请让对方重新发送，可用文件，或用不会截断长链接的方式。"
 );
 const NO_QUESTION: Phrase = phrase!(
-    "This is a run without a task. Its end may be missing, or the address was copied instead of the solution.",
+    "This is a run without a task. The link may be truncated, or the page's URL was copied instead of the solution.",
     "这只是一次运行，没有题目。可能链接末尾丢失，也可能复制的是地址栏，而不是解答。"
 );
 const ONLY_TASK: Phrase = phrase!(
-    "This is the task, not a solution. The solution is what “Copy my solution” gives once it is done.",
+    "This is the task, not a solution. Solve it, then click “Copy my solution”.",
     "这是题目本身，不是解答。完成后点“复制我的解答”，得到的才是解答。"
 );
 const TOO_LONG: Phrase = phrase!(
-    "The run is longer than what is judged: 20,000 steps.",
+    "The run exceeds the grading limit of 20,000 steps.",
     "这次运行超过了可评判的长度：20000 步。"
 );
-const NOT_MET: Phrase = phrase!("The run ends before it is done.", "运行结束时任务尚未完成。");
+const NOT_MET: Phrase =
+    phrase!("The run ends before the task is solved.", "运行结束时任务尚未完成。");
 
 /// The outcome of grading a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -188,7 +189,7 @@ pub fn describe_foreign_signature(line: Option<&str>, signed: &str, language: La
     match line {
         Some(line) => say!(
             language,
-            "Somebody else's solution: signed {signed}, who stands in line {line}.",
+            "Another student's solution: signed {signed}, who is listed in line {line}.",
             "这是别人的解答：署名 {signed}，此人所在的行是 {line}。"
         ),
         None => say!(

@@ -141,7 +141,7 @@ pub fn mark(arguments: &Arguments, language: Language) -> CommandResult {
         if !read.is_empty() && entries.all(|entry| entry.links.is_empty()) {
             empty.push(say!(
                 language,
-                "{name}: no link of a solution is in it; one begins with #v1/ or with the address of the page",
+                "{name}: no solution link found; a link starts with #v1/ or with the page's URL",
                 "{name}：其中没有解答的链接；链接以 #v1/ 或页面地址开头"
             ));
         }
@@ -184,7 +184,7 @@ fn read(
         let column = clip(column.unwrap_or_default());
         say!(
             language,
-            "{name} has no column `{column}`; there are: {titles}",
+            "{name} has no column `{column}`; available: {titles}",
             "{name} 中没有名为 `{column}` 的列；现有：{titles}"
         )
     };
@@ -217,7 +217,7 @@ fn bytes(file: &Path) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     source.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes)?;
     match bytes.len() as u64 > MAX_FILE_BYTES {
-        true => Err(io::Error::other("it is longer than 256 MiB")),
+        true => Err(io::Error::other("the file is larger than 256 MiB")),
         false => Ok(bytes),
     }
 }
@@ -252,7 +252,7 @@ fn assigned_tasks(
     links.iter().map(read).collect::<Option<Vec<_>>>().ok_or_else(|| {
         say!(
             language,
-            "--task: this link sets no task, or was cut off",
+            "--task: this link contains no task, or is truncated",
             "--task：这个链接没有布置任务，或者被截断了"
         )
     })
@@ -347,7 +347,7 @@ fn grade_rows(
                 mark.result = Grade::Unread;
                 mark.why = Some(say!(
                     language,
-                    "A solution of another task: {text}",
+                    "A solution to another task: {text}",
                     "这是另一道题的解答：{text}"
                 ));
             }
@@ -374,9 +374,9 @@ fn grade_rows(
     marks
 }
 
-const NO_SUBMISSION: Phrase = phrase!("Nothing was handed in.", "没有提交。");
+const NO_SUBMISSION: Phrase = phrase!("Nothing was submitted.", "没有提交。");
 const NO_LINK: Phrase = phrase!(
-    "There is text, but no link of a solution in it; a link contains #v1/.",
+    "The text contains no solution link; a link contains #v1/.",
     "有文字，但其中没有解答的链接；链接中应含有 #v1/。"
 );
 

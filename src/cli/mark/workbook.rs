@@ -54,13 +54,13 @@ impl WorkbookError {
                 let format = format.say(language);
                 say!(
                     language,
-                    "this is {format}, which is not read; save the table as .xlsx or CSV",
+                    "this is {format}, which is not supported; save the table as .xlsx or CSV",
                     "这是 {format}，无法读取；请将表格另存为 .xlsx 或 CSV"
                 )
             }
             Self::Archive => say!(
                 language,
-                "this is a ZIP archive; unpack it and name the files in it",
+                "this is a ZIP archive; extract it and pass the files it contains",
                 "这是 ZIP 压缩包；请解压后指定其中的文件"
             ),
             Self::Encrypted => say!(

@@ -93,7 +93,7 @@ pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
     let rate = (done + heard) as f64 / took.max(0.001);
     let notices = vec![say!(
         language,
-        "{done} tasks done, events heard {heard} times, in {took:.1} s; {rate:.0} events a second",
+        "{done} tasks done, events received {heard} times, in {took:.1} s; {rate:.0} events per second",
         "共处理 {done} 项，节点获知事件 {heard} 次，用时 {took:.1} 秒；每秒 {rate:.0} 个事件"
     )];
     let mut outcome = measurements.report(&arguments.format, language, notices)?;

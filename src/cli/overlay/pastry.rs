@@ -119,7 +119,7 @@ pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
     let times = seconds.iter().map(|it| format!("{it:.1}")).collect::<Vec<_>>().join(" + ");
     let notices = vec![say!(
         language,
-        "in {times} s (tables, then the rest); {rate:.0} events a second",
+        "in {times} s (tables, then the rest); {rate:.0} events per second",
         "用时 {times} 秒（建表与其后）；每秒 {rate:.0} 个事件"
     )];
     let mut report = measurements.report(&arguments.format, language, notices)?;

@@ -400,11 +400,11 @@ fn outline(all: &[Point], group: &[u32], points: &[Point], near: f64) -> String 
 fn region_label(view: &RunView, language: Language, group: &[u32]) -> String {
     if group.len() > MAX_NAMED_MEMBERS {
         let count = group.len();
-        return say!(language, "{count} together", "{count} 个进程自成一组");
+        return say!(language, "partition of {count}", "分区：{count} 个进程");
     }
     let who = list(language, group.iter().map(|id| view.name(*id)));
     match group.len() {
-        1 => say!(language, "{who} alone", "{who} 独自一组"),
-        _ => say!(language, "{who} together", "{who} 自成一组"),
+        1 => say!(language, "{who} isolated", "{who} 被隔离"),
+        _ => say!(language, "partition: {who}", "分区：{who}"),
     }
 }

@@ -542,7 +542,7 @@ fn clock_at(process: &ProcessView, frame: &StageViewport, is_above: bool, nth: u
 }
 
 fn fire_now(language: Language, title: &str, name: &str) -> String {
-    say!(language, "{name}: {title}. Press to fire it now.", "{name}：{title}。按下可立即触发。")
+    say!(language, "{name}: {title}. Click to fire it now.", "{name}：{title}。点击可立即触发。")
 }
 
 #[cfg(test)]

@@ -11,7 +11,7 @@ use bivalent_wire::ProcessView;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{phrase, say};
 
-const LOSSY: Phrase = phrase!("loses messages", "会丢消息");
+const LOSSY: Phrase = phrase!("lossy", "会丢消息");
 const SLOW: Phrase = phrase!("slow", "慢");
 const CUT: Phrase = phrase!("cut", "已切断");
 

@@ -131,9 +131,9 @@ impl DependabilityMonitor {
         let effect = match (self.error, self.repaired) {
             // It is unknown which of several flipped bits was the cause.
             (Some(_), _) if self.faults > 1 => {
-                say!(language, " Such flips made the state wrong.", "这样的翻转使状态出错。")
+                say!(language, " Such flips corrupted the state.", "这样的翻转使状态出错。")
             }
-            (Some(_), _) => say!(language, " It made the state wrong.", "它使状态出错。"),
+            (Some(_), _) => say!(language, " It corrupted the state.", "它使状态出错。"),
             (None, 0) => {
                 say!(language, " So far it has had no effect.", "到目前为止没有产生影响。")
             }
@@ -151,7 +151,7 @@ impl DependabilityMonitor {
         match self.error {
             None => say!(
                 language,
-                "Every process has the balance that the deposits add up to.",
+                "Every process's balance equals the sum of the deposits.",
                 "每个进程的余额都与存款总额一致。"
             ),
             Some(WrongBalance { step, process, actual: Some(is), expected }) => say!(
@@ -161,8 +161,8 @@ impl DependabilityMonitor {
             ),
             Some(WrongBalance { step, process, actual: None, .. }) => say!(
                 language,
-                "At step {step} {process} can no longer read its balance: an error that it knows of.",
-                "第 {step} 步，{process} 读不出自己的余额：这是错误（error），但它自己知道。"
+                "At step {step} {process} can no longer read its balance: a detected error.",
+                "第 {step} 步，{process} 读不出自己的余额：这是已检测到的错误（error）。"
             ),
         }
     }
@@ -171,14 +171,14 @@ impl DependabilityMonitor {
         let Some((from, WrongBalance { step, process, actual, expected })) = self.failure else {
             return say!(
                 language,
-                "No process has told another a wrong balance.",
+                "No process has sent another a wrong balance.",
                 "没有进程把错误的余额告诉别的进程。"
             );
         };
         let actual = actual.unwrap_or_default();
         say!(
             language,
-            "At step {step} {from} has told {process} {actual} instead of {expected}: a failure. For {process} it is a fault that comes from outside.",
+            "At step {step} {from} sent {process} {actual} instead of {expected}: a failure. For {process} it is an external fault.",
             "第 {step} 步，{from} 告诉 {process} 的是 {actual}，而应为 {expected}：这是失效（failure）。对 {process} 来说，它就是来自外部的故障。"
         )
     }
@@ -199,9 +199,9 @@ impl<P: ReplicatedBalance> Monitor<P> for DependabilityMonitor {
 
     fn title(&self) -> Phrase {
         match self.stage {
-            FaultStage::Fault => phrase!("sound memory", "内存完好"),
-            FaultStage::Error => phrase!("sound state", "状态正确"),
-            FaultStage::Failure => phrase!("sound messages", "消息正确"),
+            FaultStage::Fault => phrase!("no fault", "无故障"),
+            FaultStage::Error => phrase!("no error", "无错误"),
+            FaultStage::Failure => phrase!("no failure", "无失效"),
         }
     }
 

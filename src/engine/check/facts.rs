@@ -14,7 +14,7 @@ use std::hash::Hash;
 use std::marker::PhantomData;
 
 /// The verdict on an invariant that was never violated.
-const NEVER_VIOLATED: Phrase = phrase!("It has held in every step.", "到目前为止，每一步都成立。");
+const NEVER_VIOLATED: Phrase = phrase!("It has held at every step.", "到目前为止，每一步都成立。");
 
 /// A function that extracts a fact from the state of a process.
 type Fact<P, F> = fn(LocalState<'_, P>) -> F;
@@ -86,8 +86,8 @@ impl<P: Process, F: Clone + Default + Hash + Send + Sync + 'static> Monitor<P> f
                 let who = list(language, who.iter());
                 let why = say!(
                     language,
-                    "Broken at step {step}, by {who}.",
-                    "在第 {step} 步被破坏，涉及 {who}。"
+                    "Violated at step {step} by {who}.",
+                    "在第 {step} 步被违反，涉及 {who}。"
                 );
                 (why, vec![step])
             }
@@ -322,14 +322,14 @@ impl<P: Process> Monitor<P> for Eventually<P> {
         let obstacles = self.obstacles(engine);
         let who = list(language, self.waiting.iter());
         let why = match (self.waiting.is_empty(), obstacles.is_empty()) {
-            (true, _) => say!(language, "Nobody waits any more.", "谁也不再等待。"),
+            (true, _) => say!(language, "No process is waiting.", "没有进程在等待。"),
             (false, false) => describe_obstacles(&obstacles, language),
             (false, true) if engine.is_quiescent() => say!(
                 language,
-                "Not yet at {who}, and nothing more happens by itself.",
-                "{who} 还在等，而且不会再自动发生什么。"
+                "Still pending at {who}, and no more events are scheduled.",
+                "{who} 仍在等待，且没有待处理的事件。"
             ),
-            (false, true) => say!(language, "Not yet at {who}.", "{who} 还在等。"),
+            (false, true) => say!(language, "Still pending at {who}.", "{who} 仍在等待。"),
         };
         PropertyVerdict { status: self.status(engine), why, witness: Vec::new() }
     }

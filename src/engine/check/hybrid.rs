@@ -213,9 +213,8 @@ impl<P: Process> Monitor<P> for BoundMonitor {
             ),
             (StampComponent::Reading, Some(Measured { step, process, value, bound })) => say!(
                 language,
-                "At step {step} the hybrid clock of {process} was {value} ms ahead of its physical clock. The bound is what \
-                 physical clocks had differed by: {bound} ms.",
-                "第 {step} 步时，{process} 的混合时钟比它的物理时钟超前 {value} 毫秒。上界是此前物理时钟之间的最大差：{bound} 毫秒。"
+                "At step {step} the hybrid clock of {process} was {value} ms ahead of its physical clock. The bound is the maximum clock skew until then: {bound} ms.",
+                "第 {step} 步时，{process} 的混合时钟比它的物理时钟超前 {value} 毫秒。上界是此前的最大时钟偏差：{bound} 毫秒。"
             ),
             (StampComponent::Counter, Some(Measured { step, process, value, bound })) => say!(
                 language,
@@ -230,8 +229,11 @@ impl<P: Process> Monitor<P> for BoundMonitor {
                 "只有不回拨时钟，才能保证这个上界。"
             );
         } else if self.worst.is_some() {
-            why +=
-                &say!(language, " No timestamp has passed its bound.", "没有哪个时间戳超过上界。");
+            why += &say!(
+                language,
+                " No timestamp has exceeded its bound.",
+                "没有哪个时间戳超过上界。"
+            );
         }
         let witness = self.worst.iter().map(|worst| worst.step).collect();
         PropertyVerdict { status: self.status(run), why, witness }

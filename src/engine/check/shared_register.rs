@@ -156,8 +156,8 @@ impl<P: RegisterProtocol> Monitor<P> for ConsistencyMonitor {
             {
                 let why = say!(
                     language,
-                    "{byzantine_client} lies, and may have written anything. So what others read says nothing.",
-                    "{byzantine_client} 在说谎，它可能写入过任何值，因此无法根据其他客户端读到的值来判断。"
+                    "{byzantine_client} is Byzantine and may have written anything, so the other clients' reads cannot be checked.",
+                    "{byzantine_client} 是拜占庭节点，可能写入过任何值，因此无法检查其他客户端读到的值。"
                 );
                 PropertyVerdict { status: VerdictStatus::Unknown, why, witness: Vec::new() }
             }
@@ -255,7 +255,7 @@ impl RegisterTermination {
             let why = obstacle.why;
             say!(
                 language,
-                "{who} can get done only by giving up, in a crash and a restart: {why}",
+                "{who} can finish only by crashing and restarting, which abandons the operation: {why}",
                 "{who} 只有崩溃并重启、放弃手头的操作，才能完成：{why}",
             )
         });
@@ -328,7 +328,7 @@ impl<P: SharedRegister> Monitor<P> for RegisterTermination {
             _ => {
                 let why = say!(
                     language,
-                    "Nobody has anything left to read or write.",
+                    "Every process has finished its reads and writes.",
                     "所有进程都已读写完毕。"
                 );
                 (why, Vec::new())

@@ -59,13 +59,13 @@ pub(super) fn lost_disks<P: Process>(
         0 => return None,
         1 => say!(
             language,
-            "{all} had lost its disk, and with it all that it knew",
-            "在此之前 {all}丢失了磁盘数据，也就忘了一切",
+            "{all} had lost its disk, and with it all its state",
+            "在此之前 {all}丢失了磁盘数据，状态全部丢失",
         ),
         _ => say!(
             language,
-            "{all} had lost their disks, and with them all that they knew",
-            "在此之前 {all}丢失了磁盘数据，也就忘了一切",
+            "{all} had lost their disks, and with them all their state",
+            "在此之前 {all}丢失了磁盘数据，状态全部丢失",
         ),
     };
     Some((told, steps))

@@ -153,15 +153,12 @@ fn describe_blockers<P: Process>(
     let text = [
         (down, phrase!("{} down", "{} 已崩溃")),
         (paused, phrase!("{} paused", "{} 已暂停")),
-        (lying, phrase!("{} turned traitor", "{} 已叛变")),
-        (unheard, phrase!("nothing from {} arrives", "收不到 {} 的消息")),
-        (held, phrase!("what {} sent is held", "{} 发来的消息被扣住")),
-        (unreached, phrase!("nothing gets to {}", "消息到不了 {}")),
-        (free.and(idle), phrase!("{} only if asked to", "{} 要有人要求才会发")),
-        (
-            free.and(spent),
-            phrase!("{} only if asked to send it again", "{} 要有人要求重发才会再发"),
-        ),
+        (lying, phrase!("{} Byzantine", "{} 是拜占庭节点")),
+        (unheard, phrase!("no messages from {} arrive", "收不到 {} 的消息")),
+        (held, phrase!("messages from {} are held", "{} 发来的消息被扣住")),
+        (unreached, phrase!("no messages reach {}", "消息到不了 {}")),
+        (free.and(idle), phrase!("{} only on request", "{} 收到请求才会发送")),
+        (free.and(spent), phrase!("{} only if asked to resend", "{} 收到重传请求才会再发")),
     ];
     let text = text.into_iter().filter(|(who, _)| !who.is_empty());
     let text =

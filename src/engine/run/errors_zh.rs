@@ -16,13 +16,13 @@ impl LocalizedError for InterventionRefusal {
             InterventionRefusal::NoSuchTimer(_) => "这个定时器没有在计时".to_owned(),
             InterventionRefusal::NothingToChoose(p) => format!("{p} 现在没有要做的随机选择"),
             InterventionRefusal::OutsideFailureModel(p, model) => {
-                format!("{p} 不会这样出错。它的故障模型是{}", model.title().zh)
+                format!("{p} 不会发生这种故障。它的故障模型是{}", model.title().zh)
             }
-            InterventionRefusal::HasFailed(p) => format!("{p} 已经出过错：故障模型要事先设定"),
+            InterventionRefusal::HasFailed(p) => format!("{p} 已经发生过故障：故障模型要事先设定"),
             InterventionRefusal::Down(p) => format!("{p} 已崩溃"),
             InterventionRefusal::NotDown(p) => format!("{p} 没有崩溃"),
             InterventionRefusal::PermanentlyDown(p) => {
-                format!("{p} 已永久停止：在崩溃-停止模型中进程不会恢复")
+                format!("{p} 已永久停止：在崩溃-停止模型中进程不会重启")
             }
             InterventionRefusal::Paused(p) => format!("{p} 已暂停"),
             InterventionRefusal::NotPaused(p) => format!("{p} 没有暂停"),
@@ -30,20 +30,22 @@ impl LocalizedError for InterventionRefusal {
             InterventionRefusal::NotHeld(_) => "这条消息没有被扣住".to_owned(),
             InterventionRefusal::AlreadyCut(a, b) => format!("从 {a} 到 {b} 的链路已切断"),
             InterventionRefusal::NotCut(a, b) => format!("从 {a} 到 {b} 的链路没有切断"),
-            InterventionRefusal::SelfLink(p) => format!("{p} 不能与自己切断"),
+            InterventionRefusal::SelfLink(p) => format!("{p} 不能与自己隔离"),
             InterventionRefusal::TooManyCopies(_) => format!("一条消息最多有 {} 个副本", u16::MAX),
             InterventionRefusal::NoSuchBehaviour(p, known) => {
-                format!("不能让 {p} 这样作恶；可用的有：{}、honest", known.join("、"))
+                format!("{p} 没有这种拜占庭行为；可用的有：{}、honest", known.join("、"))
             }
-            InterventionRefusal::NotByzantine(p) => format!("{p} 遵守协议：只能篡改叛徒发出的消息"),
+            InterventionRefusal::NotByzantine(p) => {
+                format!("{p} 遵守协议：只能伪造拜占庭节点发出的消息")
+            }
             InterventionRefusal::NoSuchField(_) => "这条消息没有这个字段".to_owned(),
             InterventionRefusal::Unforgeable { signer, .. } => {
                 format!("这一部分由 {signer} 签名：可以复制或扣下，但无法伪造")
             }
-            InterventionRefusal::UnknownValue(_) => "发送者不知道这个数字在这里指什么".to_owned(),
-            InterventionRefusal::NotRemembered(_) => "没有叛徒记得这条消息".to_owned(),
+            InterventionRefusal::UnknownValue(_) => "发送者不知道这个数字对应的值".to_owned(),
+            InterventionRefusal::NotRemembered(_) => "没有拜占庭节点记录过这条消息".to_owned(),
             InterventionRefusal::FifoViolation(..) => {
-                "必须等更早的消息先到：这里的链路按序送达".to_owned()
+                "必须等更早的消息先到：这里的链路是 FIFO 的".to_owned()
             }
             InterventionRefusal::OutOfRange { field, low, high } => {
                 format!("{field} 必须在 {low} 与 {high} 之间")
@@ -116,7 +118,7 @@ impl LocalizedError for RunError {
                 format!("这条消息在第 {sent} 步才发出，最早只能在第 {first} 步到达")
             }
             RunError::Overtakes { .. } => {
-                "这里的链路按序送达，这样会打乱它与另一条消息的次序".to_owned()
+                "这里的链路是 FIFO 的，这样会打乱它与另一条消息的次序".to_owned()
             }
             RunError::TooLong => format!("一次运行最多 {MAX_STEPS} 步；请退回后再干预"),
             RunError::MemoryLimit => "运行已达到内存上限；请退回后再干预".to_owned(),

@@ -12,13 +12,16 @@ use bivalent_wire::{phrase, say};
 pub fn describe_crashes(semantics: CrashSemantics, language: Language) -> String {
     let recovery = match semantics.recovery {
         Recovery::Never => {
-            phrase!("crash-stop: a process never comes back", "崩溃-停止：进程不会恢复")
+            phrase!("crash-stop: a process never restarts", "崩溃-停止：进程不会重启")
         }
         Recovery::Stable => {
-            phrase!("crash-recovery: the disk survives", "崩溃可恢复：磁盘数据还在",)
+            phrase!("crash-recovery: the disk survives", "崩溃-恢复：磁盘数据保留",)
         }
         Recovery::Amnesia => {
-            phrase!("crash-recovery with an empty disk: nothing survives", "崩溃可恢复，但数据全丢")
+            phrase!(
+                "crash-recovery with amnesia: all state is lost",
+                "崩溃-恢复（健忘）：数据全部丢失"
+            )
         }
     };
     let recovery = recovery.say(language);
@@ -61,12 +64,12 @@ pub fn describe_action<P: ProtocolText>(
             "{p} will crash during its next event, after {after} actions",
             "{p} 将在下一个事件中完成 {after} 个动作后崩溃",
         ),
-        Action::Recover(p, None) => say!(language, "{p} comes back", "{p} 恢复运行"),
+        Action::Recover(p, None) => say!(language, "{p} restarts", "{p} 重启"),
         Action::Recover(p, Some(RecoveredState::Stable)) => {
-            say!(language, "{p} comes back with its disk", "{p} 重启，磁盘数据还在")
+            say!(language, "{p} restarts with its disk", "{p} 重启，磁盘数据还在")
         }
         Action::Recover(p, Some(RecoveredState::Nothing)) => {
-            say!(language, "{p} comes back with an empty disk", "{p} 重启，数据全丢")
+            say!(language, "{p} restarts with an empty disk", "{p} 重启，数据全丢")
         }
         Action::Pause(p) => say!(language, "{p} is paused", "{p} 暂停"),
         Action::Resume(p) => say!(language, "{p} resumes", "{p} 继续运行"),
@@ -105,7 +108,7 @@ pub fn describe_action<P: ProtocolText>(
         }
         Action::Partition(group) => {
             let who = list(language, group);
-            say!(language, "{who} cut off from all others", "{who} 与其他进程隔离")
+            say!(language, "{who} partitioned from all others", "网络分区：{who} 与其他进程隔离")
         }
         Action::HealAll => say!(language, "all links are healed", "所有链路恢复"),
         Action::SetLink(link, quality) => {
@@ -138,17 +141,17 @@ pub fn describe_action<P: ProtocolText>(
             let who = list(language, group);
             match protocol.behaviour_title(behaviour) {
                 _ if behaviour == HONEST => {
-                    say!(language, "{who} keeps to the protocol again", "{who} 重新遵守协议",)
+                    say!(language, "{who} follows the protocol again", "{who} 重新遵守协议",)
                 }
                 Some(behaviour) => {
                     let behaviour = behaviour.say(language);
                     say!(
                         language,
-                        "{who} turns traitor: {behaviour}",
-                        "{who} 成为叛徒：{behaviour}"
+                        "{who} becomes Byzantine: {behaviour}",
+                        "{who} 成为拜占庭节点：{behaviour}"
                     )
                 }
-                None => say!(language, "{who} is to be {behaviour}", "要求 {who} {behaviour}"),
+                None => say!(language, "{who} is set to {behaviour}", "要求 {who} {behaviour}"),
             }
         }
         Action::Forge(_, field, value) => {
@@ -170,7 +173,7 @@ pub fn describe_action<P: ProtocolText>(
             say!(language, "{p}'s failure model is {model}", "{p} 的故障模型是{model}")
         }
         Action::Replay(_, to) => {
-            say!(language, "{message} is sent again, to {to}", "把 {message}再次发给 {to}")
+            say!(language, "{message} is replayed to {to}", "把 {message}重放给 {to}")
         }
     }
 }

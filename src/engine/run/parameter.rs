@@ -205,8 +205,8 @@ impl Parameter {
 
     /// The standard `bug` parameter: the algorithm as published, or with one seeded bug.
     pub const fn seeded_bug(options: &'static [(&'static str, Phrase)]) -> Self {
-        let help = phrase!("Which of its rules is broken.", "违反哪条规则。");
-        Self::variant("bug", phrase!("broken rule", "缺陷"), help, options)
+        let help = phrase!("The bug to inject into the algorithm.", "向算法注入哪个缺陷。");
+        Self::variant("bug", phrase!("injected bug", "缺陷"), help, options)
     }
 
     /// A text, empty by default.
@@ -233,7 +233,7 @@ impl Parameter {
     pub const fn operations(default: u32) -> Self {
         let title = phrase!("operations", "操作数");
         let help = phrase!(
-            "After so many operations a process begins none by itself.",
+            "The number of operations that each process starts by itself.",
             "每个进程完成这么多次操作后，不再自动读写。"
         );
         Self::number("operations", title, help, (0, 20), default).in_group(ParameterGroup::Basics)
@@ -244,7 +244,7 @@ impl Parameter {
         "pause",
         phrase!("pause (ms)", "停顿（毫秒）"),
         phrase!(
-            "The shortest time between two of these. The longest is twice that.",
+            "The minimum time between two operations. The maximum is twice that.",
             "两次自动读写之间至少停顿多久；至多是它的两倍。"
         ),
         (1, 10_000),
@@ -340,7 +340,7 @@ pub fn seed_view(value: u64, language: Language) -> ParameterView {
     ParameterView {
         name: "seed".to_owned(),
         title: phrase!("seed", "随机种子").say(language).to_owned(),
-        help: phrase!("Determines everything random.", "一切随机都由它决定。")
+        help: phrase!("Determines all random choices.", "决定所有随机选择。")
             .say(language)
             .to_owned(),
         group: ParameterGroup::Basics,
@@ -488,7 +488,7 @@ impl ProtocolSettings {
         let rule = |(parameter, wrong): (&Parameter, Phrase)| {
             let wrong = wrong.say(language);
             SeededBug {
-                title: say!(language, "Rule broken: {wrong}", "故意引入的缺陷：{wrong}"),
+                title: say!(language, "Injected bug: {wrong}", "注入的缺陷：{wrong}"),
                 parameter: parameter.name.to_owned(),
                 restored: parameter.format(parameter.default),
             }

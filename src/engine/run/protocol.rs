@@ -183,7 +183,7 @@ impl InputSpec {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InputError {
     /// The verb is unknown.
-    #[error("`{text}` cannot be asked of a process; known are: {known}")]
+    #[error("unknown request `{text}`; expected one of: {known}")]
     Unknown { text: String, known: String },
     /// The verb takes no number.
     #[error("`{0}` takes no number")]

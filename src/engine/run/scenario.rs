@@ -59,14 +59,13 @@ pub enum ScenarioError {
     Schedule(String),
     /// Not a list of clocks.
     #[error(
-        "`{field}` must be lamport, vector, hybrid or hidden, or several with dots between them, not `{0}`",
+        "`{field}` must be lamport, vector, hybrid or hidden, or several separated by dots, not `{0}`",
         field = ShownClocks::FIELD
     )]
     Clocks(String),
     /// Not crash semantics.
     #[error(
-        "`crashes` must be stop, stable or amnesia, then perhaps lost or kept for messages to \
-         it, messages from it and its timers, not `{0}`"
+        "`crashes` must be stop, stable or amnesia, optionally followed by lost or kept for incoming messages, outgoing messages and timers, not `{0}`"
     )]
     Crashes(String),
 }

@@ -339,8 +339,7 @@ impl<P: Protocol> TimeMachine<P> {
             let bugs = self.bugs.iter().filter(|_| is_to_blame);
             bugs.fold(verdict, |PropertyVerdict { status, why, witness }, bug| {
                 let bug = bug.say(language);
-                let why =
-                    say!(language, "{why} Rule broken: {bug}.", "{why}故意引入的缺陷：{bug}。");
+                let why = say!(language, "{why} Injected bug: {bug}.", "{why}注入的缺陷：{bug}。");
                 PropertyVerdict { status, why, witness }
             })
         };

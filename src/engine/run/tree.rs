@@ -38,7 +38,7 @@ pub enum RunError {
         sent: u32,
     },
     /// The delivery would violate the FIFO order of a link.
-    #[error("links deliver in order here, and the message would change places with another")]
+    #[error("links are FIFO here, and the message would be reordered with another")]
     Overtakes {
         message: MessageId,
         /// Another message of the same link.

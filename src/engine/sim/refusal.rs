@@ -27,7 +27,7 @@ pub enum InterventionRefusal {
     #[error("{0} is not down")]
     NotDown(ProcessId),
     /// A crash-stop process does not recover.
-    #[error("{0} crashed for good: under crash-stop a process does not come back")]
+    #[error("{0} crashed permanently: under crash-stop a process does not restart")]
     PermanentlyDown(ProcessId),
     /// The process is paused already.
     #[error("{0} is paused")]
@@ -48,17 +48,17 @@ pub enum InterventionRefusal {
     #[error("the link from {0} to {1} is not cut")]
     NotCut(ProcessId, ProcessId),
     /// A process is always linked to itself.
-    #[error("{0} cannot be cut off from itself")]
+    #[error("{0} cannot be partitioned from itself")]
     SelfLink(ProcessId),
     /// The message has the maximum number of duplicates.
     #[error("a message may have at most {max} copies", max = u16::MAX)]
     TooManyCopies(MessageId),
     /// The protocol or this process does not support the Byzantine behaviour. Holds the supported
     /// ones.
-    #[error("{0} cannot be made to do that; there are: {known}, honest", known = .1.join(", "))]
+    #[error("{0} has no such Byzantine behaviour; there are: {known}, honest", known = .1.join(", "))]
     NoSuchBehaviour(ProcessId, &'static [&'static str]),
     /// The process is correct: only a Byzantine sender's messages can be forged.
-    #[error("{0} keeps to its protocol: only what a traitor sends can be forged")]
+    #[error("{0} follows the protocol: only a Byzantine process's messages can be forged")]
     NotByzantine(ProcessId),
     /// The message has no such field.
     #[error("the message has no such field")]
@@ -71,13 +71,13 @@ pub enum InterventionRefusal {
         signer: ProcessId,
     },
     /// The number does not denote a value that the sender knows.
-    #[error("the sender knows of nothing that this number could mean here")]
+    #[error("the sender knows no value with this number")]
     UnknownValue(MessageId),
     /// No Byzantine process remembers the message.
-    #[error("no traitor remembers the message")]
+    #[error("no Byzantine process has recorded the message")]
     NotRemembered(MessageId),
     /// On a FIFO link, the second message has to arrive before the first.
-    #[error("an earlier message has to arrive first: links deliver in order here")]
+    #[error("an earlier message has to arrive first: links are FIFO here")]
     FifoViolation(MessageId, MessageId),
     /// A number out of range.
     #[error("{field} must be between {low} and {high}")]
@@ -88,13 +88,13 @@ pub enum InterventionRefusal {
         high: i64,
     },
     /// The process has no random choice to make.
-    #[error("{0} has nothing to choose now")]
+    #[error("{0} has no random choice to make now")]
     NothingToChoose(ProcessId),
     /// The process's failure model does not allow this fault.
-    #[error("{0} does not fail like this. Its model is {model}", model = .1.title().en)]
+    #[error("{0} cannot fail in this way. Its failure model is {model}", model = .1.title().en)]
     OutsideFailureModel(ProcessId, FailureModel),
     /// The failure model can be set only before the first failure.
-    #[error("{0} has failed already: how it may fail is set before that")]
+    #[error("{0} has already failed: its failure model must be set before that")]
     HasFailed(ProcessId),
     // New variants come last: their indexes are part of digests.
 }

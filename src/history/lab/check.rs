@@ -110,7 +110,7 @@ impl DrawnHistory {
                 let describe = describe(index);
                 let why = say!(
                     language,
-                    "{describe}: not possible at this place of your order.",
+                    "{describe}: not possible at this position in your order.",
                     "{describe}：在你的顺序中，此处不可能得到这个结果。"
                 );
                 (VerdictStatus::Violated, why, vec![index as u32])
@@ -120,15 +120,15 @@ impl DrawnHistory {
                 let first = describe(first);
                 let why = say!(
                     language,
-                    "The same client did it the other way round: {first}, and then {later}.",
-                    "同一客户端的先后相反：{first}，然后{later}。"
+                    "This violates the client's program order: {first}, and then {later}.",
+                    "这违反了该客户端的程序顺序：{first}，然后{later}。"
                 );
                 (VerdictStatus::Violated, why, Vec::new())
             }
             _ if left > 0 => {
                 let why = say!(
                     language,
-                    "So far every answer is right. Operations left: {left}.",
+                    "So far every result is valid. Operations left: {left}.",
                     "到目前为止，每个返回值都对。剩余操作：{left} 个。"
                 );
                 (VerdictStatus::Pending, why, Vec::new())
@@ -138,7 +138,7 @@ impl DrawnHistory {
                 let first = describe(first);
                 let why = say!(
                     language,
-                    "It explains every answer, so the history is sequentially consistent. But it is not the order of real time: {first}, and only later {later}.",
+                    "It explains every result, so the history is sequentially consistent. But it violates real-time order: {first}, and only later {later}.",
                     "它能解释每个返回值，所以历史是顺序一致的；但它与真实时间不符：{first}，之后才{later}。"
                 );
                 (VerdictStatus::Holds, why, Vec::new())
@@ -146,7 +146,7 @@ impl DrawnHistory {
             None => {
                 let why = say!(
                     language,
-                    "It explains every answer and respects real time. So the history is linearizable.",
+                    "It explains every result and respects real-time order, so the history is linearizable.",
                     "它能解释每个返回值，也符合真实时间。所以历史是线性一致的。"
                 );
                 (VerdictStatus::Holds, why, Vec::new())

@@ -39,17 +39,17 @@ impl ImportedHistory {
             }
             _ if shown == 0 => say!(
                 language,
-                "The file has {all} operations. All of them are judged, and none are drawn.",
-                "文件有 {all} 个操作。全部都已判断，但没有画出。"
+                "The file has {all} operations. All were checked, and none are drawn.",
+                "文件有 {all} 个操作。全部都已检查，但没有画出。"
             ),
             ConsistencyVerdict::No(_) => say!(
                 language,
-                "The file has {all} operations, and all are judged. These {shown} show what contradicts itself.",
-                "文件有 {all} 个操作，全部都已判断。这里的 {shown} 个说明了矛盾所在。"
+                "The file has {all} operations, and all were checked. These {shown} show the contradiction.",
+                "文件有 {all} 个操作，全部都已检查。这里的 {shown} 个说明了矛盾所在。"
             ),
             _ => say!(
                 language,
-                "The file has {all} operations, and one order explains them all. These are the first {shown} of it.",
+                "The file has {all} operations, and one order explains them all. These are its first {shown}.",
                 "文件有 {all} 个操作，存在一种顺序能解释全部操作。这里是其中最先的 {shown} 个。"
             ),
         }

@@ -41,9 +41,9 @@ const MAX_OPERATIONS: usize = 60;
 /// The default initial value of registers.
 const DEFAULT_INITIAL: HistoryValue = HistoryValue::Number(0);
 
-const CUSTOM_TITLE: Phrase = phrase!("A history of your own", "你画的操作历史");
+const CUSTOM_TITLE: Phrase = phrase!("Your own history", "你画的操作历史");
 const CUSTOM_ABOUT: Phrase = phrase!(
-    "Operations of several clients. Drag them, and see what they can be explained by.",
+    "Operations of several clients. Drag them, and see which order explains them.",
     "多个客户端的操作。拖动它们，看看什么顺序能解释它们。"
 );
 
@@ -78,14 +78,16 @@ pub enum HistoryEditorError {
     #[error(transparent)]
     File(#[from] HistoryError),
     #[error(
-        "`{0}` is no operation: expected client, deed with a value, start and end, as in 1.w5.10-25"
+        "`{0}` is not an operation: expected client, type with a value, start and end, as in 1.w5.10-25"
     )]
     Operation(String),
-    #[error("`{0}` is no change: expected add, set, remove, share or order, as in add.1.w5.10-25")]
+    #[error(
+        "`{0}` is not an edit: expected add, set, remove, share or order, as in add.1.w5.10-25"
+    )]
     Act(String),
     #[error("there is no operation {0}")]
     Place(usize),
-    #[error("a history is about objects of one kind: registers, queues or locks")]
+    #[error("a history has objects of only one type: registers, queues or locks")]
     Mixed,
     #[error(
         "a history has at most {MAX_OPERATIONS} operations here; `bivalent check` takes any number"
@@ -381,7 +383,7 @@ impl HistoryEditor {
                 let why = wrong.explain(language);
                 say!(
                     language,
-                    "Some of this link is left out: {why}.",
+                    "Part of this link was ignored: {why}.",
                     "这个链接的一部分被略去：{why}。"
                 )
             }

@@ -86,8 +86,8 @@ impl Interpreter<'_> {
             let value = value.brief();
             return Err(diagnostic!(
                 at,
-                "Here are {count} names for {given} values: {value}.",
-                "这里有 {count} 个名字，却有 {given} 个值：{value}。"
+                "Cannot unpack {given} values into {count} variables: {value}.",
+                "无法把 {given} 个值解包给 {count} 个变量：{value}。"
             )
             .into());
         }
@@ -158,8 +158,8 @@ impl Interpreter<'_> {
         if method.is_mutating() {
             return Err(diagnostic!(
                 at,
-                "This would change a value that has no name. Give it one first.",
-                "这会修改一个没有名字的值。请先给它取个名字。"
+                "This would modify a temporary value. Assign it to a variable first.",
+                "这会修改一个临时值。请先把它存入变量。"
             )
             .into());
         }
@@ -235,8 +235,8 @@ fn put(container: &mut Value, key: &Value, value: Value, at: SourceLocation) -> 
 fn immutable_error(value: &Value, at: SourceLocation) -> super::EvalStop {
     diagnostic!(
         at,
-        "This is {kind}, of which no part can be changed.",
-        "这是{kind}，不能修改其中的一部分。",
+        "This is {kind}, which does not support item assignment.",
+        "这是{kind}，不支持给元素赋值。",
         kind = value.kind()
     )
     .into()
@@ -246,8 +246,8 @@ fn missing_key_error(key: &Value, at: SourceLocation) -> super::EvalStop {
     let key = key.brief();
     diagnostic!(
         at,
-        "There is no entry for {key}. Ask first, as in `if key in votes:`, or write `votes.get(key, 0)`.",
-        "没有 {key} 这一项。请先判断，例如 `if key in votes:`，或者写 `votes.get(key, 0)`。"
+        "The key {key} is missing. Check first, as in `if key in votes:`, or write `votes.get(key, 0)`.",
+        "键 {key} 不存在。请先判断，例如 `if key in votes:`，或者写 `votes.get(key, 0)`。"
     )
     .into()
 }
@@ -257,8 +257,8 @@ fn list_index(length: usize, key: &Value, at: SourceLocation) -> EvalResult<usiz
     let Value::Int(key) = key else {
         return Err(diagnostic!(
             at,
-            "The places of a list are numbers, and this is {kind}.",
-            "列表的位置用数表示，而这是{kind}。",
+            "A list index must be a number, but this is {kind}.",
+            "列表索引必须是整数，而这是{kind}。",
             kind = key.kind()
         )
         .into());
@@ -271,16 +271,16 @@ fn list_index(length: usize, key: &Value, at: SourceLocation) -> EvalResult<usiz
     if length == 0 {
         return Err(diagnostic!(
             at,
-            "There is no place {key}: nothing is in it yet.",
-            "没有位置 {key}：里面还什么都没有。"
+            "Index {key} is out of range: there are no items yet.",
+            "索引 {key} 越界：还没有任何元素。"
         )
         .into());
     }
     let last = length - 1;
     Err(diagnostic!(
         at,
-        "There is no place {key}: they are counted from 0, and the last one is {last}.",
-        "没有位置 {key}：位置从 0 开始数，最后一个是 {last}。"
+        "Index {key} is out of range: indices run from 0 to {last}.",
+        "索引 {key} 越界：索引范围是 0 到 {last}。"
     )
     .into())
 }
@@ -297,14 +297,14 @@ pub(super) fn item(value: &Value, key: &Value, at: SourceLocation) -> EvalResult
         },
         Value::None => Err(diagnostic!(
             at,
-            "This is None: it has no value yet, and no parts.",
-            "这是 None：它还没有值，也就没有可取的部分。"
+            "This is None: it has no value yet and cannot be indexed.",
+            "这是 None：它还没有值，不能按索引取值。"
         )
         .into()),
         other => Err(diagnostic!(
             at,
-            "This is {kind}, which has no parts to pick.",
-            "这是{kind}，不能从中取出一部分。",
+            "This is {kind}, which cannot be indexed.",
+            "这是{kind}，不能按索引取值。",
             kind = other.kind()
         )
         .into()),
@@ -359,7 +359,7 @@ fn missing_item_error(item: &Value, at: SourceLocation) -> super::EvalStop {
     let item = item.brief();
     diagnostic!(
         at,
-        "{item} is not in it, so that it cannot be removed. Where that may be, write `.discard(...)` for a set, or ask first.",
+        "Cannot remove {item}: there is no such item. Check first, or use `.discard(...)` for a set.",
         "里面没有 {item}，无法删除。如果可能出现这种情况，集合请用 `.discard(...)`，或者先判断。"
     )
     .into()

@@ -99,7 +99,7 @@ impl Interpreter<'_> {
                 return Err(diagnostic!(
                     at,
                     "`range` takes numbers: `range(3)` is 0, 1, 2.",
-                    "`range` 需要数：`range(3)` 就是 0、1、2。"
+                    "`range` 的参数必须是整数：`range(3)` 就是 0、1、2。"
                 )
                 .into());
             }
@@ -144,7 +144,7 @@ impl Interpreter<'_> {
         if !is_valid {
             return Err(diagnostic!(
                 at,
-                "A timer runs out after 1 to 1,000,000 milliseconds: `set_timer(\"retry\", 100)`, or between two times: `set_timer(\"retry\", 100, 200)`.",
+                "A timer fires after 1 to 1,000,000 milliseconds: `set_timer(\"retry\", 100)`, or within a range: `set_timer(\"retry\", 100, 200)`.",
                 "定时器在 1 到 1,000,000 毫秒后到期：`set_timer(\"retry\", 100)`，或者在两个时间之间：`set_timer(\"retry\", 100, 200)`。"
             )
             .into());
@@ -203,7 +203,7 @@ fn invalid_process(value: &Value, n: u32, at: SourceLocation) -> EvalStop {
     let value = value.brief();
     diagnostic!(
         at,
-        "{value} is no process: they are numbered from 0, and there are {n}.",
+        "{value} is not a process: they are numbered from 0, and there are {n}.",
         "{value} 不是进程：进程从 0 开始编号，一共有 {n} 个。"
     )
     .into()
@@ -213,8 +213,8 @@ fn invalid_consensus_value(value: &Value, at: SourceLocation) -> EvalStop {
     let value = value.brief();
     diagnostic!(
         at,
-        "Processes propose and decide whole numbers from 0, and this is {value}. Let a number stand for it, such as 1 for commit and 0 for abort.",
-        "进程提议和决定的都是从 0 开始的整数，而这是 {value}。请用数来表示，例如 1 表示提交，0 表示中止。"
+        "Proposals and decisions must be non-negative integers, but this is {value}. Encode it as a number, such as 1 for commit and 0 for abort.",
+        "提议值和决定值必须是非负整数，而这是 {value}。请用整数表示，例如 1 表示提交，0 表示中止。"
     )
     .into()
 }
@@ -223,8 +223,8 @@ fn invalid_timestamp(value: &Value, at: SourceLocation) -> EvalStop {
     let value = value.brief();
     diagnostic!(
         at,
-        "A timestamp is a whole number from 0, and this is {value}.",
-        "时间戳是从 0 开始的整数，而这是 {value}。"
+        "A timestamp must be a non-negative integer, but this is {value}.",
+        "时间戳必须是非负整数，而这是 {value}。"
     )
     .into()
 }

@@ -186,8 +186,8 @@ impl<'a> Interpreter<'a> {
         let Some(left) = self.operations_left.checked_sub(cost) else {
             return Err(diagnostic!(
                 at,
-                "This takes too long. Does this loop ever end? A process does a little at a time, and waits for messages in between.",
-                "这里花的时间太长了。循环会结束吗？进程每次只做一点事，然后等待下一条消息。"
+                "This takes too long. Is it an infinite loop? A handler should do a little work, then return to wait for messages.",
+                "执行时间过长，是不是死循环？处理函数每次只应做少量工作，然后返回并等待消息。"
             )
             .into());
         };
@@ -200,7 +200,7 @@ impl<'a> Interpreter<'a> {
         if size.values > MAX_MEMORY {
             return Err(diagnostic!(
                 at,
-                "This grows too large: a process can keep some ten thousand values.",
+                "This grows too large: a process can store a few tens of thousands of values.",
                 "这个值太大了：一个进程最多能保存几万个值。"
             )
             .into());
@@ -223,8 +223,8 @@ impl<'a> Interpreter<'a> {
             let name = &function.name;
             return Err(diagnostic!(
                 function.at,
-                "`{name}` calls itself again and again.",
-                "`{name}` 在不停地调用自己。"
+                "`{name}` recurses too deeply.",
+                "`{name}` 递归过深。"
             )
             .into());
         }
@@ -306,7 +306,7 @@ impl<'a> Interpreter<'a> {
             return Ok(());
         }
         let Some(text) = text else {
-            return Err(diagnostic!(condition.at, "This is not so.", "这个条件不成立。").into());
+            return Err(diagnostic!(condition.at, "Assertion failed.", "断言失败。").into());
         };
         let text = self.evaluate(text)?.brief();
         Err(diagnostic!(condition.at, "{text}", "{text}").into())
@@ -322,8 +322,8 @@ impl<'a> Interpreter<'a> {
         let Some(items) = value.items() else {
             return Err(diagnostic!(
                 at,
-                "This is {kind}, which has no items.",
-                "这是{kind}，没有可以逐个取出的元素。",
+                "This is {kind}, which is not iterable.",
+                "这是{kind}，不能遍历。",
                 kind = value.kind()
             )
             .into());
@@ -439,8 +439,8 @@ impl<'a> Interpreter<'a> {
         if !self.allows_effects {
             return Err(diagnostic!(
                 at,
-                "Only a function that reacts can do this: not a promise, and not an initial value.",
-                "只有对事件作出反应的函数才能这样做，性质函数和初始值都不行。"
+                "Only an event handler can do this, not a property or an initial value.",
+                "只有事件处理函数才能这样做，性质函数和初始值都不行。"
             )
             .into());
         }
@@ -474,7 +474,7 @@ impl<'a> Interpreter<'a> {
 fn unassigned_error(at: SourceLocation) -> EvalStop {
     diagnostic!(
         at,
-        "This has no value here: the line that gives it one did not run.",
+        "This variable has no value here: its assignment did not run.",
         "它在这里还没有值：给它赋值的那一行没有执行。"
     )
     .into()

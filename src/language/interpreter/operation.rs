@@ -42,8 +42,8 @@ impl Interpreter<'_> {
             }
             other => Err(diagnostic!(
                 at,
-                "This is {kind}, and nothing can be in it.",
-                "这是{kind}，里面不能包含别的值。",
+                "This is {kind}, which does not support `in`.",
+                "这是{kind}，不支持 `in`。",
                 kind = other.kind()
             )
             .into()),
@@ -123,8 +123,8 @@ impl Interpreter<'_> {
             Value::Tuple(items) => Ok(Value::tuple(items[from..to].to_vec())),
             other => Err(diagnostic!(
                 at,
-                "This is {kind}. Only a list has parts such as `[2:]`.",
-                "这是{kind}。只有列表才能取 `[2:]` 这样的一段。",
+                "This is {kind}. Only a list has slices such as `[2:]`.",
+                "这是{kind}。只有列表才能取 `[2:]` 这样的切片。",
                 kind = other.kind()
             )
             .into()),
@@ -209,8 +209,8 @@ fn bound(value: &Value, default: usize, length: usize, at: SourceLocation) -> Ev
         }
         other => Err(diagnostic!(
             at,
-            "The places of a list are numbers, and this is {kind}.",
-            "列表的位置用数表示，而这是{kind}。",
+            "A list index must be a number, but this is {kind}.",
+            "列表索引必须是整数，而这是{kind}。",
             kind = other.kind()
         )
         .into()),
@@ -243,7 +243,7 @@ pub(super) fn calculate(
         Operator::Union | Operator::Intersection => {
             return Err(diagnostic!(
                 at,
-                "`|` and `&` are for sets. Between conditions stand the words `or` and `and`.",
+                "`|` and `&` are for sets. Combine conditions with `or` and `and`.",
                 "`|` 和 `&` 用于集合。条件之间请用单词 `or` 和 `and`。"
             )
             .into());
@@ -254,9 +254,7 @@ pub(super) fn calculate(
     };
     match number {
         Some(number) => Ok(Value::Int(number)),
-        None if right == 0 => {
-            Err(diagnostic!(at, "This divides by zero.", "这里除以了零。").into())
-        }
+        None if right == 0 => Err(diagnostic!(at, "Division by zero.", "除数为零。").into()),
         None => Err(diagnostic!(at, "This number is too large.", "这个数太大了。").into()),
     }
 }
@@ -266,17 +264,17 @@ fn operand_type_error(left: &Value, right: &Value, at: SourceLocation) -> EvalSt
     match (left, right) {
         (Value::None, _) | (_, Value::None) => diagnostic!(
             at,
-            "One of these is None: it has no value yet. Ask first, as in `if x is not None:`.",
+            "One operand is None: it has no value yet. Check first, as in `if x is not None:`.",
             "其中一个是 None：它还没有值。请先判断，例如 `if x is not None:`。"
         ),
         (Value::Text(_), _) | (_, Value::Text(_)) => diagnostic!(
             at,
-            "A text does not go together with something else. An f-string does: `f\"ballot {{ballot}}\"`.",
+            "A string cannot be combined with another type. Use an f-string: `f\"ballot {{ballot}}\"`.",
             "字符串不能直接和别的值连在一起。请用 f 字符串：`f\"ballot {{ballot}}\"`。"
         ),
         _ => diagnostic!(
             at,
-            "This does not work with {left} and {right}.",
+            "This operator does not support {left} and {right}.",
             "这个运算不能用于{left}和{right}。",
             left = left.kind(),
             right = right.kind()

@@ -56,8 +56,8 @@ impl<'a> Parser<'a> {
             parser.expect("else", || {
                 diagnostic!(
                     at,
-                    "An `if` within a line needs an `else`: `a if condition else b`.",
-                    "写在一行之内的 `if` 需要 `else`：`a if condition else b`。"
+                    "A conditional expression needs an `else`: `a if condition else b`.",
+                    "条件表达式需要 `else`：`a if condition else b`。"
                 )
             })?;
             let other = parser.expression()?;
@@ -200,8 +200,8 @@ impl<'a> Parser<'a> {
         self.expect("]", || {
             diagnostic!(
                 end,
-                "Here a `]` is missing. A part of a list is written `log[2:5]`.",
-                "这里缺少 `]`。列表的一段写作 `log[2:5]`。"
+                "Expected `]` here. A slice is written `log[2:5]`.",
+                "这里缺少 `]`。切片写作 `log[2:5]`。"
             )
         })?;
         let bound = |bound: Option<Expression>| {
@@ -216,8 +216,7 @@ impl<'a> Parser<'a> {
     /// Parses a method call `votes.add(sender)`, or an attribute `p.leader` in a property.
     fn member(&mut self, value: Expression) -> ParseResult<Expression> {
         let at = self.at();
-        let name =
-            self.name("what is to be done, as in `.append(x)`", "要做什么，例如 `.append(x)`")?;
+        let name = self.name("a method, as in `.append(x)`,", "方法名，例如 `.append(x)`")?;
         if !self.take("(") {
             self.record_reference(at, ReferenceKind::Attribute(name.to_owned()));
             let key = Expression::constant(at, Value::text(name));
@@ -248,7 +247,7 @@ impl<'a> Parser<'a> {
     fn atom(&mut self) -> ParseResult<Expression> {
         let at = self.at();
         let token = self.token();
-        let missing = || diagnostic!(at, "Here a value is missing.", "这里缺少一个值。");
+        let missing = || diagnostic!(at, "Expected a value here.", "这里缺少一个值。");
         if matches!(token, Token::Newline | Token::Indent | Token::Dedent) {
             return Err(missing());
         }
@@ -280,7 +279,7 @@ impl<'a> Parser<'a> {
         }
         let inner = self.tuple()?;
         let end = self.at();
-        self.expect(")", || diagnostic!(end, "Here a `)` is missing.", "这里缺少 `)`。"))?;
+        self.expect(")", || diagnostic!(end, "Expected `)` here.", "这里缺少 `)`。"))?;
         Ok(inner)
     }
 
@@ -327,8 +326,8 @@ impl<'a> Parser<'a> {
             if let (Token::Word(_), Some(Token::Symbol("="))) = (self.token(), after) {
                 return Err(diagnostic!(
                     self.at(),
-                    "Arguments have no names here: give them in their order. To compare, write `==`.",
-                    "这里的参数不写名字，按顺序给出即可。要比较是否相等，请写 `==`。"
+                    "Keyword arguments are not supported: pass them in order. To compare, write `==`.",
+                    "不支持关键字参数，请按顺序传入。要比较是否相等，请写 `==`。"
                 ));
             }
             all.push(self.element(false)?.0);
@@ -342,11 +341,7 @@ impl<'a> Parser<'a> {
         if self.is(close) || self.take(",") {
             return Ok(());
         }
-        Err(diagnostic!(
-            at,
-            "Here a comma or a `{close}` is missing.",
-            "这里缺少逗号或 `{close}`。"
-        ))
+        Err(diagnostic!(at, "Expected a comma or `{close}` here.", "这里缺少逗号或 `{close}`。"))
     }
 
     /// Parses a value, a dict entry or a comprehension. The flag is true for a dict entry.
@@ -367,8 +362,8 @@ impl<'a> Parser<'a> {
         if self.is("for") {
             return Err(diagnostic!(
                 self.at(),
-                "One `for` is enough within brackets. Write a loop.",
-                "括号里只能有一个 `for`。请改用循环。"
+                "A comprehension can have only one `for`. Write a loop.",
+                "推导式里只能有一个 `for`。请改用循环。"
             ));
         }
         let end = std::mem::replace(&mut self.next, start);
@@ -376,7 +371,7 @@ impl<'a> Parser<'a> {
         if self.next != index {
             return Err(diagnostic!(
                 self.at(),
-                "Before `for` stands one value, as in `[x + 1 for x in items]`.",
+                "Expected one value before `for`, as in `[x + 1 for x in items]`.",
                 "`for` 前面是一个值，例如 `[x + 1 for x in items]`。"
             ));
         }
@@ -433,7 +428,7 @@ impl<'a> Parser<'a> {
         if !is_closed || !self.take("in") {
             return Err(diagnostic!(
                 end,
-                "A loop reads `for x in items`.",
+                "A loop is written `for x in items`.",
                 "循环写作 `for x in items`。"
             ));
         }
@@ -448,7 +443,7 @@ impl<'a> Parser<'a> {
         if self.locals.len() == MAX_LOCALS {
             return Err(diagnostic!(
                 at,
-                "This function has too many variables. Make several functions of it.",
+                "This function has too many variables. Split it into several functions.",
                 "这个函数的变量太多了。请把它拆成几个函数。"
             ));
         }
@@ -464,7 +459,7 @@ impl<'a> Parser<'a> {
             let Some((inner, end)) = after.split_once('}') else {
                 return Err(diagnostic!(
                     at,
-                    "In this text a `{{` is never closed.",
+                    "A `{{` in this string is never closed.",
                     "这段字符串里有一个 `{{` 没有闭合。"
                 ));
             };
@@ -528,7 +523,7 @@ impl<'a> Parser<'a> {
         {
             return diagnostic!(
                 at,
-                "To call `{name}`, put brackets after it: `{name}()`.",
+                "To call `{name}`, add parentheses: `{name}()`.",
                 "要调用 `{name}`，请在后面加括号：`{name}()`。"
             );
         }
@@ -539,15 +534,15 @@ impl<'a> Parser<'a> {
             let hint = Suggestion(Some(other));
             return diagnostic!(
                 at,
-                "There is no `{name}`.{hint}",
-                "没有 `{name}`。{hint}",
+                "`{name}` is not defined.{hint}",
+                "`{name}` 未定义。{hint}",
                 hint = hint
             );
         }
         diagnostic!(
             at,
-            "`{name}` has no value yet. If it is to last, say at the top what it begins with: `{name} = 0`.",
-            "`{name}` 还没有值。如果要长期保存它，请在最上面写明初始值：`{name} = 0`。"
+            "`{name}` has no value yet. To keep it between events, initialize it at the top level: `{name} = 0`.",
+            "`{name}` 还没有值。如果要在事件之间保留它，请在顶层初始化：`{name} = 0`。"
         )
     }
 
@@ -580,7 +575,7 @@ impl<'a> Parser<'a> {
             (Builtin::SetTimer | Builtin::CancelTimer, _) => {
                 return Err(diagnostic!(
                     at,
-                    "A timer has a name, in quotes: `set_timer(\"retry\", 100)`.",
+                    "A timer needs a name in quotes: `set_timer(\"retry\", 100)`.",
                     "定时器要有带引号的名字：`set_timer(\"retry\", 100)`。"
                 ));
             }
@@ -599,8 +594,8 @@ impl<'a> Parser<'a> {
         else {
             return Err(diagnostic!(
                 at,
-                "This reads `send(to, \"kind\", fields)`: to whom, which kind of message, and what is in it.",
-                "写法是 `send(to, \"kind\", fields)`：发给谁、哪种消息、包含什么内容。"
+                "Write `send(to, \"kind\", fields)`: the recipient, the message type and its fields.",
+                "写法是 `send(to, \"kind\", fields)`：接收者、消息类型和各字段。"
             ));
         };
         let kind: Arc<str> = kind.clone();
@@ -636,7 +631,12 @@ fn unknown_function(name: &str, at: SourceLocation, known: &[&str]) -> Diagnosti
     let builtins = Builtin::ALL.iter().map(|(known, ..)| *known).chain(["send"]);
     let methods = Method::ALL.iter().map(|(known, ..)| *known);
     let hint = Suggestion(similar_name(name, known.iter().copied().chain(builtins).chain(methods)));
-    diagnostic!(at, "There is no `{name}(...)`.{hint}", "没有 `{name}(...)`。{hint}", hint = hint)
+    diagnostic!(
+        at,
+        "`{name}(...)` is not defined.{hint}",
+        "`{name}(...)` 未定义。{hint}",
+        hint = hint
+    )
 }
 
 /// Looks up a built-in function or method by name, and checks its argument count.
@@ -658,8 +658,8 @@ fn resolve_callable<T: Copy>(
     };
     Err(diagnostic!(
         at,
-        "`{name}` takes {min}{or} of these, and here it gets {given}.",
-        "`{name}` 需要 {min}{chinese} 个值，这里给了 {given} 个。"
+        "`{name}` takes {min}{or} argument(s), but got {given}.",
+        "`{name}` 需要 {min}{chinese} 个参数，这里传入了 {given} 个。"
     ))
 }
 

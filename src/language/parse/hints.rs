@@ -8,41 +8,41 @@ pub const UNSUPPORTED_STATEMENTS: [(&[&str], Phrase); 13] = [
     (
         &["import", "from"],
         phrase!(
-            "Nothing can be imported: what a process can do is known already, without a library.",
-            "这里不能导入模块：进程能用的功能都已经准备好了。"
+            "Imports are not supported: everything a process can use is built in.",
+            "这里不能导入模块：进程能用的功能都是内置的。"
         ),
     ),
     (
         &["class"],
         phrase!(
-            "There are no classes: each process has its own copy of every variable at the top.",
-            "这里没有类：写在最上面的每个变量，每个进程都各有一份。"
+            "There are no classes: each process has its own copy of every top-level variable.",
+            "这里没有类：每个顶层变量，各进程都有自己的一份。"
         ),
     ),
     (
         &["while", "break", "continue"],
         phrase!(
-            "There is no `while`, `break` or `continue`: a process that waits returns, and is called when something comes. To repeat, write `for i in range(3):`.",
+            "There is no `while`, `break` or `continue`: to wait, return, and a handler runs on the next event. To repeat, write `for i in range(3):`.",
             "这里没有 `while`、`break` 和 `continue`：要等待时，函数先返回，有消息到来时再被调用。要重复执行，请写 `for i in range(3):`。"
         ),
     ),
     (
         &["try", "except", "finally", "raise", "with"],
         phrase!(
-            "There are no exceptions: ask first, as in `if key in votes:`.",
+            "There are no exceptions: check first, as in `if key in votes:`.",
             "这里没有异常处理：请先判断，例如 `if key in votes:`。"
         ),
     ),
     (
         &["global", "nonlocal"],
         phrase!(
-            "Leave this line out: functions may change the variables at the top without it.",
-            "请删去这一行：函数可以直接修改最上面的变量。"
+            "Remove this line: functions can change top-level variables without it.",
+            "请删去这一行：函数可以直接修改顶层变量。"
         ),
     ),
     (
         &["lambda", "yield", "async", "await", "match"],
-        phrase!("This part of Python is not known here.", "这里不支持 Python 的这个功能。"),
+        phrase!("This Python feature is not supported.", "这里不支持 Python 的这个功能。"),
     ),
     (
         &["del"],
@@ -54,15 +54,15 @@ pub const UNSUPPORTED_STATEMENTS: [(&[&str], Phrase); 13] = [
     (
         &["print"],
         phrase!(
-            "There is no `print`. Write `log(\"...\")`, and it stands among the events.",
+            "There is no `print`. Write `log(\"...\")`, which appears in the event list.",
             "这里没有 `print`。请写 `log(\"...\")`，内容会出现在事件列表中。"
         ),
     ),
     (
         &["elif", "else"],
         phrase!(
-            "This belongs to no `if`. It begins in the same column as its `if`.",
-            "它不属于任何 `if`。它要和对应的 `if` 从同一列开始。"
+            "This has no matching `if`. Indent it to the same level as its `if`.",
+            "它没有对应的 `if`。它的缩进要与所属的 `if` 相同。"
         ),
     ),
     (
@@ -79,15 +79,15 @@ pub const UNSUPPORTED_STATEMENTS: [(&[&str], Phrase); 13] = [
     (
         &["var", "let", "const", "int", "bool", "string"],
         phrase!(
-            "A variable needs no such word: write `count = 0`.",
+            "A variable needs no keyword: write `count = 0`.",
             "变量前面不用写这个词：直接写 `count = 0`。"
         ),
     ),
     (
         &["def"],
         phrase!(
-            "A function stands by itself, and not within another. Begin this line at the left margin.",
-            "函数要单独定义，不能写在别的函数里面。请让这一行从最左边开始。"
+            "Nested functions are not supported. Remove this line's indentation.",
+            "不支持嵌套函数。请去掉这一行的缩进。"
         ),
     ),
 ];
@@ -108,28 +108,28 @@ pub const UNSUPPORTED_NAMES: [(&[&str], Phrase); 16] = [
     (
         &["self", "this"],
         phrase!(
-            "There is no `self`: write the variable alone. Each process has its own. Its number is `me`.",
+            "There is no `self`: use the variable directly. Each process has its own. Its ID is `me`.",
             "这里没有 `self`：直接写变量名，每个进程都有自己的一份。进程自己的编号是 `me`。"
         ),
     ),
     (
         &["broadcast", "send_all", "sendall"],
         phrase!(
-            "Write `send(everyone, ...)`, or `send(others, ...)` without itself.",
+            "Write `send(everyone, ...)`, or `send(others, ...)` to exclude the sender.",
             "请写 `send(everyone, ...)`；不发给自己时写 `send(others, ...)`。"
         ),
     ),
     (
         &["time", "now", "sleep", "random", "randint"],
         phrase!(
-            "Processes share no clock, and every run can be repeated. There are `set_timer(\"name\", 100)` and `choice(items)`.",
+            "Processes share no clock, and every run is reproducible. Use `set_timer(\"name\", 100)` and `choice(items)`.",
             "进程之间没有共同的时钟，而且每次运行都可以重现。可以用 `set_timer(\"name\", 100)` 和 `choice(items)`。"
         ),
     ),
     (
         &["str", "repr", "format"],
         phrase!(
-            "To make a text of a value, write `f\"{value}\"`.",
+            "To convert a value to a string, write `f\"{value}\"`.",
             "要把值变成字符串，请写 `f\"{value}\"`。"
         ),
     ),
@@ -140,7 +140,7 @@ pub const UNSUPPORTED_NAMES: [(&[&str], Phrase); 16] = [
     (
         &["int", "float", "round"],
         phrase!(
-            "All numbers here are whole numbers, and need no such function.",
+            "All numbers here are integers, so this function is not needed.",
             "这里的数都是整数，不需要这个函数。"
         ),
     ),
@@ -149,15 +149,15 @@ pub const UNSUPPORTED_NAMES: [(&[&str], Phrase); 16] = [
     (
         &["enumerate", "reversed", "zip", "map", "filter"],
         phrase!(
-            "Write a loop over the places, `for i in range(len(items)):`, or a list such as `[x + 1 for x in items]`.",
-            "请按位置循环：`for i in range(len(items)):`，或者写 `[x + 1 for x in items]` 这样的列表。"
+            "Loop over the indices, `for i in range(len(items)):`, or use a comprehension: `[x + 1 for x in items]`.",
+            "请按索引循环：`for i in range(len(items)):`，或者用推导式：`[x + 1 for x in items]`。"
         ),
     ),
     (
         &["input"],
         phrase!(
-            "What a person gives to a process comes to a function: `def on_propose(value):` is a button.",
-            "人给进程的输入由函数接收：`def on_propose(value):` 会成为一个按钮。"
+            "User input goes to a handler: `def on_propose(value):` becomes a button.",
+            "用户输入由处理函数接收：`def on_propose(value):` 会成为一个按钮。"
         ),
     ),
     (
@@ -169,7 +169,7 @@ pub const UNSUPPORTED_NAMES: [(&[&str], Phrase); 16] = [
     ),
     (
         &["update", "union"],
-        phrase!("To unite two sets, write `a | b`.", "要合并两个集合，请写 `a | b`。"),
+        phrase!("For the union of two sets, write `a | b`.", "要合并两个集合，请写 `a | b`。"),
     ),
     (
         &["clear"],

@@ -200,7 +200,7 @@ impl<'a> Parser<'a> {
             Token::Indent => {
                 let why = diagnostic!(
                     at,
-                    "This line is indented, but no line above it begins a block.",
+                    "Unexpected indent: no line above starts a block.",
                     "这一行有缩进，但上面没有哪一行开始一个代码块。"
                 );
                 self.output.diagnostics.push(why);
@@ -236,7 +236,7 @@ impl<'a> Parser<'a> {
         if self.functions.get(name) != Some(&index) {
             let why = diagnostic!(
                 at,
-                "There is a function `{name}` already, further up.",
+                "The function `{name}` is already defined above.",
                 "上面已经有函数 `{name}` 了。"
             );
             self.output.diagnostics.push(why);
@@ -256,7 +256,7 @@ impl<'a> Parser<'a> {
                 let hint = Suggestion(Some(other));
                 self.output.diagnostics.push(diagnostic!(
                     local.at,
-                    "Nobody reads `{name}`.{hint}",
+                    "`{name}` is never read.{hint}",
                     "没有地方用到 `{name}`。{hint}",
                     hint = hint
                 ));
@@ -271,7 +271,7 @@ impl<'a> Parser<'a> {
         self.expect("(", || {
             diagnostic!(
                 at,
-                "After the name of a function stand its parameters in brackets, or empty ones: `()`.",
+                "A function's name is followed by its parameters in parentheses, or by `()`.",
                 "函数名后面要有括号，里面写参数；没有参数就写 `()`。"
             )
         })?;
@@ -284,7 +284,7 @@ impl<'a> Parser<'a> {
                 self.expect(",", || {
                     diagnostic!(
                         at,
-                        "Between two parameters stands a comma. They have neither types nor defaults here.",
+                        "Separate parameters with commas. Types and default values are not supported.",
                         "两个参数之间要有逗号。这里的参数不写类型，也没有默认值。"
                     )
                 })?;
@@ -301,8 +301,8 @@ impl<'a> Parser<'a> {
         self.expect("=", || {
             diagnostic!(
                 at,
-                "Here stand only variables, `name = value`, and functions, `def name():`. What is to be done stands in a function.",
-                "这里只能写变量 `name = value` 和函数 `def name():`。要执行的内容请写在函数里。"
+                "The top level allows only variables, `name = value`, and functions, `def name():`. Put statements in a function.",
+                "顶层只能写变量 `name = value` 和函数 `def name():`。要执行的语句请写在函数里。"
             )
         })?;
         let index = self.variable_index(name, at)?;
@@ -311,8 +311,8 @@ impl<'a> Parser<'a> {
         if storage == Storage::Setting && !is_setting_value(&value) {
             return Err(diagnostic!(
                 value.at,
-                "A setting begins with a whole number from 0, or with True or False.",
-                "设置项的初始值是从 0 开始的整数，或者 True、False。"
+                "A setting's default must be a non-negative integer, True or False.",
+                "设置项的默认值必须是非负整数、True 或 False。"
             ));
         }
         let body = vec![Statement { at, kind: StatementKind::Return(value) }];
@@ -336,7 +336,7 @@ impl<'a> Parser<'a> {
             "setting" => Ok(Storage::Setting),
             _ => Err(diagnostic!(
                 at,
-                "After the colon stands `disk`, for what survives a crash, or `setting`, for what can be set on the page.",
+                "After the colon, write `disk` (persisted across crashes) or `setting` (adjustable on the page).",
                 "冒号后面写 `disk`（崩溃后仍保留）或 `setting`（可以在页面上设置）。"
             )),
         }
@@ -347,15 +347,15 @@ impl<'a> Parser<'a> {
         if index < PREDEFINED.len() {
             return Err(diagnostic!(
                 at,
-                "Every process is given `{name}`. Take another name.",
-                "每个进程都已经有 `{name}` 了。请换一个名字。"
+                "`{name}` is predefined in every process. Choose another name.",
+                "`{name}` 是每个进程的预定义变量。请换一个名字。"
             ));
         }
         if self.output.variables[index].is_defined {
             return Err(diagnostic!(
                 at,
-                "`{name}` has a value already. To change it, do so in a function.",
-                "`{name}` 已经有值了。要改变它，请在函数里进行。"
+                "`{name}` is already defined. To change it, assign to it in a function.",
+                "`{name}` 已经定义过了。要修改它，请在函数里赋值。"
             ));
         }
         Ok(index)
@@ -426,13 +426,13 @@ impl<'a> Parser<'a> {
     /// Parses an identifier. `what` and `chinese` describe it in the error if it is missing.
     fn name(&mut self, what: &str, chinese: &str) -> ParseResult<&'a str> {
         let Token::Word(word) = self.token() else {
-            return Err(diagnostic!(self.at(), "Here {what} is missing.", "这里缺少{chinese}。"));
+            return Err(diagnostic!(self.at(), "Expected {what} here.", "这里缺少{chinese}。"));
         };
         if hints::is_reserved(word) {
             return Err(diagnostic!(
                 self.at(),
-                "`{word}` has a meaning of its own in Python. Take another name.",
-                "`{word}` 在 Python 中另有含义。请换一个名字。"
+                "`{word}` is reserved in Python. Choose another name.",
+                "`{word}` 是 Python 的保留字。请换一个名字。"
             ));
         }
         self.next += 1;
@@ -444,8 +444,8 @@ impl<'a> Parser<'a> {
         if self.nesting == MAX_NESTING {
             return Err(diagnostic!(
                 self.at(),
-                "This is nested too deeply. Give a part of it a name of its own.",
-                "这里嵌套得太深了。请把其中一部分单独取个名字。"
+                "This is nested too deeply. Store part of it in a variable.",
+                "这里嵌套得太深了。请把其中一部分存入变量。"
             ));
         }
         self.nesting += 1;
@@ -465,8 +465,8 @@ impl<'a> Parser<'a> {
         if height > MAX_EXPRESSION_HEIGHT {
             return Err(diagnostic!(
                 at,
-                "This is too long for one line. Give a part of it a name of its own.",
-                "这一行太长了。请把其中一部分单独取个名字。"
+                "This expression is too long. Store part of it in a variable.",
+                "这个表达式太长了。请把其中一部分存入变量。"
             ));
         }
         self.height = self.height.max(self.nesting + height);

@@ -39,7 +39,7 @@ impl<'a> Parser<'a> {
         self.expect(":", || {
             diagnostic!(
                 at,
-                "A line that begins with `{word}` ends with a colon.",
+                "A line that starts with `{word}` must end with a colon.",
                 "以 `{word}` 开头的行要以冒号 `:` 结尾。"
             )
         })
@@ -64,7 +64,7 @@ impl<'a> Parser<'a> {
     fn reject_unindented(&mut self, word: &str, line: u32) {
         self.output.diagnostics.push(diagnostic!(
             self.at(),
-            "What belongs to the `{word}` in line {line} has to be indented: put four spaces before it. Where nothing is to be done, write `pass`.",
+            "The body of the `{word}` on line {line} must be indented by four spaces. For an empty body, write `pass`.",
             "属于第 {line} 行 `{word}` 的内容要缩进：在前面加四个空格。如果什么都不做，就写 `pass`。"
         ));
         self.in_unindented_body = word == "def";
@@ -142,7 +142,7 @@ impl<'a> Parser<'a> {
             Token::Indent => {
                 self.output.diagnostics.push(diagnostic!(
                     at,
-                    "This line is indented further than the one above it, which begins no block.",
+                    "Unexpected indent: the line above does not start a block.",
                     "这一行比上一行缩进得更深，但上一行并没有开始代码块。"
                 ));
                 self.body();
@@ -270,13 +270,13 @@ impl<'a> Parser<'a> {
             ExpressionKind::Constant(Value::None) => Ok(()),
             ExpressionKind::Operation(Operator::Equal) => Err(diagnostic!(
                 at,
-                "`==` compares. To give a variable a value, write `=`.",
+                "`==` compares. To assign a value, write `=`.",
                 "`==` 用来比较。要给变量赋值，请写 `=`。"
             )),
             _ => Err(diagnostic!(
                 at,
-                "Nothing comes of this line. To keep the value, give it a name: `x = ...`.",
-                "这一行没有任何作用。要保留这个值，请给它一个名字：`x = ...`。"
+                "This line has no effect. To keep the value, assign it: `x = ...`.",
+                "这一行没有任何作用。要保留这个值，请把它存入变量：`x = ...`。"
             )),
         }
     }
@@ -286,14 +286,14 @@ impl<'a> Parser<'a> {
         if self.is(":") {
             return diagnostic!(
                 at,
-                "Variables have no types here: write `count = 0`.",
+                "Type annotations are not supported: write `count = 0`.",
                 "这里的变量不写类型：直接写 `count = 0`。"
             );
         }
         diagnostic!(
             at,
-            "On the left of `=` stands a variable, or a part of one.",
-            "`=` 左边只能是变量，或者变量的一部分。"
+            "The left side of `=` must be a variable or one of its items.",
+            "`=` 左边只能是变量或其元素。"
         )
     }
 
@@ -301,7 +301,7 @@ impl<'a> Parser<'a> {
         let Some(second) = self.find_equals() else { return Ok(()) };
         Err(diagnostic!(
             self.tokens[second].1,
-            "One line has one `=`. To compare, write `==`.",
+            "A line can have only one `=`. To compare, write `==`.",
             "一行只写一个 `=`。要比较是否相等，请写 `==`。"
         ))
     }
@@ -327,7 +327,7 @@ impl<'a> Parser<'a> {
         }
         Err(diagnostic!(
             value.at,
-            "This changes a list or set in its place and gives nothing back. Leave out what stands before it, and the `=`.",
+            "This modifies a list or set in place and returns nothing. Remove the `=` and its left side.",
             "它直接修改列表或集合，没有返回值。请去掉前面的变量名和 `=`。"
         ))
     }
@@ -345,15 +345,15 @@ impl<'a> Parser<'a> {
             Some(_) => Ok(()),
             None if matches!(target.kind, ExpressionKind::Slice) => Err(diagnostic!(
                 target.at,
-                "A part of a list cannot be replaced at once. Put it together anew: `log = log[:2] + entries`.",
-                "不能一次替换列表的一段。请重新拼接：`log = log[:2] + entries`。"
+                "Slice assignment is not supported. Build a new list: `log = log[:2] + entries`.",
+                "不支持给切片赋值。请重新拼接：`log = log[:2] + entries`。"
             )),
             // A placeholder for a name from a line with an error.
             None if !self.poisoned.is_empty() => Ok(()),
             None => Err(diagnostic!(
                 target.at,
-                "On the left of `=` stands a variable, or a part of one.",
-                "`=` 左边只能是变量，或者变量的一部分。"
+                "The left side of `=` must be a variable or one of its items.",
+                "`=` 左边只能是变量或其元素。"
             )),
         }
     }
@@ -367,15 +367,15 @@ impl<'a> Parser<'a> {
                 let verb = if name == "decided" { "decide" } else { "propose" };
                 return Err(diagnostic!(
                     at,
-                    "`{name}` changes by itself when you call `{verb}(value)`.",
+                    "`{name}` is set automatically when you call `{verb}(value)`.",
                     "调用 `{verb}(value)` 后，`{name}` 会自动改变。"
                 ));
             }
             Some(name) => {
                 return Err(diagnostic!(
                     at,
-                    "`{name}` is given and stays as it is. Take another name.",
-                    "`{name}` 是系统给出的，不能修改。请换一个名字。"
+                    "`{name}` is predefined and read-only. Choose another name.",
+                    "`{name}` 是预定义的，不能修改。请换一个名字。"
                 ));
             }
         }
@@ -393,18 +393,18 @@ impl<'a> Parser<'a> {
             }
             Token::Symbol("=") => diagnostic!(
                 at,
-                "`=` gives a variable a value. To compare, write `==`.",
+                "`=` assigns a value. To compare, write `==`.",
                 "`=` 是给变量赋值。要比较是否相等，请写 `==`。"
             ),
             Token::Symbol(":") => diagnostic!(
                 at,
-                "No block begins here, so that the colon has to go.",
+                "No block starts here. Remove the colon.",
                 "这里不开始代码块，请去掉冒号。"
             ),
             _ => diagnostic!(
                 at,
-                "The line should end here. One line does one thing.",
-                "这一行应该在这里结束。一行只做一件事。"
+                "The line should end here. Write one statement per line.",
+                "这一行应该在这里结束。一行只写一条语句。"
             ),
         })
     }

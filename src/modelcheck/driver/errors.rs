@@ -4,16 +4,16 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 pub(super) const TOO_MANY_MESSAGES: Phrase = phrase!(
-    "There are too many messages under way for a search. Try it with fewer processes.",
+    "There are too many messages in flight for a search. Try fewer processes.",
     "在途的消息太多，无法搜索。请减少进程数再试。",
 );
 pub(super) const NO_PROPERTY: Phrase = phrase!(
-    "There is no property here that a search could find violated.",
-    "这里没有可以通过搜索来破坏的性质。",
+    "There is no property here that the search can check.",
+    "这里没有可以通过搜索来检查的性质。",
 );
 pub(super) const REPLAY_FAILED: Phrase = phrase!(
-    "The search found something that an ordinary run does not repeat. That is a mistake of ours: please report it, with the link of this run.",
-    "搜索发现的问题在普通运行中无法重现。这是我们的错误：请连同此运行的链接一起报告。",
+    "The search found a counterexample that a normal run does not reproduce. This is a bug in Bivalent: please report it, with this run's link.",
+    "搜索发现的反例在普通运行中无法重现。这是 Bivalent 的缺陷：请连同此运行的链接一起报告。",
 );
 #[cfg(feature = "cluster")]
 pub(super) const TOO_MANY_LOCAL_STATES: Phrase = phrase!(

@@ -31,7 +31,7 @@ impl Driver<'_> {
             say!(
                 language,
                 "At the start of the search (step {step}), {title} is already violated. {why}",
-                "搜索开始时（第 {step} 步），{title}已经被破坏。{why}"
+                "搜索开始时（第 {step} 步），{title}已经被违反。{why}"
             )
         });
         (!violated.is_empty()).then(|| sentences.collect::<Vec<_>>().join(language.gap()))
@@ -70,7 +70,7 @@ impl Driver<'_> {
         let result = match search.query().sought {
             SearchTarget::Violation => {
                 let titles = property_list(search.current(), language);
-                say!(language, "Nothing breaks {titles}.", "没有什么能破坏{titles}。")
+                say!(language, "No run violates {titles}.", "没有运行违反{titles}。")
             }
             SearchTarget::DecisionOtherThan(value) => {
                 say!(language, "Only {value} can be decided now.", "现在只可能决定 {value}。")
@@ -79,8 +79,8 @@ impl Driver<'_> {
         let covered = self.describe_bounds(search, language);
         let mut text = say!(
             language,
-            "{result} All {configurations} configurations were visited: every order in which messages can arrive{loss}",
-            "{result}全部 {configurations} 个配置都已检查：消息到达{loss}的每一种顺序",
+            "{result} All {configurations} states were visited: every order in which messages can arrive{loss}",
+            "{result}全部 {configurations} 个状态都已检查：消息到达{loss}的每一种顺序",
         );
         text += &say!(language, "{covered}.", "{covered}。");
         text += &describe_reductions(search.current().reductions(), language);
@@ -97,8 +97,8 @@ impl Driver<'_> {
         let covered = self.describe_bounds(search, language);
         let mut text = say!(
             language,
-            "Nothing was found among {configurations} configurations{covered}. There are more.",
-            "在 {configurations} 个配置中没有发现问题{covered}。但这不是全部。",
+            "No counterexample in {configurations} states{covered}. The search was not exhaustive.",
+            "在 {configurations} 个状态中没有发现反例{covered}。搜索没有穷尽所有状态。",
         );
         text += &describe_reductions(search.current().reductions(), language);
         if !search.current().is_depth_first() {
@@ -120,7 +120,7 @@ impl Driver<'_> {
         let models = models.any(|model| model != FailureModel::Any).then(|| {
             say!(
                 language,
-                "each process failing only as its model allows",
+                "each process failing only as its failure model allows",
                 "每个进程只会按各自的故障模型出错"
             )
         });
@@ -131,7 +131,7 @@ impl Driver<'_> {
                 "每个进程最多按一次按钮"
             ),
             None => {
-                say!(language, "as long as nobody makes another request", "且没有人再发出新的请求")
+                say!(language, "as long as no further request is made", "且不再有新的请求")
             }
         });
         let clauses = [faults, models, requests].into_iter().flatten();
@@ -165,7 +165,7 @@ impl Driver<'_> {
             ),
             Liveness::Unreachable => say!(
                 language,
-                " But none of them leads to {titles}, so that little was put to the test.",
+                " But none of them reaches {titles}, so this result says little.",
                 "但没有一个能达到{titles}，所以这次检验说明不了多少问题。",
             ),
             Liveness::Deadlock(trace) => {
@@ -173,7 +173,7 @@ impl Driver<'_> {
                 let title = trace.property.1.say(language);
                 say!(
                     language,
-                    " But a run can get stuck: {steps} steps from here all messages have arrived, nothing more happens, and there is no {title}.",
+                    " But a run can get stuck: {steps} steps from here all messages have arrived, no event is pending, and there is no {title}.",
                     "但运行可能卡住：再走 {steps} 步，所有消息都已到达，不会再发生任何事，却没有达成{title}。",
                 )
             }
@@ -181,8 +181,8 @@ impl Driver<'_> {
                 let title = trace.property.1.say(language);
                 say!(
                     language,
-                    " But a run can go round in a circle for ever: the same {length} steps repeat, every message arrives, and there is no {title}.",
-                    "但运行可能永远原地打转：同样的 {length} 步不断重复，每条消息都会到达，却始终没有达成{title}。",
+                    " But a run can livelock: the same {length} steps repeat forever, every message arrives, and there is no {title}.",
+                    "但运行可能陷入活锁：同样的 {length} 步不断重复，每条消息都会到达，却始终没有达成{title}。",
                 )
             }
             Liveness::ReplayFailed => format!(" {}", REPLAY_FAILED.say(language)),
@@ -194,12 +194,12 @@ impl Driver<'_> {
             ),
             Liveness::Holds { crashes: 0 } => say!(
                 language,
-                " Nor does a run get stuck in which every message arrives.",
+                " If every message arrives, no run gets stuck either.",
                 "只要所有消息都能到达，运行也不会卡住。",
             ),
             Liveness::Holds { .. } => say!(
                 language,
-                " Nor does a run get stuck in which every message arrives, even if that many processes crash for good.",
+                " If every message arrives, no run gets stuck either, even if that many processes crash permanently.",
                 "只要所有消息都能到达，即使有不超过上述数量的进程永久停止，运行也不会卡住。",
             ),
         }
@@ -275,7 +275,7 @@ fn describe_counterexample(
         SearchTarget::Violation => counterexample.describe(language),
         SearchTarget::DecisionOtherThan(value) => say!(
             language,
-            "Found: another value than {value} is decided {steps} steps from here.",
+            "Found: a value other than {value} is decided {steps} steps from here.",
             "找到了：再走 {steps} 步，决定的就不是 {value}。"
         ),
     };
@@ -283,12 +283,12 @@ fn describe_counterexample(
         None => return text,
         Some(min) if steps > min as usize => say!(
             language,
-            " Within these limits at least {min} are needed.",
+            " Within these bounds, at least {min} are needed.",
             "在这些限制内，至少需要 {min} 步。"
         ),
         Some(_) => say!(
             language,
-            " Within these limits no run does it in fewer.",
+            " Within these bounds, no shorter run exists.",
             "在这些限制内，没有更短的运行。"
         ),
     };
@@ -323,24 +323,24 @@ fn describe_reductions(reductions: Reductions, language: Language) -> String {
     if reductions.merging {
         text += &say!(
             language,
-            " Configurations that nobody can tell apart counted as one.",
-            "无法区分的配置只算作一个。",
+            " Indistinguishable states were counted as one.",
+            "无法区分的状态只算作一个。",
         );
     }
     #[cfg(feature = "cli")]
     if reductions.symmetry {
         text += &say!(
             language,
-            " Configurations in which processes have only swapped places counted as one.",
-            "仅仅是进程互换了位置的配置只算作一个。",
+            " Symmetry reduction: states that differ only by a permutation of processes were counted as one.",
+            "对称约简：仅仅是进程互换的状态只算作一个。",
         );
     }
     #[cfg(feature = "cli")]
     if reductions.order {
         text += &say!(
             language,
-            " Steps that do not affect each other were taken in one order only.",
-            "互不影响的步骤只按一种顺序执行。",
+            " Partial-order reduction: independent steps were explored in one order only.",
+            "偏序约简：相互独立的步骤只按一种顺序执行。",
         );
     }
     text

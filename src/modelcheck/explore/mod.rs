@@ -149,13 +149,13 @@ impl CounterexampleTrace {
         match steps {
             1 => say!(
                 language,
-                "Found: {title} breaks in the next step.",
-                "找到了：再走一步，{title}就被破坏。"
+                "Counterexample: {title} is violated in the next step.",
+                "找到反例：再走一步，{title}就被违反。"
             ),
             _ => say!(
                 language,
-                "Found: {title} breaks in {steps} steps.",
-                "找到了：再走 {steps} 步，{title}就被破坏。"
+                "Counterexample: {title} is violated in {steps} steps.",
+                "找到反例：再走 {steps} 步，{title}就被违反。"
             ),
         }
     }

@@ -13,18 +13,18 @@ use bivalent_wire::{phrase, say};
 const MAX_LINK_ACTIONS: usize = 300;
 
 const DECIDED: Phrase = phrase!(
-    "There is nothing to keep open: a process has already decided.",
+    "There is no decision to delay: a process has already decided.",
     "没有什么可以拖延的：已经有进程做出了决定。"
 );
 
 const NO_ANSWERS: Phrase = phrase!(
-    "There is nothing to keep open: as things stand, no client gets another answer.",
+    "There is nothing to delay: from this state, no client gets another response.",
     "没有什么可以拖延的：照现在这样，不会再有客户端得到返回值。"
 );
 
 const COINS: Phrase = phrase!(
-    " Coins fell as the adversary chose: no delay could do that.",
-    "硬币落在哪一面也由对手决定：光靠延迟做不到这一点。"
+    " The adversary also chose the coin flips: delays alone could not do that.",
+    "抛硬币的结果也由对手决定：光靠延迟做不到这一点。"
 );
 
 /// Plays the FLP adversary for up to `stages` stages from the current step, without changing the
@@ -62,9 +62,8 @@ pub fn resist(run: &OpenRun, stages: u32, language: Language) -> Result<Adversar
     if let Some(MoveCycle { length, times }) = found {
         text += &say!(
             language,
-            " In the end it goes round in a loop: the same {length} actions, {times} times. Only the numbers of \
-             rounds grow.",
-            "到最后它一直在转圈：同样的 {length} 个动作重复了 {times} 次，只有轮次编号在增长。"
+            " The run ends in a cycle: the same {length} actions, {times} times. Only the round numbers grow.",
+            "运行最后进入循环：同样的 {length} 个动作重复了 {times} 次，只有轮次编号在增长。"
         );
     }
     if trace.iter().any(|act| matches!(act, Action::Choose(..))) {
@@ -82,22 +81,22 @@ fn describe_store_result(status: GameStatus, stages: u32, language: Language) ->
     match status {
         GameStatus::Bivalent => say!(
             language,
-            "No client has had an answer after {stages} stages, though nobody crashed and every message arrived in its turn.",
+            "No client has a response after {stages} stages, though no process crashed and every message was delivered in turn.",
             "经过 {stages} 个阶段，仍然没有客户端得到返回值；其间没有进程崩溃，每条消息也都按时到达。"
         ),
         GameStatus::Blocked(p) => say!(
             language,
-            "{p} can keep everybody waiting: no run was found in which a client gets an answer while it is silent.",
+            "{p} can block every client: no run was found in which a client gets a response while it is silent.",
             "{p} 能让所有客户端一直等待：在它沉默期间，没有找到任何客户端能得到返回值的运行。"
         ),
         GameStatus::Disagreement => say!(
             language,
-            "After {stages} stages a client had its answer. Here delays alone do not keep the store from answering.",
+            "After {stages} stages a client got a response. Here delays alone do not keep the store from responding.",
             "经过 {stages} 个阶段，一个客户端得到了返回值。在这里，仅靠延迟无法阻止存储应答。"
         ),
         GameStatus::Univalent(value) => say!(
             language,
-            "Delays change nothing: in every run that was tried from here, the next answer is {value}.",
+            "Delays change nothing: in every run that was tried from here, the next response is {value}.",
             "延迟改变不了什么：从这里起尝试过的每次运行，下一个返回值都是 {value}。"
         ),
     }
@@ -107,12 +106,12 @@ fn describe_consensus_result(status: GameStatus, stages: u32, language: Language
     match status {
         GameStatus::Bivalent => say!(
             language,
-            "Nobody has decided after {stages} stages, though nobody crashed and every message arrived in its turn. Both values are still possible.",
+            "No process has decided after {stages} stages, though none crashed and every message was delivered in turn. Both values are still possible.",
             "经过 {stages} 个阶段，仍然没有进程做出决定；其间没有进程崩溃，每条消息也都按时到达。两个值都仍有可能。"
         ),
         GameStatus::Blocked(p) => say!(
             language,
-            "{p} can block everybody: no run was found in which the others decide while it is silent.",
+            "{p} can block every process: no run was found in which the others decide while it is silent.",
             "{p} 能阻塞所有进程：在它沉默期间，没有找到其他进程能做出决定的运行。"
         ),
         GameStatus::Disagreement => say!(
@@ -122,7 +121,7 @@ fn describe_consensus_result(status: GameStatus, stages: u32, language: Language
         ),
         GameStatus::Univalent(value) => say!(
             language,
-            "There is nothing to keep open: in every run that was tried from here, {value} is decided.",
+            "There is no choice left to delay: in every run that was tried from here, {value} is decided.",
             "没有什么可以拖延的：从这里起尝试过的每次运行都决定 {value}。"
         ),
     }

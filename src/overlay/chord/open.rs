@@ -43,7 +43,7 @@ impl StaticTables for Ring {
         if passes {
             let why = say!(
                 language,
-                "the key lies between node #{from} and node #{to}, which is the first of its successors that answers there",
+                "the key lies between node #{from} and node #{to}, the first successor at or after the key that responds",
                 "键位于节点 #{from} 与节点 #{to} 之间，后者是它的后继中第一个有响应的"
             );
             return ("successor", why, in_list.or(in_fingers));
@@ -51,15 +51,15 @@ impl StaticTables for Ring {
         if finger.is_some() {
             let why = say!(
                 language,
-                "of node #{from}'s fingers that answer, node #{to} is the closest one before the key",
+                "of node #{from}'s fingers that respond, node #{to} most closely precedes the key",
                 "在节点 #{from} 有响应的指针中，节点 #{to} 在键之前且离键最近"
             );
             return ("finger", why, in_fingers);
         }
         let why = say!(
             language,
-            "no finger before the key answers; of its successors, node #{to} is the closest one before the key",
-            "键之前没有有响应的指针；在后继列表中，节点 #{to} 在键之前且离键最近"
+            "no finger before the key responds; in the successor list, node #{to} most closely precedes the key",
+            "键之前的指针都没有响应；在后继列表中，节点 #{to} 在键之前且离键最近"
         );
         ("successor-list", why, in_list)
     }
@@ -79,7 +79,7 @@ impl StaticTables for Ring {
         vec![
             TableView {
                 name: "fingers".to_owned(),
-                title: phrase!("fingers", "指针表").say(language).to_owned(),
+                title: phrase!("finger table", "指针表").say(language).to_owned(),
                 about: phrase!(
                     "For each power of two, the first node at least that far ahead on the ring. Powers that lead to the same node share a row.",
                     "对每个 2 的幂，取环上前方至少那么远处的第一个节点。指向同一节点的合为一行。"
@@ -91,9 +91,9 @@ impl StaticTables for Ring {
             },
             TableView {
                 name: "successors".to_owned(),
-                title: phrase!("successors", "后继列表").say(language).to_owned(),
+                title: phrase!("successor list", "后继列表").say(language).to_owned(),
                 about: phrase!(
-                    "The nodes that come next on the ring: if one fails, the next takes its place.",
+                    "The next nodes on the ring: if one fails, the next replaces it.",
                     "环上紧随其后的节点：一个失效，就由下一个接替。"
                 )
                 .say(language)
@@ -114,8 +114,8 @@ impl StaticTables for Ring {
         own.then(|| PaperFigureView {
             source: say!(
                 language,
-                "figure 10(b) of the paper, plus the last step, which the paper does not count",
-                "论文图 10(b)，再加上论文不计的最后一步"
+                "figure 10(b) of the paper, plus the last hop, which the paper does not count",
+                "论文图 10(b)，再加上论文不计的最后一跳"
             ),
             values: vec![0, 0, 33, 180, 571, 1288, 2124, 2254, 1938, 1094, 412, 92, 12, 2],
         })

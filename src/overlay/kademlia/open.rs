@@ -35,7 +35,7 @@ impl StaticTables for KademliaAtRest {
         let before = self.forest().id(from).shared(key, 1);
         let why = say!(
             language,
-            "node #{from} shares {before} bits with the key; of the contacts that it names, the lookup goes on to node #{to}, which shares {shared}",
+            "node #{from} shares a {before}-bit prefix with the key; of the contacts it returns, the lookup queries node #{to}, which shares {shared}",
             "节点 #{from} 与键有 {before} 位相同；在它给出的联系人中，下一个询问节点 #{to}，它有 {shared} 位相同"
         );
         let rows = buckets(self, from);
@@ -57,9 +57,9 @@ impl StaticTables for KademliaAtRest {
         });
         vec![TableView {
             name: "buckets".to_owned(),
-            title: phrase!("buckets", "k 桶").say(language).to_owned(),
+            title: phrase!("k-buckets", "k 桶").say(language).to_owned(),
             about: phrase!(
-                "For each power of two, up to k nodes whose xor distance lies between it and the next power; the farthest first.",
+                "For each power of two, up to k nodes whose XOR distance lies between it and the next power; the farthest first.",
                 "对每个 2 的幂，最多 k 个异或距离在它与下一个幂之间的节点；远的在前。"
             )
             .say(language)

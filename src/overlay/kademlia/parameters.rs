@@ -12,7 +12,7 @@ pub const K: Parameter = Parameter::number(
     "k",
     phrase!("k (bucket size)", "k（桶的大小）"),
     phrase!(
-        "How many contacts a bucket holds, and how many a reply names.",
+        "How many contacts a bucket holds, and how many a reply returns.",
         "每个桶容纳多少个联系人，一次应答给出多少个。"
     ),
     (1, 32),
@@ -22,7 +22,7 @@ pub const K: Parameter = Parameter::number(
 pub const ALPHA: Parameter = Parameter::number(
     "alpha",
     phrase!("alpha", "alpha（并发数）"),
-    phrase!("How many nodes are asked at the same time.", "同时询问多少个节点。"),
+    phrase!("How many nodes are queried in parallel.", "同时询问多少个节点。"),
     (1, 16),
     3,
 )

@@ -26,7 +26,7 @@ pub const NODES: Parameter = Parameter::number(
     "nodes",
     phrase!("nodes up", "在线节点数"),
     phrase!(
-        "How many nodes are up on average. As many others are away and may join.",
+        "The mean number of nodes online. As many again are offline and may join.",
         "平均有多少个节点在线；另有同样多的节点离线，随时可能加入。"
     ),
     (1, MOST_NODES / 2),
@@ -38,7 +38,7 @@ pub const SLICES: Parameter = Parameter::number(
     "slices",
     phrase!("slices", "切片数"),
     phrase!(
-        "Into how many slices the ring is cut. 0: enough for units of about 20 nodes.",
+        "How many slices the ring is divided into. 0: enough for units of about 20 nodes.",
         "环被切成多少个切片；0 表示使每个单元约有 20 个节点。"
     ),
     (0, 1000),
@@ -61,7 +61,7 @@ pub const T_BIG: Parameter = Parameter::number(
     phrase!("t_big (s)", "t_big（秒）"),
     phrase!(
         "How often a slice leader reports to each other slice leader.",
-        "切片领导者每隔这么久告知其他每个切片领导者一次。"
+        "切片领导者向其他每个切片领导者通报的间隔。"
     ),
     (1, 10_000),
     23,
@@ -72,8 +72,8 @@ pub const T_WAIT: Parameter = Parameter::number(
     "t_wait",
     phrase!("t_wait (s)", "t_wait（秒）"),
     phrase!(
-        "How long a slice leader collects news before it tells its unit leaders.",
-        "切片领导者积攒多久的消息，再告知单元领导者。"
+        "How long a slice leader batches events before it sends them to its unit leaders.",
+        "切片领导者把事件汇总多久，再发给单元领导者。"
     ),
     (0, 10_000),
     5,
@@ -83,7 +83,7 @@ pub const T_WAIT: Parameter = Parameter::number(
 pub const T_SMALL: Parameter = Parameter::number(
     "t_small",
     phrase!("t_small (s)", "t_small（秒）"),
-    phrase!("The time between two keep-alives.", "两次保活之间的时间。"),
+    phrase!("The interval between keep-alives.", "两次保活之间的时间。"),
     (1, 1000),
     1,
 )
@@ -93,7 +93,7 @@ pub const MISSES: Parameter = Parameter::number(
     "misses",
     phrase!("missed keep-alives", "漏收保活次数"),
     phrase!(
-        "After this many unanswered keep-alives in a row, the neighbour counts as failed.",
+        "After this many unanswered keep-alives in a row, the neighbour is considered failed.",
         "连续这么多次保活没有响应，就认为邻居已失效。"
     ),
     (1, 20),
@@ -105,7 +105,7 @@ pub const SESSION: Parameter = Parameter::number(
     "session",
     phrase!("session (s)", "在线时长（秒）"),
     phrase!(
-        "How long a node is up on average, and then away. 0: no node joins or leaves by itself.",
+        "The mean time a node stays online, and then offline. 0: no churn.",
         "一个节点平均在线多久，之后又离线多久；0 表示没有节点自行加入或离开。"
     ),
     (0, 10_000_000),
@@ -117,7 +117,7 @@ pub const RATE: Parameter = Parameter::number(
     "rate",
     phrase!("lookups per second", "每秒查找数"),
     phrase!(
-        "How many lookups all nodes together start per second of virtual time.",
+        "The total number of lookups started per second of virtual time.",
         "所有节点每秒（虚拟时间）共发起多少次查找。"
     ),
     (0, 10_000),
@@ -127,10 +127,10 @@ pub const RATE: Parameter = Parameter::number(
 
 pub const REPAIR: Parameter = Parameter::choice(
     "repair",
-    phrase!("catching up", "补漏"),
+    phrase!("event recovery", "事件补发"),
     phrase!(
-        "Whether news that only a failed node had is asked for again. Otherwise it is lost.",
-        "只有失效节点知道的消息，是否会被重新索取；否则就丢失了。"
+        "Whether events that only a failed node knew are requested again. Otherwise they are lost.",
+        "是否重新请求只有失效节点知道的事件；否则这些事件会丢失。"
     ),
     &[("on", phrase!("on", "开")), ("off", phrase!("off", "关"))],
 );
@@ -149,12 +149,12 @@ pub const REPRESENTATIVES: Parameter = Parameter::number(
 pub const VARIANT: Parameter = Parameter::variant(
     "variant",
     phrase!("protocol", "协议"),
-    phrase!("As described, or an easy mistake.", "按描述实现，或一种容易犯的错误。"),
+    phrase!("As described, or with an injected bug.", "按描述实现，或注入缺陷。"),
     &[
         ("sound", phrase!("as described", "与描述一致")),
         (
             "crosses-units",
-            phrase!("events are passed on into the next unit", "事件越过单元边界继续传播"),
+            phrase!("events are forwarded into the next unit", "事件越过单元边界继续传播"),
         ),
         (
             "leader-anywhere",
@@ -163,7 +163,7 @@ pub const VARIANT: Parameter = Parameter::variant(
         (
             "all-at-once",
             phrase!(
-                "a slice leader tells all others at the same moment",
+                "a slice leader notifies all others at once",
                 "切片领导者同时通知所有其他领导者"
             ),
         ),
@@ -172,10 +172,10 @@ pub const VARIANT: Parameter = Parameter::variant(
 
 pub const WATCH: Parameter = Parameter::choice(
     "watch",
-    phrase!("an event's path", "事件的传播"),
+    phrase!("event path", "事件的传播"),
     phrase!(
-        "Whether the path of the last event made by hand is kept.",
-        "是否保留最近一次手动制造的事件的传播路径。"
+        "Whether to record how the last manually triggered event propagates.",
+        "是否记录最近一次手动触发的事件的传播路径。"
     ),
-    &[("on", phrase!("kept", "保留")), ("off", phrase!("not kept", "不保留"))],
+    &[("on", phrase!("recorded", "记录")), ("off", phrase!("not recorded", "不记录"))],
 );

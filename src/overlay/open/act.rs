@@ -43,11 +43,11 @@ pub const MOST_SECONDS: u32 = 1_000_000;
 /// The verbs, each with an example of its form.
 pub const FORMS: [(&str, &str); 12] = [
     ("kill", "kill.12, or kill.12.8 for 8 adjacent nodes"),
-    ("fail", "fail.100: of a thousand, 1000 at most"),
+    ("fail", "fail.100: per thousand, 1000 at most"),
     ("revive", "revive, revive.12 or revive.12.8"),
     ("move", "move.12.500000.250000: thousandths of a unit, 1000000 at most"),
     ("turn", "turn.12.drop or turn.12.correct"),
-    ("traitors", "traitors.100: of a thousand, 1000 at most"),
+    ("traitors", "traitors.100: per thousand, 1000 at most"),
     ("repair", "repair, or repair.12 for the first 12 nodes"),
     ("route", "route.3.9f2c: a node, and a key in hexadecimal"),
     ("hand", "hand.3.9f2c: a node, and a key in hexadecimal"),
@@ -60,20 +60,20 @@ pub const FORMS: [(&str, &str); 12] = [
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadAct {
     /// There is no such verb.
-    #[error("`{0}` is not something that can be done; known are: {1}")]
+    #[error("unknown action `{0}`; available: {1}")]
     Verb(String, String),
     /// The rest has another form.
     #[error("`{text}`: expected {form}")]
     Form { text: String, form: &'static str },
     /// There is no such node.
-    #[error("there is no node #{node}; there are 0 to {last}")]
+    #[error("there is no node #{node}; nodes are numbered 0 to {last}")]
     Node {
         /// The one asked for.
         node: Node,
         /// The last there is.
         last: Node,
     },
-    #[error("node #{0} does not answer: choose one that does")]
+    #[error("node #{0} does not respond: choose one that does")]
     Down(Node),
     #[error("node #{0} is already up")]
     Up(Node),
@@ -83,7 +83,7 @@ pub enum BadAct {
     /// The node that has the lookup does not know the next one.
     #[error("node #{at} does not know node #{to}: choose a node from its tables")]
     Stranger { at: Node, to: Node },
-    #[error("`{verb}` cannot be done in {overlay}; what can: {known}")]
+    #[error("`{verb}` is not supported in {overlay}; available: {known}")]
     NotHere {
         verb: &'static str,
         overlay: &'static str,

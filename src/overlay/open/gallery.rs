@@ -25,17 +25,17 @@ struct BuiltIn {
     expect: &'static [(&'static str, VerdictStatus)],
 }
 
-const FINDING: Phrase = phrase!("Finding a key", "查找键");
-const BREAKING: Phrase = phrase!("When delivery breaks", "何时不再送达");
-const LIVING: Phrase = phrase!("Churn and malice", "进出与恶意");
-const TELLING: Phrase = phrase!("Telling everybody", "告知所有节点");
-const MISTAKES: Phrase = phrase!("Mistakes", "错误的实现");
+const FINDING: Phrase = phrase!("Key lookup", "查找键");
+const BREAKING: Phrase = phrase!("When delivery fails", "何时无法送达");
+const LIVING: Phrase = phrase!("Churn and attacks", "节点进出与恶意节点");
+const TELLING: Phrase = phrase!("Event dissemination", "事件传播");
+const MISTAKES: Phrase = phrase!("Injected bugs", "注入的缺陷");
 
 const BUILT_IN: [BuiltIn; 21] = [
     BuiltIn {
         kind: Kind::Pastry,
         name: "one-route",
-        title: phrase!("Digit by digit", "逐位匹配"),
+        title: phrase!("Prefix routing", "前缀路由"),
         about: phrase!(
             "One lookup among 200 nodes with identifiers in base 4: every hop matches at least one more digit of the key.",
             "200 个节点中的一次查找，标识符按四进制读：每一跳至少多匹配键的一位。"
@@ -49,8 +49,8 @@ const BUILT_IN: [BuiltIn; 21] = [
         name: "by-joins",
         title: phrase!("Tables from joins", "由加入得到的表"),
         about: phrase!(
-            "200 nodes join one after the other by messages, then look up keys. No node ever saw the whole.",
-            "200 个节点通过消息逐个加入，然后查找键：没有哪个节点见过全局。"
+            "200 nodes join one by one using messages, then look up keys. No node has a global view.",
+            "200 个节点通过消息逐个加入，然后查找键：没有节点掌握全局视图。"
         ),
         idea: FINDING,
         fields: "nodes=200&build=joins&do=lookups.2000",
@@ -95,9 +95,9 @@ const BUILT_IN: [BuiltIn; 21] = [
     BuiltIn {
         kind: Kind::Pastry,
         name: "churn",
-        title: phrase!("Coming and going", "来来去去"),
+        title: phrase!("Churn", "节点进出"),
         about: phrase!(
-            "Nodes are up for ten minutes on average. Keep-alives and lazy repair mend the tables while lookups go on.",
+            "Nodes are up for ten minutes on average. Keep-alives and lazy repair maintain the tables while lookups continue.",
             "节点平均在线十分钟；查找不停，保活与惰性修复同时修补各个表。"
         ),
         idea: LIVING,
@@ -109,8 +109,8 @@ const BUILT_IN: [BuiltIn; 21] = [
         name: "droppers",
         title: phrase!("Nodes that drop messages", "丢弃消息的节点"),
         about: phrase!(
-            "A fifth of the nodes drop what they should forward. With some randomness in every hop, a second attempt takes another route.",
-            "五分之一的节点丢弃应转发的消息；每一跳带一点随机，再试一次就会走另一条路。"
+            "A fifth of the nodes drop messages instead of forwarding them. With randomized routing, a retry takes another route.",
+            "五分之一的节点丢弃应转发的消息；采用随机化路由后，重试会走另一条路径。"
         ),
         idea: LIVING,
         fields: "nodes=500&best=700&attempts=10&do=traitors.200;lookups.2000",
@@ -119,10 +119,10 @@ const BUILT_IN: [BuiltIn; 21] = [
     BuiltIn {
         kind: Kind::Pastry,
         name: "leaf-set-on-a-line",
-        title: phrase!("A leaf set on a line", "把叶集当成直线"),
+        title: phrase!("No leaf set wraparound", "把叶集当成直线"),
         about: phrase!(
-            "A mistake: the ends of the leaf set are compared as plain numbers, so lookups around zero go astray.",
-            "一种错误：把叶集两端当作普通数字比较，在零点附近查找出错。"
+            "Bug: the ends of the leaf set are compared as plain numbers, so lookups near zero are misrouted.",
+            "缺陷：把叶集两端当作普通数字比较，在零点附近查找出错。"
         ),
         idea: MISTAKES,
         fields: "variant=leaf-set-on-a-line&do=lookups.2000",
@@ -131,10 +131,10 @@ const BUILT_IN: [BuiltIn; 21] = [
     BuiltIn {
         kind: Kind::Pastry,
         name: "careless-rare-case",
-        title: phrase!("A careless rare case", "罕见情形不看距离"),
+        title: phrase!("Loops in the rare case", "罕见情形不看距离"),
         about: phrase!(
-            "A mistake: where the table has no entry, any node that matches as many digits is taken, and some lookups go in circles.",
-            "一种错误：表中没有表项时，随便取一个匹配位数相同的节点，部分查找会原地打转。"
+            "Bug: if the routing table has no entry, any node that matches as many digits is chosen, and some lookups loop.",
+            "缺陷：路由表缺少表项时，任选一个匹配位数相同的节点，部分查找会陷入环路。"
         ),
         idea: MISTAKES,
         fields: "nodes=1000&variant=careless-rare-case&do=lookups.5000",
@@ -143,10 +143,10 @@ const BUILT_IN: [BuiltIn; 21] = [
     BuiltIn {
         kind: Kind::OneHop,
         name: "an-event",
-        title: phrase!("News of a failure", "一次失效的传播"),
+        title: phrase!("A failure event", "一次失效的传播"),
         about: phrase!(
-            "A node fails. Whoever notices tells the slice leader, leaders tell each other, and keep-alives carry the news through every unit.",
-            "一个节点失效：发现者告诉切片领导者，领导者互相转告，再由保活消息传遍每个单元。"
+            "A node fails. The node that detects it notifies the slice leader, leaders exchange the event, and keep-alives spread it through every unit.",
+            "一个节点失效：检测到的节点通知切片领导者，领导者之间交换事件，再由保活消息传遍每个单元。"
         ),
         idea: TELLING,
         fields: "nodes=128&slices=4&units=3&session=0&do=kill.20;live.60",
@@ -155,9 +155,9 @@ const BUILT_IN: [BuiltIn; 21] = [
     BuiltIn {
         kind: Kind::OneHop,
         name: "churn",
-        title: phrase!("What knowing everybody costs", "认识所有节点的代价"),
+        title: phrase!("The cost of full membership", "完整成员表的代价"),
         about: phrase!(
-            "A thousand nodes with sessions of one hour: how many first tries fail, and how much a node of each role sends per second.",
+            "A thousand nodes with one-hour sessions: how many first attempts fail, and the bandwidth that each role uses.",
             "一千个节点，平均在线一小时：首次失败的比例，以及各角色节点每秒的发送量。"
         ),
         idea: TELLING,
@@ -167,7 +167,7 @@ const BUILT_IN: [BuiltIn; 21] = [
     BuiltIn {
         kind: Kind::OneHop,
         name: "one-hop",
-        title: phrase!("One question", "一问即得"),
+        title: phrase!("One-hop lookup", "一跳查找"),
         about: phrase!(
             "Every node knows every other: lookups take one hop.",
             "每个节点都认识所有其他节点：查找只需一跳。"
@@ -181,8 +181,8 @@ const BUILT_IN: [BuiltIn; 21] = [
         name: "dead-arc",
         title: phrase!("Ten adjacent nodes", "十个相邻节点"),
         about: phrase!(
-            "Ten adjacent nodes fail. Until the news has spread, lookups for their keys wait for one after the other, and give up.",
-            "十个相邻节点失效：消息传开之前，查找其键的节点逐个等待，最后放弃。"
+            "Ten adjacent nodes fail. Until the events have spread, lookups for their keys time out on one node after another, and give up.",
+            "十个相邻节点失效：事件传开之前，对其键的查找接连超时，最后放弃。"
         ),
         idea: BREAKING,
         fields: "session=0&do=kill.20.10;lookups.2000",
@@ -191,10 +191,10 @@ const BUILT_IN: [BuiltIn; 21] = [
     BuiltIn {
         kind: Kind::OneHop,
         name: "crosses-units",
-        title: phrase!("News that crosses borders", "越界的消息"),
+        title: phrase!("Events that cross units", "越过单元边界的事件"),
         about: phrase!(
-            "A mistake: the last node of a unit passes news on to the next unit, so nodes are told twice.",
-            "一种错误：单元的最后一个节点把消息传进下一个单元，节点会重复获知。"
+            "Bug: the last node of a unit forwards events to the next unit, so nodes receive them twice.",
+            "缺陷：单元的最后一个节点把事件转发到下一个单元，节点会重复收到。"
         ),
         idea: MISTAKES,
         fields: "nodes=128&slices=4&units=3&session=0&variant=crosses-units&do=kill.20;live.90",
@@ -205,8 +205,8 @@ const BUILT_IN: [BuiltIn; 21] = [
         name: "one-route",
         title: phrase!("Halving the distance", "剩余距离减半"),
         about: phrase!(
-            "One lookup among 64 nodes: each finger covers at least half of the distance to the node before the key.",
-            "64 个节点中的一次查找：沿每个指针，都至少走完到键前一个节点的一半路程。"
+            "One lookup among 64 nodes: each finger covers at least half of the distance to the key's predecessor.",
+            "64 个节点中的一次查找：每经过一个指针，到键的前驱的距离至少减半。"
         ),
         idea: FINDING,
         fields: "do=route.3.9f2c",
@@ -227,9 +227,9 @@ const BUILT_IN: [BuiltIn; 21] = [
     BuiltIn {
         kind: Kind::Chord,
         name: "short-list",
-        title: phrase!("A short list", "过短的列表"),
+        title: phrase!("Short successor list", "后继列表过短"),
         about: phrase!(
-            "The same with lists of four successors: some lookups never get there.",
+            "The same failures with lists of four successors: some lookups fail.",
             "同样的失效，但后继列表只有四个：部分查找没有结果。"
         ),
         idea: BREAKING,
@@ -239,10 +239,10 @@ const BUILT_IN: [BuiltIn; 21] = [
     BuiltIn {
         kind: Kind::Chord,
         name: "returns-finger",
-        title: phrase!("The finger is named", "返回了指针"),
+        title: phrase!("Returning the finger", "返回了指针"),
         about: phrase!(
-            "A mistake: the lookup returns the last node before the key instead of its successor.",
-            "一种错误：查找返回键之前的最后一个节点，而不是它的后继。"
+            "Bug: the lookup returns the key's predecessor instead of its successor.",
+            "缺陷：查找返回键的前驱，而不是键的后继。"
         ),
         idea: MISTAKES,
         fields: "variant=returns-finger&do=lookups.500",
@@ -251,9 +251,9 @@ const BUILT_IN: [BuiltIn; 21] = [
     BuiltIn {
         kind: Kind::Kademlia,
         name: "one-route",
-        title: phrase!("Closer by xor", "按异或靠近"),
+        title: phrase!("XOR routing", "异或路由"),
         about: phrase!(
-            "One lookup among 1,000 nodes: the closest known nodes are asked for closer ones, until there are none.",
+            "One lookup among 1,000 nodes: it queries the closest known nodes for closer ones, until there are none.",
             "1,000 个节点中的一次查找：不断向已知最近的节点询问更近的，直到没有更近的为止。"
         ),
         idea: FINDING,
@@ -265,7 +265,7 @@ const BUILT_IN: [BuiltIn; 21] = [
         name: "half-dead",
         title: phrase!("Buckets of twenty are enough", "每桶二十个就够了"),
         about: phrase!(
-            "Half of a thousand nodes fail: buckets of twenty contacts leave enough nodes to ask.",
+            "Half of a thousand nodes fail: buckets of twenty contacts leave enough nodes to query.",
             "一千个节点中一半失效：每桶二十个联系人，仍有足够的节点可问。"
         ),
         idea: BREAKING,

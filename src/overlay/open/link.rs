@@ -39,7 +39,7 @@ pub enum OverlayError {
     Setting(#[from] SettingError),
     /// The tables would take too much memory.
     #[error(
-        "the tables of {nodes} nodes with these parameters would take about {need} MiB, and {most} are allowed: choose fewer nodes or smaller tables"
+        "the tables of {nodes} nodes with these parameters would take about {need} MiB, but the limit is {most}: choose fewer nodes or smaller tables"
     )]
     Memory {
         nodes: u32,
@@ -50,7 +50,7 @@ pub enum OverlayError {
     },
     /// Tables that are built by joins are asked for of too many nodes.
     #[error(
-        "at most {most} nodes can join one after the other, not {nodes}: choose build=ideal, or fewer nodes"
+        "at most {most} nodes can join one by one, not {nodes}: choose build=ideal, or fewer nodes"
     )]
     Joins {
         nodes: u32,

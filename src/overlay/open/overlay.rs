@@ -135,10 +135,10 @@ pub fn route(
 pub fn after_silence(silent: u32, why: String, language: Language) -> String {
     match silent {
         0 => why,
-        1 => say!(language, "one did not answer; then {why}", "有 1 个没有响应；于是{why}"),
+        1 => say!(language, "one did not respond; then {why}", "有 1 个没有响应；于是{why}"),
         _ => say!(
             language,
-            "{silent} did not answer; then {why}",
+            "{silent} did not respond; then {why}",
             "有 {silent} 个没有响应；于是{why}"
         ),
     }

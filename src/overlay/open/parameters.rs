@@ -54,7 +54,7 @@ impl Kind {
                 "每一跳多匹配一位数字，从而找到与键最接近的节点。"
             ),
             Kind::OneHop => phrase!(
-                "Every node knows every other, so a key is one hop away. The price: every node must hear of every change.",
+                "Every node knows every other, so a key is one hop away. The cost: every membership change must reach every node.",
                 "每个节点都认识所有其他节点，一跳就能找到键；代价是每次变动都要通知所有节点。"
             ),
             Kind::Chord => phrase!(
@@ -62,7 +62,7 @@ impl Kind {
                 "一致性哈希（consistent hashing）：节点与键排在同一个环上。每个节点知道自己的后继，指针表使剩余距离逐次减半。"
             ),
             Kind::Kademlia => phrase!(
-                "The distance between identifiers is their xor. A lookup asks the closest known nodes for closer ones.",
+                "The distance between identifiers is their XOR. A lookup queries the closest known nodes for closer ones.",
                 "两个标识符的距离是它们的异或。查找时，不断向已知最近的节点询问更近的节点。"
             ),
         }
@@ -74,27 +74,27 @@ impl Kind {
             Kind::Pastry => (
                 2001,
                 phrase!(
-                    "Pastry: a key digit by digit, and by short ways.",
-                    "Pastry：逐位接近一个键，而且尽量走近路。"
+                    "Pastry: prefix routing with network locality.",
+                    "Pastry：兼顾网络邻近性的前缀路由。"
                 ),
             ),
             Kind::OneHop => (
                 2003,
                 phrase!(
-                    "One hop is enough, if everybody hears of every change.",
+                    "One hop is enough if every node learns of every change.",
                     "只要每个节点都能得知所有变化，一跳就够了。"
                 ),
             ),
             Kind::Chord => (
                 2001,
                 phrase!(
-                    "Chord: a key among many nodes, by doubling distances.",
+                    "Chord: key lookup with fingers at doubling distances.",
                     "Chord：以倍增的距离，在众多节点中找到一个键。"
                 ),
             ),
             Kind::Kademlia => (
                 2002,
-                phrase!("Kademlia: distance is exclusive or.", "Kademlia：用异或来度量距离。"),
+                phrase!("Kademlia: XOR as the distance metric.", "Kademlia：用异或来度量距离。"),
             ),
         }
     }
@@ -137,7 +137,7 @@ const MOST_BYTES: u64 = 256 << 20;
 pub const NODES: Parameter = Parameter::number(
     "nodes",
     phrase!("nodes", "节点数"),
-    phrase!("How many nodes there are.", "一共有多少个节点。"),
+    phrase!("The number of nodes.", "一共有多少个节点。"),
     (1, MOST_NODES),
     64,
 )
@@ -145,17 +145,17 @@ pub const NODES: Parameter = Parameter::number(
 pub const SESSION: Parameter = Parameter::number(
     "session",
     phrase!("session (s)", "在线时长（秒）"),
-    phrase!("How long a node is up on average before it leaves.", "一个节点平均在线多久后离开。"),
+    phrase!("The mean time a node stays online before it leaves.", "一个节点平均在线多久后离开。"),
     (1, 10_000_000),
     3600,
 )
 .in_group(ParameterGroup::Churn);
 pub const ABSENCE: Parameter = Parameter::number(
     "absence",
-    phrase!("absence (s)", "离线时长（秒）"),
+    phrase!("downtime (s)", "离线时长（秒）"),
     phrase!(
-        "How long a node is away on average before it returns.",
-        "一个节点平均离线多久后回来。"
+        "The mean time a node stays offline before it rejoins.",
+        "一个节点平均离线多久后重新加入。"
     ),
     (1, 10_000_000),
     600,
@@ -165,7 +165,7 @@ pub const RATE: Parameter = Parameter::number(
     "rate",
     phrase!("lookups per second", "每秒查找数"),
     phrase!(
-        "How many lookups all nodes together start per second of virtual time.",
+        "The total number of lookups started per second of virtual time.",
         "所有节点每秒（虚拟时间）共发起多少次查找。"
     ),
     (1, 10_000),

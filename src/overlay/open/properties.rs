@@ -18,21 +18,21 @@ pub fn of(kind: Kind) -> &'static [(&'static str, Phrase)] {
             (
                 "owner",
                 phrase!(
-                    "every lookup finds the first live node at or after its key",
-                    "每次查找都找到键处或键后的第一个在线节点"
+                    "every lookup finds its key's live successor",
+                    "每次查找都找到键的在线后继节点"
                 ),
             ),
             (
                 "first-try",
                 phrase!(
-                    "99 of 100 lookups succeed at the first try",
+                    "99% of lookups succeed on the first attempt",
                     "每 100 次查找有 99 次首次即成功"
                 ),
             ),
             (
                 "once",
                 phrase!(
-                    "unless a leader fails, no node is told of an event twice",
+                    "unless a leader fails, no node receives an event twice",
                     "只要领导者不失效，就没有节点重复获知同一事件"
                 ),
             ),
@@ -40,14 +40,14 @@ pub fn of(kind: Kind) -> &'static [(&'static str, Phrase)] {
         Kind::Chord => &[(
             "owner",
             phrase!(
-                "every lookup returns the first live node at or after its key",
-                "每次查找都给出键处或键后的第一个在线节点"
+                "every lookup returns its key's live successor",
+                "每次查找都返回键的在线后继节点"
             ),
         )],
         Kind::Kademlia => &[(
             "owner",
             phrase!(
-                "every lookup finds the live node closest to its key by xor",
+                "every lookup finds the live node closest to its key by XOR",
                 "每次查找都找到按异或距离最接近键的在线节点"
             ),
         )],
@@ -75,7 +75,7 @@ pub fn lane(
 }
 
 pub fn no_lookup_yet(language: Language) -> Verdict {
-    let why = say!(language, "no lookup was made since the last change", "上次变动之后还没有查找");
+    let why = say!(language, "no lookups since the last change", "上次变动之后还没有查找");
     (VerdictStatus::Pending, why)
 }
 

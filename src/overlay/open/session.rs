@@ -250,7 +250,7 @@ impl OverlaySession {
             let last = count.saturating_sub(1);
             return Err(say!(
                 language,
-                "there is no node #{node}; there are 0 to {last}",
+                "there is no node #{node}; nodes are numbered 0 to {last}",
                 "没有节点 #{node}；现有节点为 0 到 {last}"
             ));
         }
@@ -335,7 +335,7 @@ impl OverlaySession {
     fn work(&self, language: Language) -> Option<JobProgressView> {
         let (nth, all) = (self.begun, self.link.acts.len());
         let Some(mut work) = self.simulation.work(language) else {
-            let what = phrase!("replaying what the link says", "正在重放链接中的操作");
+            let what = phrase!("replaying the link's actions", "正在重放链接中的操作");
             let what = what.say(language).to_owned();
             let (done, total) = (nth as u64, all as u64);
             return (nth < all).then_some(JobProgressView { what, done, total, can_cancel: false });

@@ -172,10 +172,10 @@ impl Simulation {
         let job = self.job.as_ref()?;
         let what = match job.act {
             None if job.joining.is_empty() => phrase!("building the tables", "正在建立各节点的表"),
-            None => phrase!("nodes join one after the other", "节点逐个加入"),
-            Some(Act::Revive(..)) => phrase!("nodes come up and join", "节点恢复并加入"),
+            None => phrase!("nodes join one by one", "节点逐个加入"),
+            Some(Act::Revive(..)) => phrase!("nodes restart and join", "节点重启并加入"),
             Some(Act::Repair(_)) => {
-                phrase!("nodes check their leaves and neighbours", "节点询问叶集与邻居是否在线")
+                phrase!("nodes probe their leaf sets and neighbours", "节点探测叶集与邻居是否在线")
             }
             Some(Act::Lookups(_)) => phrase!("lookups", "查找"),
             Some(Act::Live(1..)) => phrase!("seconds of virtual time", "虚拟时间（秒）"),

@@ -125,12 +125,12 @@ impl<T: StaticTables> StaticOverlay<T> {
             match named {
                 Some(at) => say!(
                     language,
-                    "{bad} of {all} lookups went astray: one from node #{from} for {key}... returned node #{at}, though the key belongs to node #{owner}",
+                    "{bad} of {all} lookups failed: one from node #{from} for {key}... returned node #{at}, though the key belongs to node #{owner}",
                     "{all} 次查找中有 {bad} 次出错：从节点 #{from} 查找 {key}… 的一次返回了节点 #{at}，而键属于节点 #{owner}"
                 ),
                 None => say!(
                     language,
-                    "{bad} of {all} lookups went astray: one from node #{from} for {key}... never got there, though the key belongs to node #{owner}",
+                    "{bad} of {all} lookups failed: one from node #{from} for {key}... returned no result, though the key belongs to node #{owner}",
                     "{all} 次查找中有 {bad} 次出错：从节点 #{from} 查找 {key}… 的一次没有结果，而键属于节点 #{owner}"
                 ),
             }
@@ -194,14 +194,14 @@ impl<T: StaticTables> StaticOverlay<T> {
 fn outcome(found: &Found, owner: Option<Node>, language: Language) -> String {
     match (found.owner, owner) {
         (Some(at), Some(owner)) if at == owner => {
-            say!(language, "found node #{at}: the key belongs to it", "找到节点 #{at}：键属于它")
+            say!(language, "found node #{at}, which owns the key", "找到节点 #{at}：键属于它")
         }
         (Some(at), Some(owner)) => say!(
             language,
             "it returned node #{at}, though the key belongs to node #{owner}",
             "返回了节点 #{at}，而键属于节点 #{owner}"
         ),
-        _ => say!(language, "it never got there", "没有结果"),
+        _ => say!(language, "it returned no result", "没有结果"),
     }
 }
 

@@ -15,7 +15,7 @@ pub const BUILD: Parameter = Parameter::choice(
     "build",
     phrase!("tables", "路由表来源"),
     phrase!(
-        "Whether tables are ideal, or built by nodes joining one after the other.",
+        "Whether tables are ideal, or built by nodes joining one by one.",
         "各节点的表是理想的，还是由节点逐个加入得到的。"
     ),
     &[("ideal", phrase!("ideal", "理想")), ("joins", phrase!("by joins", "逐个加入"))],
@@ -23,17 +23,20 @@ pub const BUILD: Parameter = Parameter::choice(
 
 pub const B: Parameter = Parameter::number(
     "b",
-    phrase!("b (bits of a digit)", "b（每位数字的比特数）"),
-    phrase!("Larger digits mean fewer hops and larger tables.", "数字越大，跳数越少，表越大。"),
+    phrase!("b (bits per digit)", "b（每位数字的比特数）"),
+    phrase!(
+        "A larger b means fewer hops and larger routing tables.",
+        "b 越大，跳数越少，路由表越大。"
+    ),
     (1, 8),
     4,
 );
 
 pub const L: Parameter = Parameter::number(
     "l",
-    phrase!("|L| (leaves)", "|L|（叶集大小）"),
+    phrase!("|L| (leaf set)", "|L|（叶集大小）"),
     phrase!(
-        "How many of the adjacent nodes on the ring a node knows, both sides together. An even number.",
+        "How many adjacent nodes on the ring a node knows, counting both sides. An even number.",
         "节点在环上认识两侧共多少个相邻节点；取偶数。"
     ),
     (2, 128),
@@ -54,32 +57,32 @@ pub const M: Parameter = Parameter::number(
 pub const VARIANT: Parameter = Parameter::variant(
     "variant",
     phrase!("routing", "路由规则"),
-    phrase!("The paper's rules, or an easy mistake.", "论文的规则，或一种容易犯的错误。"),
+    phrase!("The paper's rules, or an injected bug.", "论文的规则，或注入的缺陷。"),
     &[
         ("sound", phrase!("as in the paper", "与论文一致")),
         (
             "leaf-set-on-a-line",
-            phrase!("the leaf set is taken for a line, not a ring", "把叶集当成直线，而不是环"),
+            phrase!("the leaf set does not wrap around the ring", "把叶集当成直线，而不是环"),
         ),
         (
             "leaf-set-without-itself",
-            phrase!("a node does not count itself among its leaves", "节点不把自己算进叶集"),
+            phrase!("a node omits itself from its leaf set", "节点不把自己算进叶集"),
         ),
         (
             "table-first",
-            phrase!("the routing table is asked before the leaf set", "先查路由表，后查叶集"),
+            phrase!("the routing table is checked before the leaf set", "先查路由表，后查叶集"),
         ),
         (
             "no-rare-case",
             phrase!(
-                "a lookup ends where the routing table has a gap",
+                "a lookup ends at an empty routing table entry",
                 "路由表中有空缺时，查找就此结束"
             ),
         ),
         (
             "careless-rare-case",
             phrase!(
-                "where the routing table has a gap, a lookup may move away from its key",
+                "at an empty routing table entry, a lookup may move away from its key",
                 "路由表中有空缺时，查找可能离目标更远"
             ),
         ),
@@ -89,11 +92,11 @@ pub const VARIANT: Parameter = Parameter::variant(
 pub const JOIN: Parameter = Parameter::choice(
     "join",
     phrase!("joining", "加入方式"),
-    phrase!("What a new node asks for.", "新节点索取什么。"),
+    phrase!("The state that a joining node requests.", "新节点加入时请求哪些状态。"),
     &[
         ("wtf", phrase!("whole tables, in two rounds", "整张表，再取一轮")),
         ("wt", phrase!("whole tables", "整张表")),
-        ("sl", phrase!("one row of each", "每个节点一行")),
+        ("sl", phrase!("one row per node", "每个节点一行")),
     ],
 );
 
@@ -101,7 +104,7 @@ pub const REPAIR: Parameter = Parameter::choice(
     "repair",
     phrase!("repair", "修复"),
     phrase!(
-        "Whether nodes drop entries that do not answer and look for replacements.",
+        "Whether nodes remove unresponsive entries and look for replacements.",
         "节点是否删去没有响应的表项，并寻找替代。"
     ),
     &[("on", phrase!("on", "开")), ("off", phrase!("off", "关"))],
@@ -111,7 +114,7 @@ pub const FALLBACK: Parameter = Parameter::choice(
     "fallback",
     phrase!("rare case", "罕见情形"),
     phrase!(
-        "Which of the allowed nodes the third rule takes. The paper leaves it open.",
+        "Which eligible node the third routing rule chooses. The paper leaves this open.",
         "第三条规则在允许的节点中取哪个；论文没有规定。"
     ),
     &[("closest", phrase!("the closest", "最接近者")), ("any", phrase!("any of them", "任意一个"))],
@@ -125,15 +128,15 @@ pub const KEYS: Parameter = Parameter::choice(
             "Whether lookups are for random keys, or for the identifiers of nodes, as in the paper's figures 4 to 6.",
             "查找任意键，还是节点的标识符（如论文图 4 至图 6）。"
         ),
-        &[("any", phrase!("any", "任意")), ("nodes", phrase!("of nodes", "节点的标识符"))],
+        &[("any", phrase!("any", "任意")), ("nodes", phrase!("node IDs", "节点的标识符"))],
     )
 .in_group(ParameterGroup::Lookups);
 
 pub const COPIES: Parameter = Parameter::number(
         "copies",
-        phrase!("copies", "副本数"),
+        phrase!("replicas", "副本数"),
         phrase!(
-            "How many of the closest nodes store the object of a key. A lookup ends at the first of them.",
+            "How many of the closest nodes store a key's object. A lookup ends at the first replica it reaches.",
             "键所对应的内容存放在最接近的多少个节点上：查找在遇到第一个时结束。"
         ),
         (1, 32),
@@ -143,12 +146,12 @@ pub const COPIES: Parameter = Parameter::number(
 
 pub const HEURISTIC: Parameter = Parameter::choice(
     "heuristic",
-    phrase!("nearest copy", "最近副本"),
-    phrase!("How the nearest copy in the plane is found.", "如何寻找平面上最近的副本。"),
+    phrase!("nearest replica", "最近副本"),
+    phrase!("How the nearest replica in the plane is found.", "如何寻找平面上最近的副本。"),
     &[
         ("standard", phrase!("within the leaf set", "叶集之内")),
         ("plain", phrase!("not at all", "不寻找")),
-        ("estimation", phrase!("by an estimate", "按估计")),
+        ("estimation", phrase!("by estimation", "按估计")),
         ("perfect", phrase!("by perfect knowledge", "按完全信息")),
     ],
 )
@@ -158,8 +161,8 @@ pub const BEST: Parameter = Parameter::fraction(
         "best",
         phrase!("best hop", "取最佳下一跳"),
         phrase!(
-            "How many hops go to the best node. The others go to any allowed node, so that no dropper can stop every attempt.",
-            "有多少跳取最佳节点；其余任取一个允许的节点，这样丢弃消息的节点就拦不住每一次尝试。"
+            "The fraction of hops that go to the best node. The rest go to any eligible node, so no malicious node can drop every attempt.",
+            "选择最佳节点的跳所占的比例；其余任选一个合格节点，使恶意节点无法丢弃每一次尝试。"
         ),
         1000,
     )
@@ -168,7 +171,7 @@ pub const BEST: Parameter = Parameter::fraction(
 pub const ATTEMPTS: Parameter = Parameter::number(
     "attempts",
     phrase!("attempts", "尝试次数"),
-    phrase!("How often a dropped lookup is tried again, at most.", "被丢弃的查找最多尝试几次。"),
+    phrase!("The maximum number of attempts for a dropped lookup.", "被丢弃的查找最多尝试几次。"),
     (1, 100),
     1,
 )
@@ -178,8 +181,8 @@ pub const KEEPALIVE: Parameter = Parameter::number(
     "keepalive",
     phrase!("keep-alive (s)", "保活间隔（秒）"),
     phrase!(
-        "How often a node asks its leaves and neighbours whether they are there.",
-        "节点多久询问一次叶集与邻居是否在线。"
+        "How often a node probes its leaf set and neighbours.",
+        "节点探测叶集与邻居是否在线的间隔。"
     ),
     (1, 100_000),
     30,

@@ -17,7 +17,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const ABOUT: Phrase = phrase!(
-    "Choose one to solve it. Tick several to make a sheet of them: one link, which also goes on paper.",
+    "Choose an exercise to solve it. Tick several to make a sheet that you can share as one link or print.",
     "选一题来做。勾选几题，就能组成一份练习：一个链接，也可以打印。"
 );
 const LOADING: Phrase = phrase!("Loading the exercises", "正在加载练习");

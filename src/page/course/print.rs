@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 const PRINT: Phrase = phrase!("Print", "打印");
 const SCAN: Phrase = phrase!(
-    "Scan this with a phone to solve them in a browser.",
+    "Scan this with a phone to solve the exercises in a browser.",
     "用手机扫描，就能在浏览器里做题。"
 );
 const SCAN_EACH: Phrase = phrase!(

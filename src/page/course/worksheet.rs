@@ -19,7 +19,7 @@ const COPY: Phrase = phrase!("Copy my solutions", "复制我的全部解答");
 const SOLUTIONS: Phrase = phrase!("The link of your solutions", "你的解答的链接");
 const SIGNATURE: Phrase = phrase!("Your name or number", "你的姓名或学号");
 const SIGN_FIRST: Phrase =
-    phrase!("Fill this in, and the link to hand in appears.", "填写之后，就会出现要提交的链接。");
+    phrase!("Fill this in to get the link to hand in.", "填写之后，就会出现要提交的链接。");
 const KEEP_LINK: Phrase = phrase!(
     "Keep this link: opening it restores your solutions. Browsers may delete saved progress, Safari after seven days.",
     "请保存这个链接：打开它即可恢复你的解答。浏览器可能会删除已保存的进度，Safari 七天后就会删除。"

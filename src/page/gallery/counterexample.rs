@@ -28,7 +28,7 @@ pub fn bug_scenario_hint(page: &PageContext, scenario: &ScenarioView) -> Html {
     let ScenarioView { title, about, .. } = scenario;
     html! {
         <div class="provoked">
-            <p>{ say!(page.language, "What provokes it: {about}", "怎样才会出错：{about}") }</p>
+            <p>{ say!(page.language, "How to trigger it: {about}", "触发条件：{about}") }</p>
             <button type="button" class="deed" {onclick}>
                 { say!(page.language, "Open “{title}”", "打开“{title}”") }
             </button>

@@ -15,24 +15,25 @@ use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-pub const TITLE: Phrase = phrase!("Which protocol survives what?", "哪种协议能容忍哪种故障？");
+pub const TITLE: Phrase =
+    phrase!("Which protocol tolerates which fault?", "哪种协议能容忍哪种故障？");
 const ABOUT: Phrase = phrase!(
-    "One process of each protocol fails, in many runs, from the hardest way to the easiest. Press a sign to see such a run, or a protocol to see all of its runs side by side.",
-    "让每个协议的一个进程以各种方式失效，从最难对付的到最容易的，各运行多次。点一个符号，就能看到这样的运行；点一个协议，就能并排看到它的全部运行。"
+    "One process of each protocol fails, in many runs, from the most severe fault to the mildest. Click a symbol to see such a run, or a protocol to see all its runs side by side.",
+    "让每个协议的一个进程发生各种故障，从最严重的到最轻微的，各运行多次。点击符号，查看一次这样的运行；点击协议，并排查看它的全部运行。"
 );
 const SHORT: Phrase = phrase!(
-    "Seven protocols and eight ways to fail in one table, with a run behind every sign.",
+    "Seven protocols and eight failure models in one table, with a run for every symbol.",
     "一张表看七种协议和八种故障，每个符号背后都有一次运行。"
 );
 const NEEDED: Phrase = phrase!("needed", "至少需要");
 const SOURCE: Phrase = phrase!(
-    "Needed: how many processes there have to be in theory, if one fails so and messages are in time in the end (Dwork, Lynch, Stockmeyer 1988). A process that forgets may say the opposite of what it said before: whoever reckons with lies survives that too.",
-    "至少需要：如果有一个进程这样失效，而消息最终能及时到达，理论上需要多少个进程（Dwork、Lynch、Stockmeyer，1988）。忘了一切的进程可能说出与之前相反的话：能对付说谎的协议，也能对付它。"
+    "Needed: the theoretical minimum of processes to tolerate one such fault under partial synchrony, where messages are eventually timely (Dwork, Lynch, Stockmeyer 1988). A process with amnesia may contradict itself, so Byzantine fault tolerance covers it too.",
+    "至少需要：在部分同步（消息最终能及时到达）下，容忍一个这样的故障理论上需要的进程数（Dwork、Lynch、Stockmeyer，1988）。健忘的进程可能前后矛盾，所以能容忍拜占庭故障的协议也能容忍它。"
 );
-const SURVIVES: Phrase = phrase!("survives", "能容忍");
-const WAITS: Phrase = phrase!("the others may wait for ever", "其余进程可能永远等待");
-const BREAKS: Phrase = phrase!("a promise can be broken", "可能违反承诺");
-const NOT_APPLICABLE: Phrase = phrase!("not made for it", "不考虑这种故障");
+const SURVIVES: Phrase = phrase!("tolerated", "能容忍");
+const WAITS: Phrase = phrase!("the others may block forever", "其余进程可能永远阻塞");
+const BREAKS: Phrase = phrase!("a property can be violated", "可能违反性质");
+const NOT_APPLICABLE: Phrase = phrase!("not designed for it", "不考虑这种故障");
 
 /// Requests the rows one by one until the table is complete or closed.
 #[derive(Clone)]

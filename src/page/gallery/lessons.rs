@@ -17,7 +17,7 @@ const LOAD_FAILED: Phrase = phrase!(
     "无法加载课程。请检查网络连接后重试。"
 );
 const ABOUT_EXERCISES: Phrase = phrase!(
-    "Questions and tasks as courses set them, to solve or to hand out as a sheet.",
+    "Typical course questions and tasks, to solve or to hand out as a sheet.",
     "课程里常出的问题和任务：可以自己做，也可以组成一份练习发给别人。"
 );
 const ABOUT: Phrase = phrase!(

@@ -25,22 +25,22 @@ const OPERATIONS: Phrase = phrase!("Operations", "操作");
 const YES: Phrase = phrase!("yes", "是");
 const NO: Phrase = phrase!("no", "否");
 const WEAKER: Phrase = phrase!(
-    "Weaker promises: causal consistency and session guarantees",
-    "更弱的保证：因果一致性与会话保证"
+    "Weaker models: causal consistency and session guarantees",
+    "更弱的模型：因果一致性与会话保证"
 );
 const CURRENT: Phrase = phrase!("must be", "此时的值必为");
 const PROPOSE: Phrase = phrase!("Propose an order", "自己排一个顺序");
 const DRAG_HINT: Phrase = phrase!(
-    "Drag an operation, or one of its ends. Press it to change it.",
+    "Drag an operation, or one of its ends. Click it to edit it.",
     "拖动一个操作或它的一端；点一下可以修改它。"
 );
 const ORDER_HINT: Phrase = phrase!(
-    "Press the operations in the order in which you think they took effect.",
+    "Click the operations in the order in which you think they took effect.",
     "按你认为的生效顺序依次点击各个操作。"
 );
-const NUMBERS: Phrase = phrase!("The numbers are such an order.", "编号就是这样一种顺序。");
+const NUMBERS: Phrase = phrase!("The numbers show one such order.", "编号就是这样一种顺序。");
 const ANSWERS: Phrase = phrase!(
-    "The numbers are such an order. Below an answer are those that are linearizable.",
+    "The numbers show one such order. Below each result are the results that would be linearizable.",
     "编号就是这样一种顺序。返回值的下方，是符合线性一致性的返回值。"
 );
 const CONFLICT_LEGEND: Phrase =
@@ -237,13 +237,15 @@ fn initial_state_text(view: &HistoryView, language: Language) -> String {
         // Imported files rarely state the initial value.
         (ObjectType::Register, HistoryValue::Nothing) if !view.clients.is_empty() => String::new(),
         (ObjectType::Register, HistoryValue::Nothing) => {
-            say!(language, "The register is empty at first. ", "寄存器最初为空。")
+            say!(language, "The register is initially empty. ", "寄存器最初为空。")
         }
         (ObjectType::Register, value) => {
-            say!(language, "The register holds {value} at first. ", "寄存器最初是 {value}。")
+            say!(language, "The register initially holds {value}. ", "寄存器最初是 {value}。")
         }
-        (ObjectType::Queue, _) => say!(language, "The queue is empty at first. ", "队列最初为空。"),
-        (ObjectType::Lock, _) => say!(language, "The lock is free at first. ", "锁最初是空闲的。"),
+        (ObjectType::Queue, _) => {
+            say!(language, "The queue is initially empty. ", "队列最初为空。")
+        }
+        (ObjectType::Lock, _) => say!(language, "The lock is initially free. ", "锁最初是空闲的。"),
     }
 }
 

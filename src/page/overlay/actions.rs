@@ -36,7 +36,7 @@ const SLIDER_ACTIONS: [SliderAction; 4] = [
         verb: "fail",
         title: phrase!("Failures", "故障"),
         about: phrase!(
-            "This many of every thousand live nodes fail at once, chosen at random. Nobody is told.",
+            "This many of every thousand live nodes fail at once, chosen at random. No node is notified.",
             "每一千个存活节点中随机有这么多个同时失效，不会通知任何节点。"
         ),
         button: phrase!("Let them fail", "使其失效"),
@@ -45,7 +45,7 @@ const SLIDER_ACTIONS: [SliderAction; 4] = [
     },
     SliderAction {
         verb: "traitors",
-        title: phrase!("Malice", "恶意"),
+        title: phrase!("Malicious nodes", "恶意节点"),
         about: phrase!(
             "This many of every thousand nodes accept messages that they should forward, and drop them.",
             "每一千个节点中有这么多个会收下应转发的消息，然后丢弃。"
@@ -58,8 +58,8 @@ const SLIDER_ACTIONS: [SliderAction; 4] = [
         verb: "live",
         title: phrase!("Time", "时间"),
         about: phrase!(
-            "Virtual time passes: nodes join and leave, maintain their tables and look up keys. How long they stay is under Set up.",
-            "让虚拟时间流逝：节点不断加入和离开，维护各自的表，同时查找键。停留多久可以在“设置”中修改。"
+            "Virtual time passes: nodes join and leave (churn), maintain their tables and look up keys. Their session length is in Settings.",
+            "让虚拟时间流逝：节点不断加入和离开，维护各自的表，同时查找键。在线时长可以在“设置”中修改。"
         ),
         button: phrase!("Let time pass", "让时间流逝"),
         range: (10, 3_600, 10, 300),
@@ -69,7 +69,7 @@ const SLIDER_ACTIONS: [SliderAction; 4] = [
 
 const REPAIR: Phrase =
     phrase!("Have every node check its neighbours once", "让每个节点检查一次邻居");
-const REVIVE: Phrase = phrase!("Bring all nodes back", "让所有节点恢复");
+const REVIVE: Phrase = phrase!("Restart all nodes", "重启所有节点");
 
 #[derive(PartialEq, Properties)]
 pub struct ActionsPanelProps {

@@ -15,7 +15,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-const TITLE: Phrase = phrase!("An event on its way", "一个事件的传播");
+const TITLE: Phrase = phrase!("Event dissemination", "一个事件的传播");
 
 /// The duration of the replay, in milliseconds.
 const REPLAY_MS: f64 = 6_000.0;

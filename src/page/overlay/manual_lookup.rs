@@ -14,8 +14,8 @@ use yew::prelude::*;
 
 const MATCHED: Phrase = phrase!("the digits that match so far", "目前匹配的位数");
 const INSTRUCTIONS: Phrase = phrase!(
-    "Choose the next node, in a table below or on the ring. Lines lead to every node that the holder knows.",
-    "选择下一个节点：在下面的表中选，或在环上选。连线指向持有者认识的所有节点。"
+    "Choose the next hop, in a table below or on the ring. Lines lead to every node that the current node knows.",
+    "选择下一跳：在下面的表中选，或在环上选。连线指向当前节点认识的所有节点。"
 );
 const HOPS_SO_FAR: Phrase = phrase!("The hops so far", "已经走过的跳");
 

@@ -22,8 +22,8 @@ const NONE_YET: Phrase =
 const HOPS: Phrase = phrase!("Hops to the key's node", "到键所在节点的跳数");
 const FAILED: Phrase = phrase!("Share of lookups that failed", "失败的查找所占比例");
 const BYTES: Phrase = phrase!("Bytes sent by all nodes", "所有节点发送的字节数");
-const LIVE: Phrase = phrase!("Nodes that answer", "有响应的节点数");
-const TRAFFIC: Phrase = phrase!("What was sent", "发送的消息");
+const LIVE: Phrase = phrase!("Live nodes", "存活节点数");
+const TRAFFIC: Phrase = phrase!("Messages sent", "发送的消息");
 const RATES: Phrase = phrase!("Bytes per second sent by one node", "每个节点每秒发送的字节数");
 const MEASURED: Phrase = phrase!("measured", "实测");
 const FORMULA: Phrase = phrase!("predicted by the formula", "公式预测");
@@ -33,7 +33,7 @@ const COMPARE_ABOUT: Phrase = phrase!(
     "Pastry、One-Hop、Chord 与 Kademlia 使用同样的节点、键和故障，节点的加入与离开也相同。静止时，故障刚发生、尚未修复就开始查找；节点进出时，每种网络用自己的消息修复。"
 );
 const AT_REST: Phrase = phrase!("at rest", "静止");
-const SESSION: Phrase = phrase!("a node stays", "节点平均在线");
+const SESSION: Phrase = phrase!("mean session", "节点平均在线");
 const LENGTH: Phrase = phrase!("minutes", "持续分钟数");
 const FAILED_NODES: Phrase = phrase!("failed nodes per thousand", "每一千个节点中失效的个数");
 const LOOKUP_COUNT: Phrase = phrase!("lookups", "查找次数");
@@ -84,8 +84,8 @@ fn lookups(language: Language, measured: &LookupStatsView) -> Html {
             }
             <p>{ say!(
                 language,
-                "Lookups: {all}. Hops on average: {mean}. Distance travelled: {stretch} times the direct one. Delivered correctly: {right}, to the wrong node: {wrong}, not at all: {failed}.",
-                "{all} 次查找，平均 {mean} 跳，路程为直线距离的 {stretch} 倍；{right} 次正确送达，{wrong} 次送错节点，{failed} 次没有送达。",
+                "Lookups: {all}. Mean hops: {mean}. Stretch: {stretch} times the direct distance. Delivered correctly: {right}, to the wrong node: {wrong}, not at all: {failed}.",
+                "{all} 次查找，平均 {mean} 跳，伸展度（路程与直线距离之比）为 {stretch}；{right} 次正确送达，{wrong} 次送错节点，{failed} 次没有送达。",
             ) }</p>
         </>
     }
@@ -283,7 +283,7 @@ fn side_by_side(
         (phrase!("hops", "跳数"), |one| {
             or_dash_without_lookups(one, format_thousandths(one.mean))
         }),
-        (phrase!("times the direct distance", "路程倍数"), |one| {
+        (phrase!("stretch", "伸展度"), |one| {
             or_dash_without_lookups(one, format_thousandths(one.stretch))
         }),
         (phrase!("entries per node", "每节点表项"), |one| format_thousandths(one.state)),
@@ -298,7 +298,7 @@ fn side_by_side(
         }),
     ];
     let sent: [(Phrase, MeasurementFormatter); 2] = [
-        (phrase!("upkeep, B/s per node", "维护（字节/秒，每节点）"), |one| {
+        (phrase!("maintenance, B/s per node", "维护（字节/秒，每节点）"), |one| {
             format_thousandths(one.upkeep)
         }),
         (phrase!("lookups, B/s per node", "查找（字节/秒，每节点）"), |one| {

@@ -418,12 +418,12 @@ fn caption(language: Language, view: &OverlayView, chosen: Option<u32>, routed: 
         ),
         Some(node) if !is_set(&view.up, node) => say!(
             language,
-            "Node #{node} does not answer. Look up keys from another node, or bring it back.",
-            "节点 #{node} 没有响应：请从别的节点查找键，或让它恢复。"
+            "Node #{node} is down. Look up keys from another node, or restart it.",
+            "节点 #{node} 已失效：请从别的节点查找键，或重启它。"
         ),
         Some(node) => say!(
             language,
-            "Node #{node} is chosen. Now choose a point on the ring as the key to look up.",
+            "Node #{node} is selected. Now choose a point on the ring as the key to look up.",
             "已选择节点 #{node}。再点一下环上的某处，作为要查找的键。"
         ),
     }

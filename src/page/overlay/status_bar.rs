@@ -53,16 +53,16 @@ pub fn liveness_summary(language: Language, view: &OverlayView) -> String {
     let nodes = group_digits(view.nodes.into());
     let live = group_digits(view.live.into());
     match view.nodes == view.live {
-        true if view.nodes == 1 => say!(language, "The only node answers.", "唯一的节点有响应。"),
-        true => say!(language, "All {nodes} nodes answer.", "{nodes} 个节点全部有响应。"),
+        true if view.nodes == 1 => say!(language, "The only node is up.", "唯一的节点存活。"),
+        true => say!(language, "All {nodes} nodes are up.", "{nodes} 个节点全部存活。"),
         false if view.nodes == 1 => {
-            say!(language, "The only node does not answer.", "唯一的节点没有响应。")
+            say!(language, "The only node is down.", "唯一的节点已失效。")
         }
         false if view.live == 1 => {
-            say!(language, "1 of {nodes} nodes answers.", "{nodes} 个节点中有 1 个响应。")
+            say!(language, "1 of {nodes} nodes is up.", "{nodes} 个节点中有 1 个存活。")
         }
         false => {
-            say!(language, "{live} of {nodes} nodes answer.", "{nodes} 个节点中有 {live} 个响应。")
+            say!(language, "{live} of {nodes} nodes are up.", "{nodes} 个节点中有 {live} 个存活。")
         }
     }
 }

@@ -15,8 +15,8 @@ const MAX_INTERVALS: u32 = 40;
 
 const ASK: Phrase = phrase!("Could it still have been avoided?", "当时还能避免吗？");
 const ABOUT: Phrase = phrase!(
-    "From each of these steps 50 other runs are played, of up to 300 steps: events come in another order, and nobody intervenes again.",
-    "从图中每一步起另外运行 50 次，每次至多 300 步：事件按别的顺序发生，也没有人再插手。"
+    "From each of these steps, 50 other runs of up to 300 steps are simulated, with events in a different order and no further interventions.",
+    "从图中每一步起另外运行 50 次，每次至多 300 步：事件按别的顺序发生，且不再有干预。"
 );
 
 #[derive(PartialEq, Properties)]
@@ -128,7 +128,7 @@ fn summary_text(found: &[StepSample], steps: usize, title: &str, language: Langu
     match turning_point(found) {
         Some((well, bad)) => say!(
             language,
-            "From step {bad} on, most other runs violate {title} too. From step {well}, most still keep it.",
+            "From step {bad} on, most other runs violate {title} too. From step {well}, most still satisfy it.",
             "从第 {bad} 步起换别的顺序重新运行，多数也会违反{title}；而从第 {well} 步重新开始，大多仍能满足它。"
         ),
         None => say!(

@@ -27,18 +27,18 @@ const BEST_SCORE_KEY: &str = "bivalent.rounds";
 /// The delay before the computer moves, so that the user can see its choice.
 const PAUSE_MS: i32 = 700;
 
-const CHOOSE_SLOW_PROCESS: Phrase = phrase!("Who shall be slow?", "让谁慢下来？");
-const NOBODY: Phrase = phrase!("nobody", "都不慢");
+const CHOOSE_SLOW_PROCESS: Phrase = phrase!("Which process is slow?", "让哪个进程变慢？");
+const NOBODY: Phrase = phrase!("none", "都不慢");
 const AGAIN: Phrase = phrase!("Start again", "从头再来");
-const UNDO: Phrase = phrase!("Take the last choice back", "撤回上一次选择");
+const UNDO: Phrase = phrase!("Undo the last choice", "撤回上一次选择");
 const COMPUTER: Phrase = phrase!("Let the computer play", "让计算机来玩");
 const HINT: Phrase = phrase!("Hint", "提示");
 const STOP: Phrase = phrase!("Stop the computer", "让计算机停下");
 const OTHER: Phrase = phrase!("Is another value still possible?", "还可能决定别的值吗？");
 const CHALLENGE: Phrase =
-    phrase!("Challenge somebody to last longer:", "向别人发起挑战，看谁拖得更久：");
+    phrase!("Challenge a friend to last longer:", "向别人发起挑战，看谁拖得更久：");
 const ROUND: Phrase = phrase!(
-    "A round is over when everything that was on its way has arrived and everybody has taken a step.",
+    "A round ends when all messages that were in flight have arrived and every process has taken a step.",
     "在途的消息全部到达，并且每个进程都走过一步，一轮才算结束。"
 );
 
@@ -245,7 +245,7 @@ fn challenge(rounds: u32, language: Language) -> Option<String> {
     let more = rounds + 1;
     let text = say!(
         language,
-        "Keep them from deciding for {more} fair rounds. Nobody may crash, and every message has to arrive.",
+        "Keep them from deciding for {more} fair rounds. No process may crash, and every message must arrive.",
         "让它们在 {more} 个公平轮次内都做不出决定。不许崩溃，每条消息都必须到达。"
     );
     let condition = format!("rounds >= {more}");
@@ -272,13 +272,19 @@ fn describe_choice(
     let slow = say!(language, "Slow from now on: {who}.", "从现在起慢下来的：{who}。");
     let then = match value {
         Some(value) if is_answer => {
-            say!(language, " Then the next answer is {value}.", "那么下一个返回值是 {value}。")
+            say!(language, " Then the next result is {value}.", "那么下一个返回值是 {value}。")
         }
         Some(value) => say!(language, " Then {value} is decided.", "那么决定的是 {value}。"),
         None if is_answer => {
-            say!(language, " Then nobody gets an answer for long.", "那么很久都不会有返回值。")
+            say!(
+                language,
+                " Then no operation returns for a long time.",
+                "那么很久都不会有返回值。"
+            )
         }
-        None => say!(language, " Then nobody decides for long.", "那么很久都不会有决定。"),
+        None => {
+            say!(language, " Then no process decides for a long time.", "那么很久都不会有决定。")
+        }
     };
     slow + &then
 }
@@ -332,12 +338,12 @@ fn describe_valence(view: &RunView, valence: &ValenceView, language: Language) -
         let blocked = match is_answer {
             true => say!(
                 language,
-                "As things stand, nobody gets an answer for long.",
+                "As things stand, no operation returns for a long time.",
                 "照现在这样，很久都不会有返回值。"
             ),
             false => say!(
                 language,
-                "As things stand, nobody decides for long.",
+                "As things stand, no process decides for a long time.",
                 "照现在这样，很久都不会有决定。"
             ),
         };
@@ -352,12 +358,12 @@ fn describe_valence(view: &RunView, valence: &ValenceView, language: Language) -
         let settled = match is_answer {
             true => say!(
                 language,
-                "The next answer is {value}, whoever is slow.",
+                "The next result is {value}, whichever process is slow.",
                 "无论谁慢下来，下一个返回值都是 {value}。"
             ),
             false => say!(
                 language,
-                "They decide {value} now, whoever is slow.",
+                "They now decide {value}, whichever process is slow.",
                 "现在无论谁慢下来，它们都会决定 {value}。"
             ),
         };
@@ -366,7 +372,7 @@ fn describe_valence(view: &RunView, valence: &ValenceView, language: Language) -
     let now = match is_answer {
         true => say!(
             language,
-            "As things stand, the next answer is {value}.",
+            "As things stand, the next result is {value}.",
             "照现在这样，下一个返回值是 {value}。"
         ),
         false => say!(
@@ -385,17 +391,17 @@ fn describe_valence(view: &RunView, valence: &ValenceView, language: Language) -
             match is_answer {
                 true => say!(
                     language,
-                    " If {who} is slow, nobody gets an answer for long.",
+                    " If {who} is slow, no operation returns for a long time.",
                     "如果 {who} 慢下来，很久都不会有返回值。"
                 ),
                 false => say!(
                     language,
-                    " If {who} is slow, nobody decides for long.",
+                    " If {who} is slow, no process decides for a long time.",
                     "如果 {who} 慢下来，很久都不会有决定。"
                 ),
             }
         }
-        _ => say!(language, " That changes if nobody is slow.", "如果都不慢，结果就会改变。"),
+        _ => say!(language, " That changes if no process is slow.", "如果都不慢，结果就会改变。"),
     };
     [now, change]
 }

@@ -12,8 +12,7 @@ use bivalent_wire::words::Phrase;
 use bivalent_wire::{PropertyStatus, RunView, VerdictStatus};
 use yew::prelude::*;
 
-const HISTORY: Phrase =
-    phrase!("See the operations as bars, and change them", "把这些操作画成长条，并动手修改");
+const HISTORY: Phrase = phrase!("View and edit the history of operations", "查看并编辑操作历史");
 
 #[derive(PartialEq, Properties)]
 pub struct PropertyListProps {

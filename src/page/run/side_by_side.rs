@@ -10,7 +10,7 @@ use bivalent_wire::{Answer, Command, SceneView, SideBySideRun};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
-pub const TITLE: Phrase = phrase!("The same story, side by side", "同一个故事，并排对照");
+pub const TITLE: Phrase = phrase!("The same scenario, side by side", "同一场景，并排对照");
 const SCENES: Phrase = phrase!("Scenes", "各幕");
 const OPEN: Phrase = phrase!("Go on from here", "从这里继续");
 

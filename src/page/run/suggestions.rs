@@ -22,9 +22,9 @@ const BACK: Phrase = phrase!("Back to my run", "回到我的运行");
 const AGAIN: Phrase = phrase!("Start again", "从头再来");
 const REVEAL: Phrase = phrase!("Show timestamps", "显示时间戳");
 const WATCH: Phrase = phrase!("Watch that moment again", "重看这一刻");
-const SEARCH: Phrase = phrase!("Let the computer try", "让计算机找反例");
+const SEARCH: Phrase = phrase!("Find a counterexample", "寻找反例");
 const STALL: Phrase = phrase!("Keep them from deciding", "别让它们做出决定");
-const HARDER: Phrase = phrase!("Is there a rule you cannot break?", "有没有破坏不了的规则？");
+const HARDER: Phrase = phrase!("Is there an algorithm you cannot break?", "有没有破坏不了的算法？");
 
 /// The protocol whose every variant is flawed, and the link of a correct protocol to try next.
 const FLAWED_PROTOCOL: &str = "attempts";

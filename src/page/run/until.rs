@@ -24,7 +24,7 @@ const BECOMES: Phrase = phrase!("becomes (leave empty for any value)", "变成�
 const RUN: Phrase = phrase!("Run", "运行");
 const IS_OVER: Phrase = phrase!(
     "Nothing more will happen in this run. Go back, or change something first.",
-    "运行到此为止。请先退回几步，或动手改变什么。"
+    "运行到此为止。请先退回几步，或进行干预。"
 );
 
 #[derive(PartialEq, Properties)]

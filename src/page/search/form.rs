@@ -18,30 +18,29 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const SEARCHING: Phrase = phrase!(
-    "The computer looks for a run that breaks a property: at first messages are only late or lost, then ever more goes wrong.",
-    "计算机正在寻找会破坏某个性质的运行：起初只让消息迟到或丢失，然后让越来越多的事出错。",
+    "Searching for a counterexample, a run that violates a property: first with only delayed or lost messages, then with more and more faults.",
+    "正在寻找反例，即违反某个性质的运行：起初只让消息延迟或丢失，然后逐步加入更多故障。",
 );
-const SEARCHING_OTHER_DECISION: Phrase = phrase!(
-    "The computer looks for a run in which another value is decided.",
-    "计算机会寻找决定了另一个值的运行。",
-);
-const SOMETHING_ELSE: Phrase =
-    phrase!("Search for something else that breaks", "寻找其他会被破坏的性质");
+const SEARCHING_OTHER_DECISION: Phrase =
+    phrase!("Searching for a run that decides another value.", "正在寻找决定了另一个值的运行。",);
+const SOMETHING_ELSE: Phrase = phrase!("Search for another violation", "寻找其他性质的反例");
 const OFF: Phrase =
     phrase!("The search is off while you solve this task.", "做这道题时，搜索功能是关闭的。");
 const SEARCH: Phrase = phrase!("Search", "搜索");
 const STOP: Phrase = phrase!("Stop", "停止");
 const AGAIN: Phrase = phrase!("Search again", "重新搜索");
-const SHORTER: Phrase =
-    phrase!("Found one. Looking for a shorter run.", "找到了一个反例，正在寻找更短的运行。");
+const SHORTER: Phrase = phrase!(
+    "Found a counterexample. Looking for a shorter one.",
+    "找到了一个反例，正在寻找更短的。"
+);
 const WATCH_STUCK: Phrase = phrase!("Watch it get stuck", "看看它怎样卡住");
 const MESSAGES_LATE: Phrase =
-    phrase!("It takes nothing but late messages.", "只需要消息迟到，不需要任何故障。");
+    phrase!("Delayed messages alone are enough.", "只需要消息延迟，不需要任何故障。");
 const FROM_START: Phrase = phrase!("Search from the beginning", "从运行开头找起");
 const LATER: Phrase = phrase!("Search from a later step", "从后面的步骤找起");
 const FEWER: Phrase = phrase!("Try it with three processes", "改用三个进程再试");
-const OTHER_RULE: Phrase = phrase!("Break a rule of the algorithm", "去掉算法的一条规则");
-const LIMITS: Phrase = phrase!("Limit what may go wrong", "限制可以出错的事");
+const OTHER_RULE: Phrase = phrase!("Inject a bug", "注入缺陷");
+const LIMITS: Phrase = phrase!("Limit the faults", "限制故障数");
 const AT_MOST: Phrase = phrase!("At most", "最多");
 
 /// The maximum limit that the user can set for each kind of fault.
@@ -64,7 +63,7 @@ const FAULT_FIELDS: [FaultField; 4] = [
     (phrase!("crashes", "次崩溃"), |faults| &mut faults.crashes),
     (phrase!("timeouts", "次超时"), |faults| &mut faults.timeouts),
     (phrase!("duplicated messages", "条重复的消息"), |faults| &mut faults.duplicates),
-    (phrase!("lies", "次谎言"), |faults| &mut faults.lies),
+    (phrase!("Byzantine actions", "次拜占庭行为"), |faults| &mut faults.lies),
 ];
 
 #[derive(PartialEq, Properties)]
@@ -184,7 +183,7 @@ fn already_violated(title: &str, language: Language) -> String {
     say!(
         language,
         "Here {title} is already violated. A search looks only at the other properties.",
-        "{title}在这里已经被破坏。搜索只检查其他性质。"
+        "{title}在这里已经被违反。搜索只检查其他性质。"
     )
 }
 
@@ -246,7 +245,7 @@ fn progress_report(
             }
             { for stuck.map(|trace| watch_stuck_button(page, props, trace)) }
             <p class="quiet">
-                { say!(language, "{configurations} configurations so far.", "已检查 {configurations} 个配置。") }
+                { say!(language, "{configurations} states explored so far.", "已检查 {configurations} 个状态。") }
             </p>
         </>
     }

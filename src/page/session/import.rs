@@ -15,7 +15,7 @@ use web_sys::{ClipboardEvent, DragEvent, Element, File};
 const MAX_FILE_BYTES: f64 = 32.0 * 1024.0 * 1024.0;
 
 const TOO_LARGE: Phrase = phrase!(
-    "This file is too large for a run, which has at most 32 MiB.",
+    "This file is too large: a run can be at most 32 MiB.",
     "文件过大：一次运行最多 32 MiB。"
 );
 const UNREADABLE: Phrase = phrase!("This file could not be read.", "无法读取这个文件。");

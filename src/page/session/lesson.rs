@@ -17,7 +17,7 @@ const NO_LESSON: Phrase = phrase!(
 );
 
 const NO_EXERCISE: Phrase = phrase!(
-    "There is no exercise of this name, or it could not be loaded. Lessons, Exercises has all there are.",
+    "This exercise does not exist or could not be loaded. All exercises are listed under Lessons, Exercises.",
     "没有这个名称的练习，或者无法加载。全部练习在“课程”的“练习”里。"
 );
 

@@ -14,11 +14,11 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 const ABOUT: Phrase = phrase!(
-    "Paste these lines into your page, for example a blog post. Readers can play and change what they see there.",
+    "Paste this code into your page, for example a blog post. Readers can play and change what they see there.",
     "把下面几行粘贴到你的网页里，例如博客文章。读者可以直接在文中播放和操作。"
 );
-const CODE: Phrase = phrase!("Lines for your page", "嵌入代码");
-const COPY: Phrase = phrase!("Copy the lines", "复制代码");
+const CODE: Phrase = phrase!("Embed code", "嵌入代码");
+const COPY: Phrase = phrase!("Copy the code", "复制代码");
 const WIDTH: Phrase = phrase!("Width", "宽度");
 const THEME: Phrase = phrase!("Colours", "配色");
 const LANGUAGE: Phrase = phrase!("Language", "语言");

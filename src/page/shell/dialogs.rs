@@ -29,7 +29,7 @@ const SETUP_OVERLAY: Phrase = phrase!(
     "改动会重建网络，并重做你做过的操作。可以撤销。"
 );
 const SETUP_HISTORY: Phrase = phrase!(
-    "A history has nothing to set up. You change it by hand.",
+    "A history has no settings. Edit it directly.",
     "操作历史没有可设置的参数，请直接动手修改。"
 );
 

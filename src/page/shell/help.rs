@@ -21,7 +21,7 @@ const IN_AN_OVERLAY: Phrase = phrase!("In an overlay's ring and plane", "在覆�
 const ON_THE_STAGE: Phrase = phrase!("On the stage", "在舞台上");
 const SWITCH: Phrase = phrase!("Single-key shortcuts", "单键快捷键");
 const SWITCH_ABOUT: Phrase = phrase!(
-    "Switch them off if you speak to your computer, or press keys by accident. Ctrl with a key, Tab, Enter and Esc always work.",
+    "Turn them off if you use voice input or press keys by accident. Ctrl shortcuts, Tab, Enter and Esc always work.",
     "如果你用语音输入或容易误触按键，可以关闭。Ctrl 组合键、Tab、回车和 Esc 始终有效。"
 );
 const GESTURES: Phrase = phrase!("Gestures", "操作");
@@ -30,14 +30,14 @@ const MOUSE: Phrase = phrase!("mouse", "鼠标");
 const TOUCH: Phrase = phrase!("touch", "触摸");
 const KEYBOARD: Phrase = phrase!("keyboard", "键盘");
 const BYZANTINE: Phrase =
-    phrase!("A traitor, or a message that a traitor forged", "叛徒，或叛徒伪造的消息");
-const CLIENT: Phrase = phrase!("A client, which asks the others", "客户端，向其他进程发出请求");
-const LEADER: Phrase = phrase!("Who leads: a leader, or a primary", "主导者：领导者或主节点");
+    phrase!("A Byzantine process, or a message that it forged", "拜占庭节点，或它伪造的消息");
+const CLIENT: Phrase = phrase!("A client, which sends requests", "客户端，向其他进程发出请求");
+const LEADER: Phrase = phrase!("A leader or primary", "领导者或主节点");
 const QUORUM: Phrase = phrase!(
-    "Around a process: the answers that it waits for, filled one by one",
+    "Around a process: the replies that it is waiting for, filled in as they arrive",
     "进程周围的圆环：正在等待的答复，每收到一个就填满一段"
 );
-const TIMER: Phrase = phrase!("A timer that will go off", "将要到期的定时器");
+const TIMER: Phrase = phrase!("A pending timer", "将要到期的定时器");
 const HELD: Phrase = phrase!("A message that is held back", "被扣住的消息");
 const VALUES: Phrase = phrase!("Proposed values, and a decided one", "提议的值，以及已决定的值");
 
@@ -97,7 +97,7 @@ const OVERLAY_KEYS: [(Phrase, Phrase); 7] = [
     ),
     (
         phrase!("Delete", "Delete"),
-        phrase!("take the node down, or bring it back", "使节点失效，或让它恢复"),
+        phrase!("take the node down, or restart it", "使节点失效，或重启它"),
     ),
     (
         phrase!("Shift + arrows", "Shift + 方向键"),
@@ -106,12 +106,12 @@ const OVERLAY_KEYS: [(Phrase, Phrase); 7] = [
     (phrase!("+, −, 0", "+、−、0"), phrase!("zoom, and show all", "缩放，显示全部")),
 ];
 
-const LICENSES: Phrase = phrase!("Licences of all that is in this page", "此页面所含内容的许可证");
+const LICENSES: Phrase = phrase!("Licences of everything in this page", "此页面所含内容的许可证");
 
 /// The gesture table: each action, and how to do it by mouse, touch and keyboard.
 const GESTURE_ROWS: [(Phrase, Phrase, Phrase, Phrase); 10] = [
     (
-        phrase!("act on a process or a message", "对进程或消息动手"),
+        phrase!("act on a process or a message", "干预进程或消息"),
         phrase!("click it", "点击"),
         phrase!("tap it", "轻触"),
         phrase!("Tab to it, Enter", "Tab 到它，回车"),

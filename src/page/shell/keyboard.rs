@@ -29,7 +29,7 @@ pub const KEYS: [(Phrase, Phrase); 16] = [
     (
         phrase!("F", "F"),
         phrase!(
-            "present: the stage fills the screen, and a presenter's remote takes the steps",
+            "present: the stage fills the screen, and a presenter's remote steps through the run",
             "演示：舞台占满屏幕，可用翻页笔前进后退"
         ),
     ),

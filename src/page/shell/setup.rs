@@ -17,8 +17,10 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 const ALGORITHM: Phrase = phrase!("algorithm", "算法");
-const ALGORITHM_HELP: Phrase =
-    phrase!("Another one opens with its usual settings.", "选择另一种算法，会以默认设置打开。");
+const ALGORITHM_HELP: Phrase = phrase!(
+    "Another algorithm opens with its default settings.",
+    "选择另一种算法，会以默认设置打开。"
+);
 
 /// The name of the parameter that seeds the random number generator.
 const SEED: &str = "seed";
@@ -250,13 +252,13 @@ fn parse_value(typed: &str, per_mille: bool) -> Option<u64> {
 
 fn percentage_error(typed: &str, language: Language) -> String {
     let needed = phrase!(
-        "A number from 0 to 100 is needed, with at most one digit after the point.",
+        "Enter a number from 0 to 100, with at most one decimal place.",
         "需要 0 到 100 之间的数，最多一位小数。"
     );
     let needed = needed.say(language);
     match typed {
         "" => needed.to_owned(),
-        _ => say!(language, "{typed} is not possible. {needed}", "不能是 {typed}。{needed}"),
+        _ => say!(language, "{typed} is not valid. {needed}", "不能是 {typed}。{needed}"),
     }
 }
 
@@ -266,12 +268,12 @@ fn integer_error(value: &str, range: &RangeInclusive<u64>, language: Language) -
     match value {
         "" => say!(
             language,
-            "A whole number from {low} to {high} is needed.",
+            "Enter a whole number from {low} to {high}.",
             "需要 {low} 到 {high} 之间的整数。"
         ),
         _ => say!(
             language,
-            "{value} is not possible: a whole number from {low} to {high} is needed.",
+            "{value} is not valid: enter a whole number from {low} to {high}.",
             "不能是 {value}：需要 {low} 到 {high} 之间的整数。"
         ),
     }

@@ -60,7 +60,7 @@ impl<'a> RunOutcome<'a> {
                     (VerdictStatus::Impossible, _) => {
                         say!(language, "Now {title} is impossible.", "{title}已无法实现。")
                     }
-                    (_, true) => say!(language, "You broke {title}.", "你破坏了{title}。"),
+                    (_, true) => say!(language, "You violated {title}.", "你的操作违反了{title}。"),
                     _ => say!(language, "This run violates {title}.", "这次运行违反了{title}。"),
                 };
                 let missed = describe_missed_message(view, language).filter(|_| is_theirs);
@@ -77,10 +77,14 @@ impl<'a> RunOutcome<'a> {
                 let said = match is_late {
                     true => say!(
                         language,
-                        "Too late: everyone had already decided.",
+                        "Too late: every process had already decided.",
                         "太迟了：所有进程都已做出决定。"
                     ),
-                    false => say!(language, "Nothing broke this time.", "这次什么也没有破坏。"),
+                    false => say!(
+                        language,
+                        "No property was violated this time.",
+                        "这次没有违反任何性质。"
+                    ),
                 };
                 let open = view.lanes.iter().find(|lane| lane.verdict == VerdictStatus::Pending);
                 let lane = open.or(view.lanes.first())?;
@@ -98,7 +102,11 @@ pub fn share_message(view: &RunView, language: Language) -> Option<String> {
         RunOutcome::Violated(
             PropertyStatus { title, why, verdict: VerdictStatus::Violated, .. },
             _,
-        ) if is_theirs => Some(say!(language, "I broke {title}: {why}", "我破坏了{title}：{why}")),
+        ) if is_theirs => Some(say!(
+            language,
+            "I found a violation of {title}: {why}",
+            "我找到了违反{title}的反例：{why}"
+        )),
         _ => None,
     }
 }

@@ -63,20 +63,20 @@ pub enum ExportError {
     Open(#[from] OpenError),
     /// No rasterizer was provided.
     #[error(
-        "what draws a PNG did not come: see whether you are connected and choose it again, or take the SVG"
+        "the PNG renderer could not be loaded: check your connection and try again, or export an SVG"
     )]
     NoRaster,
     /// The rasterizer failed.
-    #[error("this PNG could not be drawn ({0}): take the SVG")]
+    #[error("this PNG could not be rendered ({0}): export an SVG")]
     Raster(String),
     /// The run has no client operations.
-    #[error("this run has no history of operations: runs of a register or of a store have one")]
+    #[error("this run has no operation history: only runs of a register or a store have one")]
     NoHistory,
     /// The format is not an image format, and no other is supported for this overlay or history.
-    #[error("of this there are pictures only: take the SVG or the PNG")]
+    #[error("this can be exported only as an image: choose SVG or PNG")]
     OnlyPictures,
     /// An overlay has more nodes than a picture can show.
-    #[error("a picture shows at most {MAX_NODES} nodes, and there are {0}")]
+    #[error("an image shows at most {MAX_NODES} nodes, and there are {0}")]
     TooManyNodes(u32),
 }
 
@@ -211,7 +211,7 @@ fn missing_glyphs_warning(characters: usize, language: Language) -> Option<Strin
     (characters > 0).then(|| {
         say!(
             language,
-            "{characters} {are} not in the picture's font and drawn as boxes; the SVG has them",
+            "{characters} {are} missing from the image's font and drawn as boxes; the SVG has them",
             "图片字体中缺少 {characters} 个字符，已画成方框；SVG 中保留了它们"
         )
     })

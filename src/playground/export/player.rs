@@ -109,7 +109,7 @@ fn page(
     let json = serde_json::to_string(data).unwrap_or_default().replace('<', "\\u003c");
     let made = say!(
         language,
-        "A run of Bivalent; in the playground it is the link <code>{link}</code>",
+        "A Bivalent run; its link in the playground is <code>{link}</code>",
         "Bivalent 的一次运行；它在 Bivalent 中的链接是 <code>{link}</code>",
     );
     format!(

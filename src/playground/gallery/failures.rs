@@ -31,8 +31,8 @@ const COLUMNS: [Column; 7] = [
         title: phrase!("two-phase commit", "两阶段提交"),
         processes: 3,
         blocking_reason: Some(phrase!(
-            "Who has voted yes waits for the coordinator.",
-            "投了赞成票的进程要等协调者。"
+            "A participant that has voted yes waits for the coordinator.",
+            "投了赞成票的参与者要等待协调者。"
         )),
         amnesia_counterexample: None,
     },
@@ -51,8 +51,8 @@ const COLUMNS: [Column; 7] = [
         title: phrase!("Raft", "Raft"),
         processes: 3,
         blocking_reason: Some(phrase!(
-            "Who hears no leader stands for election, and deposes the one whom the others hear.",
-            "听不到领导者的服务器会参选，从而取代其他服务器听得到的领导者。"
+            "A server that receives no heartbeats starts an election, and deposes the leader that the others follow.",
+            "收不到心跳的服务器会发起选举，使其他服务器跟随的领导者下台。"
         )),
         // p1 forgets that it has voted, and votes again in the same term.
         amnesia_counterexample: Some(
@@ -74,8 +74,8 @@ const COLUMNS: [Column; 7] = [
         title: phrase!("Chandra-Toueg", "Chandra-Toueg"),
         processes: 3,
         blocking_reason: Some(phrase!(
-            "A coordinator that hears nobody still says that it is there. So nobody suspects it, and its round does not end.",
-            "听不到任何消息的协调者仍会报告自己还在，所以谁都不怀疑它，它那一轮也就结束不了。"
+            "A coordinator that receives no messages still sends heartbeats. So no process suspects it, and its round does not end.",
+            "收不到任何消息的协调者仍会发送心跳，所以没有进程怀疑它，它那一轮也就结束不了。"
         )),
         amnesia_counterexample: Some(
             "next.1-1;next.0-1;next.0-2;next.1-2;crash.0;recover.0;next.2-1;next.2-2",
@@ -122,10 +122,10 @@ const BYZANTINE_BEHAVIOURS: [&str; 6] =
 /// The failure models, from the hardest to tolerate to the easiest.
 const MODELS: [FailureMode; 8] = [
     FailureMode {
-        title: phrase!("It lies", "说谎（拜占庭故障）"),
+        title: phrase!("Byzantine", "拜占庭故障"),
         about: phrase!(
-            "Byzantine failure: the process does and says whatever it likes.",
-            "进程可以做任何事，说任何话。"
+            "The process behaves arbitrarily and may send any message.",
+            "进程的行为是任意的，可以发送任何消息。"
         ),
         needed: phrase!("4", "4"),
         crashes: "stable",
@@ -136,21 +136,18 @@ const MODELS: [FailureMode; 8] = [
         recover: None,
     },
     FailureMode {
-        title: phrase!("It comes back and has forgotten", "重启后忘了一切"),
-        about: phrase!(
-            "Crash-recovery with amnesia: its disk is empty.",
-            "带遗忘的崩溃恢复：磁盘数据全丢。"
-        ),
+        title: phrase!("Crash-recovery with amnesia", "崩溃-恢复（健忘）"),
+        about: phrase!("The process restarts with an empty disk.", "进程重启，磁盘数据全部丢失。"),
         needed: phrase!("", ""),
         crashes: "amnesia",
         fail: |p, _| Action::Crash(p),
         recover: Some(|p| Action::Recover(p, Some(RecoveredState::Nothing))),
     },
     FailureMode {
-        title: phrase!("It comes back", "重启后记得"),
+        title: phrase!("Crash-recovery", "崩溃-恢复"),
         about: phrase!(
-            "Crash-recovery: what was on its disk is still there.",
-            "崩溃恢复：磁盘上的数据还在。"
+            "The process restarts with its persisted state.",
+            "进程重启，已持久化的数据还在。"
         ),
         needed: phrase!("3", "3"),
         crashes: "stable",
@@ -158,32 +155,26 @@ const MODELS: [FailureMode; 8] = [
         recover: Some(|p| Action::Recover(p, None)),
     },
     FailureMode {
-        title: phrase!("Nobody hears it", "谁都听不到它"),
-        about: phrase!(
-            "Send omission: whatever it sends is lost.",
-            "发送遗漏：它发出的消息全部丢失。"
-        ),
+        title: phrase!("Send omission", "发送遗漏"),
+        about: phrase!("Every message that the process sends is lost.", "进程发出的消息全部丢失。"),
         needed: phrase!("3", "3"),
         crashes: "stable",
         fail: |p, _| Action::Mute(p),
         recover: None,
     },
     FailureMode {
-        title: phrase!("It hears nobody", "它谁都听不到"),
-        about: phrase!(
-            "Receive omission: whatever is sent to it is lost.",
-            "接收遗漏：发给它的消息全部丢失。"
-        ),
+        title: phrase!("Receive omission", "接收遗漏"),
+        about: phrase!("Every message sent to the process is lost.", "发给该进程的消息全部丢失。"),
         needed: phrase!("3", "3"),
         crashes: "stable",
         fail: |p, _| Action::Deafen(p),
         recover: None,
     },
     FailureMode {
-        title: phrase!("It is slow", "它很慢"),
+        title: phrase!("Timing failure", "时序故障"),
         about: phrase!(
-            "Timing failure: it stands still for a while, longer than anybody expects.",
-            "定时故障：它停顿一阵子，比谁想的都久。"
+            "The process pauses for longer than the others expect.",
+            "进程停顿的时间超出其他进程的预期。"
         ),
         needed: phrase!("3", "3"),
         crashes: "stable",
@@ -191,19 +182,16 @@ const MODELS: [FailureMode; 8] = [
         recover: Some(Action::Resume),
     },
     FailureMode {
-        title: phrase!("It stops", "它停止了"),
-        about: phrase!("Crash-stop: it does not come back.", "崩溃-停止：它不会再恢复。"),
+        title: phrase!("Crash-stop", "崩溃-停止"),
+        about: phrase!("The process crashes and never restarts.", "进程崩溃后不再重启。"),
         needed: phrase!("3", "3"),
         crashes: "stop",
         fail: |p, _| Action::Crash(p),
         recover: None,
     },
     FailureMode {
-        title: phrase!("It never started", "它从未启动"),
-        about: phrase!(
-            "Initially dead: it does not take a single step.",
-            "初始即死：它一步也没有走过。"
-        ),
+        title: phrase!("Initially dead", "初始即死"),
+        about: phrase!("The process never takes a step.", "进程从未执行任何一步。"),
         needed: phrase!("3", "3"),
         // The messages that it sent at startup are lost with it.
         crashes: "stop.lost.lost.lost",
@@ -235,24 +223,24 @@ fn cell(model: &FailureMode, column: &Column, language: Language) -> FailureCell
         _ if runs.is_empty() => {
             let text = say!(
                 language,
-                "Nobody can be made to lie here: this protocol is made for crashes only.",
-                "这里没法让谁说谎：这个协议只考虑崩溃。"
+                "No process can be made Byzantine here: this protocol is designed for crash failures only.",
+                "这里不能设置拜占庭节点：这个协议只考虑崩溃故障。"
             );
             (None, text)
         }
         _ if broken > 0 => {
             let text = say!(
                 language,
-                "In {broken} of {RUNS} runs a promise was broken.",
-                "{RUNS} 次运行中，有 {broken} 次违反了承诺。"
+                "In {broken} of {RUNS} runs a property was violated.",
+                "{RUNS} 次运行中，有 {broken} 次违反了性质。"
             );
             (Some(VerdictStatus::Violated), text)
         }
         Some(_) => {
             let text = say!(
                 language,
-                "In {RUNS} random runs no promise was broken, but in this one it is.",
-                "{RUNS} 次随机运行都没有违反承诺，但这一次违反了。"
+                "None of {RUNS} random runs violated a property, but this run does.",
+                "{RUNS} 次随机运行都没有违反性质，但这一次违反了。"
             );
             (Some(VerdictStatus::Violated), text)
         }
@@ -270,8 +258,8 @@ fn cell(model: &FailureMode, column: &Column, language: Language) -> FailureCell
         None => {
             let text = say!(
                 language,
-                "In all {RUNS} runs the others got what they wanted.",
-                "在全部 {RUNS} 次运行中，其余进程都得到了想要的结果。"
+                "In all {RUNS} runs the other processes finished.",
+                "在全部 {RUNS} 次运行中，其余进程都顺利完成。"
             );
             (Some(VerdictStatus::Holds), text)
         }

@@ -97,7 +97,7 @@ const TOPICS: &[Topic] = &[
         &["failures"],
     ),
     covered(
-        "amnesia|lost disk|fsync|persistence|durability|stable storage|失忆|落盘|刷盘|持久化|稳定存储",
+        "amnesia|lost disk|fsync|persistence|durability|stable storage|失忆|健忘|落盘|刷盘|持久化|稳定存储",
         &["paxos/promise-amnesia", "paxos/vote-amnesia", "paxos/late-persist"],
         &["paxos", "failures"],
     ),
@@ -178,8 +178,8 @@ const TOPICS: &[Topic] = &[
     missing(
         "zookeeper|zab|viewstamped replication|vsr",
         phrase!(
-            "This protocol is not here yet. Closest: Raft and Multi-Paxos, which keep one log too.",
-            "这里还没有这个协议。最接近的是同样共用一份日志的 Raft 和 Multi-Paxos。"
+            "This protocol is not here yet. Closest: Raft and Multi-Paxos, which also replicate a log.",
+            "这里还没有这个协议。最接近的是同样复制日志的 Raft 和 Multi-Paxos。"
         ),
         &["raft/leader-crashes", "multi-paxos/leader-crashes"],
         &["log"],
@@ -187,9 +187,8 @@ const TOPICS: &[Topic] = &[
     missing(
         "redis|sentinel|failover|mysql|mongodb|哨兵|故障转移|主从切换",
         phrase!(
-            "The products themselves are not here, and no backup takes over. Closest: a store whose backups follow \
-             a primary.",
-            "这里没有这些产品本身，也没有备份接替主副本的过程。最接近的是备份跟随主副本的存储。"
+            "These products are not here, and neither is failover. Closest: primary-backup replication.",
+            "这里没有这些产品本身，也没有故障转移。最接近的是主备复制。"
         ),
         &["primary-backup"],
         &["registers"],
@@ -215,8 +214,8 @@ const TOPICS: &[Topic] = &[
     missing(
         "crdt|gossip|流言协议|无冲突复制",
         phrase!(
-            "This is not here yet. Closest: a store whose backups follow later.",
-            "这里还没有它。最接近的是备份稍后跟上的存储。"
+            "This is not here yet. Closest: asynchronous primary-backup replication.",
+            "这里还没有它。最接近的是异步的主备复制。"
         ),
         &["primary-backup"],
         &["registers"],

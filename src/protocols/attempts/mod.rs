@@ -73,7 +73,7 @@ const RULES: [EnumOption<Strategy>; 11] = [
     (Strategy::Appointed, "appointed", phrase!("p0 decides for all", "由 p0 替大家决定")),
     (Strategy::Own, "own", phrase!("each decides its own value", "各自决定自己的值")),
     (Strategy::Constant, "constant", phrase!("all decide 0", "一律决定 0")),
-    (Strategy::First, "first", phrase!("the first value heard", "决定最先收到的值")),
+    (Strategy::First, "first", phrase!("the first value received", "决定最先收到的值")),
     (Strategy::All, "all", phrase!("wait for all, then pick", "等齐所有进程再挑选")),
     (
         Strategy::AllButOne,
@@ -83,24 +83,24 @@ const RULES: [EnumOption<Strategy>; 11] = [
     (
         Strategy::VoteOnce,
         "vote-once",
-        phrase!("majority vote, one vote each", "多数表决，每人只投一次"),
+        phrase!("majority vote, one vote each", "多数表决，每个进程只投一次"),
     ),
     (
         Strategy::VoteAgain,
         "vote-again",
-        phrase!("majority vote, voting for whatever comes", "多数表决，来者不拒"),
+        phrase!("majority vote, accepting every value", "多数表决，接受每个值"),
     ),
     (
         Strategy::TwoPhase,
         "two-phase",
-        phrase!("two-phase commit, if all vote for it", "两阶段提交，须全体赞成"),
+        phrase!("two-phase commit, if all vote yes", "两阶段提交，须全体赞成"),
     ),
     (
         Strategy::TwoPhaseMajority,
         "two-phase-majority",
-        phrase!("two-phase commit, if a majority votes for it", "两阶段提交，多数赞成即可"),
+        phrase!("two-phase commit, if a majority votes yes", "两阶段提交，多数赞成即可"),
     ),
-    (Strategy::GiveWay, "give-way", phrase!("each gives way to the others", "互相礼让")),
+    (Strategy::GiveWay, "give-way", phrase!("each adopts the others' value", "各自改用对方的值")),
 ];
 
 const PICKS: [EnumOption<PickRule>; 3] = [
@@ -109,18 +109,14 @@ const PICKS: [EnumOption<PickRule>; 3] = [
     (
         PickRule::Unanimous,
         "unanimous",
-        phrase!("the one all agree on, else 0", "全体相同的那个，否则取 0"),
+        phrase!("the unanimous value, else 0", "全体相同的那个，否则取 0"),
     ),
 ];
 
 const PROPOSALS: [EnumOption<Proposal>; 3] = [
     DISTINCT,
     SAME,
-    (
-        |p| if p.0 == 0 { 1 } else { 2 },
-        "odd-one-out",
-        phrase!("p0 alone another one", "只有 p0 不同"),
-    ),
+    (|p| if p.0 == 0 { 1 } else { 2 }, "odd-one-out", phrase!("only p0 differs", "只有 p0 不同")),
 ];
 
 const RULE: Parameter = Parameter::choice(
@@ -134,7 +130,7 @@ const RULE: Parameter = Parameter::choice(
 const PICK: Parameter = Parameter::choice(
     "pick",
     phrase!("pick", "挑选"),
-    phrase!("Which value is taken where several are waited for.", "等到多个值时取哪一个。",),
+    phrase!("Which of the received values a process picks.", "收到多个值时取哪一个。",),
     &option_names(PICKS),
 );
 
@@ -153,9 +149,9 @@ const VALUES: Parameter = proposals::values_parameter(&option_names(PROPOSALS));
 
 pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "attempts",
-    title: phrase!("Simple attempts", "最初的尝试"),
+    title: phrase!("Naive consensus", "朴素共识"),
     summary: phrase!(
-        "The first ideas for agreeing on a value, each with its flaw.",
+        "The obvious approaches to consensus, each with its flaw.",
         "就一个值达成共识时最先想到的办法，各有各的缺陷。",
     ),
     paper: "Lamport, Paxos Made Simple, 2001, section 2.2; Fischer, Lynch, \
@@ -171,7 +167,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         },
         InputSpec {
             name: "repeat",
-            title: phrase!("send again what it sent", "把发过的消息再发一遍"),
+            title: phrase!("resend its messages", "重发消息"),
             number: None,
             high: 0,
             is_process: false,
@@ -332,7 +328,7 @@ impl ProtocolText for Attempts {
                 say!(language, "{p} is asked to propose {value}", "要求 {p} 提出 {value}")
             }
             Input::Resend => {
-                say!(language, "{p} is asked to send again", "要求 {p} 再发一遍")
+                say!(language, "{p} is asked to resend", "要求 {p} 重发")
             }
         }
     }
@@ -346,7 +342,7 @@ impl ProtocolText for Attempts {
             }
             Reason::AlreadyDecided(value) => reasons::already_decided(*value, language),
             Reason::AlreadyReceived(p) => {
-                say!(language, "it has already heard from {p}", "它已收到过 {p} 的值")
+                say!(language, "it already has {p}'s value", "它已收到过 {p} 的值")
             }
             Reason::AlreadyAccepted(value) => say!(
                 language,

@@ -182,17 +182,17 @@ impl<'a> TerminationAnalysis<'a> {
         let why = match (votes.is_empty(), lost.is_empty()) {
             (_, true) => say!(
                 language,
-                "no value can get {need} of {n} votes any more: {cast}, and nobody votes twice",
-                "没有任何值还能得到 {n} 票中的 {need} 票：{cast}，而谁都不会再投第二次",
+                "no value can still get {need} of {n} votes: {cast}, and no process votes twice",
+                "没有任何值还能得到 {n} 票中的 {need} 票：{cast}，而每个进程只投一次",
             ),
             (true, false) => say!(
                 language,
-                "no value can get {need} of {n} votes any more, for no vote will come from {gone}",
+                "no value can still get {need} of {n} votes, because no vote will come from {gone}",
                 "没有任何值还能得到 {n} 票中的 {need} 票，因为 {gone} 的票不会再来",
             ),
             (false, false) => say!(
                 language,
-                "no value can get {need} of {n} votes any more: {cast}, and no vote will come from {gone}",
+                "no value can still get {need} of {n} votes: {cast}, and no vote will come from {gone}",
                 "没有任何值还能得到 {n} 票中的 {need} 票：{cast}，而 {gone} 的票不会再来",
             ),
         };
@@ -346,24 +346,24 @@ impl Consensus for NaiveProcess {
             Strategy::Appointed | Strategy::TwoPhase | Strategy::TwoPhaseMajority => {
                 let why = say!(
                     language,
-                    "only {APPOINTED} may choose, it crashed for good, and no decision of its is on the way there",
-                    "只有 {APPOINTED} 可以选择，它已永久停止，途中也没有发往那里的决定",
+                    "only {APPOINTED} may choose, it crashed permanently, and no decision is in flight to this process",
+                    "只有 {APPOINTED} 可以选择，它已永久停止，也没有发往该进程的在途决定",
                 );
                 (why, ProcessSet::from_iter([APPOINTED]))
             }
             Strategy::GiveWay => {
                 let why = say!(
                     language,
-                    "nobody is left to tell it the value that it holds",
-                    "已经没有谁会告诉它一个与它手里相同的值",
+                    "no remaining process can send it a value equal to its own",
+                    "已没有进程能发来与它相同的值",
                 );
                 (why, gone)
             }
             _ if n == 1 => {
                 let why = say!(
                     language,
-                    "there is nobody else to hear a value from",
-                    "没有别的进程可以告诉它一个值",
+                    "there is no other process to send it a value",
+                    "没有别的进程能向它发送值",
                 );
                 (why, gone)
             }

@@ -51,13 +51,13 @@ const BUGS: [EnumOption<Bug>; 5] = [
     (
         Bug::NoCoin,
         "no-coin",
-        phrase!("nobody flips a coin: each keeps its value", "谁都不抛硬币，各自保留原来的值"),
+        phrase!("no coin flips: each process keeps its value", "不抛硬币，各进程保留原来的值"),
     ),
     (
         Bug::AlwaysFlips,
         "always-flips",
         phrase!(
-            "a process flips its coin although there are votes for a value",
+            "a process flips a coin despite votes for a value",
             "已经有票投给某个值，进程仍去抛硬币"
         ),
     ),
@@ -70,16 +70,19 @@ const BUGS: [EnumOption<Bug>; 5] = [
         Bug::Plurality,
         "plurality",
         phrase!(
-            "a process votes for what most of those heard report, not a majority of all",
-            "投给听到的报告中最多的值，而不要求它占全体的多数"
+            "a process votes for the most frequent report, even without a majority",
+            "投给收到的报告中最多的值，而不要求它占全体的多数"
         ),
     ),
 ];
 
 const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
-const PROPOSALS: [EnumOption<Proposal>; 3] =
-    [MIXED, SAME, (|p| u32::from(p.0 == 0), "odd-one-out", phrase!("p0 alone 1", "只有 p0 为 1"))];
+const PROPOSALS: [EnumOption<Proposal>; 3] = [
+    MIXED,
+    SAME,
+    (|p| u32::from(p.0 == 0), "odd-one-out", phrase!("1 at p0 only", "只有 p0 为 1")),
+];
 
 const VALUES: Parameter = proposals::values_parameter(&option_names(PROPOSALS));
 
@@ -87,8 +90,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "ben-or",
     title: phrase!("Ben-Or", "Ben-Or"),
     summary: phrase!(
-        "When the others are of no help, flip a coin. Delays alone cannot stop this one.",
-        "别人帮不上忙时，就抛硬币。光靠拖延消息阻止不了它。",
+        "Randomized consensus: coin flips break ties, so delays alone cannot stop it.",
+        "随机化共识：靠抛硬币打破僵局，光靠延迟消息阻止不了它。",
     ),
     paper: "Ben-Or, Another Advantage of Free Choice: Completely Asynchronous \
         Agreement Protocols, PODC 1983",
@@ -98,7 +101,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("report", phrase!("report", "报告")),
         ("vote", phrase!("vote", "投票")),
         ("decided", phrase!("decided", "已决定")),
-        ("repeat", phrase!("ask again", "再次询问")),
+        ("repeat", phrase!("retry", "重试")),
         ("ahead", phrase!("ahead", "已领先")),
     ],
     is_store: false,
@@ -106,8 +109,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     milestone: Some(Milestone {
         year: 1983,
         idea: phrase!(
-            "Agreement by flipping coins, however late messages are.",
-            "靠抛硬币达成一致，消息再迟也不怕。"
+            "Randomized consensus, whatever the message delays.",
+            "随机化共识：消息延迟再大也能达成一致。"
         ),
         run: Some("n=3&do=delay.0-2.60;delay.2-1.60;slow.0-2.60;slow.2-0.60"),
     }),
@@ -240,7 +243,7 @@ impl ProtocolText for BenOr {
         match reason {
             Reason::Stale(RoundPhase { round, phase: Phase::Report }) => say!(
                 language,
-                "it has enough reports of round {round}",
+                "it has enough reports for round {round}",
                 "第 {round} 轮的报告它已收够"
             ),
             Reason::Stale(RoundPhase { round, .. }) => reasons::round_is_over(*round, language),
@@ -248,8 +251,8 @@ impl ProtocolText for BenOr {
             Reason::AlreadyDecided(value) => reasons::already_decided(*value, language),
             Reason::NotReached(RoundPhase { round, .. }) => say!(
                 language,
-                "it has not said anything yet at that point of round {round}",
-                "在第 {round} 轮的那个阶段，它还什么都没说"
+                "it has not reached that phase of round {round}",
+                "它还没有进入第 {round} 轮的那个阶段"
             ),
         }
     }

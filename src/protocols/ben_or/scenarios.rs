@@ -8,7 +8,7 @@ use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const COINS: Phrase = phrase!("Coins decide", "硬币来决定");
+const COINS: Phrase = phrase!("Randomized consensus", "随机化共识");
 
 fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
     BenOr.scripted_scenario(set, interventions, at)
@@ -27,11 +27,10 @@ pub fn all() -> Vec<BuiltInScenario> {
     vec![
         one(
             "coins",
-            phrase!("Until the coins fall alike", "直到硬币落在同一面"),
+            phrase!("Until the coins match", "直到硬币落在同一面"),
             phrase!(
-                "The votes are split, so each flips a coin, round after round. As soon as enough of them show the \
-                 same, all decide.",
-                "意见不一，于是各自抛硬币，一轮接一轮。只要有足够多的硬币是同一面，大家就会做出决定。",
+                "The votes are split, so each process flips a coin, round after round. Once enough coins match, all decide.",
+                "票数分裂，于是各进程抛硬币，一轮接一轮。只要有足够多的硬币是同一面，所有进程就会做出决定。",
             ),
             COINS,
             scenario(&[("seed", "2")], "", 147),
@@ -39,10 +38,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "all-alike",
-            phrase!("All want the same", "大家想的都一样"),
+            phrase!("Unanimous inputs", "输入全部相同"),
             phrase!(
-                "All propose 1. Nobody flips a coin, and 1 is decided in the first round.",
-                "大家都提出 1。谁也不用抛硬币，第一轮就决定了 1。",
+                "All propose 1 and decide it in the first round, without a coin flip.",
+                "所有进程都提出 1。不用抛硬币，第一轮就决定了 1。",
             ),
             COINS,
             scenario(&[("n", "3"), ("values", "same")], "", 18),
@@ -52,8 +51,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "two-crash",
             phrase!("Two of five crash", "五个中崩溃两个"),
             phrase!(
-                "Nobody waits for more than three, so the others decide all the same.",
-                "谁都只等三个进程，所以其余的照样能做出决定。",
+                "Each process waits for a quorum of three, so the others still decide.",
+                "每个进程只等三个进程（多数派），所以其余的照样能做出决定。",
             ),
             COINS,
             scenario(&[("crashes", "stop")], "3:crash.4;9:crash.3", 266),
@@ -63,8 +62,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "three-crash",
             phrase!("Three of five crash", "五个中崩溃三个"),
             phrase!(
-                "Two are left, and wait for a third for ever.",
-                "只剩下两个，它们永远在等第三个。",
+                "The two survivors are not a quorum, and wait forever for a third.",
+                "剩下的两个不构成多数派，永远在等第三个。",
             ),
             COINS,
             scenario(&[("crashes", "stop")], "3:crash.4;9:crash.3;12:crash.2", 100),
@@ -76,9 +75,8 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "no-coin",
                 phrase!("A slow link, and no coins", "一条慢链路，而没有硬币"),
                 phrase!(
-                    "p0 and p2 always hear each other last. Nobody crashes and every message arrives, and still nobody \
-                     decides. With coins, they would soon.",
-                    "p0 和 p2 总是最后才听到对方。谁都没有崩溃，每条消息也都送达了，却始终没有决定。有了硬币，很快就会有。",
+                    "p0 and p2 always receive each other's messages last. No process crashes and every message arrives, yet none decides. With coin flips, they soon would.",
+                    "p0 和 p2 总是最后才收到对方的消息。没有进程崩溃，每条消息也都送达了，却始终没有决定。有了硬币，很快就会有。",
                 ),
                 RULES,
                 slow_link("no-coin", 200),
@@ -87,9 +85,9 @@ pub fn all() -> Vec<BuiltInScenario> {
         },
         one(
             "always-flips",
-            phrase!("A vote that is ignored", "被忽视的一票"),
+            phrase!("An ignored vote", "被忽视的一票"),
             phrase!(
-                "p2 has decided 0, and p0 and p1 have each heard a vote for 0. They flip their coins all the same.",
+                "p2 has decided 0. p0 and p1 have each received a vote for 0, but flip their coins anyway.",
                 "p2 已决定 0，p0 和 p1 也各自收到过投给 0 的票，却照样去抛硬币。",
             ),
             RULES,
@@ -104,8 +102,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "one-is-enough",
             phrase!("One vote is not enough", "一票不够"),
             phrase!(
-                "Only p2 votes for 0, and decides. The others have not heard its vote, and their coins show 1.",
-                "只有 p2 投给 0，并做出决定。其余进程没有听到这一票，而它们的硬币是 1。",
+                "Only p2 votes for 0, and it decides. The others have not received its vote, and their coins show 1.",
+                "只有 p2 投给 0，并做出决定。其余进程没有收到这一票，而它们的硬币是 1。",
             ),
             RULES,
             scenario(
@@ -119,8 +117,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "plurality",
             phrase!("Votes for two values in one round", "同一轮里投给了两个值"),
             phrase!(
-                "p1 has heard one 0 and one 1, and votes for 1. The others vote for 0, and p2 decides that.",
-                "p1 听到一个 0 和一个 1，就投给 1。其余进程投给 0，p2 于是决定了 0。",
+                "p1 receives one 0 and one 1, and votes for 1. The others vote for 0, and p2 decides 0.",
+                "p1 收到一个 0 和一个 1，就投给 1。其余进程投给 0，p2 于是决定了 0。",
             ),
             RULES,
             scenario(

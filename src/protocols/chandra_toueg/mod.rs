@@ -61,17 +61,14 @@ const BUGS: [EnumOption<Bug>; 4] = [
     (
         Bug::IgnoresNacks,
         "ignores-nacks",
-        phrase!(
-            "a coordinator decides although a process has refused",
-            "有进程拒绝，协调者仍做出决定"
-        ),
+        phrase!("a coordinator decides despite a nack", "有进程拒绝，协调者仍做出决定"),
     ),
     (
         Bug::NoTimestamp,
         "no-stamp",
         phrase!(
-            "nobody notes in which round an estimate was taken over",
-            "谁都不记下估计值是在哪一轮采纳的"
+            "estimates carry no timestamp (the round of adoption)",
+            "估计值不带时间戳（采纳时的轮次）"
         ),
     ),
 ];
@@ -84,10 +81,10 @@ const VALUES: Parameter = proposals::values_parameter(&option_names(PROPOSALS));
 
 const SUSPICION_TIMEOUT: Parameter = Parameter::number(
     "patience",
-    phrase!("patience (ms)", "耐心（毫秒）"),
+    phrase!("timeout (ms)", "超时（毫秒）"),
     phrase!(
-        "After so long a silence a coordinator is suspected. After each mistake it takes longer.",
-        "协调者沉默这么久就会受到怀疑。每怀疑错一次，就会再多等一些。",
+        "A coordinator that is silent this long is suspected. Each false suspicion increases the timeout.",
+        "协调者这么久没有消息就会受到怀疑。每误判一次，超时就会延长。",
     ),
     (1, 10_000),
     500,
@@ -98,8 +95,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "chandra-toueg",
     title: phrase!("Chandra-Toueg", "Chandra-Toueg"),
     summary: phrase!(
-        "Who is silent for long is taken to have crashed. That may be wrong, but never leads to two decisions.",
-        "谁沉默太久，就当它崩溃了。这可能是误会，但绝不会导致两个不同的决定。",
+        "Consensus with an unreliable failure detector. A false suspicion never violates agreement.",
+        "使用不可靠故障检测器的共识。检测器可能误判，但绝不会因此违反一致性。",
     ),
     paper: "Chandra, Toueg, Unreliable Failure Detectors for Reliable \
         Distributed Systems, JACM 43(2), 1996",
@@ -124,8 +121,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     milestone: Some(Milestone {
         year: 1996,
         idea: phrase!(
-            "Nobody can tell a crash from a delay. Guessing is enough, if it is right in the end.",
-            "谁也分不清崩溃和延迟。但只要最终猜对，猜测就够用了。"
+            "A crash looks like a delay. A failure detector that is eventually accurate is enough.",
+            "崩溃和延迟无法区分。但只要故障检测器最终准确，就够用了。"
         ),
         run: Some("n=3&do=1:crash.0"),
     }),
@@ -265,14 +262,14 @@ impl ProtocolText for ChandraToueg {
 
     fn timer_title(&self, timer: Timer) -> Phrase {
         match timer {
-            Timer::Retransmit => phrase!("say it again", "再说一遍"),
+            Timer::Retransmit => phrase!("retransmit", "重传"),
             Timer::Suspicion => phrase!("suspect the coordinator", "怀疑协调者"),
         }
     }
 
     fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {
         let Input::Suspect(who) = input;
-        say!(language, "{p} is to suspect {who}", "让 {p} 怀疑 {who}")
+        say!(language, "{p} is asked to suspect {who}", "让 {p} 怀疑 {who}")
     }
 
     consensus_output_text!();
@@ -282,7 +279,7 @@ impl ProtocolText for ChandraToueg {
             Reason::StaleRound(round) => reasons::round_is_over(*round, language),
             Reason::AlreadyDecided(value) => reasons::already_decided(*value, language),
             Reason::Redundant => {
-                say!(language, "it does not need this any more", "它已不需要这条消息")
+                say!(language, "it no longer needs this message", "它已不需要这条消息")
             }
             Reason::CannotSuspect(p) => {
                 say!(language, "it cannot suspect {p} now", "它现在不能怀疑 {p}")

@@ -7,7 +7,7 @@ use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const SUSPICIONS: Phrase = phrase!("Right and wrong suspicions", "怀疑对了，怀疑错了");
+const SUSPICIONS: Phrase = phrase!("True and false suspicions", "正确的怀疑与误判");
 
 fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
     ChandraToueg.scripted_scenario(&[&[("n", "3")], set].concat(), interventions, at)
@@ -19,10 +19,10 @@ pub fn all() -> Vec<BuiltInScenario> {
     vec![
         one(
             "one-round",
-            phrase!("Nobody is suspected", "谁都没有受到怀疑"),
+            phrase!("No suspicions", "没有进程受到怀疑"),
             phrase!(
-                "p0 coordinates the first round, hears a majority, and decides.",
-                "p0 是第一轮的协调者，听取多数派之后做出决定。",
+                "p0 coordinates the first round, gets replies from a majority, and decides.",
+                "p0 是第一轮的协调者，收到多数派的答复后做出决定。",
             ),
             SUSPICIONS,
             scenario(&[], "", 22),
@@ -32,8 +32,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "coordinator-crashes",
             phrase!("The coordinator crashes", "协调者崩溃了"),
             phrase!(
-                "p0 crashes before it proposes anything. The others suspect it after a while, and p1 takes its turn.",
-                "p0 还没有提议就崩溃了。其余进程过一会儿开始怀疑它，轮到 p1 来协调。",
+                "p0 crashes before it proposes. The others time out and suspect it, and p1 becomes coordinator.",
+                "p0 还没有提议就崩溃了。其余进程超时后开始怀疑它，p1 成为协调者。",
             ),
             SUSPICIONS,
             scenario(&[("crashes", "stop")], "1:crash.0", 40),
@@ -41,11 +41,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "impatient",
-            phrase!("Too little patience", "耐心太少"),
+            phrase!("Timeouts too short", "超时太短"),
             phrase!(
-                "Nobody crashes, and everybody suspects everybody. Each mistake makes them wait longer, until a round \
-                 succeeds.",
-                "谁都没有崩溃，却人人互相怀疑。每错一次，就多等一会儿，直到有一轮成功。",
+                "No process crashes, yet all suspect each other. Each false suspicion increases the timeout, until a round succeeds.",
+                "没有进程崩溃，它们却互相怀疑。每误判一次，超时就延长一些，直到有一轮成功。",
             ),
             SUSPICIONS,
             scenario(&[("patience", "20")], "", 72),
@@ -55,8 +54,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "two-crash",
             phrase!("Two of three crash", "三个中崩溃两个"),
             phrase!(
-                "p2 is left alone, and suspects the others with good reason. That is of no help to it.",
-                "只剩下 p2，它对其余进程的怀疑都有道理，但这帮不了它。",
+                "p2 correctly suspects the other two, but one process of three is not a quorum.",
+                "p2 对另外两个进程的怀疑都是对的，但只剩它一个，不构成多数派。",
             ),
             SUSPICIONS,
             scenario(&[("crashes", "stop")], "1:crash.0;crash.1", 40),
@@ -64,9 +63,9 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "oldest-estimate",
-            phrase!("What was taken over is forgotten", "采纳过的值被忘掉了"),
+            phrase!("An adopted estimate is ignored", "已采纳的估计值被忽视"),
             phrase!(
-                "p0 has decided 1, which p1 took over. p1 then coordinates, and proposes the older estimate of p2.",
+                "p0 has decided 1, which p1 adopted. p1 then becomes coordinator and proposes p2's older estimate.",
                 "p0 已决定 1，p1 也采纳了它。随后 p1 当协调者，提出的却是 p2 更旧的估计值。",
             ),
             RULES,
@@ -79,10 +78,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "no-stamp",
-            phrase!("Old and new estimates look alike", "新旧估计值分不清"),
+            phrase!("Estimates without timestamps", "估计值没有时间戳"),
             phrase!(
-                "p1 has taken over 1, and p2 still has its own 3. Without the round, nobody sees which is newer.",
-                "p1 已采纳 1，p2 还留着自己的 3。不记轮次，就看不出哪个更新。",
+                "p1 has adopted 1, and p2 still has its own 3. Without timestamps, a coordinator cannot tell which is newer.",
+                "p1 已采纳 1，p2 还留着自己的 3。没有时间戳，协调者就看不出哪个较新。",
             ),
             RULES,
             scenario(
@@ -94,9 +93,9 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "ignores-nacks",
-            phrase!("A refusal that is ignored", "被忽视的拒绝"),
+            phrase!("An ignored nack", "被忽视的拒绝"),
             phrase!(
-                "p1 and p2 suspect p0 and do not take over its value. p0 decides it all the same.",
+                "p1 and p2 suspect p0 and do not adopt its value. p0 decides it anyway.",
                 "p1 和 p2 怀疑 p0，没有采纳它的值。p0 却照样决定了这个值。",
             ),
             RULES,

@@ -52,27 +52,30 @@ const BUGS: [EnumOption<Bug>; 5] = [
     (
         Bug::UnloggedVote,
         "unlogged-vote",
-        phrase!("a process votes yes without writing it to disk", "进程投了赞成票，却没有写入磁盘"),
+        phrase!(
+            "a participant votes yes without persisting its vote",
+            "参与者投了赞成票，却没有持久化"
+        ),
     ),
     (
         Bug::AbortsWhenUncertain,
         "impatient",
         phrase!(
-            "a process that has voted yes aborts if the outcome does not come",
-            "投了赞成票的进程等不到结果就自行中止"
+            "a participant that voted yes aborts on a timeout",
+            "投了赞成票的参与者超时后自行中止"
         ),
     ),
     (
         Bug::SilenceIsYes,
         "silence-is-yes",
-        phrase!("the coordinator takes a missing vote for a yes", "协调者把没收到的票当作赞成"),
+        phrase!("the coordinator counts a missing vote as yes", "协调者把没收到的票当作赞成"),
     ),
     (
         Bug::LateLog,
         "late-log",
         phrase!(
-            "the coordinator tells all to commit before that is on its disk",
-            "协调者先通知大家提交，之后才写入磁盘"
+            "the coordinator sends commit before persisting its decision",
+            "协调者先发出提交消息，之后才持久化决定"
         ),
     ),
 ];
@@ -83,7 +86,7 @@ const AGAINST: Parameter = Parameter::processes(
     "against",
     phrase!("votes against", "反对票"),
     phrase!(
-        "How many processes cannot commit their part, and so vote no: the last ones.",
+        "How many processes cannot commit their part and vote no, counting from the last.",
         "有多少个进程无法提交自己的部分，因而投反对票：从最后一个算起。"
     ),
     0,
@@ -98,15 +101,15 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "commit",
     title: phrase!("Two-phase commit", "两阶段提交"),
     summary: phrase!(
-        "A transaction takes effect everywhere or nowhere. Who has voted for it waits for the coordinator.",
-        "事务要么处处生效，要么处处不生效。投了赞成票的进程，只能等待协调者。",
+        "A transaction commits everywhere or nowhere. A participant that voted yes must wait for the coordinator.",
+        "事务要么处处提交，要么都不提交。投了赞成票的参与者只能等待协调者。",
     ),
     paper: "Gray, Notes on Data Base Operating Systems, 1978; Bernstein, Hadzilacos, \
         Goodman, Concurrency Control and Recovery in Database Systems, 1987, chapter 7",
     parameters: &[AGAINST, BUG],
     inputs: &[
-        input_form("abort", phrase!("abort by hand", "人工中止")),
-        input_form("commit", phrase!("commit by hand", "人工提交")),
+        input_form("abort", phrase!("abort manually", "人工中止")),
+        input_form("commit", phrase!("commit manually", "人工提交")),
     ],
     kinds: &[
         ("prepare", phrase!("prepare", "准备")),
@@ -115,15 +118,15 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("commit", phrase!("commit", "提交")),
         ("abort", phrase!("abort", "中止")),
         ("acknowledgement", phrase!("acknowledgement", "确认")),
-        ("ask", phrase!("question", "询问")),
+        ("ask", phrase!("query", "询问")),
     ],
     is_store: false,
     lesson: Some("adversary"),
     milestone: Some(Milestone {
         year: 1978,
         idea: phrase!(
-            "All commit or none does. If the coordinator crashes, everybody waits.",
-            "要么全部提交，要么都不提交。协调者一旦崩溃，大家只能等待。"
+            "Atomic commit: all commit or none does. A coordinator crash blocks the participants.",
+            "原子提交：要么全部提交，要么都不提交。协调者一旦崩溃，参与者就会阻塞。"
         ),
         run: Some("n=3&name=blocked&do=3:crash.0"),
     }),
@@ -284,7 +287,7 @@ impl ProtocolText for TwoPhaseCommit {
                 say!(language, "votes no", "投反对票")
             }
             CommitOutput::UnilateralAbort(AbortCause::Timeout) => {
-                say!(language, "gives up waiting", "不再等待")
+                say!(language, "times out", "超时")
             }
             CommitOutput::UnilateralAbort(AbortCause::EmptyLog) => {
                 say!(language, "finds nothing in its log", "发现日志中什么也没有")
@@ -304,12 +307,12 @@ impl ProtocolText for TwoPhaseCommit {
             CommitOutput::Decided(_) => say!(language, "aborts", "中止"),
             CommitOutput::Contradicted(Outcome::Commit) => say!(
                 language,
-                "hears that the others commit, and has aborted",
+                "learns that the others commit, but has aborted",
                 "得知其他进程提交，而自己已经中止"
             ),
             CommitOutput::Contradicted(Outcome::Abort) => say!(
                 language,
-                "hears that the others abort, and has committed",
+                "learns that the others abort, but has committed",
                 "得知其他进程中止，而自己已经提交"
             ),
         })
@@ -329,19 +332,23 @@ impl ProtocolText for TwoPhaseCommit {
                 say!(language, "it has {ended}", "它{ended}")
             }
             Reason::AlreadyCounted => {
-                say!(language, "it has counted this already", "它已经计入过了")
+                say!(language, "it has already counted this", "它已经计入过了")
             }
             Reason::Uncertain => {
                 say!(language, "it does not know the outcome either", "它也不知道结果")
             }
-            Reason::Collecting => say!(language, "it still collects votes", "它还在收集投票"),
+            Reason::Collecting => say!(language, "it is still collecting votes", "它还在收集投票"),
             Reason::HeuristicDecision => say!(
                 language,
-                "an operator decided here, which binds nobody else",
+                "it holds an operator's decision, which binds no other process",
                 "这里是操作员决定的，对其他进程没有约束力"
             ),
             Reason::NotPrepared => {
-                say!(language, "nobody may commit before the vote", "投票之前谁都不能提交")
+                say!(
+                    language,
+                    "no process may commit before voting",
+                    "任何进程都不能在投票之前提交"
+                )
             }
         }
     }

@@ -75,23 +75,23 @@ impl Monitor<CommitProcess> for Agreement {
                     true => say!(language, "{told}.", "{told}。"),
                     false => say!(
                         language,
-                        "{told}. By an operator's decision: {who}.",
+                        "{told}. Decided by an operator: {who}.",
                         "{told}。由操作员决定的：{who}。"
                     ),
                 }
             }
             (Some((at, p)), None) => say!(
                 language,
-                "{p} committed at step {at}, and nobody has aborted.",
+                "{p} committed at step {at}, and no process has aborted.",
                 "{p} 在第 {at} 步提交，没有进程中止。"
             ),
             (None, Some((at, p))) => say!(
                 language,
-                "{p} aborted at step {at}, and nobody has committed.",
+                "{p} aborted at step {at}, and no process has committed.",
                 "{p} 在第 {at} 步中止，没有进程提交。"
             ),
             (None, None) => {
-                say!(language, "Nobody has committed or aborted yet.", "还没有进程提交或中止。")
+                say!(language, "No process has committed or aborted yet.", "还没有进程提交或中止。")
             }
         };
         PropertyVerdict { status, why, witness }
@@ -167,7 +167,7 @@ impl Monitor<CommitProcess> for Unanimity {
                 let who = list(language, missing.iter());
                 let why = say!(
                     language,
-                    "{p} committed at step {at} without a yes from {who}.",
+                    "{p} committed at step {at} without a yes vote from {who}.",
                     "{p} 在第 {at} 步提交，却没有 {who} 的赞成票。"
                 );
                 (why, vec![at])
@@ -175,7 +175,7 @@ impl Monitor<CommitProcess> for Unanimity {
             (Some((at, p, Outcome::Abort, _)), _) => {
                 let why = say!(
                     language,
-                    "{p} aborted at step {at}, though nobody voted no or failed.",
+                    "{p} aborted at step {at}, although no process voted no or failed.",
                     "{p} 在第 {at} 步中止，但没有进程反对，也没有进程出故障。"
                 );
                 (why, vec![at])
@@ -185,13 +185,13 @@ impl Monitor<CommitProcess> for Unanimity {
                 (say!(language, "All have voted yes.", "全体都投了赞成票。"), Vec::new())
             }
             (None, None) if self.yes.is_empty() => {
-                (say!(language, "Nobody has voted yet.", "还没有进程投票。"), Vec::new())
+                (say!(language, "No process has voted yet.", "还没有进程投票。"), Vec::new())
             }
             (None, None) => {
                 let why = say!(
                     language,
-                    "Nobody may commit before all have voted yes; so far: {yes}.",
-                    "全体赞成之前，谁都不能提交；已投赞成票的：{yes}。"
+                    "No process may commit until all have voted yes; so far: {yes}.",
+                    "全体赞成之前，任何进程都不能提交；已投赞成票的：{yes}。"
                 );
                 (why, Vec::new())
             }
@@ -213,28 +213,28 @@ fn describe_cause(at: u32, p: ProcessId, cause: AbortCause, language: Language) 
     match cause {
         AbortCause::VotedNo => say!(
             language,
-            "{p} voted no at step {at}. That explains why somebody aborted.",
+            "{p} voted no at step {at}, which justifies the abort.",
             "{p} 在第 {at} 步投了反对票。因此有进程中止。"
         ),
         AbortCause::Timeout => say!(
             language,
-            "{p} gave up waiting at step {at}. That explains why somebody aborted.",
-            "{p} 在第 {at} 步不再等待。因此有进程中止。"
+            "{p} timed out at step {at}, which justifies the abort.",
+            "{p} 在第 {at} 步超时。因此有进程中止。"
         ),
         AbortCause::EmptyLog => say!(
             language,
-            "{p} came back at step {at} with nothing in its log. That explains why somebody aborted.",
-            "{p} 在第 {at} 步恢复，日志中什么也没有。因此有进程中止。"
+            "{p} restarted at step {at} with an empty log, which justifies the abort.",
+            "{p} 在第 {at} 步重启，日志为空。因此有进程中止。"
         ),
         AbortCause::DecisionRequested => say!(
             language,
-            "{p} had not voted when it was asked for the outcome at step {at}. That explains why somebody aborted.",
+            "{p} had not voted when it was asked for the outcome at step {at}, which justifies the abort.",
             "{p} 在第 {at} 步被问到结果时还没有投票。因此有进程中止。"
         ),
         AbortCause::Operator => say!(
             language,
-            "{p} was told to abort at step {at} before it had promised anything.",
-            "{p} 在作出承诺之前，于第 {at} 步被要求中止。"
+            "{p} was told to abort at step {at}, before it had prepared.",
+            "{p} 尚未准备，就在第 {at} 步被要求中止。"
         ),
     }
 }
@@ -302,7 +302,7 @@ impl Monitor<CommitProcess> for Assumptions {
         let why = match (status, self.heuristic.is_empty(), lost.is_empty()) {
             (VerdictStatus::Holds, ..) => say!(
                 language,
-                "All take part, and messages arrive in time.",
+                "Every process is running, and messages arrive in time.",
                 "所有进程都在参与，消息按时到达。"
             ),
             (VerdictStatus::Impossible, true, true) => {
@@ -311,8 +311,8 @@ impl Monitor<CommitProcess> for Assumptions {
                 let guarantee = match self.has_bug {
                     true => say!(
                         language,
-                        "With the injected bug, nothing is promised",
-                        "由于引入了缺陷，没有任何保证"
+                        "With the injected bug, nothing is guaranteed",
+                        "由于注入了缺陷，没有任何保证"
                     ),
                     false => say!(
                         language,
@@ -322,29 +322,29 @@ impl Monitor<CommitProcess> for Assumptions {
                 };
                 say!(
                     language,
-                    "{gone} crashed for good. {guarantee}.",
+                    "{gone} crashed permanently. {guarantee}.",
                     "{gone} 已永久停止。{guarantee}。"
                 )
             }
             (_, true, true) => say!(
                 language,
-                "Not everybody is reached in time: who has voted yes may have to wait.",
-                "并非所有进程都能按时联系到：投了赞成票的进程可能只好等待。"
+                "Not every process is reachable in time: a participant that voted yes may block.",
+                "并非所有进程都能按时联系到：投了赞成票的参与者可能阻塞。"
             ),
             (_, false, true) => say!(
                 language,
-                "An operator decided instead of the vote. Where: {hands}. Agreement is not promised any more.",
-                "操作员代替投票做出了决定。所在进程：{hands}。不再保证一致性。"
+                "An operator overrode the vote at {hands}. Agreement is no longer guaranteed.",
+                "操作员在 {hands} 上绕过投票做出了决定。不再保证一致性。"
             ),
             (_, true, false) => say!(
                 language,
-                "Disks were lost. Whose: {disks}. Agreement is not promised any more.",
-                "有磁盘数据丢失。所属进程：{disks}。不再保证一致性。"
+                "Stable storage was lost at {disks}. Agreement is no longer guaranteed.",
+                "{disks} 的磁盘数据已丢失。不再保证一致性。"
             ),
             (_, false, false) => say!(
                 language,
-                "An operator decided instead of the vote ({hands}), and disks were lost ({disks}). Agreement is not promised any more.",
-                "操作员代替投票做出了决定（{hands}），还有磁盘数据丢失（{disks}）。不再保证一致性。"
+                "An operator overrode the vote ({hands}), and stable storage was lost ({disks}). Agreement is no longer guaranteed.",
+                "操作员绕过投票做出了决定（{hands}），还有磁盘数据丢失（{disks}）。不再保证一致性。"
             ),
         };
         let forgotten = engine.storage_losses().iter().map(|(step, _)| *step);

@@ -22,10 +22,10 @@ pub fn all() -> Vec<BuiltInScenario> {
     vec![
         one(
             "all-yes",
-            phrase!("It commits", "提交"),
+            phrase!("All commit", "全部提交"),
             phrase!(
-                "All have written down that they can commit, and say yes. Then p0 writes it down, and all commit.",
-                "每个进程都先记下自己能够提交，再投赞成票。然后 p0 记下决定，全体提交。",
+                "Each participant logs that it is prepared and votes yes. Then p0 logs its decision, and all commit.",
+                "每个参与者先把“已准备”写入日志，再投赞成票。然后 p0 把决定写入日志，全体提交。",
             ),
             VOTES,
             scenario(&[], "", 6),
@@ -35,8 +35,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "one-no",
             phrase!("One votes no", "有一个反对"),
             phrase!(
-                "p2 cannot commit its part. So nobody does.",
-                "p2 无法提交自己的部分，于是谁都不提交。",
+                "p2 cannot commit its part, so the transaction aborts.",
+                "p2 无法提交自己的部分，于是事务中止。",
             ),
             VOTES,
             scenario(&[("against", "1")], "", 6),
@@ -44,10 +44,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "blocked",
-            phrase!("All wait for the coordinator", "大家都在等协调者"),
+            phrase!("The participants block", "参与者阻塞"),
             phrase!(
-                "p1 and p2 have voted yes when p0 crashes. They ask each other, and neither knows how it ended. Bring p0 back.",
-                "p1 和 p2 投了赞成票，p0 却崩溃了。它们互相询问，但谁都不知道结果。让 p0 恢复吧。",
+                "p1 and p2 have voted yes when p0 crashes. They ask each other, but neither knows the outcome. Restart p0.",
+                "p1 和 p2 投了赞成票，p0 却崩溃了。它们互相询问，但都不知道结果。请重启 p0。",
             ),
             SILENCE,
             scenario(&[], "3:crash.0", 12),
@@ -55,9 +55,9 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "one-knows",
-            phrase!("One has heard it", "有一个已经听到"),
+            phrase!("Cooperative termination", "协作终止"),
             phrase!(
-                "p0 crashes after it has told p1 alone. p2 asks, and p1 knows.",
+                "p0 crashes after sending its decision only to p1. p2 asks p1 and learns it.",
                 "p0 只通知了 p1 就崩溃了。p2 询问时，p1 知道结果。",
             ),
             SILENCE,
@@ -66,9 +66,9 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "by-hand",
-            phrase!("An operator loses patience", "操作员失去耐心"),
+            phrase!("A heuristic decision", "启发式决定"),
             phrase!(
-                "p0 has committed, and crashes before anybody hears of it. An operator has p1 abort, so that its locks are free.",
+                "p0 commits and crashes before any participant learns of it. An operator aborts at p1 to release its locks.",
                 "p0 已经提交，但还没有进程得知就崩溃了。操作员让 p1 中止，好释放它持有的锁。",
             ),
             SILENCE,
@@ -77,10 +77,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "unlogged-vote",
-            phrase!("The vote was not on disk", "投票没有落盘"),
+            phrase!("A vote is not persisted", "投票没有持久化"),
             phrase!(
-                "p1 says yes and crashes. It comes back, knows of no vote, and aborts. The others have committed.",
-                "p1 投了赞成票后崩溃，恢复后不记得投过票，于是中止。其他进程却已经提交。",
+                "p1 votes yes and crashes. It restarts with no record of its vote and aborts. The others have committed.",
+                "p1 投了赞成票后崩溃，重启后没有投票记录，于是中止。其他进程却已经提交。",
             ),
             RULES,
             scenario(&[("bug", "unlogged-vote")], "3:crash.1;8:recover.1", 8),
@@ -88,10 +88,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "impatient",
-            phrase!("A promise is taken back", "收回承诺"),
+            phrase!("Abort after a yes vote", "赞成之后又中止"),
             phrase!(
-                "p1 has voted yes, hears nothing for a while, and aborts. The commit was only late.",
-                "p1 投了赞成票，一段时间没有听到消息就中止了。提交的通知只是迟到了。",
+                "p1 votes yes, times out, and aborts. The commit message was only delayed.",
+                "p1 投了赞成票，超时后就中止了。提交消息其实只是延迟了。",
             ),
             RULES,
             scenario(&[("bug", "impatient")], "5:delay.0-3.900", 8),
@@ -99,10 +99,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "silence-is-yes",
-            phrase!("Silence is no yes", "沉默不是赞成"),
+            phrase!("Silence is not a yes", "沉默不是赞成"),
             phrase!(
-                "The vote of p2 against it is lost. p0 waits for a while, and commits.",
-                "p2 的反对票丢失了。p0 等了一会儿就提交了。",
+                "p2's no vote is lost. p0 times out and commits.",
+                "p2 的反对票丢失了。p0 超时后就提交了。",
             ),
             RULES,
             scenario(&[("against", "1"), ("bug", "silence-is-yes")], "3:drop.2-1", 7),
@@ -110,10 +110,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "late-log",
-            phrase!("Told before it was written", "先通知，后落盘"),
+            phrase!("Sent before it is logged", "先通知，后写日志"),
             phrase!(
-                "p0 tells all to commit and crashes. When it comes back, its log is empty, and so it aborts.",
-                "p0 通知大家提交后崩溃。恢复时它的日志是空的，于是中止。",
+                "p0 tells all to commit and crashes. It restarts with an empty log, so it aborts.",
+                "p0 通知所有进程提交后崩溃。重启时它的日志是空的，于是中止。",
             ),
             RULES,
             scenario(&[("bug", "late-log")], "5:crash.0;8:recover.0", 8),

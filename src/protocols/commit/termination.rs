@@ -48,7 +48,7 @@ impl Consensus for CommitProcess {
             }
             TransactionState::Working => {
                 let sent = sent(|it| *it == Message::Prepare);
-                (phrase!("request to prepare", "个准备请求"), 1, coordinator, sent)
+                (phrase!("prepare request", "个准备请求"), 1, coordinator, sent)
             }
             TransactionState::Prepared => {
                 let sent = sent(|it| matches!(it, Message::Outcome(_)));
@@ -56,7 +56,7 @@ impl Consensus for CommitProcess {
                 let from = others.iter().filter(can_tell).collect::<ProcessSet>().or(sent);
                 if from.is_empty() {
                     return WaitingFor::Request(phrase!(
-                        "commit or abort by hand",
+                        "commit or abort manually",
                         "人工提交或中止"
                     ));
                 }
@@ -90,8 +90,8 @@ impl Consensus for CommitProcess {
         let who = list(language, gone.iter());
         let why = say!(
             language,
-            "it writes the outcome down only once all have acknowledged it, and {who} crashed for good",
-            "它要等所有进程都确认之后才写下结果，而 {who} 已永久停止"
+            "it logs the outcome only after all have acknowledged it, and {who} crashed permanently",
+            "它要等所有进程都确认之后才把结果写入日志，而 {who} 已永久停止"
         );
         ProgressObstacle::of_crashes(why, gone)
     }

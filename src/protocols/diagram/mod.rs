@@ -38,10 +38,10 @@ pub struct Diagram;
 
 pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "diagram",
-    title: phrase!("Diagrams by hand", "手绘时空图"),
+    title: phrase!("Space-time diagrams", "时空图"),
     summary: phrase!(
-        "Draw who sends what to whom, and find out what happened before what.",
-        "画出谁给谁发了消息，看看哪些事件先于哪些事件。",
+        "Draw messages between processes, and explore the happened-before order.",
+        "画出进程之间的消息，查看事件的先于关系。",
     ),
     paper: "Lamport, Time, Clocks, and the Ordering of Events in a \
         Distributed System, CACM 21(7), 1978",
@@ -106,6 +106,6 @@ impl ProtocolText for Diagram {
     }
 
     fn describe_reason(&self, InvalidReceiver(to): &InvalidReceiver, language: Language) -> String {
-        say!(language, "{to} is no other process", "{to} 不是另一个进程")
+        say!(language, "{to} is not another process", "{to} 不是另一个进程")
     }
 }

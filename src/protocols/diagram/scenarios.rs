@@ -5,7 +5,7 @@ use bivalent_engine::run::{BuiltInScenario, Protocol};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const DIAGRAMS: Phrase = phrase!("Diagrams by hand", "手绘时空图");
+const DIAGRAMS: Phrase = phrase!("Space-time diagrams", "时空图");
 
 /// Nine messages between four processes, from an exercise of Cambridge's course on distributed systems.
 const NINE_MESSAGES: &str = "ask.0.send.1;ask.0.send.2;next.0-1;ask.0.send.3;next.0-2;ask.1.send.3;next.0-3;\
@@ -31,9 +31,9 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "nine-messages",
-            phrase!("Which timestamps do they get?", "每个事件的时间戳是多少？"),
+            phrase!("What are the timestamps?", "每个事件的时间戳是多少？"),
             phrase!(
-                "Nine messages, from an exercise of Cambridge's course. Work them out, then show them.",
+                "Nine messages, from an exercise in Cambridge's course. Work out the timestamps, then show them.",
                 "剑桥大学课程的一道习题：九条消息。先自己推算，再显示答案。",
             ),
             "lamport.vector.hidden",

@@ -103,37 +103,35 @@ impl Monitor<DlsProcess> for Deadline {
                 "{p} 到了第 {round} 轮还没有做出决定，而消息按时送达已超过 {within} 轮。"
             ),
             _ if owing.is_empty() => {
-                say!(language, "All that are up have decided.", "正在运行的进程都已做出决定。")
+                say!(language, "Every running process has decided.", "正在运行的进程都已做出决定。")
             }
             (None, Some(from)) if self.has_bug => {
                 let who = list(language, &owing);
                 let last = from + within;
                 say!(
                     language,
-                    "The paper's bound for {who} is round {last}, if messages go on arriving in time. With the injected bug it may be missed.",
-                    "如果消息继续按时送达，论文给 {who} 的期限是第 {last} 轮。由于引入了缺陷，可能会超过这个期限。"
+                    "The paper's bound for {who} is round {last}, if messages keep arriving in time. With the injected bug it may be missed.",
+                    "如果消息继续按时送达，论文给 {who} 的期限是第 {last} 轮。由于注入了缺陷，可能会超过这个期限。"
                 )
             }
             (None, None) if self.has_bug => say!(
                 language,
-                "Messages can be lost or late now, or too many processes are down: no deadline runs. Once all is \
-                 well, the paper's bound is {within} rounds. With the injected bug it may be missed.",
-                "目前消息可能丢失或迟到，或者停掉的进程太多，期限还没有开始计算。等一切正常后，论文给出的上限是 {within} 轮。由于引入了缺陷，可能会超过这个上限。"
+                "No deadline applies: messages can be lost or late, or too many processes are down. Once the system stabilizes, the paper's bound is {within} rounds. With the injected bug it may be missed.",
+                "目前消息可能丢失或迟到，或者崩溃的进程太多，期限还没有开始计算。系统稳定后，论文给出的上限是 {within} 轮。由于注入了缺陷，可能会超过这个上限。"
             ),
             (None, Some(from)) => {
                 let who = list(language, &owing);
                 let last = from + within;
                 say!(
                     language,
-                    "If messages go on arriving in time, {who} will have decided by round {last}, by the paper's bound.",
+                    "If messages keep arriving in time, {who} will have decided by round {last}, the paper's bound.",
                     "按论文给出的上限，如果消息继续按时送达，{who} 最迟在第 {last} 轮做出决定。"
                 )
             }
             (None, None) => say!(
                 language,
-                "Messages can be lost or late now, or too many processes are down: no deadline runs. Once all is \
-                 well, everybody decides within {within} rounds.",
-                "目前消息可能丢失或迟到，或者停掉的进程太多，期限还没有开始计算。等一切正常后，{within} 轮之内都会做出决定。"
+                "No deadline applies: messages can be lost or late, or too many processes are down. Once the system stabilizes, every process decides within {within} rounds.",
+                "目前消息可能丢失或迟到，或者崩溃的进程太多，期限还没有开始计算。系统稳定后，所有进程都会在 {within} 轮之内做出决定。"
             ),
         };
         let witness = self.missed.map(|(.., step)| step).into_iter().collect();

@@ -58,8 +58,8 @@ const BUGS: [EnumOption<Bug>; 5] = [
         Bug::IgnoresLocks,
         "forgets-locks",
         phrase!(
-            "a process accepts any value, whatever it has locked",
-            "不管锁定了什么，进程什么值都接受"
+            "a process ignores its locks and accepts any value",
+            "进程无视自己的锁定，接受任何值"
         ),
     ),
     (
@@ -70,7 +70,7 @@ const BUGS: [EnumOption<Bug>; 5] = [
             "协调者自己一锁定就做出决定"
         ),
     ),
-    (Bug::KeepsLocks, "keeps-locks", phrase!("nobody gives up a lock", "谁都不放弃锁定")),
+    (Bug::KeepsLocks, "keeps-locks", phrase!("locks are never released", "锁定从不释放")),
 ];
 
 const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
@@ -83,8 +83,8 @@ const ROUND: Parameter = Parameter::number(
     "round",
     phrase!("round (ms)", "一轮（毫秒）"),
     phrase!(
-        "How long a round takes. Messages that take longer come too late.",
-        "一轮有多长。走得更久的消息就来不及了。",
+        "The length of a round. Slower messages miss their round.",
+        "一轮的时长。延迟更长的消息会错过这一轮。",
     ),
     (1, 10_000),
     100,
@@ -95,8 +95,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "dls",
     title: phrase!("Dwork-Lynch-Stockmeyer", "Dwork-Lynch-Stockmeyer"),
     summary: phrase!(
-        "Messages may be late for as long as they like. Once they are in time, all decide soon.",
-        "消息想晚多久都行；一旦开始按时送达，所有进程很快就会做出决定。",
+        "Consensus under partial synchrony: once messages are timely, every process soon decides.",
+        "部分同步下的共识：消息可以任意延迟；一旦开始按时送达，所有进程很快就会做出决定。",
     ),
     paper: "Dwork, Lynch, Stockmeyer, Consensus in the Presence of Partial \
         Synchrony, JACM 35(2), 1988",
@@ -105,7 +105,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     kinds: &[
         ("acceptable", phrase!("acceptable", "可接受")),
         ("lock", phrase!("lock", "请锁定")),
-        ("locked", phrase!("confirmation", "确认")),
+        ("locked", phrase!("ack", "确认")),
         ("locks", phrase!("locks", "锁定情况")),
         ("decided", phrase!("decided", "已决定")),
     ],
@@ -114,8 +114,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     milestone: Some(Milestone {
         year: 1988,
         idea: phrase!(
-            "Messages need not always be in time. Agreement is possible if one day they are.",
-            "消息不必总是准时。只要总有一天会准时，就能达成一致。"
+            "Partial synchrony: consensus is possible if messages are eventually timely.",
+            "部分同步：只要消息最终按时送达，就能达成共识。"
         ),
         run: Some("n=4&schedule=gst.60"),
     }),

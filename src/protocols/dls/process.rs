@@ -333,7 +333,7 @@ fn pending_quorum(
         _ if coordinator(state.round, n) != p => return None,
         RoundKind::List => (phrase!("list", "张清单"), lists_needed(configuration)),
         RoundKind::Ack if state.chosen.is_some() => {
-            (phrase!("confirmation", "个确认"), acks_needed(configuration))
+            (phrase!("ack", "个确认"), acks_needed(configuration))
         }
         _ => return None,
     };

@@ -8,7 +8,7 @@ use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const TIMES: Phrase = phrase!("Before and after messages are in time", "消息按时送达之前和之后");
+const TIMES: Phrase = phrase!("Partial synchrony", "部分同步");
 
 fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
     Dls.scripted_scenario(&[&[("n", "3")], set].concat(), interventions, at)
@@ -25,10 +25,10 @@ pub fn all() -> Vec<BuiltInScenario> {
     vec![
         one(
             "in-time",
-            phrase!("All messages are in time", "所有消息都按时送达"),
+            phrase!("All messages are timely", "所有消息都按时送达"),
             phrase!(
-                "p0 coordinates the first phase. It asks, has 0 locked, and decides in the third round.",
-                "p0 协调第一阶段：先询问，再让大家锁定 0，第三轮就做出决定。",
+                "p0 coordinates the first phase. It collects acceptable values, gets 0 locked, and decides in round 3.",
+                "p0 协调第一阶段：先收集可接受的值，再让各进程锁定 0，第三轮就做出决定。",
             ),
             TIMES,
             scenario(&[], "", 19),
@@ -36,10 +36,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "late-at-first",
-            phrase!("Late at first, then in time", "起初迟到，后来按时"),
+            phrase!("Late at first, then timely", "起初迟到，后来按时"),
             phrase!(
-                "For 60 ms messages arrive in any order, and rounds end at any time. Nothing goes wrong, and soon after all decide.",
-                "前 60 毫秒里，消息以任意顺序到达，各轮随时可能结束。什么也没出错，之后很快全都做出决定。",
+                "For 60 ms, messages arrive in any order and rounds end at any time. Safety holds, and soon afterwards all decide.",
+                "前 60 毫秒里，消息以任意顺序到达，各轮随时可能结束。安全性始终成立，之后很快全都做出决定。",
             ),
             TIMES,
             scenario(&[("n", "4"), ("schedule", "gst.60")], "", 400),
@@ -49,8 +49,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "coordinator-crashes",
             phrase!("The coordinator crashes", "协调者崩溃了"),
             phrase!(
-                "The first phase passes without p0. In the second it is p1's turn.",
-                "第一阶段没有 p0，白白过去。第二阶段轮到 p1。",
+                "The first phase fails without p0. p1 coordinates the second.",
+                "没有 p0，第一阶段无果而终。第二阶段由 p1 协调。",
             ),
             TIMES,
             scenario(&[("crashes", "stop")], "1:crash.0", 27),
@@ -60,8 +60,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "two-crash",
             phrase!("Two of three crash", "三个中崩溃两个"),
             phrase!(
-                "p2 goes from round to round, and no phase can succeed with it alone.",
-                "p2 一轮接一轮地继续，但只靠它自己，哪个阶段都不会成功。",
+                "p2 keeps starting rounds, but no phase can succeed without a quorum.",
+                "p2 一轮接一轮地继续，但没有多数派，哪个阶段都不会成功。",
             ),
             TIMES,
             scenario(&[("crashes", "stop")], "1:crash.0;crash.1", 30),
@@ -69,7 +69,7 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "forgets-locks",
-            phrase!("A lock that is forgotten", "被忘掉的锁定"),
+            phrase!("An ignored lock", "被忽视的锁定"),
             phrase!(
                 "p0 has decided 0, which p2 locked. p2 tells p1 that it could accept 1 as well.",
                 "p0 已决定 0，p2 也锁定了它。p2 却告诉 p1，它同样能接受 1。",
@@ -85,10 +85,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "one-is-enough",
-            phrase!("Nobody is asked", "谁也不问"),
+            phrase!("A proposal without a quorum", "未经多数派就提议"),
             phrase!(
-                "p1 could accept 1 itself, and has all lock that, although 0 is decided.",
-                "p1 自己能接受 1，就让大家锁定 1，而此时已有进程决定了 0。",
+                "p1 finds 1 acceptable and asks all to lock it, although 0 is already decided.",
+                "p1 自己能接受 1，就让所有进程锁定 1，而此时已有进程决定了 0。",
             ),
             RULES,
             scenario(
@@ -100,9 +100,9 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "hasty",
-            phrase!("Nobody has confirmed it", "没有人确认过"),
+            phrase!("A decision without acks", "未经确认就决定"),
             phrase!(
-                "p0 decides 0 before anybody else has locked it. The others know nothing of that.",
+                "p0 decides 0 before any other process has locked it. The others do not know about it.",
                 "别的进程都还没有锁定 0，p0 就决定了它。其他进程对此一无所知。",
             ),
             RULES,
@@ -115,10 +115,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "keeps-locks",
-            phrase!("Nobody gives up a lock", "谁都不放弃锁定"),
+            phrase!("Locks are never released", "锁定从不释放"),
             phrase!(
-                "p0 has locked 0 and p1 has locked 1. All messages arrive in time, and they never come together.",
-                "p0 锁定了 0，p1 锁定了 1。消息全都按时送达，它们却始终谈不拢。",
+                "p0 has locked 0 and p1 has locked 1. All messages arrive in time, but they never agree.",
+                "p0 锁定了 0，p1 锁定了 1。消息全都按时送达，它们却始终无法达成一致。",
             ),
             RULES,
             scenario(

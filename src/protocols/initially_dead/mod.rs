@@ -46,14 +46,14 @@ const BUGS: [EnumOption<Bug>; 3] = [
         Bug::DecidesEarly,
         "hasty",
         phrase!(
-            "a process decides before it was told by all on whom the outcome rests",
-            "还没有听完所有相关进程的名单，进程就做出决定"
+            "a process decides before all its ancestors have reported",
+            "还没有收齐所有祖先进程的名单，进程就做出决定"
         ),
     ),
     (
         Bug::TooFew,
         "too-few",
-        phrase!("a process waits for one other fewer", "进程少等一个别的进程"),
+        phrase!("a process waits for one process too few", "进程少等一个别的进程"),
     ),
 ];
 
@@ -67,25 +67,25 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "initially-dead",
     title: phrase!("Initially dead processes", "从未启动的进程"),
     summary: phrase!(
-        "Whoever fails has never lived. If most live, consensus always ends, however late messages are.",
-        "出故障的进程从未活过。只要多数还活着，消息再迟，共识也总能达成。",
+        "Faulty processes never start. With a live majority, consensus terminates despite any delays.",
+        "故障进程从未启动。只要多数进程存活，消息延迟再大，也总能达成共识。",
     ),
     paper: "Fischer, Lynch, Paterson, Impossibility of Distributed Consensus \
         with One Faulty Process, JACM 32(2), 1985, section 4",
     parameters: &[VALUES, BUG],
     inputs: &[],
     kinds: &[
-        ("alive", phrase!("alive", "我活着")),
-        ("heard", phrase!("whom I heard", "我听到过谁")),
-        ("repeat", phrase!("ask again", "再次询问")),
+        ("alive", phrase!("alive", "存活")),
+        ("heard", phrase!("predecessors", "前驱名单")),
+        ("repeat", phrase!("retry", "重试")),
     ],
     is_store: false,
     lesson: Some("adversary"),
     milestone: Some(Milestone {
         year: 1985,
         idea: phrase!(
-            "No protocol always decides, if one process may crash and messages may be late.",
-            "只要有一个进程可能崩溃，消息又可能迟到，就没有总能做出决定的协议。"
+            "FLP: no deterministic protocol always decides if one process may crash and delays are unbounded.",
+            "FLP：只要有一个进程可能崩溃，消息延迟又没有上界，就没有总能做出决定的确定性协议。"
         ),
         run: None,
     }),
@@ -117,7 +117,7 @@ const MAX_LISTED: u32 = 6;
 
 fn list_or_count(all: ProcessSet, language: Language) -> String {
     match all.len() {
-        0 => say!(language, "nobody", "无"),
+        0 => say!(language, "none", "无"),
         1..=MAX_LISTED => list(language, all.iter()),
         more => say!(language, "{more} others", "{more} 个进程"),
     }
@@ -210,7 +210,7 @@ impl ProtocolText for InitiallyDead {
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
             Reason::Redundant => {
-                say!(language, "it has heard enough of this already", "这方面它已经听够了")
+                say!(language, "it has enough of these messages", "这类消息它已收够")
             }
             Reason::AlreadyDecided(value) => reasons::already_decided(*value, language),
         }

@@ -292,7 +292,7 @@ impl Consensus for InitiallyDeadProcess {
             false => {
                 let need =
                     member.stage_one_quorum(configuration.processes()).saturating_sub(heard.len());
-                (phrase!("sign", "个存活信号"), need, others.or(coming).without(*heard))
+                (phrase!("alive message", "个存活信号"), need, others.or(coming).without(*heard))
             }
             true => {
                 // A process that has sent its report has fixed its set of predecessors.
@@ -308,7 +308,7 @@ impl Consensus for InitiallyDeadProcess {
                     }
                     _ => from.len(),
                 };
-                (phrase!("account", "份名单"), need, from)
+                (phrase!("report", "份名单"), need, from)
             }
         };
         let wait = MessageWait::new(p, kind, need.max(1), from);
@@ -354,8 +354,8 @@ impl Consensus for InitiallyDeadProcess {
         if lost.is_empty() || is_hasty {
             let why = say!(
                 language,
-                "{need} processes have to be alive from the beginning",
-                "从一开始就必须有 {need} 个进程活着"
+                "{need} processes must be alive from the start",
+                "从一开始就必须有 {need} 个进程存活"
             );
             let all = ProcessSet::first(configuration.processes());
             return ProgressObstacle::of_crashes(why, all.without(configuration.surviving()));
@@ -363,8 +363,8 @@ impl Consensus for InitiallyDeadProcess {
         let who = list(language, lost.iter());
         let why = say!(
             language,
-            "the outcome rests on what {who} heard, which nobody can tell any more: {who} crashed for good",
-            "结果取决于 {who} 听到过谁，而这已经没有谁能说出来：{who} 已永久停止"
+            "the decision depends on the predecessors of {who}, which no process can report now: {who} crashed permanently",
+            "决定取决于 {who} 的前驱名单，而已没有进程能提供它：{who} 已永久停止"
         );
         ProgressObstacle::of_crashes(why, lost)
     }

@@ -8,7 +8,7 @@ use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const DEATHS: Phrase = phrase!("Dead from the beginning, or not", "从未启动，或中途崩溃");
+const DEATHS: Phrase = phrase!("Initially dead, or crashing later", "从未启动，或中途崩溃");
 
 /// A crash also discards the process's in-flight messages, as if it had never started.
 const DEAD: (&str, &str) = ("crashes", "stop.lost.lost.lost");
@@ -23,10 +23,10 @@ pub fn all() -> Vec<BuiltInScenario> {
     vec![
         one(
             "two-of-five",
-            phrase!("Two of five have never lived", "五个中有两个从未活过"),
+            phrase!("Two of five never start", "五个中有两个从未启动"),
             phrase!(
-                "The others find out who is alive, and who heard of whom. That is enough.",
-                "其余进程弄清谁活着、谁听到过谁，这就够了。",
+                "The others learn which processes are alive and whom each heard from (its predecessors). That is enough to decide.",
+                "其余进程弄清哪些进程存活、各自收到过谁的消息（即前驱），就足以做出决定。",
             ),
             DEATHS,
             scenario(&[("n", "5"), DEAD], "1:crash.1;crash.4", 26),
@@ -34,10 +34,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "dies-on-the-way",
-            phrase!("One dies on the way", "有一个中途崩溃"),
+            phrase!("One crashes mid-run", "有一个中途崩溃"),
             phrase!(
-                "p0 was alive, and so the others wait for what it heard. Nobody else knows that.",
-                "p0 曾经活着，所以其余进程要等它说出听到过谁。别人都不知道。",
+                "p0 was alive, so the others wait for its list of predecessors. No other process knows it.",
+                "p0 曾经存活，所以其余进程要等它的前驱名单，而别的进程都没有这份名单。",
             ),
             DEATHS,
             scenario(&[("n", "3"), DEAD], "5:crash.0", 9),
@@ -45,10 +45,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "hasty",
-            phrase!("Not all were heard", "没有听完所有进程"),
+            phrase!("Deciding too early", "过早决定"),
             phrase!(
-                "p2 and p1 decide as soon as a majority has spoken, and rely on different processes.",
-                "多数进程一表态，p2 和 p1 就做出决定，依据的却是不同的进程。",
+                "p2 and p1 decide as soon as a majority has reported, and rely on different processes.",
+                "多数派一发来名单，p2 和 p1 就做出决定，依据的却是不同的进程。",
             ),
             RULES,
             scenario(&[("n", "3"), ("bug", "hasty")], "next.0-1;next.1-4;next.2-4", 3),
@@ -58,7 +58,7 @@ pub fn all() -> Vec<BuiltInScenario> {
             "too-few",
             phrase!("Two groups", "两个小组"),
             phrase!(
-                "Each waits for one other only. Two pairs come about that know nothing of each other.",
+                "Each process waits for only one other. Two pairs form, unaware of each other.",
                 "每个进程只等一个别的进程，于是形成互不知情的两对。",
             ),
             RULES,

@@ -48,7 +48,7 @@ const BUGS: [EnumOption<Option<Bug>>; 3] = [
         Some(Bug::NoJump),
         "no-jump",
         phrase!(
-            "a receipt does not move the clock past the message's timestamp",
+            "a receive does not advance the clock past the message's timestamp",
             "收到消息后，时钟不会超过消息的时间戳"
         ),
     ),
@@ -62,7 +62,7 @@ const BUGS: [EnumOption<Option<Bug>>; 3] = [
 const PATTERNS: [EnumOption<Workload>; 3] = [
     (Workload::Random, "random", phrase!("random events and messages", "随机的事件与消息")),
     (Workload::Ring, "ring", phrase!("messages travel around a ring", "消息沿环传递")),
-    (Workload::Quiet, "quiet", phrase!("nothing happens by itself", "没有自发的事件")),
+    (Workload::Quiet, "quiet", phrase!("no spontaneous events", "没有自发的事件")),
 ];
 
 const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
@@ -70,16 +70,16 @@ const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 const PATTERN: Parameter = Parameter::choice(
     "pattern",
     phrase!("workload", "负载"),
-    phrase!("What the processes do by themselves.", "进程自发地做什么。"),
+    phrase!("What the processes do spontaneously.", "进程自发地做什么。"),
     &option_names(PATTERNS),
 )
 .in_group(ParameterGroup::Basics);
 
 const PACE: Parameter = Parameter::number(
     "pace",
-    phrase!("pace (ms)", "节奏（毫秒）"),
+    phrase!("interval (ms)", "间隔（毫秒）"),
     phrase!(
-        "The longest that a process waits before its next event.",
+        "The maximum time before a process's next event.",
         "进程在下一个事件前最长的等待时间。",
     ),
     (1, 10_000),
@@ -91,8 +91,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "lamport",
     title: phrase!("Logical clocks", "逻辑时钟"),
     summary: phrase!(
-        "Number events so that what happened before has the smaller number.",
-        "给事件编号，先发生的编号更小。",
+        "Lamport timestamps: if a happened before b, then a has the smaller timestamp.",
+        "Lamport 时间戳：若事件 a 先于 b，则 a 的时间戳更小。",
     ),
     paper: "Lamport, Time, Clocks, and the Ordering of Events in a \
         Distributed System, CACM 21(7), 1978",
@@ -104,8 +104,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     milestone: Some(Milestone {
         year: 1978,
         idea: phrase!(
-            "What came first, if nobody has the right time?",
-            "没有统一的时钟，怎么分先后？"
+            "How can events be ordered without a global clock?",
+            "没有全局时钟，如何给事件排序？"
         ),
         run: None,
     }),
@@ -199,13 +199,25 @@ impl ProtocolText for LamportClocks {
         let number = p.0;
         Some(match stamped.0.event {
             bivalent_engine::check::ClockEventKind::Internal => {
-                say!(language, "an internal event, {clock}.{number}", "内部事件，{clock}.{number}")
+                say!(
+                    language,
+                    "internal event, timestamp {clock}.{number}",
+                    "内部事件，时间戳 {clock}.{number}"
+                )
             }
             bivalent_engine::check::ClockEventKind::Send => {
-                say!(language, "a send, {clock}.{number}", "发送事件，{clock}.{number}")
+                say!(
+                    language,
+                    "send event, timestamp {clock}.{number}",
+                    "发送事件，时间戳 {clock}.{number}"
+                )
             }
             bivalent_engine::check::ClockEventKind::Receive => {
-                say!(language, "a receipt, {clock}.{number}", "接收事件，{clock}.{number}")
+                say!(
+                    language,
+                    "receive event, timestamp {clock}.{number}",
+                    "接收事件，时间戳 {clock}.{number}"
+                )
             }
         })
     }

@@ -6,8 +6,8 @@ use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const IDEA: Phrase = phrase!("What happened before", "先后顺序");
-const BROKEN: Phrase = phrase!("Clocks with a rule missing", "缺少一条规则的时钟");
+const IDEA: Phrase = phrase!("Happened-before", "先于关系");
+const BROKEN: Phrase = phrase!("Injected bugs", "注入的缺陷");
 
 fn scenario(set: &[(&str, &str)], at: u32) -> Scenario {
     LamportClocks.scripted_scenario(set, "", at)
@@ -22,8 +22,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "happened-before",
             phrase!("Three processes, one order", "三个进程，一种顺序"),
             phrase!(
-                "Every message carries a timestamp; on receipt the clock jumps past it.",
-                "每条消息都带有时间戳；收到消息后，时钟一定比它的时间戳大。",
+                "Every message carries a Lamport timestamp, and the receiver advances its clock past it.",
+                "每条消息都带有 Lamport 时间戳；接收方把时钟推进到比它更大。",
             ),
             IDEA,
             scenario(&[("n", "3")], 60),
@@ -33,7 +33,7 @@ pub fn all() -> Vec<BuiltInScenario> {
             "ring",
             phrase!("Around the ring", "沿环传递"),
             phrase!(
-                "Five messages go round and round, and the clocks advance together.",
+                "Five messages circulate in the ring, and the clocks advance together.",
                 "五条消息绕着环不停传递，各个时钟一同前进。",
             ),
             IDEA,
@@ -44,8 +44,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "by-hand",
             phrase!("A blank page", "一张白纸"),
             phrase!(
-                "Drag one process to another to send a message. Press one for an event of its own.",
-                "把一个进程拖到另一个进程上，就能发送消息；点一个进程，可以让它发生内部事件。",
+                "Drag one process to another to send a message. Click one for an internal event.",
+                "把一个进程拖到另一个进程上，就能发送消息；点击一个进程，可以让它发生内部事件。",
             ),
             IDEA,
             scenario(&[("n", "3"), ("pattern", "quiet")], 0),
@@ -53,7 +53,7 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "no-jump",
-            phrase!("A receipt without a jump", "收到消息却不跳跃"),
+            phrase!("No increment on receive", "接收时不递增"),
             phrase!(
                 "The clock is set to at least the message's timestamp, not above it.",
                 "时钟只被设为不小于消息的时间戳，而没有超过它。",

@@ -44,13 +44,13 @@ pub struct BitFlips;
 const PROTECTIONS: [EnumOption<Protection>; 3] = [
     (Protection::Unprotected, "none", phrase!("none", "无")),
     (Protection::Hamming, "ecc", phrase!("error-correcting code", "纠错码（ECC）")),
-    (Protection::Triple, "triple", phrase!("three copies", "三份副本")),
+    (Protection::Triple, "triple", phrase!("triple redundancy", "三模冗余")),
 ];
 
 const PROTECTION: Parameter = Parameter::choice(
     "protection",
-    phrase!("protection of memory", "内存保护"),
-    phrase!("What stands between a flipped bit and the balance.", "位翻转之后，靠什么保护余额。"),
+    phrase!("memory protection", "内存保护"),
+    phrase!("What protects the balance from a flipped bit.", "位翻转之后，靠什么保护余额。"),
     &option_names(PROTECTIONS),
 )
 .in_group(ParameterGroup::Basics);
@@ -61,7 +61,7 @@ const BUGS: [EnumOption<bool>; 2] = [
         true,
         "no-parity",
         phrase!(
-            "the error-correcting code has no parity over all bits",
+            "the error-correcting code has no overall parity bit",
             "纠错码缺少覆盖全部位的奇偶校验"
         ),
     ),
@@ -71,7 +71,7 @@ const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
 const REPORT_INTERVAL: Parameter = Parameter::number(
     "pace",
-    phrase!("pace (ms)", "节奏（毫秒）"),
+    phrase!("interval (ms)", "间隔（毫秒）"),
     phrase!("How long a process waits between two reports.", "进程两次报告之间等待多久。"),
     (1, 10_000),
     100,
@@ -85,8 +85,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "memory",
     title: phrase!("Fault, error, failure", "故障、错误、失效"),
     summary: phrase!(
-        "A bit flips in a memory. How far does it get?",
-        "内存中有一位翻转了。它的影响会传多远？",
+        "A bit flips in memory. How far does the error propagate?",
+        "内存中有一位翻转了。错误会传播多远？",
     ),
     paper: "Avižienis, Laprie, Randell, Landwehr, Basic Concepts and Taxonomy of \
         Dependable and Secure Computing, IEEE TDSC 1(1), 2004; Hamming, Error Detecting and Error \
@@ -227,7 +227,7 @@ impl ProtocolText for BitFlips {
                 Some(say!(language, "corrects a flipped bit", "纠正了一个翻转的位"))
             }
             BalanceEvent::Adopted { balance, .. } => {
-                Some(say!(language, "takes over {balance}", "改为 {balance}"))
+                Some(say!(language, "adopts {balance}", "改为 {balance}"))
             }
             BalanceEvent::Deposited { .. } | BalanceEvent::Flipped { .. } => None,
         }

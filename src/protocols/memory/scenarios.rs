@@ -6,9 +6,9 @@ use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const UNPROTECTED: Phrase = phrase!("Nothing stops it", "没有什么阻止它");
-const STOPPED: Phrase = phrase!("Stopped in time", "及时拦住");
-const TOO_MUCH: Phrase = phrase!("More than it can take", "超出了承受能力");
+const UNPROTECTED: Phrase = phrase!("No protection", "没有保护");
+const STOPPED: Phrase = phrase!("Error contained", "错误得到控制");
+const TOO_MUCH: Phrase = phrase!("Too many faults", "故障太多");
 
 fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
     let plain = [("n", "3"), ("jitter", "0")];
@@ -22,8 +22,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "bit-flip",
             phrase!("A bit flips", "一位翻转"),
             phrase!(
-                "p1's balance is wrong from then on, and p1 tells p2.",
-                "从此 p1 的余额就错了，而且 p1 会告诉 p2。",
+                "p1's balance is now wrong, and the error propagates to p2.",
+                "从此 p1 的余额就错了，错误还会传播到 p2。",
             ),
             UNPROTECTED,
             scenario(&[], "1:ask.1.flip.6", 12),
@@ -33,8 +33,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "ecc",
             phrase!("One bit is corrected", "一位可以纠正"),
             phrase!(
-                "The same flip, and an error-correcting code: p1 finds the bit as it reads, and sets it right.",
-                "同样的翻转，但有纠错码：p1 读取时发现了这一位，并把它改了回来。",
+                "The same flip with an error-correcting code: p1 detects the bit on a read and corrects it.",
+                "同样的翻转，但有纠错码：p1 读取时检测到这一位，并纠正了它。",
             ),
             STOPPED,
             scenario(&[("protection", "ecc")], "1:ask.1.flip.6", 12),
@@ -44,7 +44,7 @@ pub fn all() -> Vec<BuiltInScenario> {
             "triple",
             phrase!("Two copies outvote one", "两份副本胜过一份"),
             phrase!(
-                "The same flip, and three copies of every bit: two of them still agree.",
+                "The same flip with triple redundancy: two of the bit's three copies still agree.",
                 "同样的翻转，但每一位都有三份副本：其中两份仍然一致。",
             ),
             STOPPED,
@@ -53,11 +53,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "two-flips",
-            phrase!("Two bits are detected", "两位可以发现"),
+            phrase!("Two bits are detected", "两位可以检测"),
             phrase!(
-                "The code cannot correct two flipped bits. But p1 knows, and says nothing rather than \
-                 something wrong.",
-                "纠错码无法纠正两个翻转的位。但 p1 知道出了错，宁可不说，也不说错。",
+                "The code cannot correct two flipped bits, but it detects them. p1 stays silent rather than send a wrong value.",
+                "纠错码无法纠正两个翻转的位，但能检测到。p1 宁可不发送，也不发送错误的值。",
             ),
             STOPPED,
             scenario(&[("protection", "ecc")], "1:ask.1.flip.6;2:ask.1.flip.3", 12),
@@ -67,7 +66,7 @@ pub fn all() -> Vec<BuiltInScenario> {
             "same-bit-twice",
             phrase!("Two copies are wrong", "两份副本都错"),
             phrase!(
-                "The same bit flips in two of three copies. Now the wrong ones have the majority.",
+                "The same bit flips in two of three copies. Now the wrong value has the majority.",
                 "三份副本中有两份的同一位翻转了。现在错的占了多数。",
             ),
             TOO_MUCH,
@@ -76,9 +75,9 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "no-parity",
-            phrase!("Wrongly corrected", "越改越错"),
+            phrase!("Miscorrection", "误纠"),
             phrase!(
-                "Two bits flip. Without the last parity they look like one other bit, which is 'corrected'.",
+                "Two bits flip. Without the overall parity bit, they look like a flip of a third bit, which is 'corrected'.",
                 "两位翻转。缺少最后一个奇偶校验位时，它们看起来像是另外一位翻转，于是被“纠正”了。",
             ),
             TOO_MUCH,

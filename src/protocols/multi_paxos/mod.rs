@@ -53,7 +53,7 @@ const INPUTS: [InputSpec; 4] = [
     service::COMMAND,
     InputSpec {
         name: "lead",
-        title: phrase!("have it lead", "让它领导"),
+        title: phrase!("start phase 1", "发起第一阶段"),
         number: None,
         high: 0,
         is_process: false,
@@ -66,8 +66,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "multi-paxos",
     title: phrase!("Multi-Paxos", "Multi-Paxos"),
     summary: phrase!(
-        "One log for everybody, each place of it decided by Paxos.",
-        "大家共用一份日志，每一处都由 Paxos 决定。",
+        "A replicated log in which each slot is decided by Paxos.",
+        "复制日志，每个槽位都由 Paxos 决定。",
     ),
     paper: "Lamport, Paxos Made Simple, SIGACT News 32(4), 2001, section 3; The Part-Time Parliament, TOCS 16(2), 1998, \
         section 3",
@@ -78,21 +78,21 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("promise", phrase!("promise", "承诺")),
         ("accept", phrase!("accept", "接受请求")),
         ("accepted", phrase!("accepted", "已接受")),
-        ("refused", phrase!("refused", "拒绝")),
+        ("refused", phrase!("reject", "拒绝")),
         ("heartbeat", phrase!("heartbeat", "心跳")),
-        ("behind", phrase!("what was chosen?", "选定了什么？")),
+        ("behind", phrase!("catch-up request", "追赶请求")),
         ("chosen", phrase!("chosen", "已选定")),
         ("request", phrase!("request", "请求")),
         ("done", phrase!("reply", "答复")),
-        ("elsewhere", phrase!("ask another", "问别人")),
+        ("elsewhere", phrase!("redirect", "重定向")),
     ],
     is_store: true,
     lesson: Some("log"),
     milestone: Some(Milestone {
         year: 2001,
         idea: phrase!(
-            "Multi-Paxos: ask for promises once, and agree on a whole log.",
-            "Multi-Paxos：只请求一次承诺，就能对整份日志达成一致。"
+            "Multi-Paxos: run phase 1 once, and agree on a whole log.",
+            "Multi-Paxos：第一阶段只需一次，就能对整份日志达成一致。"
         ),
         run: Some(""),
     }),

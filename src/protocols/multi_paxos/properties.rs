@@ -92,7 +92,7 @@ pub struct SlotAgreement {
 
 impl Invariant<Server> for SlotAgreement {
     const NAME: &'static str = "one-value";
-    const TITLE: Phrase = phrase!("one value per index", "每处只选定一个值");
+    const TITLE: Phrase = phrase!("one value per slot", "每个槽位只选定一个值");
     /// The index, and the (server, step) of the two conflicting values.
     type Violation = (u32, (ProcessId, u32), (ProcessId, u32));
 
@@ -121,8 +121,8 @@ impl Invariant<Server> for SlotAgreement {
     ) -> (String, Vec<u32>) {
         let description = say!(
             language,
-            "At index {index} one entry was chosen for {p} (step {then}), and another for {q} (step {step}).",
-            "在索引 {index} 处，{p} 认为选定了一个条目（第 {then} 步），{q} 认为选定的是另一个（第 {step} 步）。"
+            "In slot {index}, {p} learned that one entry was chosen (step {then}), and {q} another (step {step}).",
+            "在槽位 {index}，{p} 认为选定了一个条目（第 {then} 步），{q} 认为选定的是另一个（第 {step} 步）。"
         );
         (description, vec![*then, *step])
     }

@@ -7,10 +7,10 @@ use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const LEADERS: Phrase = phrase!("Who leads", "谁来领导");
-const SLOTS: Phrase = phrase!("Place by place", "逐处达成一致");
+const LEADERS: Phrase = phrase!("Leader election", "领导者选举");
+const SLOTS: Phrase = phrase!("Consensus per slot", "逐个槽位达成共识");
 const BROADCAST: Phrase = phrase!("Atomic broadcast", "原子广播");
-const CLIENTS: Phrase = phrase!("What clients read", "客户端读到什么");
+const CLIENTS: Phrase = phrase!("Client reads", "客户端读取");
 
 /// The property names, in the order of the monitors. Runs without clients have only the first
 /// `WITHOUT_CLIENTS`.
@@ -61,8 +61,8 @@ fn working() -> Vec<BuiltInScenario> {
             "one-leader",
             phrase!("One leader, one log", "一个领导者，一份日志"),
             phrase!(
-                "p4 asks for promises once, for the whole log. From then on a command takes one round trip.",
-                "p4 只请求一次承诺，就管整份日志。此后每条命令只需一次往返。",
+                "p4 runs phase 1 (prepare, promise) once for the whole log. After that, each command takes one round trip.",
+                "p4 只为整份日志执行一次第一阶段（准备、承诺）。此后每条命令只需一次往返。",
             ),
             LEADERS,
             scenario(&[("commands", "3")], "", 100),
@@ -74,8 +74,8 @@ fn working() -> Vec<BuiltInScenario> {
                 "leader-crashes",
                 phrase!("The leader crashes", "领导者崩溃了"),
                 phrase!(
-                    "Nobody hears p4 any more. p3 waits shortest, and asks the others what they have accepted.",
-                    "再也听不到 p4。p3 等得最短，它先询问其他服务器接受过什么。",
+                    "p4 stops responding. p3 times out first and runs phase 1 to learn what the others have accepted.",
+                    "p4 不再响应。p3 最先超时，通过第一阶段得知其他服务器接受过什么。",
                 ),
                 LEADERS,
                 scenario(&[stop], "60:crash.4", 200),
@@ -84,10 +84,10 @@ fn working() -> Vec<BuiltInScenario> {
         ),
         one(
             "two-leaders",
-            phrase!("Anybody may lead", "谁都可以领导"),
+            phrase!("Competing leaders", "领导者竞争"),
             phrase!(
-                "p4 leads, and p0 begins to lead as well. That is allowed: the higher ballot wins, and nothing chosen is lost.",
-                "p4 是领导者，p0 也开始领导。这是允许的：轮次高的获胜，已选定的什么也没丢。",
+                "p4 is the leader, and p0 starts a ballot too. This is safe: the higher ballot wins, and no chosen entry is lost.",
+                "p4 是领导者，p0 也发起一轮。这是安全的：轮次高的获胜，已选定的条目不会丢失。",
             ),
             LEADERS,
             scenario(&[], "60:ask.0.lead", 200),
@@ -97,10 +97,10 @@ fn working() -> Vec<BuiltInScenario> {
             &[],
             one(
                 "too-few",
-                phrase!("Two of three are gone", "三个中少了两个"),
+                phrase!("Two of three are down", "三台中两台崩溃"),
                 phrase!(
-                    "p0 asks for promises again and again. Its own is no majority of three.",
-                    "p0 一次次请求承诺，但三个中只有自己的一个，不是多数。",
+                    "p0 keeps retrying phase 1, but one promise of three is not a quorum.",
+                    "p0 不断重试第一阶段，但三台中只有自己的承诺，不构成多数派。",
                 ),
                 LEADERS,
                 scenario(&[("n", "3"), stop], "1:crash.1;crash.2", 30),
@@ -109,12 +109,10 @@ fn working() -> Vec<BuiltInScenario> {
         ),
         one(
             "given-logs",
-            phrase!("Logs of an exam", "考试题里的日志"),
+            phrase!("Logs from an exam", "考试题里的日志"),
             phrase!(
-                "Who leads next? p0 is down, and only p0 has anything at index 2: p2 puts an empty entry there. At indexes 1 and \
-                 3 it has to propose again what two of three accepted. Go on by hand.",
-                "接下来谁领导？p0 已崩溃，而索引 2 处只有 p0 有条目：p2 在那里补上空条目。索引 1 和 3 处三个中有两个接受过，\
-                 p2 只能重新提出。请手动继续。",
+                "Which server leads next? Only p0, which is down, has an entry in slot 2, so p2 fills it with a no-op. In slots 1 and 3, p2 must re-propose what two of three accepted. Continue by hand.",
+                "下一任领导者是谁？槽位 2 只有已崩溃的 p0 有条目，p2 用空操作填补。槽位 1 和 3 已有三台中的两台接受过条目，p2 必须重新提出。请手动继续。",
             ),
             SLOTS,
             manual(
@@ -127,12 +125,10 @@ fn working() -> Vec<BuiltInScenario> {
             SCENES,
             one(
                 "figure-8",
-                phrase!("Raft's figure 8, with Paxos", "用 Paxos 来看 Raft 的图 8"),
+                phrase!("Raft's Figure 8 in Paxos", "用 Paxos 来看 Raft 的图 8"),
                 phrase!(
-                    "p0 leads again, and proposes its old entry again under its new ballot. On three of five it is chosen. p4 has \
-                 something else there, and gives it up. In Raft entries keep their old term, and p0 has to wait.",
-                    "p0 再次领导，用新的轮次重新提出自己的旧条目。五个中有三个接受，它就选定了。p4 在那里原有别的条目，只好放弃。\
-                 在 Raft 里条目保留旧任期，p0 还得等。",
+                    "p0 becomes leader again and re-proposes its old entry in its new ballot. Three of five accept it, so it is chosen. p4 discards its own entry in that slot. In Raft, entries keep their old term, so p0 must wait.",
+                    "p0 再次成为领导者，用新的轮次重新提出旧条目。五台中有三台接受，它就被选定。p4 放弃自己在该槽位的条目。在 Raft 里条目保留旧任期，p0 还得等待。",
                 ),
                 SLOTS,
                 manual(&[], FIGURE_8),
@@ -147,29 +143,29 @@ const SCENES: &[(u32, Phrase)] = &[
     (
         21,
         phrase!(
-            "p0 leads. Its second entry reaches only p1.",
+            "p0 is the leader. Its second entry reaches only p1.",
             "p0 是领导者。它的第二个条目只到达了 p1。"
         ),
     ),
     (
         38,
         phrase!(
-            "p2 and p3 give p4 their promises. It takes another second entry and crashes.",
-            "p2 和 p3 向 p4 作出承诺。p4 在第二个位置收下另一个条目，随后崩溃。"
+            "p2 and p3 promise p4's ballot. p4 accepts a different entry for slot 2 and crashes.",
+            "p2 和 p3 向 p4 作出承诺。p4 在槽位 2 接受另一个条目，随后崩溃。"
         ),
     ),
     (
         49,
         phrase!(
-            "p0 leads again and proposes its entry anew. Three of five accept it in the new ballot: it is chosen.",
-            "p0 再次领导，重新提出自己的条目。五个中有三个在新的轮次接受了它：它被选定。"
+            "p0 becomes leader again and re-proposes its entry. Three of five accept it in the new ballot: it is chosen.",
+            "p0 再次成为领导者，重新提出自己的条目。五台中有三台在新的轮次接受了它：它被选定。"
         ),
     ),
     (
         60,
         phrase!(
-            "p4 leads again and hears of the higher ballot. So it gives up its own entry for that of p0.",
-            "p4 再次领导，得知有轮次更高的条目，所以放弃自己的，改用 p0 的。"
+            "p4 becomes leader again and learns of the entry with the higher ballot. So it adopts p0's entry instead of its own.",
+            "p4 再次成为领导者，得知有轮次更高的条目，所以放弃自己的，改用 p0 的。"
         ),
     ),
 ];
@@ -199,9 +195,9 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
     let mut all = vec![
         one(
             "promise-amnesia",
-            phrase!("A promise that is forgotten", "忘掉的承诺"),
+            phrase!("A forgotten promise", "忘掉的承诺"),
             phrase!(
-                "p1 promises ballot 3, restarts, and accepts an entry of ballot 1. Then it accepts another one of ballot 3.",
+                "p1 promises ballot 3, restarts, and accepts an entry from ballot 1. Then it accepts a different one from ballot 3.",
                 "p1 承诺了轮次 3，重启之后却接受轮次 1 的条目，然后又接受轮次 3 的另一个条目。",
             ),
             "3",
@@ -211,10 +207,10 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "vote-amnesia",
-            phrase!("Accepted, and forgotten", "接受了，又忘了"),
+            phrase!("A forgotten vote", "忘掉的一票"),
             phrase!(
-                "The entry of p0 is chosen by the vote of p1, which forgets it in a crash. So p2 hears of nothing.",
-                "p0 的条目靠 p1 的一票选定，p1 却在崩溃中忘了它，于是 p2 什么也没听说。",
+                "p0's entry is chosen with p1's vote, which p1 loses in a crash. So p2 never learns of the entry.",
+                "p0 的条目靠 p1 的一票选定，p1 却在崩溃时丢失了这一票，于是 p2 无从得知该条目。",
             ),
             "3",
             "ask.0.lead;next.0-1;next.1-1;ask.0.command.1;next.0-5;next.1-2;crash.1;recover.1;ask.2.lead;next.2-2;next.1-3;\
@@ -223,10 +219,10 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "ballot-reuse",
-            phrase!("The same ballot twice", "同一个轮次用了两次"),
+            phrase!("A reused ballot", "同一个轮次用了两次"),
             phrase!(
-                "p0 comes back and knows nothing of its ballot 1. It uses that again, with another entry.",
-                "p0 恢复后不记得自己的轮次 1，又用它提出了另一个条目。",
+                "p0 restarts with no record of ballot 1 and reuses it for a different entry.",
+                "p0 重启后没有轮次 1 的记录，又用它提出了另一个条目。",
             ),
             "3",
             "ask.0.lead;next.0-1;next.1-1;ask.0.command.1;next.0-5;next.1-2;crash.0;recover.0;ask.0.lead;next.0-8;next.2-1;\
@@ -237,8 +233,8 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
             "wrong-pick",
             phrase!("The oldest entry, not the newest", "取了最旧的，而不是最新的"),
             phrase!(
-                "p0 has an old entry, and hears from p2 of a newer one that is chosen. It proposes the old one again.",
-                "p0 有一个旧条目，又从 p2 得知一个更新的、已选定的条目，却重新提出旧的。",
+                "p0 has an old entry and learns of a newer, chosen one from p2. It still re-proposes the old one.",
+                "p0 有一个旧条目，又从 p2 得知一个轮次更高、已选定的条目，却重新提出旧的。",
             ),
             "3",
             "ask.0.lead;next.0-1;next.1-1;ask.0.command.1;ask.1.lead;next.1-3;next.2-1;ask.1.command.2;next.1-7;next.2-2;\
@@ -249,7 +245,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
             "no-raise",
             phrase!("A late proposal", "迟到的提议"),
             phrase!(
-                "p1 has accepted an entry in ballot 5. One of ballot 1 arrives late, and p1 takes that instead.",
+                "p1 has accepted an entry in ballot 5. A proposal from ballot 1 arrives late, and p1 accepts that instead.",
                 "p1 已在轮次 5 接受了一个条目。轮次 1 的提议迟到了，p1 却改为接受它。",
             ),
             "5",
@@ -260,10 +256,10 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "skip-prepare",
-            phrase!("A higher ballot, and no questions", "换了更高的轮次，却什么也不问"),
+            phrase!("A new ballot without phase 1", "换了轮次，却跳过第一阶段"),
             phrase!(
-                "p2 refuses p0, which takes a higher ballot and goes on. Had it asked first, it would have heard of p1's entry.",
-                "p2 拒绝了 p0，p0 换用更高的轮次继续。它要是先询问，就会得知 p1 的条目。",
+                "p2 rejects p0, which continues with a higher ballot. In phase 1 it would have learned of p1's entry.",
+                "p2 拒绝了 p0，p0 换用更高的轮次继续。如果执行第一阶段，它就会得知 p1 的条目。",
             ),
             "3",
             "ask.0.lead;next.0-1;next.1-1;ask.0.command.1;ask.1.lead;next.1-3;next.2-1;ask.1.command.2;next.1-7;next.2-2;\
@@ -274,8 +270,8 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
             "mark-unchecked",
             phrase!("Chosen, but which one?", "选定了，可是哪一个？"),
             phrase!(
-                "p1 says that everything before index 2 is chosen. p0 takes that for its own entry, which is of another ballot.",
-                "p1 说索引 2 之前都已选定。p0 以为选定的是自己的条目，而那个条目来自别的轮次。",
+                "p1 reports that all slots before 2 are chosen. p0 marks its own entry as chosen, although it is from another ballot.",
+                "p1 通知槽位 2 之前都已选定。p0 把自己的条目标为已选定，而它来自别的轮次。",
             ),
             "3",
             "ask.0.lead;next.0-1;next.1-1;ask.0.command.1;ask.1.lead;next.1-3;next.2-1;ask.1.command.2;next.1-7;next.2-2;\
@@ -284,10 +280,10 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "skip-gaps",
-            phrase!("Over the gap", "越过空缺"),
+            phrase!("Skipping a gap", "越过空缺"),
             phrase!(
-                "p2 has not heard of index 1, and applies index 2. Each place has one entry, and the order is lost all the same.",
-                "p2 不知道索引 1 的条目，就执行了索引 2。每处都只有一个条目，顺序却还是乱了。",
+                "p2 is missing slot 1 but applies slot 2. Each slot has only one entry, yet total order is violated.",
+                "p2 缺少槽位 1，却执行了槽位 2。每个槽位都只有一个条目，却仍违反了全序。",
             ),
             "3",
             "ask.0.lead;next.0-1;next.1-1;ask.0.command.1;ask.0.command.2;next.0-5;next.0-7;next.1-2;next.1-3;next.0-8;\
@@ -299,10 +295,10 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
                next.1-4;next.2-1;next.1-6;next.2-2;schedule.timed";
     let mut leaves = one(
         "leave-gaps",
-        phrase!("A gap that nobody fills", "没有人填补的空缺"),
+        phrase!("An unfilled gap", "未填补的空缺"),
         phrase!(
-            "p0 is gone, and only its second entry reached anybody. Without an empty entry at index 1 nothing is ever applied.",
-            "p0 没了，只有它的第二个条目有人收到。索引 1 处不补上空条目，就什么也执行不了。",
+            "p0 is down, and only its second entry reached another server. Without a no-op in slot 1, nothing is ever applied.",
+            "p0 已崩溃，只有它的第二个条目送达了其他服务器。槽位 1 不用空操作填补，就什么也执行不了。",
         ),
         "3",
         gap,
@@ -324,10 +320,8 @@ fn with_clients() -> Vec<BuiltInScenario> {
             "broadcast-by-consensus",
             phrase!("Consensus gives atomic broadcast", "有了共识，就有原子广播"),
             phrase!(
-                "Three clients broadcast a write each. What is delivered first is one consensus, what is delivered second is \
-                 another, and so on: so all deliver the same in the same order.",
-                "三个客户端各广播一次写入。第一个交付什么，由一次共识决定；第二个交付什么，由另一次决定，依此类推。\
-                 所以大家以同样的顺序交付同样的内容。",
+                "Three clients each broadcast a write. One consensus instance decides the first delivery, another the second, and so on. So all servers deliver the same writes in the same order.",
+                "三个客户端各广播一次写入。一个共识实例决定第一个交付什么，另一个决定第二个，依此类推。所以所有服务器以相同顺序交付相同的写入。",
             ),
             BROADCAST,
             scenario(&asked, "40:ask.0.write;ask.1.write;ask.2.write", 160),
@@ -337,9 +331,8 @@ fn with_clients() -> Vec<BuiltInScenario> {
             "consensus-by-broadcast",
             phrase!("Atomic broadcast gives consensus", "有了原子广播，就有共识"),
             phrase!(
-                "p0 and p1 propose a value each, by broadcasting it. Whoever decides on the first that it delivers decides the \
-                 same as all others, for all deliver the same first.",
-                "p0 和 p1 各提出一个值，把它广播出去。各自选定最先交付的那个，结果就都相同，因为大家最先交付的相同。",
+                "p0 and p1 each propose a value by broadcasting it. Every process decides the first value it delivers. Total order makes that the same value everywhere.",
+                "p0 和 p1 各广播一个值作为提议。每个进程都决定自己最先交付的值。全序保证这个值处处相同。",
             ),
             BROADCAST,
             scenario(&asked, "40:ask.1.write;ask.0.write", 140),
@@ -349,8 +342,7 @@ fn with_clients() -> Vec<BuiltInScenario> {
             "clients",
             phrase!("A register on top of the log", "日志之上的寄存器"),
             phrase!(
-                "Clients read and write one register. All servers execute the same operations in the same order, and so come \
-                 to the same value.",
+                "Clients read and write one register. All servers execute the same operations in the same order, so they reach the same value.",
                 "客户端读写同一个寄存器。所有服务器以同样的顺序执行同样的操作，因此得到同样的值。",
             ),
             CLIENTS,
@@ -359,9 +351,9 @@ fn with_clients() -> Vec<BuiltInScenario> {
         ),
         one(
             "run-twice",
-            phrase!("Asked twice, done twice", "问两次，做两次"),
+            phrase!("A retry executes twice", "重试被执行两次"),
             phrase!(
-                "The answer to p1's client is late, so it repeats its write. That undoes what was written since.",
+                "The reply to p1's client is late, so it retries its write. The duplicate overwrites a newer value.",
                 "p1 的客户端没等到应答，就重发写入请求，结果覆盖了此后写入的值。",
             ),
             CLIENTS,

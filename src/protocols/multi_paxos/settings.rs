@@ -13,26 +13,26 @@ pub const BUGS: [EnumOption<Bug>; 11] = [
     (
         Bug::PromiseAmnesia,
         "promise-amnesia",
-        phrase!("promises are not written to disk", "承诺没有写入磁盘"),
+        phrase!("promises are not persisted", "承诺没有持久化"),
     ),
     (
         Bug::VoteAmnesia,
         "vote-amnesia",
-        phrase!("accepted entries are not written to disk", "已接受的条目没有写入磁盘"),
+        phrase!("accepted entries are not persisted", "已接受的条目没有持久化"),
     ),
     (
         Bug::BallotReuse,
         "ballot-reuse",
         phrase!(
-            "a leader writes nothing to disk, and uses its ballot again after a crash",
-            "领导者什么也不写入磁盘，崩溃后又用同一个轮次"
+            "a leader persists nothing and reuses its ballot after a crash",
+            "领导者不做持久化，崩溃后重复使用同一轮次"
         ),
     ),
     (
         Bug::PicksOldestValue,
         "wrong-pick",
         phrase!(
-            "a new leader proposes the oldest accepted entry again, not the newest",
+            "a new leader re-proposes the oldest accepted entry, not the newest",
             "新的领导者重新提出最旧的已接受条目，而不是最新的"
         ),
     ),
@@ -40,15 +40,15 @@ pub const BUGS: [EnumOption<Bug>; 11] = [
         Bug::AcceptKeepsPromise,
         "no-raise",
         phrase!(
-            "accepting an entry does not rule out older ballots",
-            "接受一个条目之后，仍会参与更早的轮次"
+            "accepting an entry does not raise the promised ballot",
+            "接受条目时不提高已承诺的轮次"
         ),
     ),
     (
         Bug::SkipPrepare,
         "skip-prepare",
         phrase!(
-            "a leader that is refused goes on in a higher ballot without phase 1",
+            "a rejected leader moves to a higher ballot without phase 1",
             "领导者被拒绝后换用更高的轮次，却跳过第一阶段"
         ),
     ),
@@ -56,17 +56,14 @@ pub const BUGS: [EnumOption<Bug>; 11] = [
         Bug::MarkUnchecked,
         "mark-unchecked",
         phrase!(
-            "what the leader knows to be chosen, others take to be what they accepted themselves",
-            "领导者说某处已选定，其他服务器就以为选定的是自己接受的条目"
+            "followers mark their own entry as chosen without checking its ballot",
+            "跟随者不核对轮次，就把自己接受的条目标为已选定"
         ),
     ),
     (
         Bug::SkipGaps,
         "skip-gaps",
-        phrase!(
-            "servers apply what comes after a gap as if nothing were missing",
-            "服务器越过空缺，直接执行后面的条目"
-        ),
+        phrase!("servers skip gaps when they apply the log", "服务器越过空缺，直接执行后面的条目"),
     ),
     (
         Bug::LeaveGaps,
@@ -76,7 +73,7 @@ pub const BUGS: [EnumOption<Bug>; 11] = [
     (
         Bug::ExecutesTwice,
         "run-twice",
-        phrase!("what a client repeats is executed again", "客户端重发的请求会再执行一次"),
+        phrase!("retried client requests are executed again", "客户端重发的请求会再执行一次"),
     ),
 ];
 
@@ -85,7 +82,7 @@ pub const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 pub const COMMANDS: Parameter = Parameter::number(
     "commands",
     phrase!("commands", "命令数"),
-    phrase!("How many commands each new leader is given.", "每个新领导者收到多少条命令。"),
+    phrase!("How many commands each new leader receives.", "每个新领导者收到多少条命令。"),
     (0, 1000),
     1,
 )
@@ -93,11 +90,10 @@ pub const COMMANDS: Parameter = Parameter::number(
 
 pub const LOGS: Parameter = Parameter::text(
     "logs",
-    phrase!("given logs", "给定的日志"),
+    phrase!("initial logs", "初始日志"),
     phrase!(
-        "The ballots of the entries that p0, p1, ... begin with, 0 for a gap. 42/402/102 gives p0 two entries, and p1 nothing \
-         at index 2.",
-        "p0、p1……开始时各条目的轮次，0 表示空缺。42/402/102 表示 p0 有两个条目，p1 在索引 2 处没有条目。"
+        "The ballots of the initial entries of p0, p1, ..., with 0 for a gap. 42/402/102 gives p0 two entries and leaves p1's slot 2 empty.",
+        "p0、p1……各初始条目的轮次，0 表示空缺。42/402/102 表示 p0 有两个条目，p1 的槽位 2 为空。"
     ),
     initial_logs::FORM,
 )
@@ -107,7 +103,7 @@ pub const CLIENTS: Parameter = Parameter::choice(
     "clients",
     phrase!("clients", "客户端"),
     phrase!(
-        "Whether a client beside each server reads and writes a register.",
+        "Whether each server has a client that reads and writes a register.",
         "每个服务器旁是否有客户端读写一个寄存器。"
     ),
     &option_names(ALL_CLIENTS),
@@ -124,9 +120,8 @@ pub const TIMEOUT: Parameter = Parameter::number(
     "timeout",
     phrase!("leader timeout (ms)", "领导者超时（毫秒）"),
     phrase!(
-        "How long the server with the highest number waits for a leader before it leads itself. Each other waits a fifth \
-         longer than the next.",
-        "编号最高的服务器多久听不到领导者就自己领导。其他服务器依次多等五分之一。"
+        "How long the highest-numbered server waits for a leader before it starts a ballot. Each lower one waits a fifth longer than the next.",
+        "编号最高的服务器多久收不到领导者的消息就发起新的一轮。其他服务器依次多等五分之一。"
     ),
     (3, 60_000),
     150,
@@ -139,9 +134,8 @@ pub const HEARTBEATS: Parameter = Parameter {
         "heartbeats",
         phrase!("heartbeats", "心跳"),
         phrase!(
-            "Whether a leader that proposes nothing says that it is there. In a run that is driven by hand these messages are \
-             only in the way.",
-            "没有提议时，领导者是否发消息表明自己还在。手动驱动运行时，这些消息只会碍事。"
+            "Whether an idle leader sends heartbeats. In a run driven by hand they only get in the way.",
+            "领导者空闲时是否发送心跳。手动驱动运行时，这些消息只会碍事。"
         ),
     )
 };

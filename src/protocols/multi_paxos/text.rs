@@ -18,7 +18,7 @@ use bivalent_wire::{ReplicatedLogView, SummaryLineView, SummaryView};
 use bivalent_wire::{phrase, say};
 
 const DIFFERS: Phrase =
-    phrase!("not the entry of the server that leads or led last", "与现任或最近的领导者不同");
+    phrase!("differs from the current or last leader's entry", "与现任或最近的领导者不同");
 
 fn describe_role(server: &Server, language: Language) -> String {
     match server.role {
@@ -50,7 +50,7 @@ fn disk_fields(disk: &Disk) -> Vec<StateEntry> {
 fn describe_value(content: SlotValue, language: Language) -> String {
     match content {
         SlotValue::Command(value) => value.to_string(),
-        SlotValue::NoOp => say!(language, "empty", "空"),
+        SlotValue::NoOp => say!(language, "no-op", "空操作"),
         SlotValue::Request(request) => service::describe_entry(request, language),
     }
 }
@@ -69,26 +69,26 @@ fn who_could_lead(
         let text = match count >= need as usize {
             false => say!(
                 language,
-                "no: {need} servers have to promise, and {count} are up",
+                "no: it needs promises from {need} servers, and {count} are up",
                 "不能：需要 {need} 个服务器承诺，而没有崩溃的只有 {count} 个"
             ),
             true if first > last => say!(language, "yes", "能"),
             true if first == last => say!(
                 language,
-                "yes, and it would first ask what was accepted at index {last}",
-                "能，它会先询问索引 {last} 处接受过什么"
+                "yes, after phase 1 for slot {last}",
+                "能，它会先对槽位 {last} 执行第一阶段"
             ),
             true => say!(
                 language,
-                "yes, and it would first ask what was accepted at indexes {first} to {last}",
-                "能，它会先询问索引 {first} 至 {last} 处接受过什么"
+                "yes, after phase 1 for slots {first} to {last}",
+                "能，它会先对槽位 {first} 至 {last} 执行第一阶段"
             ),
         };
         SummaryLineView { who: Some(p.0), text, mark: None }
     };
     let title = phrase!(
-        "Who could lead, if all who are up hear each other?",
-        "如果没有崩溃的服务器都能互相通信，谁能领导？"
+        "Who could become leader if all running servers can communicate?",
+        "如果没有崩溃的服务器都能互相通信，谁能成为领导者？"
     );
     (title, up.iter().map(line).collect())
 }
@@ -113,48 +113,48 @@ fn what_could_change(
     let line = |text| SummaryLineView { who: None, text, mark: None };
     let one = |(index, entry, durability): &(u32, super::messages::Entry, Durability)| {
         let what = describe_value(entry.content, language);
-        let which = say!(language, "{what} at index {index}", "索引 {index} 处的“{what}”");
+        let which = say!(language, "{what} in slot {index}", "槽位 {index} 的“{what}”");
         line(match durability {
             Durability::Chosen => say!(
                 language,
                 "{which}: no, a majority has accepted it in one ballot",
-                "{which}：不会，多数已在同一轮次接受它"
+                "{which}：不会，多数派已在同一轮次接受它"
             ),
             Durability::Lost => say!(
                 language,
-                "{which}: it is lost already, another entry was chosen there",
-                "{which}：已经丢失，那里选定了别的条目"
+                "{which}: already lost, another entry was chosen in that slot",
+                "{which}：已经丢失，该槽位选定了别的条目"
             ),
             Durability::CanChange(free) => {
                 let who = list(language, free.iter());
                 say!(
                     language,
-                    "{which}: yes, a leader with the promises of {who} would not be bound to it",
+                    "{which}: yes, a leader with promises from {who} need not re-propose it",
                     "{which}：会，得到 {who} 承诺的领导者不必沿用它"
                 )
             }
             Durability::Undetermined => say!(
                 language,
-                "{which}: not chosen yet, but whoever asks a majority now has to propose it again",
-                "{which}：还没有选定，但现在去询问多数的服务器必须重新提出它"
+                "{which}: not chosen yet, but any leader that runs phase 1 now must re-propose it",
+                "{which}：尚未选定，但现在执行第一阶段的领导者都必须重新提出它"
             ),
         })
     };
     let first = durabilities.get(..firm).and_then(<[_]>::last).map(|(index, ..)| match index {
         1 => line(say!(
             language,
-            "index 1: no, a majority has accepted it in one ballot",
-            "索引 1：不会，多数已在同一轮次接受它"
+            "slot 1: no, a majority has accepted it in one ballot",
+            "槽位 1：不会，多数派已在同一轮次接受它"
         )),
         _ => line(say!(
             language,
-            "indexes 1 to {index}: no, for each a majority has accepted one entry in one ballot",
-            "索引 1 至 {index}：不会，每一处都有多数在同一轮次接受了同一个条目"
+            "slots 1 to {index}: no, in each a majority has accepted one entry in one ballot",
+            "槽位 1 至 {index}：不会，每个槽位都有多数派在同一轮次接受了同一条目"
         )),
     });
     let title = phrase!(
-        "Which entries can still change, if all keep the rules and their disks?",
-        "如果大家都遵守规则且磁盘完好，哪些条目还会改变？"
+        "Which entries can still change, assuming no bugs and no disk loss?",
+        "如果没有缺陷且磁盘完好，哪些条目还会改变？"
     );
     (title, first.into_iter().chain(durabilities[firm..].iter().map(one)).collect())
 }
@@ -231,15 +231,15 @@ impl ProtocolText for MultiPaxos {
                 let first = after + 1;
                 say!(
                     language,
-                    "ballot {ballot}, all from index {first} on",
-                    "轮次 {ballot}，从索引 {first} 起的所有位置"
+                    "ballot {ballot}, all slots from {first} on",
+                    "轮次 {ballot}，从 {first} 起的所有槽位"
                 )
             }
             Message::Promise { ballot, entries } => match &entries[..] {
                 [] => say!(
                     language,
-                    "ballot {ballot}, nothing accepted there",
-                    "轮次 {ballot}，那里什么也没接受过"
+                    "ballot {ballot}, no accepted entries",
+                    "轮次 {ballot}，没有已接受的条目"
                 ),
                 [(index, entry)] => {
                     let what = describe_value(entry.content, language);
@@ -247,16 +247,16 @@ impl ProtocolText for MultiPaxos {
                     let did = concat_spaced("接受过", &what);
                     say!(
                         language,
-                        "ballot {ballot}, accepted {what} at index {index} in ballot {of}",
-                        "轮次 {ballot}，曾在轮次 {of} 于索引 {index} 处{did}"
+                        "ballot {ballot}, accepted {what} for slot {index} in ballot {of}",
+                        "轮次 {ballot}，曾在轮次 {of} 于槽位 {index} {did}"
                     )
                 }
                 many => {
                     let count = many.len();
                     say!(
                         language,
-                        "ballot {ballot}, accepted {count} entries there",
-                        "轮次 {ballot}，那里接受过 {count} 个条目"
+                        "ballot {ballot}, {count} accepted entries",
+                        "轮次 {ballot}，{count} 个已接受的条目"
                     )
                 }
             },
@@ -264,36 +264,36 @@ impl ProtocolText for MultiPaxos {
                 let what = describe_value(*what, language);
                 say!(
                     language,
-                    "ballot {ballot}, index {index}: {what}",
-                    "轮次 {ballot}，索引 {index}：{what}"
+                    "ballot {ballot}, slot {index}: {what}",
+                    "轮次 {ballot}，槽位 {index}：{what}"
                 )
             }
             Message::Accepted { ballot, index } => {
-                say!(language, "ballot {ballot}, index {index}", "轮次 {ballot}，索引 {index}")
+                say!(language, "ballot {ballot}, slot {index}", "轮次 {ballot}，槽位 {index}")
             }
             Message::Rejected { promised } => {
                 say!(language, "has promised ballot {promised}", "已承诺轮次 {promised}")
             }
             Message::Heartbeat { ballot, chosen } => say!(
                 language,
-                "ballot {ballot}, all chosen up to {chosen}",
-                "轮次 {ballot}，到 {chosen} 为止全部选定"
+                "ballot {ballot}, chosen up to slot {chosen}",
+                "轮次 {ballot}，已选定到槽位 {chosen}"
             ),
             Message::CatchUp { after } => {
                 let first = after + 1;
                 say!(
                     language,
-                    "what was chosen from index {first} on?",
-                    "从索引 {first} 起选定了什么？"
+                    "chosen entries from slot {first} on",
+                    "从槽位 {first} 起已选定的条目"
                 )
             }
             Message::Chosen { entries } => match (entries.first(), entries.last()) {
                 (Some((first, _)), Some((last, _))) if first != last => {
-                    say!(language, "indexes {first} to {last}", "索引 {first} 至 {last}")
+                    say!(language, "slots {first} to {last}", "槽位 {first} 至 {last}")
                 }
                 (Some((index, entry)), _) => {
                     let what = describe_value(entry.content, language);
-                    say!(language, "index {index}: {what}", "索引 {index}：{what}")
+                    say!(language, "slot {index}: {what}", "槽位 {index}：{what}")
                 }
                 _ => say!(language, "nothing", "没有"),
             },
@@ -315,7 +315,7 @@ impl ProtocolText for MultiPaxos {
 
     fn timer_title(&self, timer: Timer) -> Phrase {
         match timer {
-            Timer::Election => phrase!("take the lead", "开始领导"),
+            Timer::Election => phrase!("leader timeout", "领导者超时"),
             Timer::Heartbeat => phrase!("heartbeat", "心跳"),
             Timer::NextOperation => labels::NEXT_OPERATION,
             Timer::ClientRetry => labels::RETRY,
@@ -325,7 +325,7 @@ impl ProtocolText for MultiPaxos {
     fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {
         match input {
             Input::Command(value) => service::describe_command(p, *value, language),
-            Input::Lead => say!(language, "{p} is to lead", "要求 {p} 领导"),
+            Input::Lead => say!(language, "{p} is asked to start phase 1", "要求 {p} 发起第一阶段"),
             Input::Client(input) => access::describe_input(p, *input, language),
         }
     }
@@ -337,9 +337,11 @@ impl ProtocolText for MultiPaxos {
         language: Language,
     ) -> Option<String> {
         match notice {
-            ServerOutput::BecameLeader(ballot) => {
-                Some(say!(language, "leads ballot {ballot}", "领导轮次 {ballot}"))
-            }
+            ServerOutput::BecameLeader(ballot) => Some(say!(
+                language,
+                "becomes leader in ballot {ballot}",
+                "成为轮次 {ballot} 的领导者"
+            )),
             _ => notice.describe(language),
         }
     }
@@ -397,13 +399,11 @@ impl ProtocolText for MultiPaxos {
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::Stale(ballot) => say!(
-                language,
-                "this is about ballot {ballot}, which is over here",
-                "这是关于轮次 {ballot} 的，它在这里已经结束"
-            ),
+            Reason::Stale(ballot) => {
+                say!(language, "ballot {ballot} is stale", "轮次 {ballot} 已过期")
+            }
             Reason::QuorumReached => {
-                say!(language, "enough others have answered already", "已有足够多的服务器应答")
+                say!(language, "a quorum has already replied", "多数派已经应答")
             }
             Reason::Client(why) => why.describe(language),
             Reason::NotLeader(leader) => service::describe_not_leader(*leader, language),

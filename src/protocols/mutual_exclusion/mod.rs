@@ -54,16 +54,12 @@ pub struct MutualExclusion;
 
 const BUGS: [EnumOption<Bug>; 6] = [
     (Bug::None, "none", labels::NO_BUG),
-    (
-        Bug::NonFifo,
-        "overtaking",
-        phrase!("messages can overtake each other", "后发的消息可以超过先发的"),
-    ),
+    (Bug::NonFifo, "overtaking", phrase!("links are not FIFO", "链路不是 FIFO（先进先出）的")),
     (
         Bug::OwnFirst,
         "own-first",
         phrase!(
-            "if timestamps are equal, each puts its own request first",
+            "on a timestamp tie, each process puts its own request first",
             "时间戳相同时，各自把自己的请求排在前面"
         ),
     ),
@@ -71,7 +67,7 @@ const BUGS: [EnumOption<Bug>; 6] = [
         Bug::NoClockUpdate,
         "no-jump",
         phrase!(
-            "a receipt does not move the clock past the message's timestamp",
+            "a receive does not advance the clock past the message's timestamp",
             "收到消息后，时钟不会超过消息的时间戳"
         ),
     ),
@@ -79,14 +75,14 @@ const BUGS: [EnumOption<Bug>; 6] = [
         Bug::RemovesFirst,
         "removes-first",
         phrase!(
-            "a RELEASE removes the first request, whoever sent it",
+            "a RELEASE removes the first request, regardless of its sender",
             "收到释放消息后移除队首的请求，不管是谁发的"
         ),
     ),
     (
         Bug::CentralScheduler,
         "scheduler",
-        phrase!("p0 alone decides, by what arrives first", "只由 p0 决定，先到先得"),
+        phrase!("p0 alone grants requests, in order of arrival", "只由 p0 决定，先到先得"),
     ),
 ];
 
@@ -94,8 +90,11 @@ const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
 const TURNS: Parameter = Parameter::number(
     "turns",
-    phrase!("turns", "次数"),
-    phrase!("How often each process wants the resource by itself.", "每个进程自发请求资源多少次。"),
+    phrase!("requests", "请求次数"),
+    phrase!(
+        "How many times each process requests the resource on its own.",
+        "每个进程自发请求资源多少次。"
+    ),
     (0, 20),
     2,
 )
@@ -103,9 +102,9 @@ const TURNS: Parameter = Parameter::number(
 
 const HOLD_TIME: Parameter = Parameter::number(
     "stay",
-    phrase!("use (ms)", "使用时长（毫秒）"),
+    phrase!("hold time (ms)", "占用时长（毫秒）"),
     phrase!(
-        "The shortest time for which a process keeps the resource. The longest is twice that.",
+        "The minimum time that a process holds the resource. The maximum is twice that.",
         "进程至少占用资源多久；至多是它的两倍。"
     ),
     (1, 10_000),
@@ -115,10 +114,9 @@ const HOLD_TIME: Parameter = Parameter::number(
 
 const GIVE_UP_AFTER: Parameter = Parameter::number(
     "patience",
-    phrase!("gives up after (ms)", "多久后放弃（毫秒）"),
+    phrase!("timeout (ms)", "超时（毫秒）"),
     phrase!(
-        "How long a process waits for the resource at least before it withdraws its request, and at most twice that. 0: \
-         for ever.",
+        "The minimum time that a process waits before it withdraws its request. The maximum is twice that. 0: no timeout.",
         "进程至少等待资源多久才撤回请求；至多是它的两倍。0 表示一直等。"
     ),
     (0, 10_000),
@@ -130,8 +128,8 @@ const OMIT_ACKS: Parameter = Parameter::flag(
     "spare",
     phrase!("fewer ACKs", "省去多余的确认"),
     phrase!(
-        "An ACK is left out if a later message was sent already.",
-        "如果已经发过更晚的消息，就不再单独确认。"
+        "Omit an ACK if a message with a later timestamp was already sent.",
+        "如果已经发过时间戳更晚的消息，就不再单独确认。"
     ),
 );
 
@@ -139,8 +137,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "mutex",
     title: phrase!("Mutual exclusion", "互斥"),
     summary: phrase!(
-        "Only one may have it at a time, and nobody is in charge. Whose turn is it?",
-        "同一时刻只能有一个进程使用资源，又没有谁说了算。该轮到谁？",
+        "Lamport's algorithm: at most one process is in the critical section, with no coordinator.",
+        "Lamport 算法：不靠协调者，保证同一时刻至多一个进程处于临界区。",
     ),
     paper: "Lamport, Time, Clocks, and the Ordering of Events in a \
         Distributed System, CACM 21(7), 1978",
@@ -200,8 +198,8 @@ impl Protocol for MutualExclusion {
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<MutexProcess>>> {
-        let exclusion = phrase!("one at a time", "互斥");
-        let granted = phrase!("everybody gets a turn", "人人有份");
+        let exclusion = phrase!("mutual exclusion", "互斥");
+        let granted = phrase!("no starvation", "无饥饿");
         vec![
             always(
                 "exclusion",
@@ -267,8 +265,8 @@ impl ProtocolText for MutualExclusion {
     fn timer_title(&self, timer: Timer) -> Phrase {
         match timer {
             Timer::NextRequest => phrase!("next request", "下一次请求"),
-            Timer::Leave => phrase!("done with the resource", "用完资源"),
-            Timer::GiveUp => phrase!("gives up", "放弃等待"),
+            Timer::Leave => phrase!("release the resource", "释放资源"),
+            Timer::GiveUp => phrase!("timeout", "超时"),
         }
     }
 
@@ -284,15 +282,19 @@ impl ProtocolText for MutualExclusion {
     ) -> Option<String> {
         Some(match notice {
             MutexOutput::Requests(stamp) => {
-                say!(language, "requests the resource at {stamp}", "请求资源，时间戳为 {stamp}")
+                say!(
+                    language,
+                    "requests the resource with timestamp {stamp}",
+                    "请求资源，时间戳为 {stamp}"
+                )
             }
-            MutexOutput::Enters => say!(language, "has the resource", "得到资源"),
-            MutexOutput::Leaves => say!(language, "is done with the resource", "用完了资源"),
-            MutexOutput::GivesUp => say!(language, "gives up waiting", "放弃等待"),
+            MutexOutput::Enters => say!(language, "acquires the resource", "获得资源"),
+            MutexOutput::Leaves => say!(language, "releases the resource", "释放资源"),
+            MutexOutput::GivesUp => say!(language, "withdraws its request", "撤回请求"),
             MutexOutput::Buffered => say!(
                 language,
-                "keeps it back until an earlier one has arrived",
-                "先留着，等更早的消息到了再处理"
+                "buffers it until an earlier message arrives",
+                "先缓存，等更早的消息到了再处理"
             ),
         })
     }
@@ -314,8 +316,7 @@ impl ProtocolText for MutualExclusion {
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
-        let busy =
-            phrase!("it waits for the resource already, or has it", "它已经在等待或使用资源");
+        let busy = phrase!("it already holds or awaits the resource", "它已经在等待或使用资源");
         reason.describe(busy, language)
     }
 }

@@ -7,7 +7,7 @@ use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const TURNS: Phrase = phrase!("One at a time", "一次一个");
+const TURNS: Phrase = phrase!("Mutual exclusion", "互斥");
 
 fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
     MutualExclusion.scripted_scenario(set, interventions, at)
@@ -18,10 +18,10 @@ pub fn all() -> Vec<BuiltInScenario> {
     vec![
         one(
             "in-turn",
-            phrase!("Everybody gets a turn", "人人轮得到"),
+            phrase!("Every request is granted", "每个请求都得到满足"),
             phrase!(
-                "Each keeps a queue of its own, and all come to the same order.",
-                "各自维护一个队列，得出的次序却都一样。",
+                "Each process keeps its own request queue, and all reach the same order.",
+                "每个进程各自维护请求队列，得出的顺序却都一样。",
             ),
             TURNS,
             scenario(&[("n", "3")], "", 200),
@@ -29,10 +29,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "one-crash",
-            phrase!("One crash stops everybody", "一个崩溃，全体停下"),
+            phrase!("One crash blocks them all", "一个崩溃，全体阻塞"),
             phrase!(
-                "p2 never answers again. Nobody can know that nothing earlier comes from it.",
-                "p2 再也不会应答。谁也无法确定它不会再发来更早的请求。",
+                "p2 crashes permanently. No process can rule out an earlier request from it.",
+                "p2 永久崩溃。其他进程无法确定它没有更早的请求。",
             ),
             TURNS,
             scenario(&[("n", "3"), ("crashes", "stop")], "1:crash.2", 200),
@@ -42,8 +42,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "lost-message",
             phrase!("One message is lost", "丢了一条消息"),
             phrase!(
-                "Nothing wrong is done. But p1 waits for ever: whatever else p0 sends may be later than what is missing.",
-                "不会出错，但 p1 会永远等下去：缺的那条消息可能比 p0 后来发的都早。",
+                "Safety holds, but p1 waits forever: the lost message may precede anything else that p0 sends.",
+                "安全性仍成立，但 p1 会永远等下去：丢失的消息可能比 p0 后来发的都早。",
             ),
             TURNS,
             scenario(&[("n", "3"), ("turns", "0")], "1:ask.0.request;drop.0-1;ask.1.request", 60),
@@ -53,8 +53,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "overtaking",
             phrase!("An ACK overtakes a REQUEST", "确认超过了请求"),
             phrase!(
-                "p1 hears that nothing earlier comes from p0, before what p0 had sent earlier.",
-                "p0 更早发出的请求还没到，p1 就先听说 p0 不会再有更早的请求。",
+                "Without FIFO links, p1 gets p0's ACK first and concludes that p0 has no earlier request.",
+                "链路不是 FIFO 的：p1 先收到 p0 的确认，便认定 p0 没有更早的请求。",
             ),
             RULES,
             scenario(
@@ -66,10 +66,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "own-first",
-            phrase!("Two with the same timestamp", "两个相同的时间戳"),
+            phrase!("A timestamp tie", "两个相同的时间戳"),
             phrase!(
-                "Each puts itself first, and both use the resource.",
-                "各自把自己排在前面，于是同时占用资源。",
+                "Each process puts itself first, and both enter the critical section.",
+                "两个进程都把自己排在前面，于是同时进入临界区。",
             ),
             RULES,
             scenario(
@@ -81,9 +81,9 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "no-jump",
-            phrase!("A clock that stays behind", "落后的时钟"),
+            phrase!("A lagging clock", "落后的时钟"),
             phrase!(
-                "p1 knows p0's request when it asks, and still gets the smaller timestamp.",
+                "p1 requests after receiving p0's request, yet gets the smaller timestamp.",
                 "p1 提出请求时已经知道 p0 的请求，得到的时间戳却更小。",
             ),
             RULES,
@@ -96,10 +96,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "removes-first",
-            phrase!("Somebody gives up", "有进程放弃了"),
+            phrase!("A withdrawn request", "撤回的请求"),
             phrase!(
-                "Its RELEASE removes the request of the process that uses the resource.",
-                "它的释放消息移除了正在使用资源的进程的请求。",
+                "A waiting process withdraws, and its RELEASE removes the request of the resource's holder.",
+                "等待中的进程撤回请求，它的释放消息却移除了资源持有者的请求。",
             ),
             RULES,
             scenario(&[("n", "4"), ("patience", "80"), ("bug", "removes-first")], "", 200),
@@ -107,9 +107,9 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "scheduler",
-            phrase!("First come, first served", "先到先得"),
+            phrase!("A central scheduler", "集中式调度器"),
             phrase!(
-                "p2 asks after it has heard that p1 did. Its message arrives first.",
+                "p2 requests after learning of p1's request, but its message arrives first.",
                 "p2 得知 p1 请求之后才请求，消息却先到。",
             ),
             RULES,

@@ -49,7 +49,7 @@ pub const CODE: Parameter = Parameter::text(
     phrase!("program", "程序"),
     phrase!("The program that every process runs.", "每个进程运行的程序。"),
     TextSyntax {
-        expected: phrase!("a program as this page writes it", "由本页面写出的程序"),
+        expected: phrase!("a program as encoded by this page", "由本页面编码的程序"),
         parse: |text| unpack(text).map(|_| text.to_owned()).map_err(|_| run::TextError::Syntax),
         program: Some(|text| load_program(text).parameters),
     },
@@ -58,8 +58,8 @@ pub const CODE: Parameter = Parameter::text(
 /// The language version. The semantics of version 1 never change.
 const LANGUAGE: Parameter = Parameter::number(
     "lang",
-    phrase!("version of the language", "语言版本"),
-    phrase!("Which version of the language it is written in.", "程序用哪个版本的语言写成。"),
+    phrase!("language version", "语言版本"),
+    phrase!("The language version that the program is written in.", "程序用哪个版本的语言写成。"),
     (1, 1),
     1,
 );
@@ -68,8 +68,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "own",
     title: phrase!("Your own protocol", "你自己的协议"),
     summary: phrase!(
-        "Write how a process reacts, and see whether it holds.",
-        "写下进程如何反应，看看它能不能站得住。",
+        "Write a process's event handlers, and check its properties.",
+        "编写进程的事件处理函数，并检查它的性质。",
     ),
     paper: "",
     parameters: &[LANGUAGE, CODE],
@@ -344,11 +344,7 @@ impl ProtocolText for Own {
                 say!(language, "the program has no `on_{name:?}`", "程序里没有 `on_{name:?}`")
             }
             Reason::Stopped => {
-                say!(
-                    language,
-                    "it stopped at a mistake of the program",
-                    "它遇到程序的错误，已经停下"
-                )
+                say!(language, "it stopped on a program error", "它因程序出错而停止")
             }
         }
     }

@@ -114,18 +114,18 @@ impl Monitor<ScriptProcess> for UserProperty {
             (Some((step, None)), _) => {
                 say!(
                     language,
-                    "`{name}` was broken at step {step}.",
+                    "`{name}` was violated at step {step}.",
                     "`{name}` 在第 {step} 步被违反。"
                 )
             }
             (None, VerdictStatus::Pending) if engine.is_quiescent() => say!(
                 language,
-                "Not yet, and nothing more happens by itself.",
-                "还没有实现，而且不会再自动发生什么。"
+                "Not yet, and no more events are scheduled.",
+                "尚未成立，而且已没有待发生的事件。"
             ),
-            (None, VerdictStatus::Pending) => say!(language, "Not yet.", "还没有实现。"),
-            (None, _) if self.is_eventual() => say!(language, "It is so now.", "现在成立。"),
-            (None, _) => say!(language, "It has held in every step.", "到目前为止，每一步都成立。"),
+            (None, VerdictStatus::Pending) => say!(language, "Not yet.", "尚未成立。"),
+            (None, _) if self.is_eventual() => say!(language, "It holds now.", "现在成立。"),
+            (None, _) => say!(language, "It has held at every step.", "到目前为止，每一步都成立。"),
         };
         PropertyVerdict {
             status,
@@ -195,22 +195,22 @@ impl Monitor<ScriptProcess> for NoErrors {
                 let description = describe_diagnostic(diagnostic, language);
                 say!(
                     language,
-                    "The program cannot be read, so nobody runs it. {description}",
-                    "程序无法读取，所以没有进程运行它。{description}"
+                    "The program does not compile, so no process runs it. {description}",
+                    "程序无法编译，所以没有进程运行它。{description}"
                 )
             }
             (None, Some((step, p, diagnostic))) => {
                 let description = describe_diagnostic(diagnostic, language);
                 say!(
                     language,
-                    "{p} ran into a mistake of the program at step {step} and stopped there. {description}",
-                    "{p} 在第 {step} 步遇到程序的错误，就此停下。{description}"
+                    "{p} stopped on a program error at step {step}. {description}",
+                    "{p} 在第 {step} 步因程序出错而停止。{description}"
                 )
             }
             (None, None) => {
                 say!(
                     language,
-                    "The program has run without a mistake so far.",
+                    "The program has run without errors so far.",
                     "到目前为止，程序运行没有出错。"
                 )
             }
@@ -289,7 +289,7 @@ impl Monitor<ScriptProcess> for TotalOrder {
                 let most = self.delivered.iter().map(BlockList::len).max().unwrap_or_default();
                 say!(
                     language,
-                    "Messages delivered by one process at most: {most}. All have the same order.",
+                    "Most messages delivered by one process: {most}. All deliver in the same order.",
                     "单个进程最多交付了 {most} 条消息，顺序都相同。"
                 )
             }

@@ -9,16 +9,16 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use std::sync::OnceLock;
 
-const RUN: Phrase = phrase!("Programs to run and to change", "可以运行和修改的程序");
-const FINISH: Phrase = phrase!("Write this yourself", "自己动手写");
+const RUN: Phrase = phrase!("Programs to run and edit", "可以运行和修改的程序");
+const FINISH: Phrase = phrase!("Write it yourself", "自己动手写");
 
 const READ: Phrase = phrase!(
     "Change a line of the program, and the run changes with it.",
     "改动程序的任何一行，运行也随之改变。"
 );
 const MISSING: Phrase = phrase!(
-    "One idea is missing here. Put it in, and press “Is it right?” below the program.",
-    "这里缺了一个想法。把它补上，再按程序下方的“写对了吗？”。"
+    "One idea is missing here. Add it, and click “Is it right?” below the program.",
+    "这里缺了一个关键思路。把它补上，再点击程序下方的“写对了吗？”。"
 );
 
 /// Returns the scenario with the default program.
@@ -111,18 +111,18 @@ fn build() -> Vec<BuiltInScenario> {
         let name = format!("write-{}", name(example));
         Some(built_in(example.title, &source, name, MISSING, FINISH))
     });
-    let title = phrase!("An empty page", "空白程序");
+    let title = phrase!("An empty program", "空白程序");
     let about = phrase!(
-        "Write what each process does. “How to write one” below the program has all that there is.",
+        "Write what each process does. “How to write one” below the program is the full reference.",
         "写下每个进程做什么。程序下方的“怎样写程序”列出了全部用法。"
     );
     let empty = built_in(title, EMPTY, "empty".to_owned(), about, FINISH);
     let counts = EXAMPLES.iter().find(|example| example.name == "snapshot");
     let overtaken = counts.map(|example| {
-        let title = phrase!("A snapshot that miscounts", "数错的快照");
+        let title = phrase!("An inconsistent snapshot", "不一致的快照");
         let about = phrase!(
-            "Coins overtake the markers here, or markers the coins. The snapshot relies on links that keep the order.",
-            "这里硬币会越过标记，标记也会越过硬币。快照要求链路保持先后顺序。"
+            "Here coins and markers overtake each other. The snapshot algorithm requires FIFO links.",
+            "这里硬币和标记会互相超越。快照算法要求链路是 FIFO（先进先出）的。"
         );
         let source = example.source(Language::English);
         built_in(title, &source, REORDERED_SNAPSHOT.to_owned(), about, RUN)

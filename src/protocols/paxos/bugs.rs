@@ -29,12 +29,12 @@ pub const BUGS: [EnumOption<BugSelection>; 10] = [
     (
         BugSelection(Some(Bug::PromiseAmnesia)),
         "promise-amnesia",
-        phrase!("promises are not written to disk", "承诺没有写入磁盘"),
+        phrase!("promises are not persisted", "承诺没有持久化"),
     ),
     (
         BugSelection(Some(Bug::VoteAmnesia)),
         "vote-amnesia",
-        phrase!("accepted values are not written to disk", "已接受的值没有写入磁盘"),
+        phrase!("accepted values are not persisted", "已接受的值没有持久化"),
     ),
     (
         BugSelection(Some(Bug::PicksOldestValue)),
@@ -52,14 +52,14 @@ pub const BUGS: [EnumOption<BugSelection>; 10] = [
     (
         BugSelection(Some(Bug::BallotReuse)),
         "ballot-reuse",
-        phrase!("used ballot numbers are not written to disk", "用过的编号没有写入磁盘"),
+        phrase!("used ballot numbers are not persisted", "用过的提案编号没有持久化"),
     ),
     (
         BugSelection(Some(Bug::AcceptKeepsPromise)),
         "no-raise",
         phrase!(
-            "accepting a value does not rule out older ballots",
-            "接受一个值之后，仍会参与更早的轮次"
+            "accepting a value does not raise the promised ballot",
+            "接受值时不提高已承诺的轮次"
         ),
     ),
     (
@@ -70,12 +70,12 @@ pub const BUGS: [EnumOption<BugSelection>; 10] = [
     (
         BugSelection(Some(Bug::StaleReplies)),
         "stale-replies",
-        phrase!("promises made to earlier ballots are counted", "对更早轮次的承诺也被计入"),
+        phrase!("promises for earlier ballots are counted", "对更早轮次的承诺也被计入"),
     ),
     (
         BugSelection(Some(Bug::LatePersist)),
         "late-persist",
-        phrase!("replies are sent before the disk is written", "先回复，后写盘"),
+        phrase!("replies are sent before state is persisted", "先回复，后持久化"),
     ),
 ];
 

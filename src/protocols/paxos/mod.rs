@@ -64,7 +64,7 @@ pub struct Paxos;
 
 const ACCEPTORS: [EnumOption<bool>; 2] = [
     (false, "simple", phrase!("unless they promised a higher ballot", "除非已承诺更高的轮次")),
-    (true, "strict", phrase!("only in the ballot that they promised last", "只在最近承诺的那一轮")),
+    (true, "strict", phrase!("only in the ballot they last promised", "只在最近承诺的那一轮")),
 ];
 
 const PROPOSALS: [EnumOption<Proposal>; 2] = [DISTINCT, SAME];
@@ -85,7 +85,7 @@ const ELECT: Parameter = Parameter::flag(
     "elect",
     phrase!("distinguished proposer", "主提案者"),
     phrase!(
-        "Whether only an elected process begins ballots.",
+        "Whether only an elected process starts ballots.",
         "是否只有当选的进程才发起新的一轮。"
     ),
 );
@@ -94,9 +94,9 @@ const LEARN: Parameter = Parameter {
     default: 1,
     ..Parameter::flag(
         "learn",
-        phrase!("ask for the outcome", "主动询问结果"),
+        phrase!("learn the outcome", "主动询问结果"),
         phrase!(
-            "Whether a process that has not heard the outcome begins a ballot to learn it.",
+            "Whether a process that does not know the chosen value starts a ballot to learn it.",
             "还不知道结果的进程，是否自己发起一轮来得知。",
         ),
     )
@@ -115,7 +115,7 @@ const ACCEPTOR: Parameter = Parameter::choice(
 const RETRY: Parameter = Parameter::number(
     "retry",
     phrase!("retry after (ms)", "重试间隔（毫秒）"),
-    phrase!("The shortest wait before another ballot.", "发起下一轮之前，至少等待多久。"),
+    phrase!("The minimum backoff before a new ballot.", "发起下一轮之前的最短退避时间。"),
     (1, 60_000),
     150,
 )
@@ -123,8 +123,8 @@ const RETRY: Parameter = Parameter::number(
 
 const SPREAD: Parameter = Parameter::number(
     "spread",
-    phrase!("retry spread (ms)", "重试随机量（毫秒）"),
-    phrase!("The most that chance adds to that wait.", "随机因素最多再增加多少等待。"),
+    phrase!("retry jitter (ms)", "重试抖动（毫秒）"),
+    phrase!("The maximum random delay added to the backoff.", "在退避时间上随机增加的最大延迟。"),
     (0, 60_000),
     150,
 )
@@ -150,7 +150,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         },
         InputSpec {
             name: "ballot",
-            title: phrase!("begin a ballot", "发起新的一轮"),
+            title: phrase!("start a ballot", "发起新的一轮"),
             number: None,
             high: 0,
             is_process: false,
@@ -170,8 +170,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     milestone: Some(Milestone {
         year: 1998,
         idea: phrase!(
-            "Paxos: agreement that no crash and no delay can break.",
-            "Paxos：崩溃和延迟都破坏不了的一致。"
+            "Paxos: consensus that stays safe despite crashes and delays.",
+            "Paxos：崩溃和延迟都不影响安全性的共识。"
         ),
         run: None,
     }),
@@ -342,12 +342,12 @@ impl ProtocolText for Paxos {
         match message {
             Message::Prepare(ballot) => format!("{ballot}"),
             Message::Promise(ballot, None) => {
-                say!(language, "{ballot}, no vote yet", "{ballot}，还没有投过票")
+                say!(language, "{ballot}, nothing accepted", "{ballot}，尚未接受任何值")
             }
             Message::Promise(ballot, Some(Vote { ballot: of, value })) => {
                 say!(
                     language,
-                    "{ballot}, voted {value} in {of}",
+                    "{ballot}, accepted {value} in {of}",
                     "{ballot}，在第 {of} 轮接受过 {value}"
                 )
             }
@@ -374,7 +374,7 @@ impl ProtocolText for Paxos {
         match timer {
             Timer::Retry => phrase!("try a new ballot", "再发起一轮"),
             Timer::Heartbeat => phrase!("heartbeat", "心跳"),
-            Timer::Election => phrase!("take the lead", "成为主提案者"),
+            Timer::Election => phrase!("leader timeout", "主提案者超时"),
         }
     }
 
@@ -384,7 +384,7 @@ impl ProtocolText for Paxos {
                 say!(language, "{p} is asked to propose {value}", "要求 {p} 提出 {value}")
             }
             Input::StartBallot => {
-                say!(language, "{p} is asked to begin a ballot", "要求 {p} 发起新的一轮")
+                say!(language, "{p} is asked to start a ballot", "要求 {p} 发起新的一轮")
             }
         }
     }
@@ -400,13 +400,13 @@ impl ProtocolText for Paxos {
                 say!(language, "it has not promised this ballot", "它没有承诺过这一轮")
             }
             Reason::Stale(ballot) => {
-                say!(language, "ballot {ballot} is over", "第 {ballot} 轮已经结束")
+                say!(language, "ballot {ballot} is stale", "第 {ballot} 轮已过期")
             }
             Reason::QuorumReached => {
-                say!(language, "a majority has already answered", "多数派已经答复")
+                say!(language, "a majority has already replied", "多数派已经答复")
             }
             Reason::AlreadyCounted => {
-                say!(language, "this answer has already been counted", "这个答复已经计入")
+                say!(language, "this reply has already been counted", "这个答复已经计入")
             }
             Reason::AlreadyDecided(value) => {
                 say!(

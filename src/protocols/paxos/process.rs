@@ -676,7 +676,7 @@ impl Consensus for PaxosProcess {
         match (at_it.is_empty(), later.is_empty()) {
             (false, _) => WaitingFor::Decision(at_it),
             (true, false) => WaitingFor::Decision(later),
-            (true, true) => WaitingFor::Request(phrase!("begin a ballot", "发起新的一轮")),
+            (true, true) => WaitingFor::Request(phrase!("start a ballot", "发起新的一轮")),
         }
     }
 

@@ -7,8 +7,8 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 const WORKING: Phrase = phrase!("Agreeing on one value", "就一个值达成共识");
-const STUCK: Phrase = phrase!("Safe, but not live", "安全，却没有进展");
-const BROKEN: Phrase = phrase!("Paxos with a rule missing", "缺少一条规则的 Paxos");
+const STUCK: Phrase = phrase!("Safe, but not live", "安全，却没有活性");
+const BROKEN: Phrase = phrase!("Injected bugs", "注入的缺陷");
 
 /// Returns the expected statuses of the four properties. Validity and integrity always hold.
 fn expect(
@@ -47,7 +47,7 @@ fn working() -> Vec<BuiltInScenario> {
             "two-proposers",
             phrase!("Two proposers, one value", "两个提案者，一个值"),
             phrase!(
-                "Both begin a ballot; one of them wins, and everybody learns the value.",
+                "Both start a ballot. One wins, and every process learns the chosen value.",
                 "两者各发起一轮；其中一个获胜，所有进程都得知结果。",
             ),
             scenario(&[], "", 37),
@@ -56,26 +56,26 @@ fn working() -> Vec<BuiltInScenario> {
             "one-proposer",
             phrase!("The shortest run", "最短的过程"),
             phrase!(
-                "One proposer with nobody in its way: prepare, promise, accept, accepted.",
-                "只有一个提案者，无人干扰：准备、承诺、接受请求、已接受。",
+                "One proposer with no contention: prepare, promise, accept, accepted.",
+                "只有一个提案者，没有竞争：准备、承诺、接受请求、已接受。",
             ),
             scenario(&[("proposers", "1")], "", 30),
         ),
         one(
             "all-the-same",
-            phrase!("All propose the same", "提出相同的值"),
+            phrase!("Identical proposals", "提出相同的值"),
             phrase!(
-                "If all propose the same value, that value is decided.",
+                "If every process proposes the same value, that value is chosen.",
                 "如果所有进程都提出同一个值，选定的就是它。",
             ),
             scenario(&[("proposers", "5"), ("values", "same")], "", 400),
         ),
         one(
             "crash-and-recover",
-            phrase!("A proposer crashes and comes back", "提案者崩溃后恢复"),
+            phrase!("A proposer crashes and restarts", "提案者崩溃后重启"),
             phrase!(
-                "What it promised and accepted is on its disk, so the value survives.",
-                "承诺过什么、接受过什么，都写在磁盘上，所以值保留了下来。",
+                "It has persisted what it promised and accepted, so the value survives.",
+                "承诺和已接受的值都已持久化，所以值保留了下来。",
             ),
             scenario(&[("proposers", "1"), ("seed", "4")], "14:crash.0;30:recover.0", 300),
         ),
@@ -83,8 +83,8 @@ fn working() -> Vec<BuiltInScenario> {
             "partition",
             phrase!("A partition heals", "分区与恢复"),
             phrase!(
-                "Two processes are cut off and can do nothing. The majority decides, and tells them later.",
-                "被隔离的两个进程无能为力；多数派做出决定，之后再告知它们。",
+                "Two processes are in a minority partition and cannot progress. The majority decides and informs them later.",
+                "少数派分区中的两个进程无法推进；多数派做出决定，之后再告知它们。",
             ),
             scenario(&[], "1:split.0-4;40:join", 400),
         ),
@@ -92,7 +92,7 @@ fn working() -> Vec<BuiltInScenario> {
             "distinguished",
             phrase!("A distinguished proposer", "主提案者"),
             phrase!(
-                "The processes elect one of them to propose, so no duel begins.",
+                "The processes elect a single proposer, which prevents duelling proposers.",
                 "进程选出一个主提案者，对决就不会发生。",
             ),
             scenario(&[("elect", "on"), ("proposers", "3")], "", 400),
@@ -129,7 +129,7 @@ fn stuck() -> Vec<BuiltInScenario> {
             "undecided",
             phrase!("Keep them from deciding.", "别让它们做出决定。"),
             phrase!(
-                "Nobody crashes and no message is lost. You only choose who stands still for now. Beside each choice is the value that they decide then.",
+                "No process crashes and no message is lost. You only choose which process to pause. Each choice shows the value that would then be decided.",
                 "没有崩溃，消息也不会丢失。你只决定谁暂时停住；每个选项旁边，是这样下去会决定的值。",
             ),
             scenario(&[("n", "3"), ("jitter", "0")], "", 0),
@@ -141,8 +141,8 @@ fn stuck() -> Vec<BuiltInScenario> {
                 "duel",
                 phrase!("Duelling proposers", "提案者对决"),
                 phrase!(
-                    "Each new ballot defeats the other's. Nobody does anything wrong, and nothing is ever chosen.",
-                    "每发起新的一轮，对方那一轮就作废：谁都没有错，却永远选不出结果。",
+                    "Each new ballot preempts the other's. This is a livelock: no process is faulty, yet no value is ever chosen.",
+                    "每发起新的一轮，对方那一轮就作废。这是活锁：没有进程出故障，却永远选不出值。",
                 ),
                 duel("1:crash.2;7:ask.1.propose.2"),
                 VerdictStatus::Pending,
@@ -150,10 +150,10 @@ fn stuck() -> Vec<BuiltInScenario> {
         },
         one(
             "no-majority",
-            phrase!("A majority is down for good", "多数派永久失效"),
+            phrase!("A majority crashes permanently", "多数派永久失效"),
             phrase!(
-                "Under crash-stop three of five never come back, so nothing can be decided.",
-                "在崩溃-停止模型中，五个进程里有三个不再恢复，于是无法做出决定。",
+                "Under crash-stop, three of five never restart, so no value can be chosen.",
+                "在崩溃-停止模型中，五个进程里有三个不再重启，于是无法选定任何值。",
             ),
             scenario(&[("crashes", "stop")], "1:crash.2;2:crash.3;3:crash.4", 60),
             VerdictStatus::Impossible,
@@ -162,8 +162,8 @@ fn stuck() -> Vec<BuiltInScenario> {
             "waiting",
             phrase!("Waiting for a majority", "等待多数派"),
             phrase!(
-                "Three of five are down and may come back. Until then everything waits.",
-                "五个进程中有三个崩溃但可能恢复：在那之前一切都在等待。",
+                "Three of five are down but may restart. Until then there is no quorum.",
+                "五个进程中有三个崩溃，但可能重启：在那之前凑不齐多数派。",
             ),
             scenario(&[], "1:crash.2;2:crash.3;3:crash.4", 60),
             VerdictStatus::Pending,
@@ -184,9 +184,9 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
     vec![
         one(
             "promise-amnesia",
-            phrase!("A forgotten promise", "被遗忘的承诺"),
+            phrase!("A forgotten promise", "忘掉的承诺"),
             phrase!(
-                "An acceptor reboots and forgets its promise, so an old ballot goes through.",
+                "An acceptor restarts and forgets its promise, so an old ballot succeeds.",
                 "接受者重启后忘记了承诺，于是旧的一轮得以通过。",
             ),
             &[],
@@ -196,9 +196,9 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "vote-amnesia",
-            phrase!("A forgotten vote", "被遗忘的票"),
+            phrase!("A forgotten vote", "忘掉的一票"),
             phrase!(
-                "An acceptor reboots and forgets its vote, so the next proposer believes it may choose freely.",
+                "An acceptor restarts and forgets its vote, so the next proposer believes it may propose any value.",
                 "接受者重启后忘记了自己投过的票，后来的提案者就以为可以自由选择。",
             ),
             &[],
@@ -237,7 +237,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
             "ballot-reuse",
             phrase!("A ballot number used twice", "重复使用的编号"),
             phrase!(
-                "A proposer reboots and uses its ballot number again: old votes count for a new value.",
+                "A proposer restarts and reuses its ballot number, so old votes count for a new value.",
                 "提案者重启后再次使用同一编号：旧的票被算给了新的值。",
             ),
             &[("proposers", "1")],
@@ -248,9 +248,9 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "no-raise",
-            phrase!("A vote that promises nothing", "接受却不提高承诺"),
+            phrase!("Accepting without promising", "接受却不提高承诺"),
             phrase!(
-                "An acceptor votes above its promise and then takes part in a lower ballot.",
+                "An acceptor accepts a ballot above its promise, then takes part in a lower one.",
                 "接受者在高于承诺的一轮投了票，之后又参与了更低的一轮。",
             ),
             &[],
@@ -263,7 +263,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
             "count-twice",
             phrase!("One vote counted twice", "一票计两次"),
             phrase!(
-                "The network duplicates one answer, and that makes a majority.",
+                "The network duplicates one reply, and the duplicate completes a majority.",
                 "网络复制了一个答复，于是凑成了多数派。",
             ),
             &[],
@@ -275,7 +275,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
             "stale-replies",
             phrase!("Promises for another ballot", "对另一轮的承诺"),
             phrase!(
-                "A promise given for an old ballot is counted for the new one.",
+                "A promise for an old ballot is counted for the new one.",
                 "对旧的一轮的承诺，被计入了新的一轮。",
             ),
             &[],
@@ -285,10 +285,10 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "late-persist",
-            phrase!("Answered first, written later", "先回复，后写盘"),
+            phrase!("Replying before persisting", "先回复，后持久化"),
             phrase!(
-                "An acceptor crashes between sending its vote and writing it to disk.",
-                "接受者发出了赞成票，还没写入磁盘就崩溃。",
+                "An acceptor crashes after sending its vote but before persisting it.",
+                "接受者发出了赞成票，还没持久化就崩溃。",
             ),
             &[],
             "1:next.0-1;2:next.0-4;3:next.1-2;4:next.1-4;5:next.0-3;6:next.2-1;7:next.0-5;\

@@ -146,18 +146,18 @@ const BUGS: [EnumOption<Option<Bug>>; 16] = [
     (
         Some(Bug::NoRecompute),
         "no-recompute",
-        phrase!("a new primary's plan is accepted unchecked", "不加核对就接受新主节点的安排"),
+        phrase!("backups do not verify NEW-VIEW messages", "备份节点不验证新视图消息"),
     ),
     (
         Some(Bug::NoWaterMarks),
         "no-water-marks",
-        phrase!("the log may grow without limit", "日志可以无限增长"),
+        phrase!("no water marks: the log is unbounded", "没有水位：日志可以无限增长"),
     ),
     (
         Some(Bug::NoJoin),
         "no-join",
         phrase!(
-            "replicas ignore f+1 others who ask for a new view",
+            "replicas do not join a view change of f+1 others",
             "f+1 个副本要求切换视图，其他副本也不理会"
         ),
     ),
@@ -169,7 +169,7 @@ const BUGS: [EnumOption<Option<Bug>>; 16] = [
     (
         Some(Bug::FirstReply),
         "first-reply",
-        phrase!("the client believes the first reply", "客户端相信第一个应答"),
+        phrase!("the client accepts the first reply", "客户端接受第一个应答"),
     ),
     (
         Some(Bug::NoNull),
@@ -198,17 +198,14 @@ const BUGS: [EnumOption<Option<Bug>>; 16] = [
         Some(Bug::StayInView),
         "stay-in-view",
         phrase!(
-            "replicas stay active in a view that they asked to leave",
+            "replicas stay in the old view after sending VIEW-CHANGE",
             "要求切换视图后仍参与旧视图"
         ),
     ),
     (
         Some(Bug::CheapReads),
         "cheap-reads",
-        phrase!(
-            "fast reads may miss a write that a client knows is done",
-            "快速读取可能看不到客户端已确认完成的写入"
-        ),
+        phrase!("read-only requests may miss a completed write", "只读请求可能读不到已完成的写入"),
     ),
 ];
 
@@ -221,7 +218,11 @@ const QUORUMS: [EnumOption<QuorumRule>; 2] = [
             "多于 (n+f)/2：任意两个都含有同一正确副本"
         ),
     ),
-    (QuorumRule::Live, "live", phrase!("n-f: never waits for a traitor", "n-f：从不等待叛徒")),
+    (
+        QuorumRule::Live,
+        "live",
+        phrase!("n-f: never waits for a faulty replica", "n-f：从不等待故障副本"),
+    ),
 ];
 
 const AUTHENTICATION: [EnumOption<bool>; 2] = [
@@ -247,10 +248,10 @@ const CLIENTS: Parameter = Parameter::number(
 
 const F: Parameter = Parameter::number(
     "f",
-    phrase!("f (0: as many as fit)", "f（0：尽可能多）"),
+    phrase!("f (0: the maximum)", "f（0：尽可能多）"),
     phrase!(
-        "How many traitors to tolerate. That takes 3f+1 replicas.",
-        "要容忍多少个叛徒；这需要 3f+1 个副本。",
+        "How many Byzantine replicas to tolerate. This requires 3f+1 replicas.",
+        "要容忍多少个拜占庭节点；这需要 3f+1 个副本。",
     ),
     (0, 10),
     0,
@@ -260,8 +261,8 @@ const QUORUM: Parameter = Parameter::choice(
     "quorum",
     phrase!("quorum", "法定人数"),
     phrase!(
-        "With 3f+1 replicas both are the same. With fewer, one is unsafe and the other gets stuck.",
-        "有 3f+1 个副本时两者相同；更少时，一个不安全，另一个会卡住。",
+        "With 3f+1 replicas both are the same. With fewer, one loses safety and the other liveness.",
+        "有 3f+1 个副本时两者相同；更少时，一个失去安全性，另一个失去活性。",
     ),
     &option_names(QUORUMS),
 );
@@ -310,8 +311,8 @@ const RETRY: Parameter = Parameter::number(
     "retry",
     phrase!("client timeout (ms)", "客户端超时（毫秒）"),
     phrase!(
-        "How long a client waits before it asks all replicas. It doubles each time.",
-        "客户端等待多久后询问所有副本；每次加倍。",
+        "How long a client waits before it retransmits to all replicas. It doubles each time.",
+        "客户端等待多久后向所有副本重发请求；每次加倍。",
     ),
     (1, 60_000),
     600,
@@ -361,7 +362,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "pbft",
     title: phrase!("PBFT", "PBFT"),
     summary: phrase!(
-        "Byzantine fault tolerance: some replicas lie, and the replicated store stays correct.",
+        "Byzantine fault tolerance: some replicas behave arbitrarily, yet the replicated store stays correct.",
         "拜占庭（Byzantine）容错：部分副本作恶，存储仍然正确。",
     ),
     paper: "Castro, Liskov, Practical Byzantine Fault Tolerance, OSDI 1999; \
@@ -387,8 +388,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     milestone: Some(Milestone {
         year: 1999,
         idea: phrase!(
-            "Agreement although some replicas lie, fast enough for a file system.",
-            "即使有副本说谎也能达成一致，而且快得足以用于文件系统。"
+            "Consensus despite Byzantine replicas, fast enough for a file system.",
+            "即使有拜占庭节点也能达成共识，而且快得足以用于文件系统。"
         ),
         run: None,
     }),

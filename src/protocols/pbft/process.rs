@@ -271,8 +271,8 @@ fn wiped_clients_by(
     let who = list(language, forgot.iter().map(one));
     let description = say!(
         language,
-        "By then {who} had forgotten what was requested before, and can take an old answer for a new one",
-        "在此之前 {who}忘了以前请求过什么，可能把旧的应答当作新的",
+        "By then {who} had lost the record of earlier requests, and can mistake an old reply for a new one",
+        "在此之前 {who}丢失了以往请求的记录，可能把旧的应答当作新的",
     );
     (!forgot.is_empty()).then(|| (description, forgot.iter().map(|(at, _)| *at).collect()))
 }
@@ -353,7 +353,7 @@ impl Replication for PbftProcess {
             return Vec::new();
         };
         let Some((need, from)) = client.missing() else { return Vec::new() };
-        let kind = phrase!("matching answer", "个一致的应答");
+        let kind = phrase!("matching reply", "个一致的应答");
         let wait = MessageWait::new(request.client, kind, need, from);
         let behind = client.config.replica_ids().find_map(|p| {
             let local_state = configuration.state_of(p);

@@ -7,10 +7,10 @@ use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const WORKING: Phrase = phrase!("Agreeing among liars", "在说谎者中达成一致");
-const BYZANTINE: Phrase = phrase!("Traitors, within f", "不超过 f 个叛徒");
-const LIMITS: Phrase = phrase!("Where the guarantee ends", "保证到此为止");
-const BROKEN: Phrase = phrase!("PBFT with a rule missing", "缺少一条规则的 PBFT");
+const WORKING: Phrase = phrase!("Normal operation and recovery", "正常流程与恢复");
+const BYZANTINE: Phrase = phrase!("Byzantine faults within f", "不超过 f 个拜占庭节点");
+const LIMITS: Phrase = phrase!("Limits of the guarantees", "保证的边界");
+const BROKEN: Phrase = phrase!("Injected bugs", "注入的缺陷");
 
 /// The property names, in the order of the monitors.
 const PROPERTIES: [&str; 8] = [
@@ -81,7 +81,10 @@ fn working() -> Vec<BuiltInScenario> {
         one(
             (
                 "seven-replicas",
-                phrase!("Seven replicas, two traitors tolerated", "七个副本，容忍两个叛徒"),
+                phrase!(
+                    "Seven replicas tolerate two Byzantine faults",
+                    "七个副本，容忍两个拜占庭节点"
+                ),
                 phrase!("2n² - n + 1 messages: 92.", "2n² - n + 1 条消息：92 条。"),
             ),
             "n=8",
@@ -93,8 +96,8 @@ fn working() -> Vec<BuiltInScenario> {
                 "silent-backup",
                 phrase!("A silent backup", "沉默的备份节点"),
                 phrase!(
-                    "One of four says nothing, and the others manage without it: the paper's Figure 1.",
-                    "四个副本里有一个不说话，照样能达成一致：论文的图 1。",
+                    "One of four replicas sends nothing, and the other three form a quorum: the paper's Figure 1.",
+                    "四个副本中有一个不发消息，其余三个仍达到法定人数：论文的图 1。",
                 ),
             ),
             "",
@@ -106,8 +109,8 @@ fn working() -> Vec<BuiltInScenario> {
                 "view-change",
                 phrase!("The primary crashes", "主节点崩溃"),
                 phrase!(
-                    "The backups wait, suspect it, and carry on under the next one. It comes back later.",
-                    "备份节点等待、起疑，然后在下一个主节点下继续；崩溃的那个稍后恢复。",
+                    "The backups time out and move to the next primary with a view change. The old one restarts later.",
+                    "备份节点超时，通过视图切换换用下一个主节点；旧主节点稍后重启。",
                 ),
             ),
             "requests=3",
@@ -117,10 +120,10 @@ fn working() -> Vec<BuiltInScenario> {
         one(
             (
                 "gap",
-                phrase!("A gap is filled with null", "用空请求填补空缺"),
+                phrase!("A null request fills a gap", "用空请求填补空缺"),
                 phrase!(
-                    "One proposal reached nobody, the next one did. The new view must not leave a gap.",
-                    "一个提议没有送达任何副本，下一个却送达了：新视图不能留下空缺。",
+                    "One pre-prepare reached no backup, but the next one did. The new view must not leave a gap.",
+                    "一条预准备消息没有送达任何备份节点，下一条却送达了：新视图不能留下空缺。",
                 ),
             ),
             "n=6&clients=2&jitter=0",
@@ -132,8 +135,8 @@ fn working() -> Vec<BuiltInScenario> {
                 "checkpoints",
                 phrase!("Checkpoints and state transfer", "检查点与状态传输"),
                 phrase!(
-                    "A replica is cut off while the others discard their old logs, so it has to fetch the state.",
-                    "一个副本被隔离期间，其他副本丢弃了旧日志，它只好直接取回状态。",
+                    "A replica is partitioned while the others discard their old logs, so it needs a state transfer.",
+                    "一个副本处于网络分区期间，其他副本丢弃了旧日志，它只能靠状态传输追上。",
                 ),
             ),
             "requests=12",
@@ -145,7 +148,7 @@ fn working() -> Vec<BuiltInScenario> {
                 "tentative",
                 phrase!("Tentative execution", "试探执行"),
                 phrase!(
-                    "Executed as soon as prepared: four message delays instead of five.",
+                    "Requests execute as soon as they are prepared: four message delays instead of five.",
                     "已准备（prepared）即执行：四次消息延迟而不是五次。",
                 ),
             ),
@@ -158,7 +161,7 @@ fn working() -> Vec<BuiltInScenario> {
                 "read-only",
                 phrase!("Read-only requests", "只读请求"),
                 phrase!(
-                    "A read goes to all and comes back at once: two message delays.",
+                    "A read goes to all replicas, which reply at once: two message delays.",
                     "读请求发给所有副本并立即返回：两次消息延迟。",
                 ),
             ),
@@ -177,9 +180,9 @@ fn byzantine() -> Vec<BuiltInScenario> {
         one(
             (
                 "two-tongues",
-                phrase!("A two-faced primary", "两面派主节点"),
+                phrase!("An equivocating primary", "发送矛盾提议的主节点"),
                 phrase!(
-                    "It proposes a different request to each half. With 3f+1 replicas at most one prepares.",
+                    "It proposes a different request to each half. With 3f+1 replicas, at most one can be prepared.",
                     "它向两半副本提议不同的请求；有 3f+1 个副本时，最多只有一个能成为已准备的。",
                 ),
             ),
@@ -190,10 +193,10 @@ fn byzantine() -> Vec<BuiltInScenario> {
         one(
             (
                 "by-hand",
-                phrase!("A lie by hand", "亲手说谎"),
+                phrase!("A forged message", "手动伪造消息"),
                 phrase!(
-                    "One of three proposals is forged to name another request. What others signed cannot be forged.",
-                    "三个提议中的一个被改成另一个请求。别人签名的内容则无法伪造。",
+                    "One of three pre-prepares is forged to name another request. Other processes' signatures cannot be forged.",
+                    "三条预准备消息中的一条被改成另一个请求。其他进程的签名则无法伪造。",
                 ),
             ),
             "n=6&clients=2&jitter=0",
@@ -203,7 +206,7 @@ fn byzantine() -> Vec<BuiltInScenario> {
         one(
             (
                 "two-bad-primaries",
-                phrase!("Two bad primaries in a row", "连续两个作恶的主节点"),
+                phrase!("Two faulty primaries in a row", "连续两个作恶的主节点"),
                 phrase!(
                     "With f = 2 the third one must be correct, and the request survives.",
                     "f = 2 时第三个必定正确，请求保留了下来。",
@@ -216,10 +219,10 @@ fn byzantine() -> Vec<BuiltInScenario> {
         one(
             (
                 "starved",
-                phrase!("A primary that starves a client", "冷落客户端的主节点"),
+                phrase!("A primary that starves a client", "让客户端饥饿的主节点"),
                 phrase!(
-                    "It serves everybody else. The backups, which got the request too, replace it.",
-                    "它为其他客户端服务；同样收到请求的备份节点把它换掉。",
+                    "It serves every client but one. The backups, which also received the request, replace it.",
+                    "它只为其他客户端服务；同样收到请求的备份节点把它换掉。",
                 ),
             ),
             "n=6&clients=2",
@@ -231,8 +234,8 @@ fn byzantine() -> Vec<BuiltInScenario> {
                 "just-in-time",
                 phrase!("Just below the timeout", "刚好不超时"),
                 phrase!(
-                    "A primary that is as slow as allowed is never replaced: correct, but a nuisance.",
-                    "主节点慢到极限却不超时，就永远不会被换掉：不算错，却很烦人。",
+                    "A primary that stays just below the timeout is never replaced. The service is correct, but slow.",
+                    "主节点慢到极限却不超时，就永远不会被换掉：服务正确，但很慢。",
                 ),
             ),
             "requests=3",
@@ -242,7 +245,7 @@ fn byzantine() -> Vec<BuiltInScenario> {
         one(
             (
                 "wrong-digests",
-                phrase!("Digests that match nothing", "对不上号的摘要"),
+                phrase!("Mismatched digests", "不匹配的摘要"),
                 phrase!(
                     "A request whose digest does not match is never prepared.",
                     "摘要与请求不符，就不会被准备。",
@@ -258,10 +261,10 @@ fn byzantine() -> Vec<BuiltInScenario> {
             BYZANTINE,
             (
                 "liar-in-view-change",
-                phrase!("A liar in a view change", "视图切换中的说谎者"),
+                phrase!("A forged VIEW-CHANGE", "伪造的视图切换消息"),
                 phrase!(
-                    "It hides what it had prepared. The others' certificates suffice, and it cannot make any up.",
-                    "它隐瞒已准备的请求。有其他副本的证书就够了，而它无法捏造证书。",
+                    "A Byzantine replica hides what it prepared. The others' certificates suffice, and it cannot forge any.",
+                    "拜占庭节点隐瞒已准备的请求。有其他副本的证书就够了，而它无法伪造证书。",
                 ),
             ),
             scenario("requests=2", "turn.2.lie;14:crash.0", 102),
@@ -270,10 +273,10 @@ fn byzantine() -> Vec<BuiltInScenario> {
         one(
             (
                 "liar-with-macs",
-                phrase!("A liar where nothing can be proved", "无法证明时的说谎者"),
+                phrase!("A forged VIEW-CHANGE with MACs", "使用 MAC 时伪造视图切换"),
                 phrase!(
-                    "With MACs it claims that null prepared last. Nobody else saw that proposed: A2 rejects it.",
-                    "使用 MAC 时，它谎称最后已准备的是空请求。别人都没见过这个提议：条件 A2 将其拒绝。",
+                    "With MACs, a Byzantine replica claims that null was prepared last. No other replica pre-prepared it, so condition A2 rejects it.",
+                    "使用 MAC 时，拜占庭节点声称最后已准备的是空请求。其他副本都没见过这个提议：条件 A2 将其拒绝。",
                 ),
             ),
             "requests=2&jitter=0&auth=macs",
@@ -285,7 +288,10 @@ fn byzantine() -> Vec<BuiltInScenario> {
             (
                 "corrupt-checkpoints",
                 phrase!("Corrupt checkpoints", "损坏的检查点"),
-                phrase!("2f+1 matching digests outvote it.", "2f+1 个一致的摘要足以否决它。",),
+                phrase!(
+                    "2f+1 matching digests outvote the corrupt one.",
+                    "2f+1 个一致的摘要足以否决损坏的那个。",
+                ),
             ),
             "requests=8",
             "turn.2.checkpoint",
@@ -295,7 +301,10 @@ fn byzantine() -> Vec<BuiltInScenario> {
             (
                 "wrong-replies",
                 phrase!("Wrong replies", "错误的应答"),
-                phrase!("The client waits for f+1 that match.", "客户端等待 f+1 个一致的应答。",),
+                phrase!(
+                    "The client waits for f+1 matching replies.",
+                    "客户端等待 f+1 个一致的应答。",
+                ),
             ),
             "",
             "turn.0.reply",
@@ -306,7 +315,7 @@ fn byzantine() -> Vec<BuiltInScenario> {
                 "replayed",
                 phrase!("Replayed messages", "旧消息重放"),
                 phrase!(
-                    "Views, sequence numbers and timestamps make old messages worthless.",
+                    "Views, sequence numbers and timestamps make replayed messages harmless.",
                     "视图、序号与时间戳使旧消息毫无用处。",
                 ),
             ),
@@ -319,8 +328,8 @@ fn byzantine() -> Vec<BuiltInScenario> {
                 "colluders",
                 phrase!("Two of seven collude", "七个中的两个合谋者"),
                 phrase!(
-                    "A primary and a backup in league vote with both halves. They are one traitor short.",
-                    "主节点与一个备份节点合谋，对两半都投票；还差一个叛徒才能得逞。",
+                    "A Byzantine primary and backup collude and equivocate, but are one replica short of two quorums.",
+                    "拜占庭主节点与一个备份节点合谋，对两半都投票；但还差一个副本才能凑出两个法定人数。",
                 ),
             ),
             "n=9&clients=2",
@@ -330,7 +339,7 @@ fn byzantine() -> Vec<BuiltInScenario> {
         one(
             (
                 "two-faced-client",
-                phrase!("A two-faced client", "两面派客户端"),
+                phrase!("An equivocating client", "发送矛盾请求的客户端"),
                 phrase!(
                     "It signs two requests with one timestamp. However many clients are faulty, they cannot make correct \
                      replicas disagree.",
@@ -372,7 +381,7 @@ fn limits() -> Vec<BuiltInScenario> {
         one(
             (
                 "three-replicas",
-                phrase!("Three replicas, one traitor", "三个副本，一个叛徒"),
+                phrase!("Three replicas, one Byzantine", "三个副本，一个拜占庭节点"),
                 phrase!(
                     "The same attack as with four replicas: now the two correct ones commit different requests.",
                     "与四个副本时相同的攻击：这一次，两个正确的副本提交了不同的请求。",
@@ -388,8 +397,8 @@ fn limits() -> Vec<BuiltInScenario> {
                 "three-replicas-stuck",
                 phrase!("Three replicas and the larger quorum", "三个副本与更大的法定人数"),
                 phrase!(
-                    "Safe again, but stuck: one silent replica blocks it for ever.",
-                    "又安全了，却卡住了：一个沉默的副本就能让它永远停滞。",
+                    "Safe again, but not live: one silent replica blocks progress forever.",
+                    "恢复了安全性，却失去活性：一个沉默的副本就能让系统永远停滞。",
                 ),
             ),
             "n=5&clients=2&f=1",
@@ -400,8 +409,8 @@ fn limits() -> Vec<BuiltInScenario> {
         one(
             (
                 "six-replicas",
-                phrase!("Six replicas, two colluding traitors", "六个副本，两个合谋者"),
-                phrase!("3f replicas are too few for f = 2, too.", "f = 2 时 3f 个副本同样太少。",),
+                phrase!("Six replicas, two of them collude", "六个副本，两个合谋者"),
+                phrase!("3f replicas are also too few for f = 2.", "f = 2 时 3f 个副本同样太少。",),
             ),
             "n=8&clients=2&f=2&quorum=live",
             "turn.0-1.collude",
@@ -415,8 +424,8 @@ fn limits() -> Vec<BuiltInScenario> {
                     "left-out",
                     phrase!("The price of fast reads", "快速读取的代价"),
                     phrase!(
-                        "Writes then need replies from three of four. A traitor ignores one replica and the client, which waits for ever.",
-                        "这时写入需要四个副本中三个的应答：叛徒只要无视一个副本和客户端，客户端就会永远等待。",
+                        "Writes then need replies from three of four replicas. A Byzantine one ignores one replica and the client, which waits forever.",
+                        "这时写入需要四个副本中三个的应答：拜占庭节点只要无视一个副本和客户端，客户端就会永远等待。",
                     ),
                 ),
                 "reads=on",
@@ -428,10 +437,10 @@ fn limits() -> Vec<BuiltInScenario> {
         one(
             (
                 "too-many-traitors",
-                phrase!("Two traitors among four", "四个中的两个叛徒"),
+                phrase!("Two Byzantine replicas of four", "四个中有两个拜占庭节点"),
                 phrase!(
-                    "One more than is tolerated: the guarantee is off before anything breaks.",
-                    "比所能容忍的多一个：在出错之前，保证已经失效。",
+                    "One fault more than f: safety is no longer guaranteed, even before a property is violated.",
+                    "故障数比 f 多一个：即使还没有违反任何性质，安全性也已没有保证。",
                 ),
             ),
             "n=6&clients=2",
@@ -457,7 +466,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
                 "commit-on-prepared",
                 phrase!("Without the commit phase", "没有提交阶段"),
                 phrase!(
-                    "One replica executes what only it knows to be prepared. The next view does not know.",
+                    "One replica executes a request that only it has prepared. The next view does not include it.",
                     "一个副本执行了只有它知道已准备的请求；下一个视图并不知情。",
                 ),
             ),
@@ -470,10 +479,10 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         one(
             (
                 "quorum-off-by-one",
-                phrase!("A quorum one too small", "少一个的法定人数"),
+                phrase!("Quorum off by one", "少一个的法定人数"),
                 phrase!(
-                    "The primary's proposal counts as one more vote, so two quorums may share only the traitor.",
-                    "主节点的提议也多算一票：两个法定人数可能只共有那个叛徒。",
+                    "The pre-prepare counts as an extra vote, so two quorums may intersect only in the Byzantine replica.",
+                    "预准备消息多算了一票：两个法定人数的交集可能只有那个拜占庭节点。",
                 ),
             ),
             "n=6&clients=2",
@@ -484,9 +493,9 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         one(
             (
                 "not-highest-view",
-                phrase!("The oldest certificate is taken", "采用了最旧的证书"),
+                phrase!("The oldest certificate wins", "采用了最旧的证书"),
                 phrase!(
-                    "Two certificates for one place: the later view decided, and the earlier is taken.",
+                    "One sequence number has two certificates. The later one was committed, but the new view adopts the earlier.",
                     "同一序号有两份证书：较晚的视图已做出决定，却采用了较早的。",
                 ),
             ),
@@ -499,9 +508,9 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         one(
             (
                 "drop-prepared",
-                phrase!("Certificates dropped on the way", "证书在途中丢弃"),
+                phrase!("Prepared certificates dropped", "丢弃已准备证书"),
                 phrase!(
-                    "The next view prepares nothing, and the one after has forgotten what committed.",
+                    "The next view prepares nothing, so the view after it loses a committed request.",
                     "下一个视图没有已准备的请求，再下一个视图便忘了已提交的请求。",
                 ),
             ),
@@ -514,10 +523,10 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         one(
             (
                 "no-recompute",
-                phrase!("A new view taken on trust", "轻信新视图"),
+                phrase!("An unverified NEW-VIEW", "未经验证的新视图"),
                 phrase!(
-                    "The new primary is a traitor: it replaces what committed with null, and nobody checks.",
-                    "新主节点是叛徒，把已提交的请求换成空请求，却没有副本核对。",
+                    "The new primary is Byzantine and replaces a committed request with null. No backup checks this.",
+                    "新主节点是拜占庭节点，把已提交的请求换成空请求，却没有备份节点核对。",
                 ),
             ),
             "requests=2&jitter=0",
@@ -531,7 +540,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
                 "no-water-marks",
                 phrase!("Without water marks", "没有水位"),
                 phrase!(
-                    "A primary hands out number 1000, and the backups accept it.",
+                    "A primary assigns sequence number 1000, and the backups accept it.",
                     "主节点给出序号 1000，备份节点照单全收。",
                 ),
             ),
@@ -543,10 +552,10 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         one(
             (
                 "no-join",
-                phrase!("Nobody joins", "无人跟随"),
+                phrase!("A stalled view change", "停滞的视图切换"),
                 phrase!(
-                    "A replica that never got the request sees no reason to leave the view, but the others need it to.",
-                    "没有收到请求的副本没有理由离开视图，而切换视图又少不了它。",
+                    "A replica that never received the request does not join the view change, which needs it for a quorum.",
+                    "没有收到请求的副本不加入视图切换，而少了它就达不到法定人数。",
                 ),
             ),
             "",
@@ -557,10 +566,10 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         one(
             (
                 "timer-reset",
-                phrase!("A timer that anything resets", "什么都能重置的定时器"),
+                phrase!("Any request resets the timer", "任何请求都重置定时器"),
                 phrase!(
-                    "As long as one client is served, nobody notices that the other is not.",
-                    "只要一个客户端得到服务，就没有谁注意到另一个被冷落。",
+                    "As long as one client is served, no backup notices that the other is starved.",
+                    "只要一个客户端得到服务，就没有备份节点发现另一个处于饥饿状态。",
                 ),
             ),
             "n=6&clients=2&timeout=400",
@@ -572,8 +581,8 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         one(
             (
                 "first-reply",
-                phrase!("The first reply is believed", "相信第一个应答"),
-                phrase!("It came from a traitor.", "它来自叛徒。",),
+                phrase!("The first reply is accepted", "接受第一个应答"),
+                phrase!("That reply came from a Byzantine replica.", "这个应答来自拜占庭节点。",),
             ),
             "",
             "turn.0.reply",
@@ -583,9 +592,9 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         one(
             (
                 "no-null",
-                phrase!("A gap left open", "未填补的空缺"),
+                phrase!("An unfilled gap", "未填补的空缺"),
                 phrase!(
-                    "What comes after the gap can never be executed.",
+                    "Requests after the gap can never be executed.",
                     "空缺之后的请求永远无法执行。",
                 ),
             ),
@@ -597,10 +606,10 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         one(
             (
                 "unchecked-digest",
-                phrase!("A digest nobody checks", "无人检查的摘要"),
+                phrase!("An unchecked digest", "未经检查的摘要"),
                 phrase!(
-                    "One backup gets a different request with the same proposal, and the states diverge.",
-                    "一个备份节点收到同样的提议，附带的却是另一个请求：状态从此分叉。",
+                    "One backup receives a different request with the same pre-prepare, and the states diverge.",
+                    "一个备份节点收到同样的预准备消息，附带的却是另一个请求：状态从此分叉。",
                 ),
             ),
             "n=6&clients=2",
@@ -613,8 +622,8 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
                 "believe-claims",
                 phrase!("Claims without proof", "没有证明的声称"),
                 phrase!(
-                    "With MACs and without condition A2, one liar undoes what committed.",
-                    "使用 MAC 又没有条件 A2 时，一个说谎者就能推翻已提交的请求。",
+                    "With MACs and without condition A2, one Byzantine replica undoes a committed request.",
+                    "使用 MAC 又没有条件 A2 时，一个拜占庭节点就能推翻已提交的请求。",
                 ),
             ),
             "requests=2&jitter=0&auth=macs",
@@ -626,7 +635,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         one(
             (
                 "no-forward-timer",
-                phrase!("Forwarded and forgotten", "转发之后就忘记"),
+                phrase!("Forwarding without a timer", "转发时不启动定时器"),
                 phrase!(
                     "A backup that starts no timer never finds out that the primary ignores a client.",
                     "不启动定时器的备份节点，永远不会发现主节点无视了某个客户端。",
@@ -644,7 +653,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
                 "cheap-reads",
                 phrase!("A read that misses a write", "读不到已完成的写入"),
                 phrase!(
-                    "p4 knows that a := 7 is done. Then p5 reads a, and is told 0.",
+                    "p4 knows that a := 7 has completed. Then p5 reads a and gets 0: a stale read.",
                     "p4 已知 a := 7 完成。随后 p5 读取 a，得到的却是 0。",
                 ),
             ),
@@ -657,9 +666,9 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         one(
             (
                 "stay-in-view",
-                phrase!("One foot in the old view", "一只脚留在旧视图"),
+                phrase!("Still active in the old view", "仍参与旧视图"),
                 phrase!(
-                    "Replicas that asked for a new view keep committing in the old one.",
+                    "Replicas that have sent VIEW-CHANGE keep committing in the old view.",
                     "已经要求切换视图的副本，仍在旧视图中提交。",
                 ),
             ),

@@ -219,7 +219,7 @@ fn describe_vote(vote: &Vote, language: Language) -> String {
     let Vote { view, sequence, digest, .. } = vote;
     say!(
         language,
-        "view {view}, number {sequence}: {digest}",
+        "view {view}, seq {sequence}: {digest}",
         "视图 {view}，序号 {sequence}：{digest}"
     )
 }
@@ -353,15 +353,15 @@ impl ProtocolText for Pbft {
     fn timer_title(&self, timer: Timer) -> Phrase {
         match timer {
             Timer::Request => phrase!("suspect the primary", "怀疑主节点"),
-            Timer::ViewChange => phrase!("give up this view change", "放弃这次视图切换"),
+            Timer::ViewChange => phrase!("view-change timeout", "视图切换超时"),
             Timer::ProcessStatus => phrase!("report progress", "报告进度"),
-            Timer::Retry => phrase!("ask all replicas", "询问所有副本"),
-            Timer::DelayedProposal => phrase!("propose, at last", "拖到现在才提议"),
+            Timer::Retry => phrase!("retransmit to all", "向所有副本重发"),
+            Timer::DelayedProposal => phrase!("delayed pre-prepare", "延迟的预准备"),
         }
     }
 
     fn describe_input(&self, p: ProcessId, Input(operation): &Input, language: Language) -> String {
-        say!(language, "{p} is asked for {operation}", "要求 {p} 执行 {operation}")
+        say!(language, "{p} is asked to request {operation}", "要求 {p} 执行 {operation}")
     }
 
     fn describe_output(&self, _: ProcessId, output: &Output, language: Language) -> Option<String> {
@@ -378,10 +378,14 @@ impl ProtocolText for Pbft {
                 say!(language, "executes {sequence} tentatively", "试探执行序号 {sequence}")
             }
             Output::RolledBack(sequence) => {
-                say!(language, "undoes {sequence}", "撤销序号 {sequence} 的试探执行")
+                say!(language, "rolls back {sequence}", "回滚序号 {sequence} 的试探执行")
             }
             Output::StartedViewChange(view) => {
-                say!(language, "asks for view {view}", "要求切换到视图 {view}")
+                say!(
+                    language,
+                    "starts a view change to view {view}",
+                    "发起到视图 {view} 的视图切换"
+                )
             }
             Output::EnteredView(view) => say!(language, "enters view {view}", "进入视图 {view}"),
             Output::CheckpointStable(sequence) => {
@@ -442,12 +446,12 @@ impl ProtocolText for Pbft {
             "hand" => phrase!("forged by hand", "由你手动篡改"),
             "silent" => phrase!("silent", "沉默"),
             "equivocate" => {
-                phrase!("equivocates", "对不同的副本说不同的话")
+                phrase!("equivocates", "发送相互矛盾的消息")
             }
-            "starve" => phrase!("starves the first client", "冷落第一个客户端"),
+            "starve" => phrase!("starves the first client", "让第一个客户端饥饿"),
             "slow" => phrase!("stays just below the timeout", "刚好不超时"),
             "digest" => phrase!("wrong digests", "错误的摘要"),
-            "lie" => phrase!("lies in view changes", "在视图切换中说谎"),
+            "lie" => phrase!("forges view changes", "伪造视图切换消息"),
             "checkpoint" => phrase!("corrupt checkpoints", "损坏的检查点"),
             "reply" => phrase!("wrong replies", "错误的应答"),
             "replay" => phrase!("replays old messages", "重放旧消息"),
@@ -469,19 +473,19 @@ impl ProtocolText for Pbft {
             "value" => phrase!("value", "值"),
             "result" => phrase!("result", "结果"),
             "stable" => phrase!("stable checkpoint", "稳定检查点"),
-            "omit" => phrase!("hide what prepared at", "隐瞒已准备的序号"),
-            "body" => phrase!("request sent along, of client", "随附客户端的请求"),
+            "omit" => phrase!("hide prepared request at", "隐瞒已准备的序号"),
+            "body" => phrase!("attached request of client", "随附客户端的请求"),
             "claim" => phrase!("claim that null prepared at", "谎称空请求已准备的序号"),
             "null" => phrase!("null request at", "改为空请求的序号"),
-            "changes" => phrase!("view-changes shown", "出示的视图切换消息"),
+            "changes" => phrase!("view-changes included", "附带的视图切换消息"),
             "operation" => phrase!("operation", "操作"),
             "read" => phrase!("read-only", "只读"),
             "phase" => phrase!("phase", "阶段"),
             "tentative" => phrase!("tentative", "试探"),
             "vouch" => phrase!("claim that null was proposed at", "谎称提议过空请求的序号"),
-            "checkpoint" => phrase!("made-up checkpoint at", "捏造检查点的序号"),
-            "invent" => phrase!("made-up request at", "捏造请求的序号"),
-            "leave-out" => phrase!("leave out the view-change of", "略去其视图切换消息的副本"),
+            "checkpoint" => phrase!("forged checkpoint at", "伪造检查点的序号"),
+            "invent" => phrase!("forged request at", "伪造请求的序号"),
+            "leave-out" => phrase!("omit the view-change of", "略去其视图切换消息的副本"),
             "b" => phrase!("value of b", "b 的值"),
             "c" => phrase!("value of c", "c 的值"),
             _ => return None,
@@ -494,9 +498,9 @@ impl ProtocolText for Pbft {
         match name {
             "digest" => &[
                 phrase!("null request", "空请求"),
-                phrase!("made up 1", "捏造 1"),
-                phrase!("made up 2", "捏造 2"),
-                phrase!("made up 3", "捏造 3"),
+                phrase!("forged 1", "伪造 1"),
+                phrase!("forged 2", "伪造 2"),
+                phrase!("forged 3", "伪造 3"),
             ],
             "key" => &NAMES,
             "operation" => &[phrase!("put", "写入"), phrase!("add", "加"), phrase!("read", "读取")],
@@ -512,7 +516,7 @@ impl ProtocolText for Pbft {
                 return say!(language, "it is in view {view}", "它处于视图 {view}");
             }
             Reason::ChangingView(view) => {
-                return say!(language, "it waits for view {view}", "它在等待视图 {view}");
+                return say!(language, "it is changing to view {view}", "它正在切换到视图 {view}");
             }
             Reason::OutsideWaterMarks(low, high) => {
                 return say!(
@@ -522,28 +526,34 @@ impl ProtocolText for Pbft {
                 );
             }
             Reason::WrongRole => {
-                phrase!("its sender has no right to say this", "发送者无权这样说")
+                phrase!(
+                    "the sender's role does not allow this message",
+                    "发送者的角色无权发送此消息"
+                )
             }
             Reason::ConflictingProposal => phrase!(
-                "something else was proposed for this view and sequence number",
-                "在这个视图中，这个序号已有别的提议",
+                "it has a different pre-prepare for this view and sequence number",
+                "它在这个视图和序号上已有别的预准备消息",
             ),
             Reason::WrongDigest => phrase!("the digest does not match", "摘要不符"),
             Reason::AlreadyCounted => phrase!("it has already been counted", "它已经计入"),
-            Reason::AlreadyKnown => phrase!("it says nothing new", "它早已知道"),
-            Reason::StaleRequest => phrase!("the request is an old one", "这是旧请求"),
-            Reason::Invalid => phrase!("it does not prove what it says", "它没有证明自己所说的"),
+            Reason::AlreadyKnown => phrase!("it contains nothing new", "它早已知道"),
+            Reason::StaleRequest => phrase!("the request is stale", "请求已过期"),
+            Reason::Invalid => phrase!("its proof is invalid", "它的证明无效"),
             Reason::Undecided => {
-                phrase!("not enough is known yet to begin the view", "已知信息还不足以开始新视图",)
+                phrase!(
+                    "there is not yet enough information to start the view",
+                    "已知信息还不足以开始新视图",
+                )
             }
             Reason::InvalidMac => phrase!("its MAC is invalid", "它的 MAC 无效"),
             Reason::WrongRecipient => {
                 phrase!("it is not meant for this process", "这条消息与它无关")
             }
             Reason::NotAvailable => {
-                phrase!("it does not have what was asked for", "它没有对方要的内容")
+                phrase!("it does not have the requested data", "它没有对方要的内容")
             }
-            Reason::UnexpectedReply => phrase!("it already has its answer", "它已经得到应答"),
+            Reason::UnexpectedReply => phrase!("it already has its result", "它已经得到结果"),
         };
         fixed.say(language).to_owned()
     }
@@ -579,7 +589,7 @@ fn describe_event(event: &ReplicationEvent, language: Language) -> Option<String
         } => {
             say!(
                 language,
-                "{sequence}: {request} again, not executed twice",
+                "{sequence}: duplicate {request}, not executed again",
                 "序号 {sequence}：{request} 重复，不再执行",
             )
         }
@@ -589,7 +599,9 @@ fn describe_event(event: &ReplicationEvent, language: Language) -> Option<String
         ReplicationEvent::Accepted { request, operation, result, .. } => {
             describe_accepted(*request, *operation, *result, language)
         }
-        ReplicationEvent::LostStorage => say!(language, "has forgotten everything", "忘记了一切"),
+        ReplicationEvent::LostStorage => {
+            say!(language, "has lost its stable storage", "丢失了稳定存储")
+        }
     })
 }
 

@@ -56,12 +56,12 @@ fn lag_reasons(
     });
     let causes = [
         (down, phrase!("{} down", "{} 已崩溃")),
-        (unaware, phrase!("{} not aware of it until a message arrives", "{} 要收到消息才会知道")),
+        (unaware, phrase!("{} unaware of it until a message arrives", "{} 要收到消息才会知道")),
         (
             discarded.without(down).without(unaware),
             phrase!(
-                "only a copy of the state helps {}, as the others have discarded the requests",
-                "其他副本已丢弃这些请求，{} 只能获取状态的副本"
+                "a state transfer is needed for {}, as the others have discarded the requests",
+                "其他副本已丢弃这些请求，{} 只能靠状态传输追上"
             ),
         ),
     ];
@@ -108,7 +108,7 @@ impl Monitor<PbftProcess> for Totality {
             }
             VerdictStatus::Holds => say!(
                 language,
-                "Every correct replica that has not crashed for good has executed everything up to sequence number {most}.",
+                "Every correct replica that has not crashed permanently has executed all requests up to sequence number {most}.",
                 "未永久停止的正确副本都已执行到序号 {most}。"
             ),
             VerdictStatus::Impossible => {
@@ -123,8 +123,8 @@ impl Monitor<PbftProcess> for Totality {
                 let replicas = rules.replicas;
                 say!(
                     language,
-                    "Sequence number {most} was executed, and never will be by {stuck}: {gone} crashed for good, and {quorum} of {replicas} replicas are needed.",
-                    "序号 {most} 已执行，但 {stuck} 永远执行不到：{gone} 已永久停止，而需要 {replicas} 个副本中的 {quorum} 个。"
+                    "Sequence number {most} was executed, but {stuck} can never execute it: {gone} crashed permanently, and a quorum is {quorum} of {replicas} replicas.",
+                    "序号 {most} 已执行，但 {stuck} 永远执行不到：{gone} 已永久停止，而法定人数是 {replicas} 个副本中的 {quorum} 个。"
                 )
             }
             _ => match lag_reasons(all, late, language) {

@@ -163,7 +163,7 @@ fn log_cell(
     let proposed = entry.pre_prepare.map(|vote| vote.digest);
     let digest = entry.committed.or(proposed).or(entry.prepared.as_ref().map(|one| one.digest));
     let lacks = digest.is_some_and(|digest| !state.knows(digest) && sequence > state.last_executed);
-    let note = lacks.then(|| say!(language, "the request itself is missing", "缺少请求内容"));
+    let note = lacks.then(|| say!(language, "the request body is missing", "缺少请求内容"));
     LogEntryView {
         what: digest.map(|digest| names.name(digest, language)),
         mark: digest.and_then(mark).map(|value| value.0),
@@ -207,7 +207,7 @@ fn committed_before(replica: &Replica, entry: &LogEntry, language: Language) -> 
     (!here || !suffice).then(|| {
         say!(
             language,
-            "committed in an earlier view; the votes of view {view} are counted anew",
+            "committed in an earlier view; votes are counted again in view {view}",
             "已在更早的视图中提交；视图 {view} 的票重新计数",
         )
     })
@@ -253,14 +253,14 @@ pub fn explain_view_change(
     };
     let mut parts = vec![
         SummarySectionView {
-            title: say!(language, "Who asks for it", "谁要求切换"),
+            title: say!(language, "View of each replica", "各副本的视图"),
             lines: describe_replica_views(configuration, &all, view, language),
         },
         SummarySectionView {
             title: say!(
                 language,
-                "What the new primary, {primary}, was shown",
-                "新主节点 {primary} 收到的证明"
+                "VIEW-CHANGEs at the new primary, {primary}",
+                "新主节点 {primary} 收到的视图切换消息"
             ),
             lines: describe_view_changes(&rules, &held, begun.is_some(), &names, language),
         },
@@ -269,13 +269,13 @@ pub fn explain_view_change(
         parts.push(SummarySectionView {
             title: say!(
                 language,
-                "Why each sequence number has its request",
+                "Request chosen for each sequence number",
                 "每个序号为什么是这个请求"
             ),
             lines: explain_new_view(&rules, new_view, &names, language),
         });
     }
-    let title = say!(language, "How view {view} came about", "怎样进入视图 {view}");
+    let title = say!(language, "View change to view {view}", "切换到视图 {view} 的过程");
     Some(SummaryView { title, parts })
 }
 
@@ -304,12 +304,12 @@ fn describe_replica_views(
             _ if is_down(configuration, *p) => say!(language, "is down", "已崩溃"),
             (true, true) => say!(language, "has entered view {own}", "已进入视图 {own}"),
             (true, false) => {
-                say!(language, "still takes part in view {own}", "仍处于视图 {own}")
+                say!(language, "is still in view {own}", "仍处于视图 {own}")
             }
             (false, _) => say!(
                 language,
-                "has given up {last} and asks for view {own}",
-                "已放弃 {last}，要求视图 {own}",
+                "suspects {last} and is changing to view {own}",
+                "怀疑 {last}，正在切换到视图 {own}",
             ),
         };
         SummaryLineView { who: Some(p.0), text, mark: None }
@@ -345,13 +345,13 @@ fn describe_view_changes(
         let text = match have < need {
             true => say!(
                 language,
-                "{have} of {need} VIEW-CHANGEs: the view cannot begin yet",
+                "{have} of {need} VIEW-CHANGEs: the view cannot start yet",
                 "需要 {need} 条视图切换消息，已有 {have} 条：新视图还不能开始",
             ),
             false => match compute_view_start(rules, held) {
                 Some(_) => say!(
                     language,
-                    "{have} of {need} VIEW-CHANGEs: enough to begin the view",
+                    "{have} of {need} VIEW-CHANGEs: enough to start the view",
                     "需要 {need} 条视图切换消息，已有 {have} 条：足以开始新视图",
                 ),
                 None => say!(
@@ -391,8 +391,8 @@ fn describe_claim(
         }
         None => say!(
             language,
-            "{sequence}: claims that {what} prepared in view {view}; nothing proves it",
-            "{sequence}：{there} {view} 中已准备，只是它的声称；没有证明",
+            "{sequence}: claims that {what} prepared in view {view}, without a certificate",
+            "{sequence}：{there} {view} 中已准备，只是它的声称，没有证书",
         ),
     };
     SummaryLineView { who: None, text, mark: mark(*digest).map(|value| value.0) }
@@ -417,8 +417,8 @@ fn explain_new_view(
     let who = list(language, from.map(|change| change.by()).collect::<ProcessSet>().iter());
     let start = say!(
         language,
-        "It starts after checkpoint {stable}, the latest one that is vouched for ({who}).",
-        "从检查点 {stable} 之后开始：这是有人担保的最新检查点（{who}）。",
+        "The view starts after checkpoint {stable}, the latest one vouched for ({who}).",
+        "新视图从检查点 {stable} 之后开始：这是有副本担保的最新检查点（{who}）。",
     );
     let mut lines = vec![SummaryLineView { who: None, text: start, mark: None }];
     let planned: BTreeSet<SequenceNumber> =
@@ -433,7 +433,7 @@ fn explain_new_view(
             true => describe_justification(&justify(rules, changes, sequence, digest), language),
             false => say!(
                 language,
-                "this does not follow from the VIEW-CHANGEs shown",
+                "this does not follow from the included VIEW-CHANGEs",
                 "从出示的视图切换消息推不出这一点",
             ),
         };
@@ -443,8 +443,8 @@ fn explain_new_view(
     if planned.is_empty() {
         let text = say!(
             language,
-            "Nothing is known to have prepared after it, so the order starts afresh.",
-            "此后没有已知的已准备请求，所以顺序重新开始。",
+            "No request is known to have prepared after it, so none is carried over.",
+            "此后没有已知的已准备请求，所以没有请求需要沿用。",
         );
         lines.push(SummaryLineView { who: None, text, mark: None });
     }
@@ -457,7 +457,7 @@ fn describe_justification(justification: &Justification, language: Language) -> 
             let by = list(language, by.iter());
             say!(
                 language,
-                "whose certificate of view {view} is shown by {by}",
+                "with a certificate for view {view} from {by}",
                 "{by} 出示了它在视图 {view} 中的证书",
             )
         }
@@ -465,13 +465,13 @@ fn describe_justification(justification: &Justification, language: Language) -> 
             let by = list(language, by.iter());
             say!(
                 language,
-                "whose certificate of view {view}, shown by {by}, is later than that of another request of view {older}",
+                "whose certificate for view {view}, from {by}, supersedes another request's for view {older}",
                 "{by} 出示的视图 {view} 的证书，晚于另一请求在视图 {older} 的证书",
             )
         }
         Justification::Gap => say!(
             language,
-            "since nobody shows a certificate here and the sequence must not have a gap",
+            "since no VIEW-CHANGE has a certificate for it and gaps are not allowed",
             "因为这里没有副本出示证书，而序列不能有空缺",
         ),
         Justification::Vouched { view, consistent, vouchers } => {
@@ -479,13 +479,17 @@ fn describe_justification(justification: &Justification, language: Language) -> 
             let vouchers = list(language, vouchers.iter());
             say!(
                 language,
-                "of view {view}: A1, not contradicted by {consistent}; A2, vouched for by {vouchers}",
+                "from view {view}: A1, not contradicted by {consistent}; A2, vouched for by {vouchers}",
                 "来自视图 {view}：A1，{consistent} 与之不矛盾；A2，{vouchers} 为它担保",
             )
         }
         Justification::Unclaimed { by } => {
             let by = list(language, by.iter());
-            say!(language, "by B: {by} claim nothing here", "按条件 B：{by} 在此处没有声称")
+            say!(
+                language,
+                "by condition B: {by} report nothing prepared here",
+                "按条件 B：{by} 在此序号没有已准备的请求"
+            )
         }
     }
 }

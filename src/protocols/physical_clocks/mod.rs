@@ -43,7 +43,7 @@ pub struct PhysicalClocks;
 
 const BUGS: [EnumOption<Bug>; 3] = [
     (Bug::None, "none", labels::NO_BUG),
-    (Bug::Silent, "silent", phrase!("nobody tells the time", "谁也不告诉别人时间")),
+    (Bug::Silent, "silent", phrase!("clocks are never synchronized", "时钟从不同步")),
     (Bug::SetBack, "set-back", phrase!("clocks are also set back", "时钟也会往回拨")),
 ];
 
@@ -51,9 +51,9 @@ const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
 const DRIFT: Parameter = Parameter::number(
     "drift",
-    phrase!("drift (millionths)", "漂移（百万分之一）"),
+    phrase!("drift (ppm)", "漂移（百万分之一）"),
     phrase!(
-        "How much the clock of p0 is too fast, and all others too slow. A quartz drifts by one millionth.",
+        "How fast p0's clock runs, and how slow all others run. A quartz clock drifts by one part per million.",
         "p0 的时钟走快多少，其余的走慢多少。石英钟约为百万分之一。"
     ),
     (0, 100_000),
@@ -63,11 +63,8 @@ const DRIFT: Parameter = Parameter::number(
 
 const PERIOD: Parameter = Parameter::number(
     "period",
-    phrase!("told every (ms)", "多久告知一次（毫秒）"),
-    phrase!(
-        "The longest time between two messages to a neighbour.",
-        "相邻两次告诉邻居时间，最多相隔多久。"
-    ),
+    phrase!("sync period (ms)", "同步周期（毫秒）"),
+    phrase!("The maximum time between two messages to a neighbour.", "向邻居发送时间的最长间隔。"),
     (1, 10_000),
     200,
 )
@@ -75,9 +72,9 @@ const PERIOD: Parameter = Parameter::number(
 
 const INITIAL_SKEW: Parameter = Parameter::number(
     "apart",
-    phrase!("apart at first (ms)", "起初相差（毫秒）"),
+    phrase!("initial skew (ms)", "初始偏差（毫秒）"),
     phrase!(
-        "How much the clock of p0 is ahead of the others when the run begins.",
+        "How far p0's clock is ahead of the others at the start.",
         "运行开始时，p0 的时钟比其余的快多少。"
     ),
     (0, 10_000),
@@ -87,9 +84,9 @@ const INITIAL_SKEW: Parameter = Parameter::number(
 
 const RELAYS: Parameter = Parameter::flag(
     "relay",
-    phrase!("passed on at once", "立即转告"),
+    phrase!("relay at once", "立即转发"),
     phrase!(
-        "Who sets its clock forward tells its neighbours at once, and not only when it is time.",
+        "A process that advances its clock tells its neighbours at once, not in the next period.",
         "拨快时钟后立即告诉邻居，而不是等到下一次。"
     ),
 );
@@ -98,8 +95,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "physical-clocks",
     title: phrase!("Physical clocks", "物理时钟"),
     summary: phrase!(
-        "Every clock is a little wrong. How far can they be apart if they tell each other the time?",
-        "每个时钟都有点不准。如果互相告诉时间，它们最多相差多少？",
+        "Every clock drifts. How large can the skew get if processes synchronize their clocks?",
+        "每个时钟都会漂移。如果进程互相同步时钟，偏差最大能有多少？",
     ),
     paper: "Lamport, Time, Clocks, and the Ordering of Events in a \
         Distributed System, CACM 21(7), 1978",
@@ -185,7 +182,7 @@ impl ProtocolText for PhysicalClocks {
     }
 
     fn timer_title(&self, _: SyncTimer) -> Phrase {
-        phrase!("tells the time", "告诉邻居时间")
+        phrase!("clock sync", "时钟同步")
     }
 
     fn describe_input(&self, _: ProcessId, ask: &Input, _: Language) -> String {

@@ -175,7 +175,7 @@ impl Monitor<Node> for BoundedSkew {
     }
 
     fn title(&self) -> Phrase {
-        phrase!("clocks stay together", "时钟之差有界")
+        phrase!("bounded skew", "时钟偏差有界")
     }
 
     fn on_step_end(&mut self, all: &dyn GlobalState<Node>) {
@@ -221,8 +221,8 @@ impl Monitor<Node> for BoundedSkew {
             let apart = Time(apart);
             let why = say!(
                 language,
-                "At step {step} two clocks differed by {apart} ms. At most {bound} ms is promised.",
-                "第 {step} 步时，两个时钟相差 {apart} 毫秒，而保证的是不超过 {bound} 毫秒。",
+                "At step {step}, two clocks differed by {apart} ms. The bound is {bound} ms.",
+                "第 {step} 步时，两个时钟相差 {apart} 毫秒，而上界是 {bound} 毫秒。",
             );
             return PropertyVerdict { status, why, witness: vec![step] };
         }
@@ -231,7 +231,7 @@ impl Monitor<Node> for BoundedSkew {
         let why = if self.bound_applies {
             say!(
                 language,
-                "The clocks differ by {apart} ms, and since the promise holds by {worst} ms at most. The bound is {bound} ms.",
+                "The clock skew is {apart} ms, and has been at most {worst} ms since the bound took effect. The bound is {bound} ms.",
                 "各时钟现在最多相差 {apart} 毫秒，保证生效以来最多相差 {worst} 毫秒；上界为 {bound} 毫秒。",
             )
         } else if status == VerdictStatus::Impossible {
@@ -239,28 +239,28 @@ impl Monitor<Node> for BoundedSkew {
                 list(language, ProcessSet::first(all.processes()).without(all.surviving()).iter());
             say!(
                 language,
-                "The clocks differ by {apart} ms. The bound needs every process, and {gone} crashed for good.",
+                "The clock skew is {apart} ms. The bound needs every process, and {gone} crashed permanently.",
                 "各时钟现在最多相差 {apart} 毫秒。这个上界要求所有进程都在运行，而 {gone} 已永久停止。",
             )
         } else if self.assumptions_hold(all) && self.has_bug {
             let from = self.since + Time(self.parameters.convergence_time());
             say!(
                 language,
-                "The clocks differ by {apart} ms. The paper's bound of {bound} ms is checked from {from} ms on. With the injected bug it may be exceeded.",
-                "各时钟现在最多相差 {apart} 毫秒。从 {from} 毫秒起检查论文给出的上界 {bound} 毫秒。由于引入了缺陷，可能会超过这个上界。",
+                "The clock skew is {apart} ms. The paper's bound of {bound} ms is checked from {from} ms on. With the injected bug it may be exceeded.",
+                "各时钟现在最多相差 {apart} 毫秒。从 {from} 毫秒起检查论文给出的上界 {bound} 毫秒。由于注入了缺陷，可能会超过这个上界。",
             )
         } else if self.assumptions_hold(all) {
             let from = self.since + Time(self.parameters.convergence_time());
             say!(
                 language,
-                "The clocks differ by {apart} ms. At most {bound} ms is promised once everybody has heard of everybody: from {from} ms on.",
+                "The clock skew is {apart} ms. At most {bound} ms is promised once each clock's time has reached every process: from {from} ms on.",
                 "各时钟现在最多相差 {apart} 毫秒。等时间从每个进程传遍所有进程后（{from} 毫秒起），才保证不超过 {bound} 毫秒。",
             )
         } else {
             say!(
                 language,
-                "The clocks differ by {apart} ms. Nothing is promised while somebody is down, messages are lost or late, or a clock drifts too much.",
-                "各时钟现在最多相差 {apart} 毫秒。只要有进程停下、消息丢失或迟到、时钟走得太偏，就没有任何保证。",
+                "The clock skew is {apart} ms. No bound applies while a process is down, messages are lost or late, or a clock drifts too much.",
+                "各时钟现在最多相差 {apart} 毫秒。只要有进程崩溃、消息丢失或迟到、时钟漂移过大，就没有任何保证。",
             )
         };
         PropertyVerdict { status, why, witness: Vec::new() }
@@ -275,11 +275,11 @@ impl Monitor<Node> for BoundedSkew {
         let total = Time(self.parameters.approximate_bound());
         let promised = say!(
             language,
-            "d(2κτ + ξ) = {total} ms, and a little for the time that messages take. Here d = {d}, κ = {drift} ‰, τ = {period} ms and ξ = {xi} ms.",
-            "d(2κτ + ξ) = {total} 毫秒，再加上消息途中的一点时间。这里 d = {d}，κ = {drift}‰，τ = {period} 毫秒，ξ = {xi} 毫秒。",
+            "d(2κτ + ξ) = {total} ms, plus a small term for message delay. Here d = {d}, κ = {drift} ‰, τ = {period} ms and ξ = {xi} ms.",
+            "d(2κτ + ξ) = {total} 毫秒，再加上消息延迟带来的一小项。这里 d = {d}，κ = {drift}‰，τ = {period} 毫秒，ξ = {xi} 毫秒。",
         );
         Some(TimeSeriesView {
-            title: phrase!("The largest difference between two clocks", "任意两个时钟的最大差距")
+            title: phrase!("Maximum skew between two clocks", "任意两个时钟的最大偏差")
                 .say(language)
                 .to_owned(),
             points: self.curve.points.clone(),
@@ -314,7 +314,7 @@ pub struct ClockSetBack {
 
 impl Invariant<Node> for MonotonicClocks {
     const NAME: &'static str = "forward";
-    const TITLE: Phrase = phrase!("no clock is set back", "时钟从不回拨");
+    const TITLE: Phrase = phrase!("monotonic clocks", "时钟从不回拨");
     type Violation = ClockSetBack;
 
     fn check(
@@ -333,7 +333,7 @@ impl Invariant<Node> for MonotonicClocks {
         let by = Time(by);
         let why = say!(
             language,
-            "{who} set its clock back by {by} ms at step {step}. What it does next seems to happen before.",
+            "{who} set its clock back by {by} ms at step {step}. Its next events appear to happen earlier.",
             "{who} 在第 {step} 步把时钟回拨了 {by} 毫秒，接下来做的事看起来会像发生在更早的时候。",
         );
         (why, vec![step])

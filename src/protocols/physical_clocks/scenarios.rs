@@ -7,7 +7,7 @@ use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const TOGETHER: Phrase = phrase!("Who is right about now", "现在几点，谁说了算");
+const TOGETHER: Phrase = phrase!("Clock synchronization", "时钟同步");
 
 fn scenario(set: &[(&str, &str)], at: u32) -> Scenario {
     PhysicalClocks.scripted_scenario(set, "", at)
@@ -18,10 +18,10 @@ pub fn all() -> Vec<BuiltInScenario> {
     vec![
         one(
             "together",
-            phrase!("Nobody is right, and all agree", "谁都不准，却能一致"),
+            phrase!("Inaccurate, but synchronized", "都不准，却保持同步"),
             phrase!(
-                "p0 is 300 ms ahead. Its time travels along the row, and then they stay together.",
-                "p0 快 300 毫秒。它的时间沿着队伍传过去，此后大家不再分开。",
+                "p0 is 300 ms ahead. Its time propagates from neighbour to neighbour, and the clocks then stay synchronized.",
+                "p0 快 300 毫秒。它的时间逐个传下去，此后各时钟保持同步。",
             ),
             TOGETHER,
             scenario(&[], 300),
@@ -29,10 +29,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "rarely",
-            phrase!("The time is told rarely", "很久才告知一次"),
+            phrase!("Infrequent synchronization", "很久才同步一次"),
             phrase!(
-                "Between two messages the clocks drift apart: the difference is a saw.",
-                "两次告知之间时钟越走越偏，差距画出来像锯齿。",
+                "The clocks drift apart between messages, so the skew forms a sawtooth.",
+                "两次同步之间时钟不断漂移，偏差呈锯齿状。",
             ),
             TOGETHER,
             scenario(&[("n", "2"), ("period", "5000"), ("apart", "0"), ("jitter", "0")], 200),
@@ -40,9 +40,9 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "silent",
-            phrase!("Nobody tells the time", "谁也不说几点"),
+            phrase!("No synchronization", "从不同步"),
             phrase!(
-                "Clocks that were set once drift apart without end.",
+                "Clocks that are set only once drift apart without bound.",
                 "只对过一次的时钟会越差越远。",
             ),
             RULES,
@@ -53,8 +53,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "set-back",
             phrase!("A clock is set back", "时钟往回拨"),
             phrase!(
-                "Who is ahead follows who is late. Then something that happens later has the earlier time.",
-                "走在前面的跟着落后的往回拨，后发生的事反而得到更早的时间。",
+                "A fast clock is set back to match a slow one. A later event then gets an earlier timestamp.",
+                "快的时钟跟着慢的往回拨，后发生的事件反而得到更早的时间戳。",
             ),
             RULES,
             scenario(&[("bug", "set-back")], 300),

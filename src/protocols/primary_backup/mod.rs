@@ -48,17 +48,14 @@ const BUGS: [EnumOption<Bug>; 3] = [
     (
         Bug::LocalReads,
         "own-copy",
-        phrase!(
-            "a read takes the copy at hand and asks nobody",
-            "读操作直接取自己的副本，不询问别人"
-        ),
+        phrase!("reads use only the local replica", "读操作只读本地副本"),
     ),
     (
         Bug::LastArrivalWins,
         "last-arrival",
         phrase!(
-            "a read takes the copy at hand, and that can become older again",
-            "读操作直接取自己的副本，而副本可能退回旧版本"
+            "reads use the local replica, which can revert to an older version",
+            "读操作只读本地副本，而副本可能退回旧版本"
         ),
     ),
 ];
@@ -66,14 +63,14 @@ const BUGS: [EnumOption<Bug>; 3] = [
 const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
 const WAITING: [EnumOption<bool>; 2] = [
-    (false, "no", phrase!("for the primary alone", "只等主副本")),
+    (false, "no", phrase!("for the primary only", "只等主副本")),
     (true, "yes", phrase!("for every backup", "等每个备份")),
 ];
 
 const WAITS: Parameter = Parameter::choice(
     "waits",
     phrase!("a write waits", "写操作等待"),
-    phrase!("For whom a write waits before it returns.", "写操作返回之前要等谁。"),
+    phrase!("Which replicas a write waits for before it returns.", "写操作返回之前要等哪些副本。"),
     &option_names(WAITING),
 )
 .in_group(ParameterGroup::Basics);
@@ -82,28 +79,27 @@ const OPERATIONS: Parameter = Parameter::operations(3);
 
 pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "primary-backup",
-    title: phrase!("A store with a primary", "主从复制的存储"),
+    title: phrase!("Primary-backup", "主备复制"),
     summary: phrase!(
-        "One copy decides, the others follow, and none takes its place. What do readers see meanwhile?",
-        "一个副本做主，其余跟随，谁也不接替它。在此期间，读者看到什么？",
+        "A primary orders writes and replicates them to backups, with no failover. What do readers see?",
+        "主副本给写入排序并复制到备份，没有故障转移。读操作会看到什么？",
     ),
-    paper: "Alsberg, Day, A Principle for Resilient Sharing of Distributed \
-        Resources, ICSE 1976; here without its takeover",
+    paper: "Alsberg, Day, A Principle for Resilient Sharing of Distributed Resources, ICSE 1976; here without failover",
     parameters: &[WAITS, OPERATIONS, BUG, Parameter::PAUSE],
     inputs: INPUTS.split_at(2).1,
     kinds: &[
         ("request", phrase!("request", "请求")),
         ("reply", phrase!("reply", "应答")),
-        ("copy", phrase!("copy", "副本")),
-        ("kept", phrase!("kept", "已保存")),
+        ("copy", phrase!("update", "更新")),
+        ("kept", phrase!("ack", "确认")),
     ],
     is_store: true,
     lesson: Some("registers"),
     milestone: Some(Milestone {
         year: 1976,
         idea: phrase!(
-            "One copy decides, the others follow: many databases still work like that.",
-            "一个副本做主，其余跟随：许多数据库至今如此。"
+            "One primary replicates to its backups, as in many databases today.",
+            "一个主副本向各备份复制：许多数据库至今如此。"
         ),
         run: Some("n=3"),
     }),
@@ -199,7 +195,7 @@ impl ProtocolText for PrimaryBackup {
         match timer {
             Timer::NextOperation => labels::NEXT_OPERATION,
             Timer::Retry => labels::RETRY,
-            Timer::Replicate => phrase!("sending copies again", "重发副本"),
+            Timer::Replicate => phrase!("resend updates", "重发更新"),
         }
     }
 
@@ -220,7 +216,7 @@ impl ProtocolText for PrimaryBackup {
             Reason::Busy => reasons::operation_pending(language),
             Reason::StaleReply => reasons::stale_reply(language),
             Reason::Outdated => {
-                say!(language, "its own copy is as new", "它自己的副本同样新或更新")
+                say!(language, "its replica is at least as recent", "它的副本不比这个旧")
             }
         }
     }

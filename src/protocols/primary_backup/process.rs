@@ -307,15 +307,15 @@ impl SharedRegister for PrimaryBackupProcess {
         if gone.contains(PRIMARY) {
             let why = say!(
                 language,
-                "{PRIMARY} is the primary, it crashed for good, and here nobody takes its place",
-                "{PRIMARY} 是主副本，它已永久停止，而这里没有谁接替它",
+                "the primary {PRIMARY} crashed permanently, and there is no failover here",
+                "主副本 {PRIMARY} 已永久停止，而这里没有故障转移",
             );
             return ProgressObstacle::of_crashes(why, primary);
         }
         let who = list(language, gone.iter());
         let why = say!(
             language,
-            "a write waits for every backup, and {who} crashed for good",
+            "a write waits for every backup, and {who} crashed permanently",
             "写入要等每个备份，而 {who} 已永久停止",
         );
         ProgressObstacle::of_crashes(why, gone)
@@ -329,7 +329,7 @@ impl SharedRegister for PrimaryBackupProcess {
         let is_reply =
             |it: &Message| matches!(it, Message::Reply(serial, _) if *serial == process.begun);
         let sent = senders_in_transit(configuration, p, is_reply);
-        let kind = phrase!("answer", "个应答");
+        let kind = phrase!("response", "个应答");
         let primary = ProcessSet::from_iter([PRIMARY]);
         let answer = MessageWait { sent, ..MessageWait::new(p, kind, 1, primary) };
         // The primary may wait for the backups before it answers.
@@ -342,7 +342,7 @@ impl SharedRegister for PrimaryBackupProcess {
         let kept = (is_served && !lacking.is_empty()).then(|| {
             let is_kept = |it: &Message| matches!(it, Message::Ack(kept) if *kept >= number);
             let sent = senders_in_transit(configuration, PRIMARY, is_kept).and(lacking);
-            let kind = phrase!("confirmation", "个确认");
+            let kind = phrase!("ack", "个确认");
             MessageWait { sent, ..MessageWait::new(PRIMARY, kind, lacking.len(), lacking) }
         });
         Some(answer).filter(|_| p != PRIMARY).into_iter().chain(kept).collect()

@@ -7,8 +7,8 @@ use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const READ_POLICY: Phrase = phrase!("Whom a read asks", "向谁读取");
-const WRITE_POLICY: Phrase = phrase!("For whom a write waits", "写入要等谁");
+const READ_POLICY: Phrase = phrase!("Where reads go", "向谁读取");
+const WRITE_POLICY: Phrase = phrase!("When writes return", "写入何时返回");
 
 fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
     PrimaryBackup.scripted_scenario(&[&[("n", "3")], set].concat(), interventions, at)
@@ -19,10 +19,10 @@ pub fn all() -> Vec<BuiltInScenario> {
     vec![
         one(
             "ask-the-primary",
-            phrase!("Ask the primary", "问主副本"),
+            phrase!("Read from the primary", "从主副本读取"),
             phrase!(
-                "Writes and reads go to p0. A backup crashes, and nobody can tell that there are copies.",
-                "读写都交给 p0。一个备份崩溃了，没有谁看得出存在多个副本。",
+                "Reads and writes go to p0. A backup crashes, and the store still behaves like a single copy.",
+                "读写都交给 p0。一个备份崩溃了，存储仍表现得像只有一个副本。",
             ),
             READ_POLICY,
             scenario(&[("crashes", "stop")], "12:crash.2", 200),
@@ -30,9 +30,9 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "own-write",
-            phrase!("Where is what I wrote?", "我写的内容去哪了？"),
+            phrase!("Where is my write?", "我写的内容去哪了？"),
             phrase!(
-                "p1 has written a, and the primary has confirmed it. Then p1 reads its own copy, and does not find it.",
+                "p1 writes a, and the primary acknowledges it. Then p1 reads its local replica and misses its own write.",
                 "p1 写入了 a，主副本也已确认。随后 p1 读自己的副本，却找不到刚写的内容。",
             ),
             READ_POLICY,
@@ -47,9 +47,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "wait-for-all",
             phrase!("Waiting for every backup", "等待每个备份"),
             phrase!(
-                "The write waits until all have it. Meanwhile p0 reads the new value, and then p2 the old one. \
-                 Each sees the writes in the same order, so this is sequentially consistent.",
-                "写入要等大家都收到才返回。在此期间 p0 读到新值，随后 p2 读到旧值。大家看到的写入顺序相同，所以仍满足顺序一致。",
+                "The write waits for every replica. Meanwhile p0 reads the new value, and then p2 the old one. All see the writes in the same order, so this is sequentially consistent.",
+                "写入要等所有副本都收到才返回。在此期间 p0 读到新值，随后 p2 读到旧值。各进程看到的写入顺序相同，所以仍满足顺序一致性。",
             ),
             WRITE_POLICY,
             scenario(
@@ -63,7 +62,7 @@ pub fn all() -> Vec<BuiltInScenario> {
             "one-is-missing",
             phrase!("One crash stops all writes", "一次崩溃，全部写入停止"),
             phrase!(
-                "A backup is gone for good, and the write waits for it for ever.",
+                "A backup has crashed permanently, and the write waits for it forever.",
                 "一个备份永久停止了，写入会永远等它。",
             ),
             WRITE_POLICY,
@@ -76,10 +75,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "last-arrival",
-            phrase!("Back to an older copy", "退回旧副本"),
+            phrase!("Back to an older version", "退回旧版本"),
             phrase!(
-                "Two copies overtake each other on the way to p2. It keeps the one that arrives last, and goes back in time.",
-                "发往 p2 的两份副本，后发的先到。它保留最后收到的那一份，于是退回到过去。",
+                "Two updates reach p2 out of order. It keeps the last to arrive, and so reverts to an older version.",
+                "发往 p2 的两次更新乱序到达。它保留最后收到的那次，于是退回旧版本。",
             ),
             WRITE_POLICY,
             scenario(

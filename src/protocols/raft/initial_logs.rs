@@ -11,8 +11,7 @@ use std::collections::BTreeMap;
 
 pub const FORM: TextSyntax = TextSyntax {
     expected: phrase!(
-        "the terms of each server's entries, such as 1112/113 (from term 10 on with dots: 9.10.10), which never fall and \
-         are the same in two logs up to the first entry of a term that both have",
+        "the terms of each server's entries, such as 1112/113 (from term 10 on with dots: 9.10.10); terms never decrease, and two logs that share a term must match up to its first entry",
         "每个服务器各条目的任期，如 1112/113（任期到 10 以后用点隔开：9.10.10）；任期不会变小，两份日志都有的任期，其第一个条目及之前必须相同"
     ),
     parse,
@@ -118,7 +117,7 @@ pub fn impossible_election(logs: &[Vec<u32>], n: u32, language: Language) -> Opt
             let index = leader.len() + 1;
             say!(
                 language,
-                "These logs cannot arise in Raft: no leader of term {term} could have been elected. That term starts at index {index}, so the entries of earlier terms at {holders} were more up to date than its leader's log. The servers that held them refused to vote, which leaves at most {votes} of the {majority} votes needed.",
+                "These logs cannot arise in Raft: no leader of term {term} could have been elected. That term starts at index {index}, so the entries of earlier terms at {holders} were more up to date than its leader's log. The servers that held them would deny their votes, which leaves at most {votes} of the {majority} votes needed.",
                 "这些日志不可能在 Raft 中出现：任期 {term} 选不出领导者。该任期从索引 {index} 开始，所以 {holders} 上更早任期的条目比它的领导者的日志更新。当时持有这些条目的服务器会拒绝投票，最多只剩 {votes} 票，而当选需要 {majority} 票。"
             )
         })

@@ -75,19 +75,18 @@ impl Monitor<Server> for LeaseAssumptions {
         let why = match self.violation {
             None => say!(
                 language,
-                "Nobody was elected while another server held a lease.",
-                "有服务器持有租约时，没有别人当选。"
+                "No leader was elected while another server held a lease.",
+                "有服务器持有租约期间，没有其他服务器当选。"
             ),
             Some((step, Some(p))) => say!(
                 language,
-                "At step {step} {p} held a lease, though a later term had a leader: a lease needs clocks that run alike and \
-                 timers on time.",
+                "At step {step}, {p} held a lease although a later term had a leader. Leases require equal clock rates and punctual timers.",
                 "第 {step} 步时 {p} 持有租约，而更晚的任期已有领导者：租约要求时钟走得一样快，定时器准时。"
             ),
             Some((step, None)) => say!(
                 language,
-                "At step {step} a server had lost its disk, and with it what it had promised.",
-                "第 {step} 步时，有服务器丢失了磁盘数据，也忘了自己的承诺。"
+                "At step {step}, a server had lost its disk, and with it the record of its commitments.",
+                "第 {step} 步时，有服务器丢失了磁盘数据，它作过的保证也随之丢失。"
             ),
         };
         let witness = self.violation.map(|(step, _)| step).into_iter().collect();

@@ -77,10 +77,10 @@ const fn server_input(name: &'static str, title: Phrase) -> InputSpec {
 /// The inputs of a server, followed by those of its client, if there are clients.
 const INPUTS: [InputSpec; 7] = [
     service::COMMAND,
-    server_input("transfer", phrase!("hand over to", "移交给")),
+    server_input("transfer", phrase!("transfer leadership to", "转移领导权给")),
     server_input("add", phrase!("add server", "加入服务器")),
     server_input("remove", phrase!("remove server", "移除服务器")),
-    server_input("replace", phrase!("replace server", "换下服务器")),
+    server_input("replace", phrase!("replace server", "替换服务器")),
     access::INPUTS[0],
     access::INPUTS[1],
 ];
@@ -89,8 +89,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "raft",
     title: phrase!("Raft", "Raft"),
     summary: phrase!(
-        "One log for everybody: a leader is elected, and the others copy its log.",
-        "大家共用一份日志：选出领导者，其他服务器复制它的日志。",
+        "A replicated log: the servers elect a leader, which replicates its log to the followers.",
+        "复制日志：服务器选出领导者，由它把日志复制给跟随者。",
     ),
     paper: "Ongaro, Ousterhout, In Search of an Understandable Consensus Algorithm, USENIX ATC \
         2014, extended version; Ongaro, Consensus: Bridging Theory and Practice, 2014",
@@ -112,28 +112,28 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     ],
     inputs: &INPUTS,
     kinds: &[
-        ("request-vote", phrase!("request vote", "拉票")),
+        ("request-vote", phrase!("RequestVote", "RequestVote")),
         ("vote", phrase!("vote", "投票")),
-        ("append", phrase!("append", "追加")),
+        ("append", phrase!("AppendEntries", "AppendEntries")),
         ("heartbeat", phrase!("heartbeat", "心跳")),
-        ("appended", phrase!("answer", "应答")),
-        ("pre-vote", phrase!("pre-vote", "预投票请求")),
-        ("pre-voted", phrase!("pre-vote answer", "预投票应答")),
-        ("timeout-now", phrase!("stand now", "请参选")),
-        ("confirm", phrase!("still leader?", "仍是领导者？")),
+        ("appended", phrase!("append reply", "追加应答")),
+        ("pre-vote", phrase!("PreVote", "预投票请求")),
+        ("pre-voted", phrase!("PreVote reply", "预投票应答")),
+        ("timeout-now", phrase!("TimeoutNow", "TimeoutNow")),
+        ("confirm", phrase!("leader check", "领导权检查")),
         ("confirmed", phrase!("confirmed", "确认")),
-        ("install", phrase!("snapshot", "快照")),
+        ("install", phrase!("InstallSnapshot", "安装快照")),
         ("request", phrase!("request", "请求")),
         ("done", phrase!("reply", "答复")),
-        ("elsewhere", phrase!("ask another", "问别人")),
+        ("elsewhere", phrase!("redirect", "重定向")),
     ],
     is_store: true,
     lesson: Some("log"),
     milestone: Some(Milestone {
         year: 2014,
         idea: phrase!(
-            "Raft: one log for everybody, made to be understood.",
-            "Raft：大家共用一份日志，为易懂而设计。"
+            "Raft: a replicated log, designed to be understandable.",
+            "Raft：为易于理解而设计的复制日志。"
         ),
         run: None,
     }),

@@ -161,8 +161,8 @@ impl Invariant<Server> for LeaderAppendOnly {
     fn describe((step, p): &Self::Violation, language: Language) -> (String, Vec<u32>) {
         let description = say!(
             language,
-            "{p} leads, and changed its own log at step {step}.",
-            "{p} 是领导者，却在第 {step} 步改动了自己的日志。"
+            "Leader {p} overwrote or deleted entries in its log at step {step}.",
+            "领导者 {p} 在第 {step} 步覆盖或删除了自己日志中的条目。"
         );
         (description, vec![*step])
     }
@@ -217,7 +217,7 @@ impl Invariant<Server> for LogMatching {
     fn describe((step, p, q, index): &Self::Violation, language: Language) -> (String, Vec<u32>) {
         let description = say!(
             language,
-            "Since step {step} the logs of {p} and {q} agree in a later term, and differ at index {index}.",
+            "Since step {step}, the logs of {p} and {q} differ at index {index}, although a later entry has the same term in both.",
             "自第 {step} 步起，{p} 与 {q} 的日志在后面的条目上任期相同，却在索引 {index} 处不同。"
         );
         (description, vec![*step])
@@ -291,7 +291,7 @@ impl Invariant<Server> for LeaderCompleteness {
     ) -> (String, Vec<u32>) {
         let description = say!(
             language,
-            "Entry {index} was committed in term {since} at step {then}, and {p}, which leads term {term}, does not have it.",
+            "Entry {index} was committed in term {since} at step {then}, but {p}, the leader of term {term}, does not have it.",
             "条目 {index} 在任期 {since} 的第 {then} 步已提交，而任期 {term} 的领导者 {p} 却没有它。"
         );
         let mut steps = vec![*then, *step];

@@ -8,14 +8,13 @@ use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const LEADERS: Phrase = phrase!("Who leads", "谁来领导");
-const LOGS: Phrase = phrase!("Logs that part, and meet again", "日志分岔，又合到一起");
-const STABLE_LEADERSHIP: Phrase = phrase!("Elections that disturb nobody", "不打扰别人的选举");
-const CLIENTS: Phrase = phrase!("What clients read", "客户端读到什么");
-const CHANGES: Phrase = phrase!("Short logs, and other servers", "更短的日志，不同的服务器");
+const LEADERS: Phrase = phrase!("Leader election", "领导者选举");
+const LOGS: Phrase = phrase!("Log replication and repair", "日志复制与修复");
+const STABLE_LEADERSHIP: Phrase = phrase!("Stable leadership", "稳定的领导权");
+const CLIENTS: Phrase = phrase!("Client reads", "客户端读取");
+const CHANGES: Phrase = phrase!("Snapshots and membership changes", "快照与成员变更");
 const EXAMS: Phrase = phrase!("Exam questions", "考试题");
-const LAB: Phrase =
-    phrase!("What a course tests: MIT 6.5840, lab 3", "课程的测试：MIT 6.5840 实验 3");
+const LAB: Phrase = phrase!("Course tests: MIT 6.5840, lab 3", "课程的测试：MIT 6.5840 实验 3");
 
 /// The property names, in the order of the monitors. Those from linearizability onwards require
 /// clients.
@@ -81,11 +80,10 @@ fn extensions() -> Vec<BuiltInScenario> {
         without(
             one(
                 "bridges",
-                phrase!("Two at the edge, and no leader lasts", "两个在边缘，领导者都当不久"),
+                phrase!("A partial partition disrupts leaders", "部分网络分区使领导者不断更换"),
                 phrase!(
-                    "p3 hears only p1, and p4 only p2. Whoever misses the leader raises the term, which deposes it. With \
-                     pre-vote it would ask first.",
-                    "p3 只听得到 p1，p4 只听得到 p2。谁听不到领导者，谁就提高任期，把它赶下台。有预投票时会先问一问。",
+                    "p3 reaches only p1, and p4 only p2. A server that misses the heartbeats increments the term, which deposes the leader. PreVote would check first.",
+                    "p3 只连通 p1，p4 只连通 p2。收不到心跳的服务器会提高任期，迫使领导者退位。有预投票时会先询问。",
                 ),
                 STABLE_LEADERSHIP,
                 scenario(&[], "60:cut.0-3;cut.0-4;cut.1-4;cut.2-3;cut.3-4", 400),
@@ -97,10 +95,10 @@ fn extensions() -> Vec<BuiltInScenario> {
         without(
             one(
                 "too-loyal",
-                phrase!("Loyal to a leader that can do nothing", "忠于一个什么也做不了的领导者"),
+                phrase!("Sticking to a leader without a quorum", "粘住失去多数派的领导者"),
                 phrase!(
-                    "p3 leads and reaches only p0, which ignores all others. A leader that checks its quorum steps down.",
-                    "p3 是领导者，却只联系得到 p0，而 p0 不理会别人。会检查多数的领导者会退位。",
+                    "Leader p3 reaches only p0, which ignores all other servers. With CheckQuorum, the leader steps down.",
+                    "领导者 p3 只连通 p0，而 p0 不理会其他服务器。启用 CheckQuorum 后，领导者会退位。",
                 ),
                 STABLE_LEADERSHIP,
                 scenario(
@@ -115,10 +113,10 @@ fn extensions() -> Vec<BuiltInScenario> {
         ),
         one(
             "hand-over",
-            phrase!("The leader hands over", "领导者移交"),
+            phrase!("Leadership transfer", "领导权转移"),
             phrase!(
-                "p3 has p1 stand for election at once. Nobody waits for a timeout.",
-                "p3 让 p1 立刻参选，谁也不必等到超时。",
+                "p3 sends TimeoutNow, and p1 starts an election without waiting for its election timeout.",
+                "p3 发送 TimeoutNow，p1 不等选举超时就发起选举。",
             ),
             STABLE_LEADERSHIP,
             scenario(&[], "60:ask.3.transfer.1", 160),
@@ -126,9 +124,9 @@ fn extensions() -> Vec<BuiltInScenario> {
         ),
         one(
             "clients",
-            phrase!("Reading without writing to the log", "读取不必写入日志"),
+            phrase!("ReadIndex: reads that bypass the log", "ReadIndex：读取不写日志"),
             phrase!(
-                "Clients read and write a register. For each read the leader makes sure that it still leads.",
+                "Clients read and write a register. Before each read, the leader confirms that it is still the leader.",
                 "客户端读写一个寄存器。每次读取，领导者都先确认自己仍是领导者。",
             ),
             CLIENTS,
@@ -137,10 +135,10 @@ fn extensions() -> Vec<BuiltInScenario> {
         ),
         one(
             "snapshot",
-            phrase!("A snapshot for who was away", "给久别者的快照"),
+            phrase!("A snapshot for a lagging follower", "给落后跟随者的快照"),
             phrase!(
-                "While p0 was down, the others replaced their first entries by snapshots. It gets one of those.",
-                "p0 停机期间，其他服务器已用快照代替最早的条目。它收到的就是快照。",
+                "While p0 was down, the others compacted their logs into snapshots. It catches up through InstallSnapshot.",
+                "p0 停机期间，其他服务器已把日志压缩成快照。它通过安装快照（InstallSnapshot）追上。",
             ),
             CHANGES,
             scenario(
@@ -152,10 +150,10 @@ fn extensions() -> Vec<BuiltInScenario> {
         ),
         one(
             "new-members",
-            phrase!("Two servers come, one goes", "来两个，走一个"),
+            phrase!("Two servers join, one leaves", "加入两台，移除一台"),
             phrase!(
-                "p3 and p4 are added, and p0 is removed. It is not told, and asks for votes; who hears a leader ignores it.",
-                "加入 p3 和 p4，移除 p0。没有人通知 p0，它就不断拉票；听得到领导者的服务器不理它。",
+                "p3 and p4 are added, and p0 is removed. p0 is not told and starts elections, but servers with a current leader ignore it.",
+                "加入 p3 和 p4，移除 p0。p0 没有得到通知，不断发起选举；能收到领导者消息的服务器不理会它。",
             ),
             CHANGES,
             scenario(
@@ -167,10 +165,10 @@ fn extensions() -> Vec<BuiltInScenario> {
         ),
         one(
             "timer-by-any-request",
-            phrase!("The short log keeps the long one waiting", "短日志让长日志一直等"),
+            phrase!("A rejected vote resets the election timer", "拒绝投票也重置选举定时器"),
             phrase!(
-                "p1 stands a little earlier, with too short a log. p2 refuses each time, and then waits anew itself.",
-                "p1 总是早一点参选，可是日志太短。p2 每次拒绝之后，自己也重新等待。",
+                "p1 times out slightly earlier, but its log is too short. p2 rejects it each time and resets its own election timer.",
+                "p1 总是稍早超时，可是日志太短。p2 每次拒绝之后，都重置自己的选举定时器。",
             ),
             RULES,
             scenario(
@@ -189,10 +187,10 @@ fn extensions() -> Vec<BuiltInScenario> {
         ),
         one(
             "prevote-deaf",
-            phrase!("No answer to an earlier term", "以前的任期得不到应答"),
+            phrase!("No reply to a stale PreVote", "过期的预投票得不到应答"),
             phrase!(
-                "p2 has the longer log, p1 the later term. p1 does not answer p2, which so never learns the term.",
-                "p2 的日志更长，p1 的任期更晚。p1 不应答 p2，p2 也就一直不知道这个任期。",
+                "p2 has the longer log, p1 the higher term. p1 does not reply to p2, so p2 never learns that term.",
+                "p2 的日志更长，p1 的任期更大。p1 不应答 p2，p2 也就一直不知道这个任期。",
             ),
             RULES,
             goes_on(
@@ -205,9 +203,9 @@ fn extensions() -> Vec<BuiltInScenario> {
         ),
         one(
             "read-local",
-            phrase!("An old leader answers from memory", "旧领导者凭记忆回答"),
+            phrase!("A stale read from a deposed leader", "旧领导者返回过期数据"),
             phrase!(
-                "p0 was replaced and does not know it. Its client reads what was true before p1 led.",
+                "p0 does not know that it was deposed. Its client reads a value from before p1 became leader.",
                 "p0 已被取代，却不知道。它的客户端读到的是 p1 当选之前的值。",
             ),
             CLIENTS,
@@ -221,10 +219,9 @@ fn extensions() -> Vec<BuiltInScenario> {
         ),
         one(
             "read-index-early",
-            phrase!("Elected, and not yet up to date", "当选了，却还不了解情况"),
+            phrase!("A new leader serves a stale read", "新领导者返回过期数据"),
             phrase!(
-                "p1 leads and has the last write in its log. It does not know yet that it was committed, and reads what was \
-                 before.",
+                "Leader p1 has the last write in its log but does not yet know that it is committed, so it returns the old value.",
                 "p1 是领导者，日志里有最后一次写入。但它还不知道那已提交，读到的是以前的值。",
             ),
             CLIENTS,
@@ -239,8 +236,8 @@ fn extensions() -> Vec<BuiltInScenario> {
             "lease-after-transfer",
             phrase!("A lease that outlives the leadership", "租约比领导权更长"),
             phrase!(
-                "p0 asks p1 to take over, gives up waiting, and trusts its lease again. The request was only late.",
-                "p0 请 p1 接任，等不及就作罢，又相信自己的租约。其实请求只是迟到了。",
+                "p0 starts a leadership transfer to p1, times out, and trusts its lease again. But TimeoutNow was only delayed.",
+                "p0 向 p1 转移领导权，超时后放弃，又相信自己的租约。其实 TimeoutNow 只是延迟了。",
             ),
             CLIENTS,
             by_hand(
@@ -254,9 +251,9 @@ fn extensions() -> Vec<BuiltInScenario> {
         ),
         one(
             "run-twice",
-            phrase!("Asked twice, done twice", "问两次，做两次"),
+            phrase!("A retry executes twice", "重试被执行两次"),
             phrase!(
-                "The answer to p1's client is late, so it repeats its write. That undoes what was written since.",
+                "The reply to p1's client is late, so it retries its write. The duplicate overwrites a newer value.",
                 "p1 的客户端没等到应答，就重发写入请求，结果覆盖了此后写入的值。",
             ),
             CLIENTS,
@@ -273,11 +270,10 @@ fn extensions() -> Vec<BuiltInScenario> {
         ),
         one(
             "members-too-soon",
-            phrase!("The bug of 2015: two changes at once", "2015 年的缺陷：两次变更同时进行"),
+            phrase!("The 2015 membership change bug", "2015 年的成员变更缺陷"),
             phrase!(
-                "p0 adds p4, p1 removes p0, and the new majorities have no server in common. An entry of its own term, \
-                 committed first, would have told p0.",
-                "p0 加入 p4，p1 移除 p0，两个新的多数没有共同的服务器。要是先提交一个自己任期的条目，p0 就会知道。",
+                "p0 adds p4 while p1 removes p0, and the new majorities are disjoint. Committing an entry from its own term first would have revealed the conflict to p0.",
+                "p0 加入 p4，p1 移除 p0，两个新的多数派没有交集。如果先提交一个自己任期的条目，p0 就会发现冲突。",
             ),
             CHANGES,
             by_hand(
@@ -290,10 +286,10 @@ fn extensions() -> Vec<BuiltInScenario> {
         ),
         one(
             "alone",
-            phrase!("Alone, and sure of a majority", "只剩自己，却以为有多数"),
+            phrase!("A majority of one", "只有一台的多数派"),
             phrase!(
-                "p0 has removed p2 and p1, and commits alone. They have not applied that, and still decide together.",
-                "p0 已移除 p2 和 p1，独自提交。它们还没有执行这些变更，仍一起做决定。",
+                "p0 has removed p2 and p1 and commits alone. They have not applied the changes and still form their own majority.",
+                "p0 已移除 p2 和 p1，独自提交。它们还没有执行这些变更，仍自成一个多数派。",
             ),
             CHANGES,
             by_hand(
@@ -306,10 +302,10 @@ fn extensions() -> Vec<BuiltInScenario> {
         ),
         one(
             "same-name-new-disk",
-            phrase!("An old name, a new disk", "旧名字，新磁盘"),
+            phrase!("Same server ID, new disk", "旧 ID，新磁盘"),
             phrase!(
-                "p3 took the place of p1, which comes back empty. p0 was away and still counts on p1, which votes for anybody.",
-                "p3 换下了 p1，p1 却带着空磁盘回来。p0 此前不在，仍指望 p1，而 p1 谁都投。",
+                "p3 replaced p1, which restarts with an empty disk. p0 missed the change and still counts p1, which votes for any candidate.",
+                "p3 替换了 p1，p1 却带着空磁盘重启。p0 错过了这次变更，仍把 p1 算作成员，而 p1 会投给任何候选人。",
             ),
             CHANGES,
             by_hand(
@@ -323,7 +319,7 @@ fn extensions() -> Vec<BuiltInScenario> {
             "snapshot-cuts-tail",
             phrase!("A late snapshot", "迟到的快照"),
             phrase!(
-                "The snapshot ends before the last entry of p1, which throws that away. p2 is elected without it.",
+                "The snapshot ends before p1's last entry, but p1 discards that entry too. p2 is elected without it.",
                 "快照只到 p1 最后一个条目之前，p1 却把那个条目也丢掉。p2 没有它也当选了。",
             ),
             CHANGES,
@@ -336,11 +332,10 @@ fn extensions() -> Vec<BuiltInScenario> {
         ),
         one(
             "snapshot-keeps-conflict",
-            phrase!("Nothing fits behind the snapshot", "快照之后什么也接不上"),
+            phrase!("A conflict survives a snapshot", "快照之后仍有冲突条目"),
             phrase!(
-                "p2 keeps an entry of its own at the end of the snapshot. So it refuses all that follows, which p0 sends again and \
-                 again.",
-                "p2 在快照末尾保留了自己的条目，因此拒绝此后的一切，p0 只好一再重发。",
+                "p2 keeps a conflicting entry at the snapshot's last index. It rejects all later entries, and p0 keeps resending them.",
+                "p2 在快照的最后一个索引处保留了冲突的条目，因此拒绝此后的所有条目，p0 只好一再重发。",
             ),
             CHANGES,
             goes_on(
@@ -372,10 +367,10 @@ fn course_tests() -> Vec<BuiltInScenario> {
     vec![
         one(
             "lab-reelection",
-            phrase!("The old leader disturbs nobody", "旧领导者不打扰别人"),
+            phrase!("Re-election after a partition", "网络分区后重新选举"),
             phrase!(
-                "p0 leads and is cut off. The others elect p2, and p0 follows it when it is back.",
-                "p0 是领导者，被隔离了。其他服务器选出 p2，p0 回来后就跟随它。",
+                "Leader p0 is partitioned. The others elect p2, and p0 becomes its follower when the partition heals.",
+                "领导者 p0 被网络分区隔开。其他服务器选出 p2，分区恢复后 p0 成为跟随者。",
             ),
             &[("n", "3"), ("seed", "3")],
             "20:split.0;80:join;100:ask.2.command.1",
@@ -383,11 +378,10 @@ fn course_tests() -> Vec<BuiltInScenario> {
         ),
         one(
             "lab-no-agreement",
-            phrase!("Three followers are away", "三个跟随者不在"),
+            phrase!("Three followers disconnect", "三个跟随者断开"),
             phrase!(
-                "p3 takes command 2 and cannot commit it. The next one, 3, gets the same index, for p0 leads by then. Had p3 or \
-                 p4 won, it would stand behind 2.",
-                "p3 收下命令 2，却无法提交。此后 p0 当选，下一条命令 3 得到同一个索引。要是 p3 或 p4 当选，它就排在 2 之后。",
+                "p3 appends command 2 but cannot commit it. Command 3 gets the same index, because p0 is leader by then. Had p3 or p4 won, it would come after 2.",
+                "p3 追加了命令 2，却无法提交。此后 p0 当选，命令 3 得到同一个索引。如果 p3 或 p4 当选，它就排在 2 之后。",
             ),
             &[],
             "40:ask.3.command.1;70:split.0-1-2;ask.3.command.2;150:join;200:ask.0.command.3",
@@ -397,9 +391,8 @@ fn course_tests() -> Vec<BuiltInScenario> {
             "lab-rejoin",
             phrase!("Whose commands survive?", "谁的命令能留下？"),
             phrase!(
-                "Cut off, p0 takes three commands, while p1 commits one at the same index. Then p0 is back and p1 is gone, and the \
-                 one stays.",
-                "p0 被隔离时收下三条命令，p1 在同一个索引处提交了一条。随后 p0 回来，p1 离开，留下的是那一条。",
+                "While partitioned, p0 appends three commands, and p1 commits one at the same index. Then p0 rejoins and p1 is partitioned. The committed command survives.",
+                "p0 在网络分区期间追加了三条命令，p1 在同一索引处提交了一条。随后 p0 重新连通，p1 被隔开，留下的是已提交的那条。",
             ),
             &[("n", "3"), ("seed", "3")],
             "20:ask.0.command.1;40:split.0;ask.0.command.2;ask.0.command.3;ask.0.command.4;80:ask.1.command.5;100:join;split.1;\
@@ -408,11 +401,10 @@ fn course_tests() -> Vec<BuiltInScenario> {
         ),
         one(
             "lab-backup",
-            phrase!("Back over many entries at once", "一次退回许多条目"),
+            phrase!("Fast log backtracking", "日志快速回退"),
             phrase!(
-                "Two servers have five entries that are lost, three have five others. The course takes fifty of each. One refusal \
-                 names the whole term, so that p0 need not go back one by one.",
-                "两个服务器有五个将丢失的条目，另外三个有五个不同的条目；课程里各有五十个。一次拒绝就指出整个任期，p0 不必逐个后退。",
+                "Two servers have five entries that will be overwritten; three have five others. The course uses fifty of each. One rejection names the conflicting term, so p0 need not back up entry by entry.",
+                "两台服务器有五个将被覆盖的条目，另外三台有五个不同的条目；课程里各有五十个。一次拒绝就指出冲突的任期，p0 不必逐条回退。",
             ),
             &[],
             "40:ask.3.command.1;70:split.0-1-2;ask.3.command.2;ask.3.command.3;ask.3.command.4;ask.3.command.5;ask.3.command.6;\
@@ -421,11 +413,10 @@ fn course_tests() -> Vec<BuiltInScenario> {
         ),
         one(
             "lab-persist",
-            phrase!("Who knows the last command?", "谁知道最后一条命令？"),
+            phrase!("Who has the last command?", "谁有最后一条命令？"),
             phrase!(
-                "p0 and p1 miss command 2. Then they come back, the other three crash, and only p2 returns. It has command 2 on its \
-                 disk, and nobody can win without its vote.",
-                "p0 和 p1 错过了命令 2。随后它们回来，另外三个崩溃，只有 p2 恢复。命令 2 在它的磁盘上，没有它的票谁也选不上。",
+                "p0 and p1 miss command 2. Then they restart, the other three crash, and only p2 restarts. It has persisted command 2, and no candidate can win without its vote.",
+                "p0 和 p1 错过了命令 2。随后它们重启，另外三台崩溃，只有 p2 重启。它已持久化命令 2，没有它的票，任何候选人都无法当选。",
             ),
             &[],
             "40:ask.3.command.1;70:crash.0;crash.1;ask.3.command.2;100:crash.2;crash.3;crash.4;recover.0;recover.1;130:recover.2;\
@@ -436,7 +427,7 @@ fn course_tests() -> Vec<BuiltInScenario> {
             "lab-figure-8",
             phrase!("Two hundred failures", "两百次故障"),
             phrase!(
-                "Each new leader gets a command, and servers crash and links break all the time. At last all logs are the same.",
+                "Each new leader receives a command while servers keep crashing and links keep failing. In the end all logs are identical.",
                 "每个新领导者都收到一条命令，其间服务器不断崩溃，链路不断断开。最后所有日志都相同。",
             ),
             &[("commands", "1"), ("storm", "200"), ("loss", "100"), ("reorder", "200")],
@@ -464,10 +455,9 @@ fn exams() -> Vec<BuiltInScenario> {
     vec![
         one(
             "figure-7",
-            phrase!("Figure 7: who could lead?", "图 7：谁能领导？"),
+            phrase!("Figure 7: who could be elected?", "图 7：谁能当选？"),
             phrase!(
-                "p0 has just won term 8. The logs of the others lack entries, or have some too many. Of those six, p1, p3 \
-                 and p4 could have won as well.",
+                "p0 has just won term 8. The other logs have missing or extra entries. Of those six servers, p1, p3 and p4 could also have won.",
                 "p0 刚赢得任期 8。其他服务器的日志有的缺条目，有的多出条目。这六个当中，p1、p3 和 p4 也能当选。",
             ),
             ("7", "1114455666/111445566/1114/11144556666/111445566677/1114444/11122233333"),
@@ -477,9 +467,8 @@ fn exams() -> Vec<BuiltInScenario> {
             "exam-applied",
             phrase!("What may be applied?", "哪些条目可以执行？"),
             phrase!(
-                "p0 leads term 4, and its entries 3 to 5 are on three of five servers. Only the first two may be applied: \
-                 p1 can win without the others, and removes them.",
-                "p0 领导任期 4，它的条目 3 至 5 已在五个服务器中的三个上。只有前两个可以执行：p1 没有其余的也能当选，并把它们删掉。",
+                "p0 is leader of term 4, and its entries 3 to 5 are on three of five servers. Only entries 1 and 2 may be applied: p1 can win without the rest and overwrite them.",
+                "p0 是任期 4 的领导者，它的条目 3 至 5 已在五台服务器中的三台上。只有条目 1 和 2 可以执行：p1 没有其余条目也能当选，并覆盖它们。",
             ),
             ("5", "1122224/1113/11222/1/112222"),
             "fire.1-1;next.1-2;next.2-1;next.1-3;next.3-1;next.1-6;next.2-2;next.1-9;next.1-7;next.3-2;\
@@ -487,11 +476,10 @@ fn exams() -> Vec<BuiltInScenario> {
         ),
         one(
             "exam-three-requests",
-            phrase!("How many requests until the logs agree?", "日志一致需要几次请求？"),
+            phrase!("How many RPCs until the logs match?", "日志一致需要几次请求？"),
             phrase!(
-                "p1 wins term 4. p2 refuses twice before it finds the place where both logs are the same. Its entry of \
-                 term 3 is gone, and nobody was promised it.",
-                "p1 赢得任期 4。p2 拒绝两次，才找到两份日志相同的位置。它在任期 3 的条目没了，但谁也没有得到过承诺。",
+                "p1 wins term 4. p2 rejects AppendEntries twice before p1 finds the index where their logs match. p2's entry from term 3 is overwritten, but it was never committed.",
+                "p1 赢得任期 4。p2 两次拒绝 AppendEntries，p1 才找到两份日志匹配的索引。p2 在任期 3 的条目被覆盖，但它从未提交。",
             ),
             ("3", "11/1222/123"),
             "fire.1-1;next.1-1;next.0-1;next.1-4;next.2-1;next.1-5;next.2-2;next.1-6;next.2-3",
@@ -500,8 +488,8 @@ fn exams() -> Vec<BuiltInScenario> {
             "exam-longest",
             phrase!("Does the longest log win?", "最长的日志会当选吗？"),
             phrase!(
-                "p0 has the longest log and gets no vote: the others end in a later term. p1 wins, and p0 loses two entries.",
-                "p0 的日志最长，却一票也得不到：其他日志以更晚的任期结尾。p1 当选，p0 失去两个条目。",
+                "p0 has the longest log but gets no votes: the other logs end in a higher term. p1 wins, and p0 loses two entries.",
+                "p0 的日志最长，却一票也得不到：其他日志末尾的任期更大。p1 当选，p0 失去两个条目。",
             ),
             ("3", "567/58/58"),
             "fire.0-1;next.0-1;next.0-2;next.1-1;next.2-1;fire.1-1;next.1-2;next.0-3;next.1-4;next.0-4;next.1-6",
@@ -523,8 +511,8 @@ fn working() -> Vec<BuiltInScenario> {
             "first-leader",
             phrase!("The first election", "第一次选举"),
             phrase!(
-                "Whoever runs out of patience first asks for votes. It leads, and the others copy its log.",
-                "谁先等不及，谁就去拉票。它当选之后，其他服务器复制它的日志。",
+                "The first server to time out starts an election. It becomes leader and replicates its log to the followers.",
+                "最先超时的服务器发起选举。它成为领导者，把日志复制给跟随者。",
             ),
             LEADERS,
             scenario(&[], "", 60),
@@ -536,8 +524,8 @@ fn working() -> Vec<BuiltInScenario> {
                 "leader-crashes",
                 phrase!("The leader crashes", "领导者崩溃了"),
                 phrase!(
-                    "For a while nobody leads. Then the others elect one of themselves, and nothing committed is lost.",
-                    "有一阵子谁也不领导。随后其他服务器选出新的领导者，已提交的什么也没丢。",
+                    "There is no leader until an election timeout expires. Then the others elect a new one, and no committed entry is lost.",
+                    "选举超时之前没有领导者。随后其他服务器选出新的领导者，已提交的条目不会丢失。",
                 ),
                 LEADERS,
                 scenario(&[stop], "60:crash.3", 130),
@@ -546,10 +534,10 @@ fn working() -> Vec<BuiltInScenario> {
         ),
         one(
             "split-votes",
-            phrase!("All stand at once", "大家同时参选"),
+            phrase!("Split vote", "选票瓜分"),
             phrase!(
-                "Without chance in the timeouts all ask for votes at the same time, term after term, and nobody wins.",
-                "超时没有随机量，大家每个任期都同时拉票，谁也选不上。",
+                "Without randomized timeouts, all servers start elections at the same time, term after term, and no candidate wins.",
+                "没有随机化的超时，所有服务器每个任期都同时发起选举，没有候选人能当选。",
             ),
             LEADERS,
             scenario(&[("n", "4"), ("spread", "0"), ("jitter", "0")], "", 100),
@@ -559,10 +547,10 @@ fn working() -> Vec<BuiltInScenario> {
             &[],
             one(
                 "too-few",
-                phrase!("Two of three are gone", "三个中少了两个"),
+                phrase!("Two of three are down", "三台中两台崩溃"),
                 phrase!(
-                    "p0 stands again and again. Its own vote is no majority of three.",
-                    "p0 一次次参选，但三票中只有自己的一票，不是多数。",
+                    "p0 keeps starting elections, but one vote of three is not a quorum.",
+                    "p0 不断发起选举，但三票中只有自己的一票，不构成多数派。",
                 ),
                 LEADERS,
                 scenario(&[("n", "3"), stop], "1:crash.1;crash.2", 30),
@@ -571,10 +559,10 @@ fn working() -> Vec<BuiltInScenario> {
         ),
         one(
             "old-leader",
-            phrase!("An old leader comes back", "旧领导者回来了"),
+            phrase!("An old leader rejoins", "旧领导者重新加入"),
             phrase!(
-                "Cut off, p3 still takes two commands. The others elect p2; when p3 is back, its two are replaced.",
-                "p3 被隔离后仍收下两条命令。其他服务器选出 p2；p3 回来后，这两条被替换。",
+                "While partitioned, p3 still appends two commands. The others elect p2. When the partition heals, p3's two entries are overwritten.",
+                "p3 在网络分区期间仍追加了两条命令。其他服务器选出 p2；分区恢复后，这两条被覆盖。",
             ),
             LOGS,
             scenario(&[], "60:split.3;ask.3.command.7;ask.3.command.8;160:join", 180),
@@ -585,13 +573,12 @@ fn working() -> Vec<BuiltInScenario> {
             one(
                 "figure-8",
                 phrase!(
-                    "Figure 8: on a majority, and not committed",
-                    "图 8：已在多数上，却没有提交"
+                    "Figure 8: on a majority, but not committed",
+                    "图 8：已复制到多数派，却未提交"
                 ),
                 phrase!(
-                    "The entry of term 2 is on three of five servers. p0 does not count it as committed, and is right: p4 can \
-                 still replace it, and does.",
-                    "任期 2 的条目已在五个服务器中的三个上。p0 没有把它当作已提交，这是对的：p4 仍能把它替换掉，后来也这样做了。",
+                    "The entry from term 2 is on three of five servers. p0 is right not to commit it: p4 can still overwrite it, and does.",
+                    "任期 2 的条目已在五台服务器中的三台上。p0 没有提交它，这是对的：p4 仍能覆盖它，后来也确实如此。",
                 ),
                 LOGS,
                 scenario(&MANUAL, FIGURE_8, 79),
@@ -606,29 +593,29 @@ const SCENES: &[(u32, Phrase)] = &[
     (
         24,
         phrase!(
-            "p0 leads. Its second entry reaches only p1.",
+            "p0 is the leader. Its second entry reaches only p1.",
             "p0 是领导者。它的第二个条目只到达了 p1。"
         ),
     ),
     (
         37,
         phrase!(
-            "p2 and p3 elect p4, which takes another second entry and crashes.",
-            "p2 和 p3 选出 p4。p4 在第二个位置收下另一个条目，随后崩溃。"
+            "p2 and p3 elect p4, which appends a different entry at index 2 and crashes.",
+            "p2 和 p3 选出 p4。p4 在索引 2 处追加另一个条目，随后崩溃。"
         ),
     ),
     (
         53,
         phrase!(
-            "p0 leads again and copies its entry to p2. Three of five have it, but with its old term: it is not committed.",
+            "p0 is re-elected and replicates its entry to p2. Three of five have it, but it is from an old term, so it is not committed.",
             "p0 再次当选，把自己的条目复制到 p2。五个中已有三个有它，但任期还是旧的：它没有提交。"
         ),
     ),
     (
         79,
         phrase!(
-            "The last entry of p4 has a later term. So p4 is elected, and replaces the entry of p0.",
-            "p4 最后一个条目的任期更晚，所以 p4 当选，替换了 p0 的条目。"
+            "p4's last entry has a higher term. So p4 is elected and overwrites p0's entry.",
+            "p4 最后一个条目的任期更大，所以 p4 当选，覆盖了 p0 的条目。"
         ),
     ),
 ];
@@ -661,9 +648,9 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
     vec![
         one(
             "count-old-terms",
-            phrase!("On a majority, and lost all the same", "已在多数上，还是丢了"),
+            phrase!("Committing an old term's entry", "提交以前任期的条目"),
             phrase!(
-                "p0 leads again, gets its old entry to p1, and takes that for committed. p2 is elected without it.",
+                "p0 is re-elected, replicates its old entry to p1, and considers it committed. p2 is elected without it.",
                 "p0 再次当选，把自己的旧条目复制到 p1，就当它已提交。p2 没有它也当选了。",
             ),
             "3",
@@ -676,7 +663,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "forget-vote",
-            phrase!("A vote that is forgotten", "忘掉的一票"),
+            phrase!("A forgotten vote", "忘掉的一票"),
             phrase!(
                 "p1 votes for p0, restarts, and votes for p2 in the same term.",
                 "p1 投给 p0，重启之后在同一任期又投给 p2。",
@@ -687,10 +674,10 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "forget-term",
-            phrase!("A term that is forgotten", "忘掉的任期"),
+            phrase!("A forgotten term", "忘掉的任期"),
             phrase!(
-                "After a restart p1 obeys the old leader again, and gives up an entry that was committed.",
-                "p1 重启后又听从旧的领导者，放弃了一个已提交的条目。",
+                "After a restart, p1 follows the deposed leader again and overwrites a committed entry.",
+                "p1 重启后又跟随旧的领导者，覆盖了一个已提交的条目。",
             ),
             "3",
             "fire.0-1;next.0-1;next.1-1;ask.0.command.1;fire.2-1;next.2-2;next.1-2;fire.2-2;next.2-4;\
@@ -699,7 +686,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "answer-before-disk",
-            phrase!("Acknowledged, and not on disk", "确认了，却没写入磁盘"),
+            phrase!("Acknowledged but not persisted", "确认了，却没有持久化"),
             phrase!(
                 "p1 acknowledges an entry and loses it in a crash. p2 is elected without it.",
                 "p1 确认了条目，却在崩溃中丢了它。p2 没有它也当选了。",
@@ -713,7 +700,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
             "longest-log-wins",
             phrase!("The longest log wins", "最长的日志当选"),
             phrase!(
-                "The log of p0 is longer, but older, and lacks what was committed. p2 votes for it.",
+                "p0's log is longer but less up to date, and lacks a committed entry. p2 still votes for it.",
                 "p0 的日志更长，却更旧，还缺少已提交的条目。p2 仍投票给它。",
             ),
             "3",
@@ -723,9 +710,9 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "vote-for-anybody",
-            phrase!("A vote for anybody", "谁来拉票都投"),
+            phrase!("No election restriction", "没有选举限制"),
             phrase!(
-                "p2 has an empty log. p1 votes for it, though it has a committed entry itself.",
+                "p2 has an empty log. p1 votes for it, although p1 has a committed entry.",
                 "p2 的日志是空的。p1 自己有已提交的条目，仍投票给它。",
             ),
             "3",
@@ -735,9 +722,9 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "cut-always",
-            phrase!("A late heartbeat cuts the log", "迟到的心跳截断日志"),
+            phrase!("A late heartbeat truncates the log", "迟到的心跳截断日志"),
             phrase!(
-                "A heartbeat from before the entry arrives after it, and p1 throws the entry away.",
+                "A heartbeat sent before an entry arrives after it, and p1 deletes the entry.",
                 "条目之前发出的心跳后到，p1 就把条目丢掉了。",
             ),
             "3",
@@ -747,10 +734,10 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "commit-unsent",
-            phrase!("Applied without a look", "看也不看就执行"),
+            phrase!("Applying an unchecked entry", "执行未经核对的条目"),
             phrase!(
-                "p1 has committed an entry, and tells p0 how far. p0 applies what it has there itself.",
-                "p1 提交了一个条目，只告诉 p0 提交到哪里。p0 就执行自己在那里的条目。",
+                "p1 commits an entry and sends p0 its commit index. p0 applies its own, different entry at that index.",
+                "p1 提交了一个条目，把提交索引告诉 p0。p0 却执行了自己在该索引处的另一个条目。",
             ),
             "3",
             "fire.0-1;next.0-1;next.1-1;ask.0.command.1;fire.1-2;next.1-3;next.2-1;ask.1.command.2;next.1-7;\
@@ -759,10 +746,10 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "heartbeat-unchecked",
-            phrase!("A heartbeat that nobody checks", "没有人核对的心跳"),
+            phrase!("An unchecked heartbeat", "不做一致性检查的心跳"),
             phrase!(
-                "p1 says yes to a heartbeat, and p0 counts that as a copy of its entry.",
-                "p1 对心跳回答“一致”，p0 就当它有了那个条目。",
+                "p1 accepts a heartbeat without the consistency check, and p0 counts its entry as replicated.",
+                "p1 不做一致性检查就接受心跳，p0 便认为条目已复制到 p1。",
             ),
             "3",
             "fire.0-1;next.0-1;next.1-1;ask.0.command.1;fire.0-4;next.0-7;next.1-2;fire.2-1;next.2-2;\
@@ -771,9 +758,9 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "ack-whole-log",
-            phrase!("It acknowledges too much", "确认得太多"),
+            phrase!("Acknowledging too much", "确认得太多"),
             phrase!(
-                "p2 acknowledges an old entry of its own, and p0 takes it for the new one.",
+                "p2 acknowledges an old entry of its own, and p0 mistakes it for the new one.",
                 "p2 确认的是自己的旧条目，p0 却当成了新条目。",
             ),
             "3",
@@ -783,10 +770,10 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "match-from-now",
-            phrase!("An answer to an earlier question", "答的是先前的问题"),
+            phrase!("matchIndex from a stale reply", "按过期应答更新 matchIndex"),
             phrase!(
-                "The answer of p1 is about an empty log. p0 counts it for the entry that it has taken since.",
-                "p1 的应答针对的是空日志。p0 却算在此后收到的条目上。",
+                "p1's reply refers to an empty log. p0 counts it for an entry that it has appended since.",
+                "p1 的应答针对的是空日志。p0 却把它算在此后追加的条目上。",
             ),
             "3",
             "fire.0-1;next.0-1;next.1-1;next.0-3;ask.0.command.1;next.1-2;fire.2-1;next.2-2;next.1-3;\
@@ -795,9 +782,9 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "old-replies-count",
-            phrase!("An answer from an earlier term", "来自以前任期的应答"),
+            phrase!("A reply from an earlier term", "来自以前任期的应答"),
             phrase!(
-                "The log of p0 has changed since p1 answered. Two terms later the answer still counts.",
+                "p0's log has changed since p1 replied. Two terms later, the stale reply still counts.",
                 "p1 应答之后，p0 的日志已经变了。两个任期之后，这个应答仍然算数。",
             ),
             "5",
@@ -809,9 +796,9 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "count-votes",
-            phrase!("The network copies a vote", "网络复制了一票"),
+            phrase!("A duplicated vote", "重复的选票"),
             phrase!(
-                "The vote of p1 arrives twice, and p0 leads with two votes of five.",
+                "p1's vote arrives twice, and p0 becomes leader with two votes of five.",
                 "p1 的票到了两次，p0 凭五票中的两票当选。",
             ),
             "5",
@@ -820,9 +807,9 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "votes-survive",
-            phrase!("The votes of two terms", "两个任期的票"),
+            phrase!("Votes from two terms", "两个任期的票"),
             phrase!(
-                "p0 adds up what it got in two terms. p4 is elected in the second of them as well.",
+                "p0 adds up its votes from two terms. p4 is also elected in the second term.",
                 "p0 把两个任期的票加在一起。p4 在第二个任期同样当选。",
             ),
             "5",
@@ -832,10 +819,10 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "vote-forgotten-on-heartbeat",
-            phrase!("Who hears a leader votes again", "听到领导者就再投一次"),
+            phrase!("A heartbeat clears votedFor", "心跳清除了 votedFor"),
             phrase!(
-                "p1 hears p0, forgets that it has voted, and votes for p2 in the same term.",
-                "p1 听到 p0 之后忘了自己投过票，在同一任期又投给 p2。",
+                "p1 receives a heartbeat from p0, forgets its vote, and votes for p2 in the same term.",
+                "p1 收到 p0 的心跳后忘了自己投过票，在同一任期又投给 p2。",
             ),
             "3",
             "fire.0-1;fire.2-1;next.0-1;next.1-1;next.0-3;next.2-2;next.1-3",
@@ -845,8 +832,8 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
             "relabelled-entry",
             phrase!("An old entry under a new term", "旧条目，新任期"),
             phrase!(
-                "p0 is replaced, and appends one more entry under the new term. Its log seems to match, and does not.",
-                "p0 被取代，又以新任期追加了一个条目。它的日志看似一致，其实不是。",
+                "p0 is deposed but appends one more entry under the new term. Its log passes the consistency check, yet differs.",
+                "p0 已被取代，却又以新任期追加了一个条目。它的日志能通过一致性检查，内容却不同。",
             ),
             "3",
             "fire.0-1;next.0-1;next.1-1;fire.1-2;next.1-3;next.2-1;ask.1.command.2;next.1-7;next.2-2;\

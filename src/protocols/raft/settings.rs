@@ -15,136 +15,140 @@ pub const BUGS: [EnumOption<Bug>; 28] = [
         Bug::CountOldTerms,
         "count-old-terms",
         phrase!(
-            "entries of earlier terms are committed by counting copies",
+            "entries from earlier terms are committed by counting replicas",
             "只数副本就提交以前任期的条目"
         ),
     ),
-    (Bug::ForgetVote, "forget-vote", phrase!("votes are not written to disk", "投票没有写入磁盘")),
-    (Bug::ForgetTerm, "forget-term", phrase!("terms are not written to disk", "任期没有写入磁盘")),
+    (Bug::ForgetVote, "forget-vote", phrase!("votedFor is not persisted", "votedFor 没有持久化")),
+    (
+        Bug::ForgetTerm,
+        "forget-term",
+        phrase!("currentTerm is not persisted", "currentTerm 没有持久化"),
+    ),
     (
         Bug::AnswerBeforeDisk,
         "answer-before-disk",
-        phrase!("entries are acknowledged before they are on disk", "条目还没写入磁盘就确认"),
+        phrase!("entries are acknowledged before they are persisted", "条目还没持久化就确认"),
     ),
     (
         Bug::LongestLogWins,
         "longest-log-wins",
-        phrase!("voters compare only the lengths of logs", "投票时只比较日志的长度"),
+        phrase!("voters compare only log lengths", "投票时只比较日志的长度"),
     ),
     (
         Bug::NoLogCheckOnVote,
         "vote-for-anybody",
-        phrase!("voters do not look at the candidate's log", "投票时不看候选人的日志"),
+        phrase!("voters do not check the candidate's log", "投票时不检查候选人的日志"),
     ),
     (
         Bug::AlwaysTruncate,
         "cut-always",
         phrase!(
-            "a follower cuts its log behind what it is sent, conflict or not",
-            "不管是否冲突，跟随者都截掉收到的条目之后的日志"
+            "followers truncate their log even without a conflict",
+            "即使没有冲突，跟随者也截断日志"
         ),
     ),
     (
         Bug::CommitsUncheckedEntries,
         "commit-unsent",
         phrase!(
-            "a follower applies what the leader committed, though it may have something else there",
-            "领导者提交到哪里，跟随者就执行到哪里，尽管那里可能是别的条目"
+            "followers apply entries up to leaderCommit without checking that they match",
+            "跟随者不核对条目是否匹配，就执行到 leaderCommit"
         ),
     ),
     (
         Bug::HeartbeatUnchecked,
         "heartbeat-unchecked",
-        phrase!("heartbeats are always answered with yes", "对心跳一律回答“一致”"),
+        phrase!("heartbeats skip the consistency check", "心跳跳过一致性检查"),
     ),
     (
         Bug::AckWholeLog,
         "ack-whole-log",
-        phrase!("a follower acknowledges all that it has", "跟随者确认自己的整个日志"),
+        phrase!("followers acknowledge their whole log", "跟随者确认自己的整个日志"),
     ),
     (
         Bug::MatchFromNow,
         "match-from-now",
         phrase!(
-            "the leader takes an answer for one about its log as it is now",
-            "领导者把应答当作针对自己现在的日志"
+            "the leader sets matchIndex from its current log, not the request",
+            "领导者按当前日志而不是原请求设置 matchIndex"
         ),
     ),
     (
         Bug::OldRepliesCount,
         "old-replies-count",
-        phrase!("answers of earlier terms still count", "以前任期的应答仍然算数"),
+        phrase!("replies from earlier terms still count", "以前任期的应答仍然算数"),
     ),
     (
         Bug::CountDuplicateVotes,
         "count-votes",
-        phrase!("a vote that arrives twice counts twice", "收到两次的票算两票"),
+        phrase!("duplicate votes are counted twice", "收到两次的票算两票"),
     ),
     (
         Bug::VotesSurvive,
         "votes-survive",
-        phrase!("votes of earlier terms still count", "以前任期的票仍然算数"),
+        phrase!("votes from earlier terms still count", "以前任期的票仍然算数"),
     ),
     (
         Bug::VoteForgottenOnHeartbeat,
         "vote-forgotten-on-heartbeat",
-        phrase!("who hears a leader forgets its vote", "听到领导者就忘掉自己投过的票"),
+        phrase!("a message from the leader clears votedFor", "收到领导者的消息就清除 votedFor"),
     ),
     (
         Bug::RelabelledEntry,
         "relabelled-entry",
         phrase!(
-            "a leader that is replaced appends one more entry, under the new term",
+            "a deposed leader appends one more entry under the new term",
             "被取代的领导者又以新任期追加一个条目"
         ),
     ),
     (
         Bug::TimerByAnyRequest,
         "timer-by-any-request",
-        phrase!(
-            "who refuses a candidate waits anew before it stands itself",
-            "拒绝候选人之后，自己也要重新等待才参选"
-        ),
+        phrase!("rejecting a vote resets the election timer", "拒绝投票也会重置选举定时器"),
     ),
     (
         Bug::IgnoreStalePreVote,
         "prevote-deaf",
         phrase!(
-            "who asks for votes from an earlier term gets no answer",
+            "a PreVote from an earlier term gets no reply",
             "来自以前任期的预投票请求得不到应答"
         ),
     ),
     (
         Bug::ExecutesTwice,
         "run-twice",
-        phrase!("what a client repeats is executed again", "客户端重发的请求会再执行一次"),
+        phrase!("retried client requests are executed again", "客户端重发的请求会再执行一次"),
     ),
     (
         Bug::ReadLocal,
         "read-local",
-        phrase!("the leader answers reads without asking anybody", "领导者谁也不问就应答读取"),
+        phrase!(
+            "the leader serves reads without confirming its leadership",
+            "领导者不确认领导权就应答读取"
+        ),
     ),
     (
         Bug::ReadIndexEarly,
         "read-index-early",
         phrase!(
-            "a new leader answers reads before it knows what is committed",
-            "新的领导者还不知道哪些已提交，就应答读取"
+            "a new leader serves reads before it knows the commit index",
+            "新的领导者还不知道提交索引，就应答读取"
         ),
     ),
     (
         Bug::LeaseAfterTransfer,
         "lease-after-transfer",
         phrase!(
-            "a leader keeps its lease after it told another to stand",
-            "领导者让别人参选之后仍保留租约"
+            "a leader keeps its lease after sending TimeoutNow",
+            "领导者发送 TimeoutNow 之后仍保留租约"
         ),
     ),
     (
         Bug::MembersTooSoon,
         "members-too-soon",
         phrase!(
-            "a new leader changes the servers before it has committed anything",
+            "a new leader changes membership before committing an entry",
             "新的领导者还没提交过条目就变更成员"
         ),
     ),
@@ -152,29 +156,29 @@ pub const BUGS: [EnumOption<Bug>; 28] = [
         Bug::MembersWhenApplied,
         "members-when-applied",
         phrase!(
-            "changes of the servers count only once they are applied, and do not wait for each other",
-            "成员变更要等执行之后才算数，也不必一次一个"
+            "membership changes take effect only when applied, and may overlap",
+            "成员变更执行之后才生效，且可以同时进行"
         ),
     ),
     (
         Bug::SnapshotCutsTail,
         "snapshot-cuts-tail",
-        phrase!("who gets a snapshot throws its whole log away", "收到快照就丢掉整个日志"),
+        phrase!("InstallSnapshot always discards the whole log", "安装快照时总是丢弃整个日志"),
     ),
     (
         Bug::SnapshotKeepsConflict,
         "snapshot-keeps-conflict",
         phrase!(
-            "who gets a snapshot keeps an entry that differs from its last one",
-            "收到快照后仍保留与其末尾不同的条目"
+            "InstallSnapshot keeps an entry that conflicts with the snapshot",
+            "安装快照时保留与快照冲突的条目"
         ),
     ),
     (
         Bug::SameNameNewDisk,
         "same-name-new-disk",
         phrase!(
-            "a server that was replaced comes back under its old name with an empty disk",
-            "已被换下的服务器沿用旧名字，带着空磁盘回来"
+            "a replaced server rejoins with its old ID and an empty disk",
+            "已被替换的服务器沿用旧 ID，带着空磁盘重新加入"
         ),
     ),
 ];
@@ -185,10 +189,10 @@ pub const NO_OP: Parameter = Parameter {
     default: 1,
     ..Parameter::flag(
         "no-op",
-        phrase!("empty first entry", "先追加空条目"),
+        phrase!("no-op on election", "当选后追加空操作"),
         phrase!(
-            "Whether a new leader appends an empty entry, to commit what it inherited.",
-            "新的领导者是否先追加一个空条目，借此提交前任留下的条目。"
+            "Whether a new leader appends a no-op (an empty entry) to commit entries from earlier terms.",
+            "新的领导者是否先追加一个空操作（no-op）条目，借此提交以前任期的条目。"
         ),
     )
 };
@@ -196,7 +200,7 @@ pub const NO_OP: Parameter = Parameter {
 pub const COMMANDS: Parameter = Parameter::number(
     "commands",
     phrase!("commands", "命令数"),
-    phrase!("How many commands each new leader is given.", "每个新领导者收到多少条命令。"),
+    phrase!("How many commands each new leader receives.", "每个新领导者收到多少条命令。"),
     (0, 100_000),
     1,
 )
@@ -206,8 +210,8 @@ pub const TIMEOUT: Parameter = Parameter::number(
     "timeout",
     phrase!("election timeout (ms)", "选举超时（毫秒）"),
     phrase!(
-        "The shortest time without a leader before a server stands for election. Heartbeats come three times as often.",
-        "至少多久听不到领导者，服务器才参选。心跳的频率是它的三倍。"
+        "The minimum time without a leader before a server starts an election. Heartbeats are sent three times as often.",
+        "至少多久收不到领导者的消息，服务器才发起选举。心跳的频率是它的三倍。"
     ),
     (3, 60_000),
     150,
@@ -216,10 +220,10 @@ pub const TIMEOUT: Parameter = Parameter::number(
 
 pub const SPREAD: Parameter = Parameter::number(
     "spread",
-    phrase!("timeout spread (ms)", "超时随机量（毫秒）"),
+    phrase!("timeout jitter (ms)", "超时抖动（毫秒）"),
     phrase!(
-        "The most that chance adds to it. Without that, servers stand at the same time and split the votes.",
-        "随机因素最多再增加多少。没有它，各服务器会同时参选，瓜分选票。"
+        "The maximum random time added to the election timeout. Without it, servers time out together and split the vote.",
+        "在选举超时上随机增加的最长时间。没有它，各服务器会同时超时，瓜分选票。"
     ),
     (0, 60_000),
     150,
@@ -228,9 +232,9 @@ pub const SPREAD: Parameter = Parameter::number(
 
 pub const LOGS: Parameter = Parameter::text(
     "logs",
-    phrase!("given logs", "给定的日志"),
+    phrase!("initial logs", "初始日志"),
     phrase!(
-        "The terms of the entries that p0, p1, ... begin with. 1112/113 gives p0 four entries and p1 three.",
+        "The terms of the initial entries of p0, p1, ... For example, 1112/113 gives p0 four entries and p1 three.",
         "p0、p1……开始时各条目的任期。1112/113 表示 p0 有四个条目，p1 有三个。"
     ),
     initial_logs::FORM,
@@ -239,28 +243,28 @@ pub const LOGS: Parameter = Parameter::text(
 
 pub const PRE_VOTE: Parameter = Parameter::flag(
     "pre-vote",
-    phrase!("pre-vote", "预投票"),
+    phrase!("PreVote", "预投票"),
     phrase!(
-        "Whether a server first asks who would vote for it, and raises the term only if a majority would.",
-        "服务器是否先询问谁会投给自己，多数同意才提高任期。"
+        "Whether a server first asks who would vote for it, and increments its term only if a majority would.",
+        "服务器是否先询问谁会投给自己，多数派同意才提高任期。"
     ),
 );
 
 pub const CHECK_QUORUM: Parameter = Parameter::flag(
     "check-quorum",
-    phrase!("check quorum", "检查多数"),
+    phrase!("CheckQuorum", "CheckQuorum"),
     phrase!(
-        "Whether a leader steps down that no majority answers any more.",
-        "领导者得不到多数应答时是否退位。"
+        "Whether a leader steps down when a majority stops responding.",
+        "领导者得不到多数派应答时是否退位。"
     ),
 );
 
 pub const LEADER_STICKINESS: Parameter = Parameter::flag(
     "loyal",
-    phrase!("loyal followers", "忠于领导者"),
+    phrase!("leader stickiness", "领导者粘性"),
     phrase!(
-        "Whether servers that hear a leader ignore whoever asks for votes.",
-        "听得到领导者的服务器是否不理会拉票。"
+        "Whether servers that hear from a leader ignore RequestVote.",
+        "能收到领导者消息的服务器是否忽略 RequestVote（请求投票）。"
     ),
 );
 
@@ -268,7 +272,7 @@ pub const READS: Parameter = Parameter::choice(
     "clients",
     phrase!("clients", "客户端"),
     phrase!(
-        "Whether a client beside each server reads and writes a register, and how the leader answers reads.",
+        "Whether each server has a client that reads and writes a register, and how the leader serves reads.",
         "每个服务器旁是否有客户端读写一个寄存器，以及领导者怎样应答读取。"
     ),
     &option_names(READ_MODES),
@@ -280,12 +284,12 @@ pub const READ_MODES: [EnumOption<Option<ReadMode>>; 4] = [
     (
         Some(ReadMode::ReadIndex),
         "index",
-        phrase!("for a read the leader asks a majority", "每次读取，领导者先询问多数"),
+        phrase!("ReadIndex: the leader asks a majority", "ReadIndex：先询问多数派"),
     ),
     (
         Some(ReadMode::Lease),
         "lease",
-        phrase!("the leader reads alone while it has a lease", "领导者有租约时独自应答读取"),
+        phrase!("lease reads: the leader answers locally", "租约读：领导者在本地应答"),
     ),
 ];
 
@@ -295,8 +299,8 @@ pub const SNAPSHOTS: Parameter = Parameter::number(
     "snapshots",
     phrase!("entries per snapshot", "每个快照的条目数"),
     phrase!(
-        "After how many applied entries a server replaces them by a snapshot; 0 is never.",
-        "服务器每执行多少个条目就用快照代替它们；0 表示从不。"
+        "How many entries a server applies before it compacts them into a snapshot; 0 means never.",
+        "服务器每执行多少个条目就把它们压缩成快照；0 表示从不。"
     ),
     (0, 100_000),
     0,
@@ -304,10 +308,10 @@ pub const SNAPSHOTS: Parameter = Parameter::number(
 
 pub const MEMBERS: Parameter = Parameter::processes(
     "members",
-    phrase!("servers at first", "起初的服务器"),
+    phrase!("initial members", "初始成员数"),
     phrase!(
-        "How many servers take part at first. The others can be added.",
-        "起初有多少个服务器参与。其余的可以后来加入。"
+        "How many servers are in the cluster at the start. The others can be added later.",
+        "集群起初有多少台服务器。其余的可以后来加入。"
     ),
     100,
 );

@@ -48,30 +48,30 @@ fn disk_fields(disk: &Disk) -> Vec<StateEntry> {
 fn describe_entry(entry: Entry, language: Language) -> String {
     match entry.content {
         EntryPayload::Command(value) => value.to_string(),
-        EntryPayload::NoOp => say!(language, "empty", "空"),
+        EntryPayload::NoOp => say!(language, "no-op", "空操作"),
         EntryPayload::Request(request) => service::describe_entry(request, language),
-        EntryPayload::Change(MembershipChange::Add(p)) => say!(language, "with {p}", "加入 {p}"),
+        EntryPayload::Change(MembershipChange::Add(p)) => say!(language, "add {p}", "加入 {p}"),
         EntryPayload::Change(MembershipChange::Remove(p)) => {
-            say!(language, "without {p}", "移除 {p}")
+            say!(language, "remove {p}", "移除 {p}")
         }
         EntryPayload::Change(MembershipChange::Replace(new, old)) => {
-            say!(language, "{new} for {old}", "{new} 换下 {old}")
+            say!(language, "{new} replaces {old}", "{new} 替换 {old}")
         }
         EntryPayload::Change(MembershipChange::LeaveJoint) => {
-            say!(language, "new servers only", "只由新成员决定")
+            say!(language, "new members only", "仅新成员")
         }
     }
 }
 
 fn describe_position(LogPosition { term, index }: LogPosition, language: Language) -> String {
     match index {
-        0 => say!(language, "the beginning", "开头"),
+        0 => say!(language, "index 0", "日志开头"),
         _ => say!(language, "entry {index} of term {term}", "任期 {term} 的条目 {index}"),
     }
 }
 
 const DIFFERS: Phrase =
-    phrase!("not the entry of the server with the latest term", "与任期最新的服务器不同");
+    phrase!("differs from the server with the highest term", "与任期最大的服务器不同");
 
 fn who_could_win(
     all: &dyn GlobalState<Server>,
@@ -82,7 +82,7 @@ fn who_could_win(
         let members = all.state_of(p).process.members(all.processes());
         let who = list(language, votes.iter());
         let text = match members.is_quorum(votes) {
-            true => say!(language, "yes, with the votes of {who}", "能，得到 {who} 的票"),
+            true => say!(language, "yes, with votes from {who}", "能，得到 {who} 的票"),
             false if votes.is_empty() => say!(language, "no", "不能"),
             false => {
                 let need = members.current.len() / 2 + 1;
@@ -96,7 +96,7 @@ fn who_could_win(
         SummaryLineView { who: Some(p.0), text, mark: None }
     };
     let title = phrase!(
-        "Who could win an election, if all who are up hear each other?",
+        "Who could win an election if all running servers can communicate?",
         "如果没有崩溃的服务器都能互相通信，谁能当选？"
     );
     let is_up = |p: &ProcessId| !all.state_of(*p).status.is_down();
@@ -119,28 +119,28 @@ fn what_could_be_lost(
         let text = match durability {
             Durability::Safe => say!(
                 language,
-                "{which}: no, whoever can still be elected has it",
+                "{which}: no, every server that can still be elected has it",
                 "{which}：不会，还能当选的服务器都有它"
             ),
             Durability::CanBeLost(p, votes) => {
                 let who = list(language, votes.iter());
                 say!(
                     language,
-                    "{which}: yes, {p} could be elected without it, by {who}",
+                    "{which}: yes, {p} could be elected without it, with votes from {who}",
                     "{which}：会，{p} 没有它也能当选，得到 {who} 的票"
                 )
             }
             Durability::Undetermined => say!(
                 language,
-                "{which}: only if a message helps that is still under way",
-                "{which}：只有还在途中的消息才可能使它丢失"
+                "{which}: only through a message that is still in flight",
+                "{which}：只有在途消息才可能使它丢失"
             ),
         };
         SummaryLineView { who: None, text, mark: None }
     };
     let title = phrase!(
-        "Which entries can still be lost, if all keep the rules and their disks?",
-        "如果大家都遵守规则且磁盘完好，哪些条目还会丢失？"
+        "Which entries can still be lost, assuming no bugs and no disk loss?",
+        "如果没有缺陷且磁盘完好，哪些条目还会丢失？"
     );
     (
         title,
@@ -242,10 +242,10 @@ impl ProtocolText for Raft {
                 say!(language, "term {term}, log up to {last_log}", "任期 {term}，日志到{last_log}")
             }
             Message::RequestVoteReply { granted: true, .. } => {
-                say!(language, "yes, term {term}", "同意，任期 {term}")
+                say!(language, "granted, term {term}", "同意，任期 {term}")
             }
             Message::RequestVoteReply { .. } => {
-                say!(language, "no, term {term}", "拒绝，任期 {term}")
+                say!(language, "denied, term {term}", "拒绝，任期 {term}")
             }
             Message::AppendEntries { prev_log, entries, .. } => {
                 let after = describe_position(*prev_log, language);
@@ -255,8 +255,8 @@ impl ProtocolText for Raft {
                     }
                     1 if entries[0].content == EntryPayload::NoOp => say!(
                         language,
-                        "term {term}, an empty entry after {after}",
-                        "任期 {term}，把空条目接在{after}之后"
+                        "term {term}, a no-op after {after}",
+                        "任期 {term}，把空操作接在{after}之后"
                     ),
                     1 => {
                         let what = describe_entry(entries[0], language);
@@ -277,29 +277,29 @@ impl ProtocolText for Raft {
             Message::AppendEntriesReply { result: AppendResult::Success(index), .. } => {
                 say!(
                     language,
-                    "same up to {index}, term {term}",
-                    "到 {index} 为止一致，任期 {term}"
+                    "matchIndex {index}, term {term}",
+                    "已匹配到索引 {index}，任期 {term}"
                 )
             }
             Message::AppendEntriesReply { .. } => {
-                say!(language, "no, term {term}", "拒绝，任期 {term}")
+                say!(language, "rejected, term {term}", "拒绝，任期 {term}")
             }
             Message::PreVote { term, last_log } => {
                 let last_log = describe_position(*last_log, language);
                 say!(
                     language,
-                    "would you vote in term {term}? log up to {last_log}",
-                    "任期 {term} 会投给我吗？日志到{last_log}"
+                    "for term {term}, log up to {last_log}",
+                    "针对任期 {term}，日志到{last_log}"
                 )
             }
             Message::PreVoteReply { term, granted: true } => {
-                say!(language, "would vote in term {term}", "任期 {term} 会投给你")
+                say!(language, "granted for term {term}", "同意，针对任期 {term}")
             }
             Message::PreVoteReply { .. } => {
-                say!(language, "would not, term {term}", "不会，任期 {term}")
+                say!(language, "denied, term {term}", "拒绝，任期 {term}")
             }
             Message::TimeoutNow { .. } => {
-                say!(language, "stand for election now, term {term}", "现在就参选，任期 {term}")
+                say!(language, "start an election now, term {term}", "立即发起选举，任期 {term}")
             }
             Message::ConfirmLeader { round, .. } => {
                 say!(language, "term {term}, round {round}", "任期 {term}，第 {round} 轮")
@@ -309,7 +309,7 @@ impl ProtocolText for Raft {
             }
             Message::InstallSnapshot { last_included: last_log, .. } => {
                 let last_log = describe_position(*last_log, language);
-                say!(language, "all up to {last_log}", "到{last_log}为止的全部状态")
+                say!(language, "state up to {last_log}", "到{last_log}为止的全部状态")
             }
             Message::ClientRequest(request) => service::describe_request(*request, language),
             Message::ClientReply { number, value } => {
@@ -329,12 +329,12 @@ impl ProtocolText for Raft {
 
     fn timer_title(&self, timer: Timer) -> Phrase {
         match timer {
-            Timer::Election => phrase!("stand for election", "参选"),
+            Timer::Election => phrase!("election timeout", "选举超时"),
             Timer::Heartbeat => phrase!("heartbeat", "心跳"),
-            Timer::LeaderContact => phrase!("hears no leader", "听不到领导者"),
-            Timer::CheckQuorum => phrase!("count who answers", "清点应答者"),
-            Timer::Lease => phrase!("end of the lease", "租约到期"),
-            Timer::Transfer => phrase!("give up handing over", "放弃移交"),
+            Timer::LeaderContact => phrase!("leader contact lost", "与领导者失联"),
+            Timer::CheckQuorum => phrase!("CheckQuorum", "检查多数派"),
+            Timer::Lease => phrase!("lease expiry", "租约到期"),
+            Timer::Transfer => phrase!("transfer timeout", "转移超时"),
             Timer::NextOperation => labels::NEXT_OPERATION,
             Timer::ClientRetry => labels::RETRY,
         }
@@ -344,12 +344,18 @@ impl ProtocolText for Raft {
         match input {
             Input::Command(value) => service::describe_command(p, *value, language),
             Input::Transfer(to) => {
-                say!(language, "{p} is to hand over to {to}", "要求 {p} 移交给 {to}")
+                say!(
+                    language,
+                    "{p} is asked to transfer leadership to {to}",
+                    "要求 {p} 把领导权转移给 {to}"
+                )
             }
-            Input::Add(new) => say!(language, "{p} is to add {new}", "要求 {p} 加入 {new}"),
-            Input::Remove(old) => say!(language, "{p} is to remove {old}", "要求 {p} 移除 {old}"),
+            Input::Add(new) => say!(language, "{p} is asked to add {new}", "要求 {p} 加入 {new}"),
+            Input::Remove(old) => {
+                say!(language, "{p} is asked to remove {old}", "要求 {p} 移除 {old}")
+            }
             Input::Replace(old) => {
-                say!(language, "{p} is to replace {old}", "要求 {p} 换下 {old}")
+                say!(language, "{p} is asked to replace {old}", "要求 {p} 替换 {old}")
             }
             Input::Client(input) => access::describe_input(p, *input, language),
         }
@@ -427,22 +433,22 @@ impl ProtocolText for Raft {
             Reason::StaleTerm(term) => {
                 say!(
                     language,
-                    "this is an answer of term {term}, which is over",
-                    "这是任期 {term} 的应答，那个任期已经过去"
+                    "this is a stale reply from term {term}",
+                    "这是任期 {term} 的过期应答"
                 )
             }
-            Reason::NotCandidate => say!(language, "it asks for no votes any more", "它已不再拉票"),
+            Reason::NotCandidate => say!(language, "it is no longer a candidate", "它已不是候选人"),
             Reason::LeaderStickiness => say!(
                 language,
-                "it leads or hears a leader, and listens to nobody else",
-                "它是领导者或听得到领导者，不理会别人拉票"
+                "it is the leader or hears from one, so it ignores candidates",
+                "它是领导者或能收到领导者的消息，不理会候选人"
             ),
             Reason::TransferInProgress(to) => {
-                say!(language, "it is handing over to {to}", "它正在移交给 {to}")
+                say!(language, "it is transferring leadership to {to}", "它正在把领导权转移给 {to}")
             }
             Reason::ChangeNotAllowedYet => say!(
                 language,
-                "it has to commit the last change, and an entry of its own term, first",
+                "it must first commit the previous change and an entry from its own term",
                 "它必须先提交上一次变更和一个自己任期的条目"
             ),
             Reason::NoChange => {
@@ -464,12 +470,12 @@ impl ProtocolText for Raft {
                 say!(
                     language,
                     "its log is more up to date (it ends with {last})",
-                    "它的日志更新（最后是{last}）"
+                    "它的日志比候选人的新（最后是{last}）"
                 )
             }
             Reason::HasRecentLeader => say!(
                 language,
-                "it leads or has recently heard from a leader",
+                "it is the leader or has recently heard from one",
                 "它是领导者，或刚收到过领导者的消息"
             ),
             Reason::LogMismatch(entry, found) => {
@@ -477,7 +483,7 @@ impl ProtocolText for Raft {
                 match found {
                     Some(term) => say!(
                         language,
-                        "it lacks {entry} (its entry at that index is of term {term})",
+                        "it lacks {entry} (its entry at that index has term {term})",
                         "它没有{entry}（它在该索引处的条目属于任期 {term}）"
                     ),
                     None => say!(

@@ -58,28 +58,22 @@ const BUGS: [EnumOption<Bug>; 5] = [
     (
         Bug::NoWriteBack,
         "no-write-back",
-        phrase!(
-            "a read does not make sure that a majority has the value",
-            "读操作不确认多数副本已有该值"
-        ),
+        phrase!("reads skip the write-back to a majority", "读操作不把值写回多数派"),
     ),
     (
         Bug::LocalReads,
         "own-copy",
-        phrase!(
-            "a read takes the copy at hand and asks nobody",
-            "读操作直接取自己的副本，不询问别人"
-        ),
+        phrase!("reads use only the local replica", "读操作只读本地副本"),
     ),
     (
         Bug::NoWait,
         "no-wait",
-        phrase!("a write does not wait until others have it", "写操作不等别的副本收到就返回"),
+        phrase!("writes do not wait for other replicas", "写操作不等别的副本收到就返回"),
     ),
     (
         Bug::NoWriterId,
         "shared-number",
-        phrase!("two writes can have the same number", "两次写入可能使用同一个编号"),
+        phrase!("two writes can have the same timestamp", "两次写入可能使用同一个时间戳"),
     ),
 ];
 
@@ -87,10 +81,10 @@ const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
 
 const REPLICAS: Parameter = Parameter::processes(
     "copies",
-    phrase!("copies", "副本数"),
+    phrase!("replicas", "副本数"),
     phrase!(
-        "How many processes keep a copy: one, or up to all. The others only read and write.",
-        "有多少个进程保存副本：一个到全部。其余的只读写。",
+        "How many processes hold a replica, from one to all. The others are only clients.",
+        "有多少个进程保存副本：一个到全部。其余的只是客户端。",
     ),
     run::MAX_PROCESSES,
 )
@@ -105,7 +99,7 @@ const REGISTERS: Parameter = Parameter::choice(
     "registers",
     phrase!("registers", "寄存器"),
     phrase!(
-        "One, or a store with two keys: a register for each, by the same algorithm.",
+        "One register, or a store with two keys, each a register with the same algorithm.",
         "只有一个，或是一个有两个键的存储：每个键各是一个寄存器，算法相同。",
     ),
     &option_names(STORES),
@@ -116,10 +110,10 @@ const OPERATIONS: Parameter = Parameter::operations(2);
 
 pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "register",
-    title: phrase!("A register with copies", "多副本寄存器"),
+    title: phrase!("ABD register", "ABD 寄存器"),
     summary: phrase!(
-        "Every process has a copy of one value. Can you tell that there are several?",
-        "每个进程都有同一个值的副本。你能看出副本不止一个吗？",
+        "A register replicated with majority quorums. Does it behave like a single copy?",
+        "基于多数派复制的寄存器。它能表现得像只有一个副本吗？",
     ),
     paper: "Attiya, Bar-Noy, Dolev, Sharing Memory Robustly in Message-Passing \
         Systems, JACM 42(1), 1995; Attiya, Welch, Sequential Consistency versus Linearizability, \
@@ -127,8 +121,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     parameters: &[REPLICAS, REGISTERS, OPERATIONS, BUG, Parameter::PAUSE],
     inputs: &INPUTS,
     kinds: &[
-        ("ask", phrase!("ask", "询问")),
-        ("answer", phrase!("answer", "应答")),
+        ("ask", phrase!("query", "查询")),
+        ("answer", phrase!("reply", "应答")),
         ("store", phrase!("store", "存储")),
         ("stored", phrase!("stored", "已存储")),
     ],
@@ -137,8 +131,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     milestone: Some(Milestone {
         year: 1995,
         idea: phrase!(
-            "A register that survives crashes: ask a majority, and let readers write.",
-            "能容忍崩溃的寄存器：询问多数副本，并让读操作也写入。"
+            "A crash-tolerant register: query a majority, and make readers write back.",
+            "能容忍崩溃的寄存器：查询多数派，并让读操作写回。"
         ),
         run: Some("n=3&do=12:crash.2"),
     }),

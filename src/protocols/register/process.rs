@@ -356,14 +356,14 @@ impl SharedRegister for AbdProcess {
         if copies == 1 {
             let why = say!(
                 language,
-                "the only copy was at {who}, which crashed for good",
+                "the only replica was at {who}, which crashed permanently",
                 "唯一的副本在 {who}，而它已永久停止",
             );
             return ProgressObstacle::of_crashes(why, gone);
         }
         let why = say!(
             language,
-            "it takes {need} of {copies} copies to read or write, and {who} crashed for good: {left} left",
+            "a quorum is {need} of {copies} replicas, and {who} crashed permanently: {left} left",
             "读写需要 {copies} 个副本中的 {need} 个，而 {who} 已永久停止：只剩下 {left} 个",
         );
         ProgressObstacle::of_crashes(why, gone)
@@ -378,8 +378,8 @@ impl SharedRegister for AbdProcess {
         let copies = configuration.surviving().iter().filter(|q| process.is_replica(*q)).collect();
         let from = sent.or(copies).without(replied);
         let kind = match phase {
-            Phase::Query => phrase!("answer", "个应答"),
-            Phase::Update => phrase!("confirmation", "个确认"),
+            Phase::Query => phrase!("response", "个应答"),
+            Phase::Update => phrase!("ack", "个确认"),
         };
         let need = process.majority().saturating_sub(replied.len()).max(1);
         vec![MessageWait { sent, ..MessageWait::new(p, kind, need, from) }]

@@ -7,8 +7,8 @@ use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const MAJORITIES: Phrase = phrase!("Like a single copy", "宛如只有一个副本");
-const FASTER: Phrase = phrase!("Faster, and no longer the same", "更快，但不再一样");
+const MAJORITIES: Phrase = phrase!("Linearizability", "线性一致性");
+const FASTER: Phrase = phrase!("Faster, but less consistent", "更快，但一致性更弱");
 
 fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
     Register.scripted_scenario(&[&[("n", "3")], set].concat(), interventions, at)
@@ -21,8 +21,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "majority",
             phrase!("Two of three are enough", "三个中有两个就够"),
             phrase!(
-                "p2 crashes. The others go on reading and writing, and nobody can tell that there are copies.",
-                "p2 崩溃了。其余进程照常读写，没有谁看得出存在多个副本。",
+                "p2 crashes. The other two form a quorum and keep reading and writing, as if on a single copy.",
+                "p2 崩溃了。其余两个构成多数派，照常读写，就像只有一个副本。",
             ),
             MAJORITIES,
             scenario(&[("crashes", "stop")], "12:crash.2", 200),
@@ -32,8 +32,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "two-keys",
             phrase!("A store with two keys", "有两个键的存储"),
             phrase!(
-                "Each key is a register of its own. Both look like a single copy, and so does the whole store.",
-                "每个键各是一个寄存器。两者都宛如只有一个副本，整个存储也是如此。",
+                "Each key is a separate register. Both are linearizable, and so is the whole store.",
+                "每个键各是一个寄存器。两者都满足线性一致性，整个存储也是如此。",
             ),
             MAJORITIES,
             scenario(&[("registers", "two"), ("crashes", "stop")], "12:crash.2", 200),
@@ -41,10 +41,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "one-copy",
-            phrase!("The only copy is gone", "唯一的副本没了"),
+            phrase!("The only replica crashes", "唯一的副本崩溃"),
             phrase!(
-                "Only p0 has the value. When it crashes, nobody can go on.",
-                "只有 p0 保存着这个值。它一崩溃，谁也无法继续。",
+                "Only p0 stores the value. When it crashes, no operation can complete.",
+                "只有 p0 保存着这个值。它一崩溃，任何操作都无法完成。",
             ),
             MAJORITIES,
             scenario(&[("copies", "1"), ("crashes", "stop")], "20:crash.0", 60),
@@ -54,9 +54,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "cache",
             phrase!("A cache", "缓存"),
             phrase!(
-                "Each reads its own copy. p0 has written 1, and p2 still reads 0. All see the writes in the same \
-                 order, so this is sequentially consistent.",
-                "各自读自己的副本。p0 已写入 1，p2 读到的却还是 0。大家看到的写入顺序相同，所以仍满足顺序一致。",
+                "Each process reads its local replica. p0 has written 1, but p2 still reads 0. All see the writes in the same order, so this is sequentially consistent.",
+                "各进程读本地副本。p0 已写入 1，p2 读到的却还是 0。它们看到的写入顺序相同，所以仍满足顺序一致性。",
             ),
             FASTER,
             scenario(
@@ -72,7 +71,7 @@ pub fn all() -> Vec<BuiltInScenario> {
             phrase!(
                 "p0 has written a, and does not see b. p1 has written b, and does not see a. Each key alone is \
                  sequentially consistent, but no order explains both.",
-                "p0 写入了 a，却看不到 b；p1 写入了 b，却看不到 a。单看每个键都满足顺序一致，但没有一种顺序能同时解释两者。",
+                "p0 写入了 a，却看不到 b；p1 写入了 b，却看不到 a。单看每个键都满足顺序一致性，但没有一种顺序能同时解释两者。",
             ),
             FASTER,
             scenario(
@@ -85,10 +84,9 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "no-wait",
-            phrase!("Written, and not yet there", "写完了，却还读不到"),
+            phrase!("A stale read", "读到旧值"),
             phrase!(
-                "The write returns before others have the value, as with asynchronous replication. So p1 reads the \
-                 old one.",
+                "The write returns before other replicas have the value, as in asynchronous replication. So p1 reads a stale value.",
                 "别的副本还没收到，写操作就已返回，异步复制正是如此。于是 p1 读到了旧值。",
             ),
             FASTER,
@@ -101,10 +99,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "no-write-back",
-            phrase!("New, then old", "先读到新值，再读到旧值"),
+            phrase!("New-old inversion", "先读到新值，再读到旧值"),
             phrase!(
-                "p0 is still writing 1. p1 reads it already; p2 asks later, and reads 0.",
-                "p0 还在写入 1。p1 已经读到了它；p2 问得更晚，读到的却是 0。",
+                "p0 is still writing 1. p1 already reads 1, but a later read by p2 returns 0.",
+                "p0 还在写入 1。p1 已经读到了它；p2 随后才读，读到的却是 0。",
             ),
             FASTER,
             scenario(
@@ -116,10 +114,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "shared-number",
-            phrase!("Two writes with one number", "两次写入，同一个编号"),
+            phrase!("Two writes, one timestamp", "两次写入，同一个时间戳"),
             phrase!(
-                "p0 and p1 write at once. Some copies keep the one value, some the other, and readers see both in turn.",
-                "p0 和 p1 同时写入。有的副本留下一个值，有的留下另一个，读者便会轮流读到两者。",
+                "p0 and p1 write concurrently. Some replicas keep one value and some the other, so reads alternate between them.",
+                "p0 和 p1 并发写入。有的副本留下一个值，有的留下另一个，读操作便会交替读到两者。",
             ),
             FASTER,
             scenario(

@@ -42,15 +42,11 @@ pub struct Ring;
 
 const BUGS: [EnumOption<Bug>; 3] = [
     (Bug::None, "none", labels::NO_BUG),
-    (
-        Bug::ForwardsAll,
-        "passes-all",
-        phrase!("lower numbers are passed on as well", "较小的编号也继续传递"),
-    ),
+    (Bug::ForwardsAll, "passes-all", phrase!("lower IDs are also forwarded", "较小的编号也被转发")),
     (
         Bug::DuplicateNumbers,
         "twins",
-        phrase!("the two highest numbers are the same", "最大的两个编号相同"),
+        phrase!("the two highest IDs are equal", "最大的两个编号相同"),
     ),
 ];
 
@@ -63,56 +59,53 @@ const NUMBERINGS: [EnumOption<Numbering>; 3] = [
     (
         |p, n| if p.is_multiple_of(2) { n - p / 2 } else { p.div_ceil(2) },
         "mixed",
-        phrase!("high and low in turn", "高低交替"),
+        phrase!("alternating high, low", "高低交替"),
     ),
-    (|p, _| p + 1, "rising", phrase!("rising: the fewest messages", "递增：消息最少")),
-    (|p, n| n - p, "falling", phrase!("falling: the most messages", "递减：消息最多")),
+    (|p, _| p + 1, "rising", phrase!("ascending: fewest messages", "递增：消息最少")),
+    (|p, n| n - p, "falling", phrase!("descending: most messages", "递减：消息最多")),
 ];
 
 const NUMBERS: Parameter = Parameter::choice(
     "numbers",
-    phrase!("numbers", "编号"),
-    phrase!("How the numbers stand in the ring.", "编号在环上如何排列。"),
+    phrase!("IDs", "编号"),
+    phrase!("How the IDs are arranged around the ring.", "编号在环上如何排列。"),
     &option_names(NUMBERINGS),
 )
 .in_group(ParameterGroup::Basics);
 
 const INITIATORS: Parameter = Parameter::processes(
     "beginners",
-    phrase!("beginners", "发起者数"),
-    phrase!(
-        "How many processes begin an election when they start.",
-        "启动时有多少个进程发起选举。"
-    ),
+    phrase!("initiators", "发起者数"),
+    phrase!("How many processes initiate an election at startup.", "启动时有多少个进程发起选举。"),
     bivalent_engine::run::MAX_PROCESSES,
 )
 .in_group(ParameterGroup::Basics);
 
 pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "ring",
-    title: phrase!("Election in a ring", "环上选举"),
+    title: phrase!("Ring election", "环选举"),
     summary: phrase!(
-        "Each knows only the next one. How do they all find the highest number?",
-        "每个进程只认识下一个。它们怎样找出最大的编号？",
+        "Chang-Roberts leader election: each process knows only its successor, and the highest ID wins.",
+        "Chang-Roberts 领导者选举：每个进程只知道自己的后继，编号最大者当选。",
     ),
     paper: "Chang, Roberts, An Improved Algorithm for Decentralized Extrema-Finding in Circular \
         Configurations of Processes, CACM 22(5), 1979",
     parameters: &[NUMBERS, INITIATORS, BUG],
     inputs: &[InputSpec {
         name: "begin",
-        title: phrase!("begin an election", "发起选举"),
+        title: phrase!("start an election", "发起选举"),
         number: None,
         high: 0,
         is_process: false,
     }],
-    kinds: &[("number", phrase!("number", "编号")), ("elected", phrase!("elected", "当选"))],
+    kinds: &[("number", phrase!("ID", "编号")), ("elected", phrase!("elected", "当选"))],
     is_store: false,
     lesson: None,
     milestone: Some(Milestone {
         year: 1979,
         idea: phrase!(
-            "Each knows only its neighbour, and all find out who has the highest number.",
-            "每个进程只认识邻居，却都能得知谁的编号最大。"
+            "Each process knows only its successor, yet all elect the highest ID.",
+            "每个进程只知道自己的后继，却能选出编号最大者。"
         ),
         run: Some(""),
     }),
@@ -197,7 +190,7 @@ impl ProtocolText for Ring {
     }
 
     fn describe_input(&self, p: ProcessId, _: &StartElection, language: Language) -> String {
-        say!(language, "{p} is asked to begin an election", "要求 {p} 发起选举")
+        say!(language, "{p} is asked to start an election", "要求 {p} 发起选举")
     }
 
     fn describe_output(
@@ -222,10 +215,10 @@ impl ProtocolText for Ring {
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
             Reason::OwnNumberIsHigher(own) => {
-                say!(language, "its own is higher: {own}", "它自己的更大：{own}")
+                say!(language, "its own ID is higher: {own}", "它自己的编号更大：{own}")
             }
             Reason::RoundTrip => {
-                say!(language, "this has gone round the whole ring", "这条消息已经绕环一周")
+                say!(language, "the message has circled the ring", "这条消息已经绕环一周")
             }
         }
     }

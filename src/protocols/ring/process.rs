@@ -140,8 +140,8 @@ pub fn obstacle(all: &dyn GlobalState<RingProcess>, p: ProcessId) -> Option<Phra
             || all.surviving().iter().any(may_begin)
     };
     let broken = phrase!(
-        "the ring is broken by a crash, and nothing on its way gets there",
-        "有进程崩溃，环断了，途中的消息也到不了那里"
+        "a crash has broken the ring, and no message in flight can reach it",
+        "有进程崩溃，环断了，在途消息也到不了那里"
     );
     (!is_whole && !may_hear()).then_some(broken)
 }

@@ -7,7 +7,7 @@ use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const ROUNDS: Phrase = phrase!("Once round the ring", "绕环一周");
+const ROUNDS: Phrase = phrase!("Leader election", "领导者选举");
 
 fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
     Ring.scripted_scenario(set, interventions, at)
@@ -18,10 +18,10 @@ pub fn all() -> Vec<BuiltInScenario> {
     vec![
         one(
             "highest-wins",
-            phrase!("The highest number gets round", "最大的编号绕完一周"),
+            phrase!("The highest ID wins", "编号最大者当选"),
             phrase!(
-                "All begin at once. Each number stops where it meets a higher one, and only 5 comes back to its owner.",
-                "大家同时发起。每个编号遇到更大的就停下，只有 5 能回到自己的主人那里。",
+                "All start an election at once. A process discards IDs lower than its own, so only 5 returns to its owner.",
+                "所有进程同时发起选举。每个进程丢弃比自己小的编号，只有 5 能回到发起者。",
             ),
             ROUNDS,
             scenario(&[], "", 200),
@@ -29,9 +29,9 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "worst-order",
-            phrase!("The worst order", "最坏的排列"),
+            phrase!("The worst case", "最坏情况"),
             phrase!(
-                "Every number goes as far as it can: 15 messages for five processes, and 5 to tell the outcome.",
+                "Every ID travels as far as possible: 15 messages for five processes, plus 5 to announce the leader.",
                 "每个编号都尽可能走得最远：五个进程用 15 条消息，再用 5 条宣布结果。",
             ),
             ROUNDS,
@@ -42,8 +42,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "broken-ring",
             phrase!("One crash breaks the ring", "一次崩溃，环就断了"),
             phrase!(
-                "p2 never comes back. No number gets past it, and nobody is elected.",
-                "p2 再也不会恢复。没有编号能越过它，谁也当选不了。",
+                "p2 never restarts. No ID gets past it, and no leader is elected.",
+                "p2 不会重启。没有编号能越过它，也就选不出领导者。",
             ),
             ROUNDS,
             scenario(&[("crashes", "stop")], "1:crash.2", 200),
@@ -51,10 +51,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "passes-all",
-            phrase!("Nobody stops a lower number", "谁也不拦下较小的编号"),
+            phrase!("Lower IDs are forwarded", "较小的编号也被转发"),
             phrase!(
-                "Every number comes back to its owner, and everybody is elected.",
-                "每个编号都回到自己的主人那里，于是个个都当选。",
+                "Every ID returns to its owner, so every process is elected.",
+                "每个编号都回到发起者，于是每个进程都当选。",
             ),
             RULES,
             scenario(&[("bug", "passes-all")], "", 200),
@@ -62,9 +62,9 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "twins",
-            phrase!("Two with the same number", "两个相同的编号"),
+            phrase!("Duplicate IDs", "两个相同的编号"),
             phrase!(
-                "Each takes the number of the other for its own that has come back.",
+                "Two processes each mistake the other's ID for their own, back from its trip around the ring.",
                 "各自都把对方的编号当成自己的，以为它绕了一圈回来了。",
             ),
             RULES,

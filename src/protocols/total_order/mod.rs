@@ -54,7 +54,7 @@ const BUGS: [EnumOption<Bug>; 4] = [
         Bug::ExecutesEarly,
         "hasty",
         phrase!(
-            "a command is executed although an earlier one may come",
+            "a command is executed although an earlier one may still arrive",
             "还可能有更早的命令，就执行了"
         ),
     ),
@@ -62,15 +62,11 @@ const BUGS: [EnumOption<Bug>; 4] = [
         Bug::OwnFirst,
         "own-first",
         phrase!(
-            "if timestamps are equal, each puts its own command first",
+            "on a timestamp tie, each replica puts its own command first",
             "时间戳相同时，各自把自己的命令排在前面"
         ),
     ),
-    (
-        Bug::NonFifo,
-        "overtaking",
-        phrase!("messages can overtake each other", "后发的消息可以超过先发的"),
-    ),
+    (Bug::NonFifo, "overtaking", phrase!("links are not FIFO", "链路不是 FIFO（先进先出）的")),
 ];
 
 const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
@@ -84,7 +80,7 @@ const STAMPS: Parameter = Parameter::choice(
     "stamps",
     phrase!("timestamps from", "时间戳来自"),
     phrase!(
-        "What orders the commands. A physical clock is set forward where a message came from later.",
+        "The clocks that order commands. A physical clock advances on receiving a later timestamp.",
         "命令按什么排序。消息的时间戳更晚时，物理时钟会向前拨。"
     ),
     &option_names(CLOCKS),
@@ -97,10 +93,10 @@ const MAX_ROWS: usize = 12;
 
 pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "total-order",
-    title: phrase!("One order for everybody", "全序"),
+    title: phrase!("Total order broadcast", "全序广播"),
     summary: phrase!(
-        "Clocks put the commands of all into one order. Does it agree with yours?",
-        "用时钟把所有进程的命令排成同一个次序。它和你心里的次序一致吗？",
+        "Timestamps put all commands in one total order. Is it the order that users observe?",
+        "用时间戳给所有命令排出全序。它和用户观察到的顺序一致吗？",
     ),
     paper: "Lamport, Time, Clocks, and the Ordering of Events in a \
         Distributed System, CACM 21(7), 1978",
@@ -110,14 +106,14 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         INPUTS[1],
         InputSpec {
             name: "called",
-            title: phrase!("write, after a telephone call", "接到电话后写入"),
+            title: phrase!("write after a phone call", "接到电话后写入"),
             number: None,
             high: 0,
             is_process: false,
         },
         InputSpec {
             name: "told",
-            title: phrase!("write, told a timestamp by telephone", "电话里得知时间戳后写入"),
+            title: phrase!("write after a call that gives a timestamp", "电话里得知时间戳后写入"),
             number: Some(phrase!("timestamp", "时间戳")),
             high: u32::MAX,
             is_process: false,
@@ -151,7 +147,7 @@ impl Protocol for TotalOrder {
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<Replica>>> {
         let [linearizable, sequential] = consistency_monitors();
-        let executed = phrase!("everything is executed", "命令都会执行");
+        let executed = phrase!("every command executes", "命令都会执行");
         vec![
             invariant::<_, SameOrder>(),
             linearizable,
@@ -235,12 +231,12 @@ impl ProtocolText for TotalOrder {
             None => access::describe_input(p, request.operation, language),
             Some(PhoneCall { timestamp: None }) => say!(
                 language,
-                "{p} is called by telephone, and is to write",
+                "{p} gets a phone call and is asked to write",
                 "{p} 接到电话，要求它写入"
             ),
             Some(PhoneCall { timestamp: Some(timestamp) }) => say!(
                 language,
-                "{p} is called by telephone, and is to write later than {timestamp}",
+                "{p} gets a phone call and is asked to write with a timestamp above {timestamp}",
                 "{p} 接到电话，要求它写入，时间戳要晚于 {timestamp}"
             ),
         }
@@ -259,8 +255,8 @@ impl ProtocolText for TotalOrder {
             }
             ReplicaOutput::Buffered => say!(
                 language,
-                "keeps it back until an earlier one has arrived",
-                "先留着，等更早的消息到了再处理"
+                "buffers it until an earlier message arrives",
+                "先缓存，等更早的消息到了再处理"
             ),
         })
     }

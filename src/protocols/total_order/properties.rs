@@ -59,7 +59,7 @@ impl Invariant<Replica> for SameOrder {
         let nth = index + 1;
         let why = say!(
             language,
-            "The logs part at command {nth}: {p} executed {this}, and {q} executed {that}.",
+            "The logs diverge at command {nth}: {p} executed {this}, and {q} executed {that}.",
             "日志从第 {nth} 条命令起不同：{p} 执行了 {this}，{q} 执行了 {that}。",
         );
         (why, vec![before, after])
@@ -94,7 +94,7 @@ impl Monitor<Replica> for ExternalOrder {
     }
 
     fn title(&self) -> Phrase {
-        phrase!("order told by telephone", "电话约定的先后")
+        phrase!("external causality", "外部因果顺序")
     }
 
     fn on_output(&mut self, step: u32, _: ProcessId, notice: &ReplicaOutput) {
@@ -115,11 +115,11 @@ impl Monitor<Replica> for ExternalOrder {
         let status = self.status(engine);
         let Some(((before, made), (after, step))) = self.anomaly else {
             let why = match self.calls {
-                0 => say!(language, "Nobody has telephoned.", "还没有人打过电话。"),
+                0 => say!(language, "There has been no phone call.", "还没有人打过电话。"),
                 _ => say!(
                     language,
-                    "Whoever was called gave a command with a later timestamp.",
-                    "接到电话的进程，给出的命令时间戳都更晚。"
+                    "Every command issued after a phone call has a later timestamp.",
+                    "接到电话后发出的命令，时间戳都更晚。"
                 ),
             };
             return PropertyVerdict { status, why, witness: Vec::new() };
@@ -127,8 +127,8 @@ impl Monitor<Replica> for ExternalOrder {
         let (p, q) = (before.process, after.process);
         let why = say!(
             language,
-            "{q} gave its command after a call from {p}, and still it comes first: {after} before {before}. No message told the system of the call.",
-            "{q} 接到 {p} 的电话后才给出命令，但 {after} 却排在 {before} 之前。系统没有从任何消息得知这通电话。",
+            "{q} issued its command after a call from {p}, yet it is ordered first: {after} before {before}. No message told the system about the call.",
+            "{q} 接到 {p} 的电话后才发出命令，但 {after} 却排在 {before} 之前。系统没有从任何消息得知这通电话。",
         );
         PropertyVerdict { status, why, witness: vec![made, step] }
     }

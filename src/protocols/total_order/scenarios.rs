@@ -8,7 +8,7 @@ use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const ORDER: Phrase = phrase!("One order for everybody", "所有进程，同一个次序");
+const ORDER: Phrase = phrase!("Total order broadcast", "全序广播");
 const TELEPHONE: Phrase = phrase!("The telephone call", "一通电话");
 
 fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
@@ -25,10 +25,10 @@ pub fn all() -> Vec<BuiltInScenario> {
     vec![
         one(
             "same-order",
-            phrase!("Three copies, one order", "三个副本，一个次序"),
+            phrase!("Three replicas, one order", "三个副本，一种顺序"),
             phrase!(
-                "Each executes a command as soon as nothing earlier can come.",
-                "确定不会再有更早的命令，才执行。",
+                "Each replica executes a command once no earlier one can arrive.",
+                "每个副本确定不会再有更早的命令，才执行。",
             ),
             ORDER,
             scenario(&[("n", "3")], "", 200),
@@ -36,10 +36,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "one-crash",
-            phrase!("One crash stops everybody", "一个崩溃，全体停下"),
+            phrase!("One crash blocks them all", "一个崩溃，全体阻塞"),
             phrase!(
-                "p2 is gone, and with it the certainty that nothing earlier comes. A majority is not enough here.",
-                "p2 不在了，谁也无法确定不会再有更早的命令。这里多数并不够。",
+                "p2 crashes, and no replica can rule out an earlier command from it. A majority is not enough here.",
+                "p2 崩溃了，其他副本无法确定它没有更早的命令。这里多数派并不够。",
             ),
             ORDER,
             scenario(&[("n", "3"), ("crashes", "stop")], "1:crash.2", 200),
@@ -49,9 +49,9 @@ pub fn all() -> Vec<BuiltInScenario> {
             control: Some(with_timestamp.clone()),
             ..one(
                 "telephone",
-                phrase!("The system does not hear the telephone", "系统听不见电话"),
+                phrase!("A phone call outside the system", "系统之外的电话"),
                 phrase!(
-                    "p1 writes and telephones p0, which writes then. But its command comes first.",
+                    "p1 writes and phones p0, which then writes. But p0's command is ordered first.",
                     "p1 写入后给 p0 打电话，p0 接着写入，它的命令却排在前面。",
                 ),
                 TELEPHONE,
@@ -61,9 +61,9 @@ pub fn all() -> Vec<BuiltInScenario> {
         },
         one(
             "told-timestamp",
-            phrase!("The caller names the timestamp", "在电话里说出时间戳"),
+            phrase!("The caller gives the timestamp", "在电话里说出时间戳"),
             phrase!(
-                "p1 says that its command has the timestamp 1. p0 takes a later one.",
+                "p1 says that its command has timestamp 1, so p0 picks a later one.",
                 "p1 说它的命令时间戳是 1，p0 就取一个更晚的。",
             ),
             TELEPHONE,
@@ -72,10 +72,10 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "physical",
-            phrase!("Clocks that are right enough", "足够准的时钟"),
+            phrase!("Closely synchronized clocks", "时钟足够同步"),
             phrase!(
-                "Timestamps follow physical time, and the call takes longer than the clocks differ.",
-                "时间戳跟随物理时间，而打电话花的时间比时钟之差更长。",
+                "Timestamps follow physical time, and the call takes longer than the clock skew.",
+                "时间戳跟随物理时间，而打电话花的时间比时钟偏差更长。",
             ),
             TELEPHONE,
             scenario(&[QUIET, ("stamps", "physical")], "1:ask.2.write;3:ask.0.called", 80),
@@ -83,9 +83,9 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "late-clock",
-            phrase!("A clock that is too late", "慢了的时钟"),
+            phrase!("A slow clock", "慢了的时钟"),
             phrase!(
-                "The clock of p0 is 50 ms behind, more than the call takes.",
+                "p0's clock is 50 ms behind, more than the call takes.",
                 "p0 的时钟慢了 50 毫秒，比打电话花的时间还长。",
             ),
             TELEPHONE,
@@ -98,17 +98,17 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "hasty",
-            phrase!("Nobody waits", "谁也不等"),
-            phrase!("Each executes its own command first.", "各自先执行自己的命令。"),
+            phrase!("No waiting", "不等待就执行"),
+            phrase!("Each replica executes its own command first.", "每个副本都先执行自己的命令。"),
             RULES,
             scenario(&[("n", "2"), QUIET, ("bug", "hasty")], "1:ask.0.write;ask.1.write", 2),
             [Violated, Holds, Holds, Holds, Holds],
         ),
         one(
             "own-first",
-            phrase!("Two with the same timestamp", "两个相同的时间戳"),
+            phrase!("A timestamp tie", "两个相同的时间戳"),
             phrase!(
-                "Each puts its own command first, and the copies stay different.",
+                "Each replica puts its own command first, and the replicas diverge.",
                 "各自把自己的命令排在前面，副本从此不同。",
             ),
             RULES,
@@ -119,8 +119,8 @@ pub fn all() -> Vec<BuiltInScenario> {
             "overtaking",
             phrase!("An ACK overtakes a command", "确认超过了命令"),
             phrase!(
-                "p1 hears that nothing earlier comes from p0, before p0's command.",
-                "p0 的命令还没到，p1 就先听说 p0 不会再有更早的命令。",
+                "Without FIFO links, p1 gets p0's ACK first and concludes that p0 has no earlier command.",
+                "链路不是 FIFO 的：p1 先收到 p0 的确认，便认定 p0 没有更早的命令。",
             ),
             RULES,
             scenario(

@@ -19,7 +19,7 @@ pub fn behaviours(
     language: Language,
 ) -> Vec<(String, String)> {
     let title = |name: &&str| ((*name).to_owned(), behaviour_title(protocol, name, language));
-    let honest = phrase!("keeps to the protocol", "遵守协议").say(language).to_owned();
+    let honest = phrase!("follows the protocol", "遵守协议").say(language).to_owned();
     let honest = (!known.is_empty()).then(|| (HONEST.to_owned(), honest));
     known.iter().map(title).chain(honest).collect()
 }

@@ -13,10 +13,10 @@ pub fn loss(why: LossReason, language: Language) -> String {
     let words = match why {
         LossReason::Link => phrase!("the link lost it", "被链路丢失"),
         LossReason::Cut => phrase!("the link is cut", "链路已切断"),
-        LossReason::Dropped => phrase!("dropped by hand", "被手动丢弃"),
+        LossReason::Dropped => phrase!("dropped manually", "被手动丢弃"),
         LossReason::ReceiverDown => phrase!("the receiver is down", "接收者已崩溃"),
         LossReason::SenderCrashed => phrase!("its sender crashed", "发送者已崩溃"),
-        LossReason::Forged => phrase!("forged by a traitor", "被叛徒篡改"),
+        LossReason::Forged => phrase!("forged by a Byzantine process", "被拜占庭节点篡改"),
     };
     words.say(language).to_owned()
 }
@@ -294,15 +294,11 @@ fn describe_effects(
             }
             LoggedEffect::Rejected(_, reason) => {
                 let why = protocol.describe_reason(reason, language);
-                description.push(say!(language, "refuses, because {why}", "拒绝，因为{why}"));
+                description.push(say!(language, "rejects it, because {why}", "拒绝，因为{why}"));
             }
             LoggedEffect::CrashedMidStep(p) => {
                 view.turn = Some(StatusChange::Crash);
-                description.push(say!(
-                    language,
-                    "{p} crashes in the middle of it",
-                    "{p} 在此过程中崩溃"
-                ));
+                description.push(say!(language, "{p} crashes mid-step", "{p} 在此过程中崩溃"));
             }
             _ => {}
         }

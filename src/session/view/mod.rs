@@ -284,12 +284,12 @@ impl OpenRun {
             0 => None,
             1 => Some(say!(
                 language,
-                "One thing that was done before no longer fits, and was left out.",
+                "One earlier intervention no longer applies and was removed.",
                 "之前的一次干预已不适用，现已略去。"
             )),
             count => Some(say!(
                 language,
-                "{count} things that were done before no longer fit, and were left out.",
+                "{count} earlier interventions no longer apply and were removed.",
                 "之前的 {count} 次干预已不适用，现已略去。"
             )),
         }
@@ -363,7 +363,7 @@ fn digest_mismatch_warning(
     let differs = mismatch.differs_at;
     let range = say!(
         language,
-        "This link was made by another version of the engine, or changed on its way. The run is the same up to step {same}, and differs by step {differs}.",
+        "This link was made by another version of the engine, or changed in transit. The run is the same up to step {same}, and differs by step {differs}.",
         "这个链接由另一版本的引擎生成，或在途中被改动。运行到第 {same} 步为止相同，最迟从第 {differs} 步起不同。",
     );
     let log = machine.log();
@@ -393,7 +393,7 @@ fn damaged_link_warning(damage: &LoadError, at: u32, language: Language) -> Stri
         _ if at == 0 => fragment::PARTIAL_LINK_WARNING.say(language).to_owned(),
         _ => say!(
             language,
-            "This link is incomplete; a chat program may have cut it off. Shown up to step {at}.",
+            "This link is incomplete; a chat app may have truncated it. Shown up to step {at}.",
             "链接不完整，可能被聊天软件截断了。这里显示到第 {at} 步。",
         ),
     }

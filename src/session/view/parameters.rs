@@ -13,8 +13,8 @@ const SCHEDULES: [(&str, Phrase); 2] =
 
 const CRASHES: [(&str, Phrase); 3] = [
     ("stop", phrase!("crash-stop", "崩溃-停止")),
-    ("stable", phrase!("crash-recovery", "崩溃可恢复")),
-    ("amnesia", phrase!("crash-recovery, disk lost", "崩溃可恢复，数据全丢")),
+    ("stable", phrase!("crash-recovery", "崩溃-恢复")),
+    ("amnesia", phrase!("crash-recovery, amnesia", "崩溃-恢复（健忘）")),
 ];
 
 /// Returns the parameters of a scenario, each with its texts, value and allowed range. The
@@ -55,7 +55,7 @@ pub fn parameters(scenario: &Scenario, language: Language) -> Vec<ParameterView>
     let processes = number(
         "n",
         phrase!("processes", "进程数"),
-        phrase!("How many processes there are.", "一共有多少个进程。"),
+        phrase!("The number of processes.", "一共有多少个进程。"),
         ParameterGroup::Basics,
         (1, MAX_PROCESSES),
     );
@@ -66,29 +66,29 @@ pub fn parameters(scenario: &Scenario, language: Language) -> Vec<ParameterView>
         share(
             "loss",
             phrase!("lost messages", "丢失的消息"),
-            phrase!("How many messages are lost.", "有多少消息会丢失。"),
+            phrase!("The share of messages that are lost.", "消息丢失的比例。"),
         ),
         share(
             "dup",
             phrase!("duplicated messages", "重复的消息"),
-            phrase!("How many messages arrive twice.", "有多少消息会到达两次。"),
+            phrase!("The share of messages that arrive twice.", "消息到达两次的比例。"),
         ),
         share(
             "reorder",
-            phrase!("overtaken messages", "乱序的消息"),
+            phrase!("reordered messages", "乱序的消息"),
             phrase!(
-                "How many messages may be overtaken by later ones.",
-                "有多少消息会被后发的消息超过。"
+                "The share of messages that later ones may overtake.",
+                "可能被后发消息超过的消息比例。"
             ),
         ),
         ParameterView {
             flag: true,
             ..choice(
                 "fifo",
-                phrase!("in order", "按序送达"),
+                phrase!("FIFO links", "FIFO 链路"),
                 phrase!(
                     "Whether links deliver messages in the order they were sent.",
-                    "链路是否按发送的次序送达消息。"
+                    "链路是否按发送的次序送达消息（先进先出）。"
                 ),
                 ParameterGroup::Network,
                 &in_order,
@@ -104,16 +104,19 @@ pub fn parameters(scenario: &Scenario, language: Language) -> Vec<ParameterView>
         number(
             "jitter",
             phrase!("jitter (ms)", "抖动（毫秒）"),
-            phrase!("The most that chance adds to a latency.", "随机因素最多使延迟增加多少。"),
+            phrase!(
+                "The maximum random delay added to a message's latency.",
+                "消息延迟随机增加的上限。"
+            ),
             ParameterGroup::Timing,
             (0, 10_000),
         ),
         choice(
             "crashes",
-            phrase!("crashes", "崩溃模型"),
+            phrase!("failure model", "故障模型"),
             phrase!(
-                "Whether a crashed process can come back, and whether its disk survives.",
-                "崩溃的进程能否恢复，磁盘上的数据是否还在。"
+                "Whether a crashed process can restart, and whether its disk survives.",
+                "崩溃的进程能否重启，磁盘上的数据是否还在。"
             ),
             ParameterGroup::Failures,
             &CRASHES,
@@ -121,7 +124,7 @@ pub fn parameters(scenario: &Scenario, language: Language) -> Vec<ParameterView>
         number(
             "storm",
             phrase!("random faults", "随机故障数"),
-            phrase!("How many faults happen at random.", "随机发生多少次故障。"),
+            phrase!("The number of faults injected at random.", "随机注入的故障数。"),
             ParameterGroup::Failures,
             (0, 1000),
         ),

@@ -32,11 +32,11 @@ pub(super) const FIGURES: &[PaperFigure] = &[
     },
     PaperFigure {
         name: "chord-figure-8b",
-        title: phrase!("Chord: the fullest node", "Chord：负载最重的节点"),
+        title: phrase!("Chord: the most loaded node", "Chord：负载最重的节点"),
         source: SOURCE,
         setup: phrase!(
-            "10,000 nodes and 500,000 keys; the paper had 457 keys on its fullest node, of one draw",
-            "1 万个节点，50 万个键；论文中最满的节点有 457 个键（单次抽样）"
+            "10,000 nodes and 500,000 keys; the paper's most loaded node had 457 keys, in a single sample",
+            "1 万个节点，50 万个键；论文中负载最重的节点有 457 个键（单次抽样）"
         ),
         x_axis: XAxis::Linear(phrase!("keys", "键")),
         start: |_, seed| MeasurementSeries::start(MAX_LOAD, figure_8b(seed)),
@@ -49,8 +49,8 @@ pub(super) const FIGURES: &[PaperFigure] = &[
         ),
         source: SOURCE,
         setup: phrase!(
-            "10,000 nodes at 1 to 20 places each, 1,000,000 keys",
-            "1 万个节点，每个占 1 到 20 个位置，100 万个键"
+            "10,000 nodes with 1 to 20 virtual nodes each, 1,000,000 keys",
+            "1 万个节点，各有 1 到 20 个虚拟节点，100 万个键"
         ),
         x_axis: XAxis::Linear(phrase!("virtual nodes", "虚拟节点")),
         start: |size, seed| MeasurementSeries::start(SPREAD, figure_9(size, seed)),
@@ -60,8 +60,8 @@ pub(super) const FIGURES: &[PaperFigure] = &[
         title: phrase!("Chord: path length", "Chord：路径长度"),
         source: SOURCE,
         setup: phrase!(
-            "Random keys from random nodes, perfect fingers; the last step to the successor is not counted, which is the reading that reproduces the figure from 64 nodes on",
-            "随机节点查找随机键，指针表完美；不计到后继的最后一步——按这种读法，从 64 个节点起可重现原图"
+            "Random keys from random nodes, perfect finger tables; the last hop to the successor is not counted, which reproduces the figure for 64 nodes or more",
+            "随机节点查找随机键，指针表完全正确；不计到后继的最后一跳，这样从 64 个节点起可重现原图"
         ),
         x_axis: XAxis::Logarithmic(phrase!("nodes", "节点")),
         start: |size, seed| MeasurementSeries::start(SPREAD, figure_10a(size, seed)),
@@ -80,26 +80,23 @@ pub(super) const FIGURES: &[PaperFigure] = &[
     PaperFigure {
         name: "chord-figure-11",
         title: phrase!(
-            "Chord: lookups failed after massive failure",
+            "Chord: failed lookups after a mass failure",
             "Chord：大规模失效后失败的查找"
         ),
         source: SOURCE,
         setup: phrase!(
-            "10,000 nodes of which a fraction dies at once; the others stabilize by messages; a key whose node died is lost",
-            "1 万个节点中一部分同时失效；其余节点用消息稳定下来；所在节点失效的键即丢失"
+            "10,000 nodes, a fraction of which fail at once; the others run stabilization; a key whose node failed is lost",
+            "1 万个节点中一部分同时失效；其余节点运行稳定化协议；所在节点失效的键即丢失"
         ),
         x_axis: XAxis::Linear(phrase!("failed, of 1000", "每 1000 个中失效的个数")),
         start: |size, seed| MeasurementSeries::start(FAILED, figure_11(size, seed)),
     },
     PaperFigure {
         name: "chord-figure-12",
-        title: phrase!(
-            "Chord: lookups failed while nodes join and fail",
-            "Chord：节点加入与失效期间失败的查找"
-        ),
+        title: phrase!("Chord: failed lookups under churn", "Chord：节点加入与失效期间失败的查找"),
         source: SOURCE,
         setup: phrase!(
-            "500 nodes, a lookup a second, two hours, ten runs; nobody tries again, for a finger neither; each node stabilizes after exponential pauses of 30 s on average: with evenly spread pauses fewer fail",
+            "500 nodes, one lookup per second, two hours, ten runs; no retries, even for fingers; each node stabilizes at exponential intervals of 30 s on average: with uniform intervals fewer lookups fail",
             "500 个节点，每秒一次查找，两小时，十次运行；任何查找都不重试，刷新指针时也不；各节点稳定过程的间隔服从均值 30 秒的指数分布：若间隔均匀分布，失败更少"
         ),
         x_axis: XAxis::Linear(phrase!("joins and failures in 100 s", "每 100 秒的加入与失效次数")),

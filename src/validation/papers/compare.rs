@@ -16,23 +16,23 @@ pub(super) const FIGURES: &[PaperFigure] = &[
     PaperFigure {
         name: "compare-rest",
         title: phrase!(
-            "Four overlays, a tenth of the nodes just dead",
+            "Four overlays, just after 10% of nodes fail",
             "四种覆盖网络，一成节点刚刚失效"
         ),
         source: SOURCE,
         setup: phrase!(
-            "The same nodes, keys and failures; tables as at rest, and nobody repairs anything",
-            "同样的节点、键与故障；路由表为静止状态，无人修复"
+            "The same nodes, keys and failures; steady-state tables, and no repair",
+            "同样的节点、键与故障；路由表处于稳态，不做修复"
         ),
         x_axis: XAxis::Categorical(phrase!("overlay", "覆盖网络"), OVERLAYS),
         start: |size, seed| MeasurementSeries::start(&MEASURES[..6], without_churn(size, seed)),
     },
     PaperFigure {
         name: "compare-life",
-        title: phrase!("Four overlays while nodes come and go", "节点进出时的四种覆盖网络"),
+        title: phrase!("Four overlays under churn", "节点进出时的四种覆盖网络"),
         source: SOURCE,
         setup: phrase!(
-            "Nodes stay for an hour on average; all learn of it, and mend their tables, by messages alone; 20 bytes a message and 10 for each node named in it, in all four",
+            "Sessions last an hour on average; nodes detect changes and repair their tables by messages alone; all four count 20 bytes per message and 10 per node listed in it",
             "节点平均在线一小时；各网络只通过消息得知变化并修复；四者均按每消息 20 字节、每个提到的节点 10 字节计"
         ),
         x_axis: XAxis::Categorical(phrase!("overlay", "覆盖网络"), OVERLAYS),
@@ -40,10 +40,10 @@ pub(super) const FIGURES: &[PaperFigure] = &[
     },
     PaperFigure {
         name: "compare-churn",
-        title: phrase!("Four overlays, by how long a node stays", "四种覆盖网络与节点在线时长"),
+        title: phrase!("Four overlays, by session length", "四种覆盖网络与节点在线时长"),
         source: SOURCE,
         setup: phrase!(
-            "As the figure before it, for shorter and longer sessions; upkeep in bytes a second and node",
+            "As the previous figure, for shorter and longer sessions; upkeep is maintenance traffic in bytes per node per second",
             "同上图，会话时长各异；维护开销为每节点每秒字节数"
         ),
         x_axis: XAxis::Logarithmic(phrase!("mean session in minutes", "平均会话时长（分钟）")),

@@ -24,7 +24,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
         title: phrase!("Kademlia: depth of a lookup", "Kademlia：查找深度"),
         source: "Maymounkov, Mazières, Kademlia, IPTPS 2002, section 3",
         setup: phrase!(
-            "k = 20, alpha = 3, full buckets; the paper states the bound log2 N and prints no measurement",
+            "k = 20, alpha = 3, full buckets; the paper states the bound log2 N and reports no measurement",
             "k = 20，alpha = 3，桶已填满；论文给出上界 log2 N，未给出测量值"
         ),
         x_axis: XAxis::Logarithmic(phrase!("nodes", "节点")),
@@ -32,10 +32,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
     },
     PaperFigure {
         name: "kademlia-churn",
-        title: phrase!(
-            "Kademlia: lookups while nodes join and fail",
-            "Kademlia：节点加入与失效期间的查找"
-        ),
+        title: phrase!("Kademlia: lookups under churn", "Kademlia：节点加入与失效期间的查找"),
         source: SOURCE,
         setup: phrase!(
             "Real messages, k = 20, alpha = 3; the paper has no such figure",
@@ -47,12 +44,12 @@ pub(super) const FIGURES: &[PaperFigure] = &[
     PaperFigure {
         name: "kademlia-values",
         title: phrase!(
-            "Kademlia: values found again after a while",
-            "Kademlia：一段时间后仍能找到的值"
+            "Kademlia: availability of values over time",
+            "Kademlia：值的可用性随时间的变化"
         ),
         source: SOURCE,
         setup: phrase!(
-            "Nodes stay for an hour on average, k = 8; what each value's holder had is lost with it. Published again after an hour without news, as the paper says, or never. That one of 8 who had it at first is still there is 1 - (1 - e^-t)^8; those who come are handed what belongs with them, so that more is left. All 8 leave within an hour with probability (1 - 1/e)^8 = 2.5 %; with the paper's 20, 0.01 %",
+            "Sessions last an hour on average, k = 8; a node that leaves loses its values. Values are republished after an hour without an update, as in the paper, or never. One of the 8 original replicas survives with probability 1 - (1 - e^-t)^8; joining nodes receive the values they are responsible for, so more survive. All 8 leave within an hour with probability (1 - 1/e)^8 = 2.5 %; with the paper's 20, 0.01 %",
             "节点平均在线一小时，k = 8；持有者离开时其值随之丢失。按论文，一小时无更新即重新发布；或从不重新发布。最初 8 个持有者仍有一个在线的概率为 1 - (1 - e^-t)^8；新来的节点会接收应由它保存的值，故实际所余更多。8 个在一小时内全部离开的概率为 (1 - 1/e)^8 = 2.5%；取论文的 20 个则为 0.01%"
         ),
         x_axis: XAxis::Linear(phrase!("hours since it was published", "发布后的小时数")),
@@ -63,7 +60,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
         title: phrase!("Five geometries: hops", "五种几何结构：跳数"),
         source: GEOMETRIES,
         setup: phrase!(
-            "65,536 nodes with 16 neighbours each; every identifier is a node here, so that half of 16 bits are wrong: 8 hops where the notes have 7.7",
+            "65,536 nodes with 16 neighbours each; every identifier is a node here, so half of the 16 bits differ: 8 hops, where the notes report 7.7",
             "65,536 个节点，各 16 个邻居；此处每个标识符都是节点，16 位中平均错一半：8 跳，而笔记为 7.7"
         ),
         x_axis: XAxis::Categorical(phrase!("geometry", "几何结构"), GEOMETRY_NAMES),
@@ -77,7 +74,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
         ),
         source: GEOMETRIES,
         setup: phrase!(
-            "The same nodes, some of them dead, without a list of sequential neighbours. At 30 % the notes have about 90 % for the tree, about 20 % for XOR and hybrid, below 7 % for ring and hypercube. The order reproduces, the digits do not: a hypercube of which q are dead must fail 1 - (1 - q^2)(1 - q^3)... = 12 %, and does",
+            "The same nodes, some of them failed, without sequential neighbours. At 30 % the notes report about 90 % for the tree, about 20 % for XOR and hybrid, below 7 % for ring and hypercube. The ranking is reproduced, the values are not: with a fraction q of nodes failed, a hypercube must fail on 1 - (1 - q^2)(1 - q^3)... = 12 % of paths, and does",
             "同样的节点，部分失效，没有顺序邻居表。在 30% 处，笔记称树约 90%，异或与混合约 20%，环与超立方体低于 7%。次序可重现，数值不能：失效比例为 q 的超立方体的失败率必为 1 - (1 - q²)(1 - q³)… = 12%，实测亦然"
         ),
         x_axis: XAxis::Linear(phrase!("percent dead", "失效百分比")),

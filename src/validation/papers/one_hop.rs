@@ -18,7 +18,7 @@ const SOURCE: &str = "Gupta, Liskov, Rodrigues, One Hop Lookups, HotOS 2003; NSD
 pub(super) const FIGURES: &[PaperFigure] = &[
     PaperFigure {
         name: "one-hop-events",
-        title: phrase!("One-Hop: changes of membership a second", "One-Hop：每秒成员变更次数"),
+        title: phrase!("One-Hop: membership changes per second", "One-Hop：每秒成员变更次数"),
         source: SOURCE,
         setup: phrase!(
             "Exponential sessions of 2.9 hours on average, an arrival and a departure each; the paper says about 19 at 100,000 nodes",
@@ -29,10 +29,10 @@ pub(super) const FIGURES: &[PaperFigure] = &[
     },
     PaperFigure {
         name: "one-hop-failures",
-        title: phrase!("One-Hop: lookups whose first try failed", "One-Hop：首次尝试失败的查找"),
+        title: phrase!("One-Hop: first-attempt lookup failures", "One-Hop：首次尝试失败的查找"),
         source: SOURCE,
         setup: phrase!(
-            "The time that an event takes to everybody is varied by t_big; beside what is measured stands r t / N, which is this project's formula: 1 % at 52 s",
+            "t_big varies the time an event takes to reach every node; the measurements are shown next to this project's formula r t / N: 1 % at 52 s",
             "通过 t_big 改变事件传遍全体所需的时间；测量值旁为本项目的公式 r t / N：52 秒时为 1%"
         ),
         x_axis: XAxis::Linear(phrase!("t_big in seconds", "t_big（秒）")),
@@ -40,10 +40,10 @@ pub(super) const FIGURES: &[PaperFigure] = &[
     },
     PaperFigure {
         name: "one-hop-bandwidth",
-        title: phrase!("One-Hop: bytes a second by role", "One-Hop：各角色每秒字节数"),
+        title: phrase!("One-Hop: bytes per second by role", "One-Hop：各角色每秒字节数"),
         source: SOURCE,
         setup: phrase!(
-            "10 bytes an event and 20 a message are remembered, not read in the paper, and the formula is this project's",
+            "10 bytes per event and 20 per message are from memory, not checked against the paper; the formula is this project's",
             "每事件 10 字节、每消息 20 字节出自记忆而非论文原文，公式为本项目所推"
         ),
         x_axis: XAxis::Categorical(phrase!("role", "角色"), ROLES),
@@ -54,8 +54,8 @@ pub(super) const FIGURES: &[PaperFigure] = &[
         title: phrase!("One-Hop: the two-hop scheme", "One-Hop：两跳方案"),
         source: SOURCE,
         setup: phrase!(
-            "A node knows its own slice and so many representatives of each other; 0 stands for everybody knowing everybody",
-            "节点只知道本切片成员及其他每个切片的若干代表；0 表示人人互知"
+            "A node knows its own slice and this many representatives of each other slice; 0 means that every node knows every other",
+            "节点只知道本切片成员及其他每个切片的若干代表；0 表示知道所有节点"
         ),
         x_axis: XAxis::Linear(phrase!("representatives", "代表数")),
         start: |size, seed| MeasurementSeries::start(TWO_HOPS, two_hops(size, seed)),

@@ -19,11 +19,11 @@ const SOURCE: &str = "Ongaro and Ousterhout, In Search of an Understandable Cons
 pub(super) const FIGURES: &[PaperFigure] = &[
     PaperFigure {
         name: "raft-figure-7",
-        title: phrase!("Raft: votes and refusals of figure 7", "Raft：图 7 中的得票与拒绝次数"),
+        title: phrase!("Raft: votes and rejections in figure 7", "Raft：图 7 中的得票与拒绝次数"),
         source: SOURCE,
         setup: phrase!(
-            "The seven logs of the figure; each server stands once, and then the leader of term 8 makes the others' logs its own. The paper draws the logs; these numbers follow from them",
-            "图中的七份日志；每个服务器各参选一次，然后任期 8 的领导者让其他日志与自己的一致。论文只画出日志，这些数字由此得出"
+            "The figure's seven logs; each server starts one election, then the leader of term 8 replicates its log to the others. The paper shows the logs; these numbers follow from them",
+            "图中的七份日志；每个服务器各发起一次选举，然后任期 8 的领导者把自己的日志复制给其他服务器。论文只画出日志，这些数字由此得出"
         ),
         x_axis: XAxis::Categorical(phrase!("server", "服务器"), SERVERS),
         start: |_, _| MeasurementSeries::start(ELECTED, vec![Box::new(Figure7Logs)]),
@@ -47,7 +47,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
         title: phrase!("Raft: time without a leader", "Raft：没有领导者的时间"),
         source: SOURCE,
         setup: phrase!(
-            "Five servers, two of the four that are left with too short a log; the leader crashes at a random moment between heartbeats; 1,000 trials; messages take 1.5 to 4.5 ms, the reading that reproduces the figure",
+            "Five servers; two of the four survivors have logs too short to win; the leader crashes at a random time between heartbeats; 1,000 trials; messages take 1.5 to 4.5 ms, the interpretation that reproduces the figure",
             "五个服务器，剩下的四个中有两个日志太短；领导者在两次心跳之间的随机时刻崩溃；1000 次试验；消息需 1.5 到 4.5 毫秒——按这种读法可重现原图"
         ),
         x_axis: XAxis::Categorical(phrase!("timeouts in ms", "超时（毫秒）"), TIMEOUTS),

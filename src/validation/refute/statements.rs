@@ -30,8 +30,8 @@ type Predicate = fn(ProcessStatus, bool) -> bool;
 
 /// Statements about the present state of each listed process.
 const STATES: [(PhrasePattern, Predicate); 9] = [
-    (Before(" crashed for good"), |life, _| life == ProcessStatus::Stopped),
-    (After("crashed for good "), |life, _| life == ProcessStatus::Stopped),
+    (Before(" crashed permanently"), |life, _| life == ProcessStatus::Stopped),
+    (After("crashed permanently "), |life, _| life == ProcessStatus::Stopped),
     (After("and so excused: "), |life, _| life == ProcessStatus::Stopped),
     (Before(" down"), |life, _| life.is_down()),
     (Before(" is down"), |life, _| life.is_down()),
@@ -46,7 +46,7 @@ const BLOCKED: [PhrasePattern; 4] =
     [Before(" can never "), After("Never at "), After("never at "), After("never will be by ")];
 
 /// Statements that a property will not be violated, at least once the network is timely.
-const BOUNDS: [&str; 3] = ["will have decided", "everybody decides within", "is promised once"];
+const BOUNDS: [&str; 3] = ["will have decided", "every process decides within", "is promised once"];
 
 /// Statements that no safety property is violated.
 const GUARANTEES: [&str; 2] = ["afety is promised", "is still promised"];

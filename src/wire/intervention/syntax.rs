@@ -24,7 +24,7 @@ pub struct Intervention {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InterventionError {
     /// An unknown verb.
-    #[error("`{0}` is not something that can be done; known are: {known}", known = verbs())]
+    #[error("`{0}` is not an intervention; expected one of: {known}", known = verbs())]
     Verb(String),
     /// Invalid arguments of a verb.
     #[error("`{text}`: expected {form}")]
@@ -34,7 +34,7 @@ pub enum InterventionError {
         form: &'static str,
     },
     /// The step is missing or not a positive number.
-    #[error("`{0}`: expected STEP:VERB with a step from 1 on, as in 12:crash.0")]
+    #[error("`{0}`: expected STEP:VERB with a step of at least 1, as in 12:crash.0")]
     Step(String),
 }
 
@@ -42,10 +42,7 @@ impl LocalizedError for InterventionError {
     fn chinese(&self) -> String {
         match self {
             InterventionError::Verb(verb) => {
-                format!(
-                    "`{verb}` 不是一种可以执行的操作；可用的有：{}",
-                    verbs().replace(", ", "、")
-                )
+                format!("`{verb}` 不是一种干预；可用的有：{}", verbs().replace(", ", "、"))
             }
             InterventionError::Form { text, form } => {
                 let example = form.rsplit("as in ").next().unwrap_or(form);
@@ -62,7 +59,7 @@ impl LocalizedError for InterventionError {
 const VERBS: [(char, &str, &str); 31] = [
     ('c', "crash", "a process, as in crash.0"),
     ('d', "crashduring", "a process and a number of effects, as in crashduring.0.1"),
-    ('r', "recover", "a process, and perhaps stable or nothing, as in recover.0.nothing"),
+    ('r', "recover", "a process, and optionally stable or nothing, as in recover.0.nothing"),
     ('p', "pause", "a process, as in pause.0"),
     ('q', "resume", "a process, as in resume.0"),
     ('x', "drop", "a message, as in drop.2-4"),
@@ -72,17 +69,17 @@ const VERBS: [(char, &str, &str); 31] = [
     ('h', "hold", "a message, as in hold.2-4"),
     ('e', "release", "a message, as in release.2-4"),
     ('f', "fire", "a timer, as in fire.2-3"),
-    ('a', "ask", "a process and what to ask, as in ask.1.propose.7"),
-    ('m', "move", "a process and its place, as in move.2.300.400"),
+    ('a', "ask", "a process and a request, as in ask.1.propose.7"),
+    ('m', "move", "a process and its position, as in move.2.300.400"),
     ('k', "clock", "a process, an offset in ms and a drift in ppm, as in clock.2.-5.100"),
     ('t', "cut", "a link, as in cut.0-1"),
     ('w', "heal", "a link, as in heal.0-1"),
     ('s', "split", "a group of processes, as in split.0-1"),
-    ('j', "join", "nothing, as in join"),
+    ('j', "join", "no arguments, as in join"),
     (
         'i',
         "link",
-        "a link or all, with loss, duplication and reordering in parts of a thousand, as in link.all.50.0.0",
+        "a link or all, with loss, duplication and reordering in parts per thousand, as in link.all.50.0.0",
     ),
     (
         'g',
@@ -96,7 +93,7 @@ const VERBS: [(char, &str, &str); 31] = [
     ),
     ('v', "hurry", "a message and milliseconds (at most an hour), as in hurry.2-4.20"),
     ('o', "slow", "a link or all and milliseconds (at most an hour), as in slow.0-1.50"),
-    ('b', "turn", "processes and how they misbehave (or honest), as in turn.0-1.silent"),
+    ('b', "turn", "processes and a Byzantine behaviour (or honest), as in turn.0-1.silent"),
     ('z', "forge", "a message, a field and a number, as in forge.2-4.view.3"),
     ('M', "mute", "a process, as in mute.0"),
     ('D', "deafen", "a process, as in deafen.0"),

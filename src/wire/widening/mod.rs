@@ -27,7 +27,7 @@ const UNLIMITED: u8 = u8::MAX;
 const CRASHES: Phrase = phrase!("crashes", "崩溃");
 const TIMEOUTS: Phrase = phrase!("timeouts", "超时");
 const DUPLICATES: Phrase = phrase!("duplicated messages", "重复的消息");
-const LIES: Phrase = phrase!("lies", "谎言");
+const LIES: Phrase = phrase!("Byzantine actions", "拜占庭行为");
 
 /// The scheduler of a search's rounds, with their merged results.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -104,8 +104,12 @@ impl FaultBudget {
             (
                 lies,
                 LIES,
-                say!(language, "one lie", "一次谎言"),
-                say!(language, "{lies} lies of one process", "同一进程的 {lies} 次谎言"),
+                say!(language, "one Byzantine action", "一次拜占庭行为"),
+                say!(
+                    language,
+                    "{lies} Byzantine actions by one process",
+                    "同一进程的 {lies} 次拜占庭行为"
+                ),
             ),
         ];
         let possible = || kinds.iter().filter(|(count, ..)| *count < UNLIMITED);
@@ -338,8 +342,8 @@ impl Counterexample {
         self.is_rule_at_fault.then(|| {
             say!(
                 language,
-                "With that rule kept, the same steps break nothing, as far as they can be taken.",
-                "若遵守这条规则，同样的步骤只要还能执行，就不会破坏任何性质。"
+                "Without the bug, the same steps violate no property, as far as they can be replayed.",
+                "去掉这个缺陷后，同样的步骤只要还能执行，就不会违反任何性质。"
             )
         })
     }
@@ -351,8 +355,8 @@ impl Counterexample {
         let faults = match &faults[..] {
             [] => say!(
                 language,
-                " Nothing has to go wrong: it is enough that messages are late.",
-                "不需要任何故障：消息迟到就够了。"
+                " No fault is needed: message delays are enough.",
+                "不需要任何故障：消息延迟就够了。"
             ),
             faults => faults.iter().map(|fault| format!(" {fault}")).collect(),
         };

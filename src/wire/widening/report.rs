@@ -9,15 +9,15 @@ use crate::{phrase, say};
 const MAX_LISTED: usize = 3;
 
 const NO_FURTHER_REQUESTS: Phrase =
-    phrase!(", as long as nobody makes another request", "只要没有人再发出新的请求，");
+    phrase!(", as long as no further request is made", "只要不再有新的请求，");
 const NO_BUTTON_PRESSES: Phrase =
     phrase!(", as long as no button is pressed", "只要不按任何按钮，");
 const LOSSY: Phrase =
-    phrase!("however late messages are and whichever get lost", "无论消息多晚到达、丢失哪些");
-const LOSSLESS: Phrase = phrase!("however late messages are", "无论消息多晚到达");
+    phrase!("whichever messages are delayed or lost", "无论消息多晚到达、丢失哪些");
+const LOSSLESS: Phrase = phrase!("however long messages are delayed", "无论消息多晚到达");
 
 const FULL: Phrase = phrase!(
-    "Where the memory did not suffice to visit everything, it went on at random.",
+    "Where memory ran out, the search continued at random.",
     "内存不够逐一检查的部分，改用了随机搜索。",
 );
 const PRESSED: Phrase = phrase!(
@@ -33,8 +33,8 @@ const UNMODELLED: Phrase = phrase!(
 
 /// The warning for a search that allows Byzantine faults in a protocol that has none.
 pub const NO_BYZANTINE: Phrase = phrase!(
-    "Warning: no process can be Byzantine here, so no lies were searched.",
-    "警告：这里没有进程能成为拜占庭进程，所以没有搜索任何谎言。",
+    "Warning: no process can be Byzantine here, so no Byzantine actions were searched.",
+    "警告：这里没有进程能成为拜占庭进程，所以没有搜索任何拜占庭行为。",
 );
 
 /// Joins the sentences that are not empty.
@@ -124,8 +124,8 @@ impl SearchPortfolio {
         let limits = self.sampled_limits(language);
         say!(
             language,
-            "No counterexample within {count} configurations{limits}. The search was cut off, so this is not a proof.",
-            "在 {count} 个配置内没有发现反例{limits}。搜索没有完成，所以这不是证明。"
+            "No counterexample within {count} states{limits}. The search was stopped early, so this is not a proof.",
+            "在 {count} 个状态内没有发现反例{limits}。搜索没有完成，所以这不是证明。"
         )
     }
 
@@ -161,12 +161,12 @@ impl SearchPortfolio {
         match self.target {
             SearchTarget::Violation => say!(
                 language,
-                "No run{all} breaks {properties}, {links}{unasked}.",
-                "{unasked}{all}{links}，任何运行都不会破坏{properties}。"
+                "No run{all} violates {properties}, {links}{unasked}.",
+                "{unasked}{all}{links}，任何运行都不会违反{properties}。"
             ),
             SearchTarget::DecisionOtherThan(value) => say!(
                 language,
-                "In no run{all} is another value than {value} decided, {links}{unasked}.",
+                "No run{all} decides a value other than {value}, {links}{unasked}.",
                 "{unasked}{all}{links}，都只可能决定 {value}。"
             ),
         }
@@ -180,13 +180,13 @@ impl SearchPortfolio {
             _ if self.samples == 0 || self.is_exhausted() => String::new(),
             true => say!(
                 language,
-                "Nothing was found in {samples} random searches{limits}. That proves nothing: there may be runs that none of them took.",
-                "{samples} 次随机搜索{limits}没有发现问题。这并不能证明什么：可能还有它们没有走到的运行。"
+                "No counterexample in {samples} random searches{limits}. This is not a proof: they may have missed some runs.",
+                "{samples} 次随机搜索{limits}没有发现反例。这不是证明：可能还有没搜索到的运行。"
             ),
             false => say!(
                 language,
-                "Beyond that, {samples} random searches{limits} found nothing, which proves nothing.",
-                "除此之外，{samples} 次随机搜索{limits}没有发现问题，但这并不能证明什么。"
+                "Beyond that, no counterexample in {samples} random searches{limits}, which is not a proof.",
+                "除此之外，{samples} 次随机搜索{limits}没有发现反例，但这不是证明。"
             ),
         }
     }

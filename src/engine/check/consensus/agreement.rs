@@ -164,13 +164,13 @@ impl<P: Consensus> Monitor<P> for Agreement {
                     Some(why) => say!(language, "{decided}: {why}.", "{decided}：{why}。"),
                     None => say!(
                         language,
-                        "{decided}, and nobody decided anything else.",
+                        "{decided}, and no process decided differently.",
                         "{decided}，没有进程决定别的值。",
                     ),
                 }
             }
             (None, _) => {
-                let undecided = say!(language, "Nobody has decided yet", "还没有进程做出决定");
+                let undecided = say!(language, "No process has decided yet", "还没有进程做出决定");
                 match (binding, lasts) {
                     (Some((ballot, value, voters)), Some(why)) => {
                         let cast =

@@ -83,7 +83,7 @@ pub(super) fn explain_decision<P: Consensus>(
     let reason = match (who.is_empty(), ballot.round) {
         (true, _) => say!(
             language,
-            "{process} decided {value} at step {step}, though nobody {accepted} {value} in {attempt}",
+            "{process} decided {value} at step {step}, though no process {accepted} {value} in {attempt}",
             "{process} 在第 {step} 步决定了 {value}，但没有进程在{attempt}{accepted} {value}",
         ),
         (false, 0) => say!(

@@ -273,12 +273,12 @@ pub fn too_few_survivors<P: Process>(
     let why = match left.len() {
         1 => say!(
             language,
-            "a decision needs {need} of {n} processes, and only one is left ({who} crashed for good)",
+            "a decision needs {need} of {n} processes, and only one is left ({who} crashed permanently)",
             "做出决定需要 {n} 个进程中的 {need} 个，而只剩下 1 个（{who} 已永久停止）",
         ),
         left => say!(
             language,
-            "a decision needs {need} of {n} processes, and only {left} are left ({who} crashed for good)",
+            "a decision needs {need} of {n} processes, and only {left} are left ({who} crashed permanently)",
             "做出决定需要 {n} 个进程中的 {need} 个，而只剩下 {left} 个（{who} 已永久停止）",
         ),
     };

@@ -66,7 +66,7 @@ impl Termination {
         match (self.decided.len(), gone.len()) {
             (0, _) => say!(
                 language,
-                "Every process crashed for good, so none has to decide.",
+                "Every process crashed permanently, so none has to decide.",
                 "所有进程都已永久停止，因此没有进程必须做出决定。",
             ),
             (1, 0) => say!(language, "{who} has decided.", "{who} 已做出决定。"),
@@ -75,12 +75,12 @@ impl Termination {
             }
             (1, _) => say!(
                 language,
-                "{who} has decided. Crashed for good, and so excused: {excused}.",
+                "{who} has decided. Crashed permanently, and so excused: {excused}.",
                 "{who} 已做出决定。已永久停止、不必决定的：{excused}。",
             ),
             _ => say!(
                 language,
-                "{who} have decided. Crashed for good, and so excused: {excused}.",
+                "{who} have decided. Crashed permanently, and so excused: {excused}.",
                 "{who} 已做出决定。已永久停止、不必决定的：{excused}。",
             ),
         }
@@ -120,7 +120,7 @@ impl Termination {
             let why = obstacle.why;
             say!(
                 language,
-                "{who} can decide only if a process comes back with an empty disk and takes part again: {why}",
+                "{who} can decide only if a process restarts with an empty disk and takes part again: {why}",
                 "只有某个进程丢失磁盘数据后重启并重新参与，{who} 才能做出决定：{why}",
             )
         });
@@ -128,9 +128,7 @@ impl Termination {
         let mut waits: Vec<String> = blocked.chain(text).collect();
         match owing.len().saturating_sub(MAX_LISTED_WAITS) {
             0 => {}
-            1 => {
-                waits.push(say!(language, "another one has not decided", "另有 1 个进程尚未决定",))
-            }
+            1 => waits.push(say!(language, "one more has not decided", "另有 1 个进程尚未决定",)),
             more => waits.push(say!(
                 language,
                 "{more} more have not decided",
@@ -141,7 +139,7 @@ impl Termination {
         match engine.is_quiescent() {
             true => say!(
                 language,
-                "{waits}. Nothing more happens unless you act.",
+                "{waits}. Nothing more happens unless you intervene.",
                 "{waits}。运行已结束。你可以继续干预。",
             ),
             false => say!(language, "{waits}.", "{waits}。"),
@@ -208,15 +206,15 @@ fn describe_wait<P: Consensus>(
         ProcessStatus::Paused => {
             return say!(
                 language,
-                "{p} is paused, and still has to decide when it goes on",
+                "{p} is paused, and still has to decide when it resumes",
                 "{p} 已暂停，继续运行后还要做出决定",
             );
         }
         _ => {
             return say!(
                 language,
-                "{p} is down, and still has to decide if it comes back",
-                "{p} 已崩溃，如果恢复，还要做出决定",
+                "{p} is down, and still has to decide if it restarts",
+                "{p} 已崩溃，如果重启，还要做出决定",
             );
         }
     }
@@ -233,24 +231,24 @@ fn describe_wait<P: Consensus>(
     match effective_wait(engine, p) {
         WaitingFor::Proposal => say!(language, "{p} waits for a proposal", "{p} 在等待提议"),
         WaitingFor::Coin if reaches_quorum(engine, p) => {
-            say!(language, "{p} waits for its coin to fall", "{p} 在等硬币落下")
+            say!(language, "{p} waits for its coin flip", "{p} 在等待抛硬币的结果")
         }
         WaitingFor::Coin => {
             let sentence = say!(
                 language,
-                "{p} waits for its coin to fall, but reaches too few",
-                "{p} 在等硬币落下，但能联系到的进程太少",
+                "{p} waits for its coin flip, but cannot reach a quorum",
+                "{p} 在等待抛硬币的结果，但能联系到的进程不足法定人数",
             );
             hindered(sentence, (configuration.surviving(), nobody, nobody, nobody))
         }
         WaitingFor::Retry if reaches_quorum(engine, p) => {
-            say!(language, "{p} will try again", "{p} 将重新尝试")
+            say!(language, "{p} will retry", "{p} 将重新尝试")
         }
         WaitingFor::Retry => {
             let sentence = say!(
                 language,
-                "{p} will try again, but reaches too few",
-                "{p} 将重新尝试，但能联系到的进程太少",
+                "{p} will retry, but cannot reach a quorum",
+                "{p} 将重新尝试，但能联系到的进程不足法定人数",
             );
             hindered(sentence, (configuration.surviving(), nobody, nobody, nobody))
         }
@@ -269,7 +267,7 @@ fn describe_wait<P: Consensus>(
             let who = one_of(language, from.iter());
             let sentence = say!(
                 language,
-                "{p} waits to hear the outcome from {who}",
+                "{p} waits to learn the outcome from {who}",
                 "{p} 在等待 {who} 告知结果",
             );
             hindered(sentence, (from, nobody, nobody, nobody))

@@ -65,12 +65,12 @@ impl<P: Consensus> Monitor<P> for Validity {
             let why = match self.proposed.is_empty() {
                 true => say!(
                     language,
-                    "{process} decided {value} at step {step}, though nobody had proposed anything.",
+                    "{process} decided {value} at step {step}, though no process had proposed a value.",
                     "{process} 在第 {step} 步决定了 {value}，但没有进程提出过任何值。",
                 ),
                 false => say!(
                     language,
-                    "{process} decided {value} at step {step}, which nobody had proposed; proposed: {values}.",
+                    "{process} decided {value} at step {step}, which no process had proposed; proposed: {values}.",
                     "{process} 在第 {step} 步决定了 {value}，但没有进程提出过它；提出过的值：{values}。",
                 ),
             };

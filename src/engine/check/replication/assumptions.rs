@@ -246,14 +246,14 @@ impl<P: Replication> Monitor<P> for AssumptionMonitor {
         let who = named(byzantine);
         let mut figures = say!(
             language,
-            "n = {n}, f = {f}, traitors so far {count}{who}",
-            "n = {n}，f = {f}，至今叛徒 {count} 个{who}",
+            "n = {n}, f = {f}, Byzantine so far {count}{who}",
+            "n = {n}，f = {f}，至今拜占庭节点 {count} 个{who}",
         );
         for (set, title) in [
-            (faulty.untrusted.without(byzantine), phrase!("without their disks", "丢失磁盘数据")),
-            (faulty.stopped, phrase!("crashed for good", "永久停止")),
+            (faulty.untrusted.without(byzantine), phrase!("with disk loss", "丢失磁盘数据")),
+            (faulty.stopped, phrase!("crashed permanently", "永久停止")),
             (faulty.unavailable, phrase!("down or paused", "崩溃或暂停")),
-            (faulty.isolated, phrase!("not reached in time", "无法按时联系")),
+            (faulty.isolated, phrase!("not reachable in time", "无法按时联系")),
         ] {
             if !set.is_empty() {
                 let count = set.len();
@@ -317,66 +317,66 @@ fn consequence(
     let safety = match has_bug {
         true => say!(
             language,
-            "with the injected bug safety is not promised",
-            "由于引入了缺陷，不保证安全性"
+            "with the injected bug safety is not guaranteed",
+            "由于注入了缺陷，不保证安全性"
         ),
         false => say!(language, "safety is promised", "保证安全性"),
     };
     match violation {
         AssumptionViolation::TooFewReplicas => say!(
             language,
-            ". The guarantee is off: tolerating {f} takes at least {needed} replicas",
-            "。保证已失效：容忍 {f} 个叛徒至少需要 {needed} 个副本",
+            ". Safety is not guaranteed: f = {f} needs at least {needed} replicas",
+            "。不保证安全性：f = {f} 至少需要 {needed} 个副本",
         ),
         AssumptionViolation::TooManyUntrusted => say!(
             language,
-            ". The guarantee is off: more replicas may be wrong than are tolerated",
-            "。保证已失效：可能出错的副本多于能容忍的数目",
+            ". Safety is not guaranteed: more replicas may be faulty than are tolerated",
+            "。不保证安全性：可能出错的副本多于能容忍的数目",
         ),
         AssumptionViolation::TooManyStopped if has_bug => say!(
             language,
-            "; {safety}, and neither is progress: too few replicas are left",
-            "；{safety}，也不保证进展：剩下的副本太少",
+            "; {safety}, and neither is liveness: too few replicas are left",
+            "；{safety}，也不保证活性：剩下的副本太少",
         ),
         AssumptionViolation::TooManyRepliesNeeded if has_bug => say!(
             language,
-            "; {safety}, and neither is progress: with fast reads, one faulty replica can keep a client waiting for ever",
-            "；{safety}，也不保证进展：启用快速读取时，一个故障副本就能让客户端永远等待",
+            "; {safety}, and neither is liveness: with fast reads, one faulty replica can keep a client waiting forever",
+            "；{safety}，也不保证活性：启用快速读取时，一个故障副本就能让客户端永远等待",
         ),
         AssumptionViolation::TooManyStopped => say!(
             language,
-            ". Safety is still promised, progress is not: too few replicas are left",
-            "。仍保证安全性，但不再保证进展：剩下的副本太少",
+            ". Safety is still promised, liveness is not: too few replicas are left",
+            "。仍保证安全性，但不再保证活性：剩下的副本太少",
         ),
         AssumptionViolation::TooManyRepliesNeeded => say!(
             language,
-            ". Safety is promised, progress is not: with fast reads, one faulty replica can keep a client waiting for ever",
-            "。保证安全性，但不保证进展：启用快速读取时，一个故障副本就能让客户端永远等待",
+            ". Safety is promised, liveness is not: with fast reads, one faulty replica can keep a client waiting forever",
+            "。保证安全性，但不保证活性：启用快速读取时，一个故障副本就能让客户端永远等待",
         ),
         AssumptionViolation::Asynchronous => say!(
             language,
-            "; asynchronous: {safety}, progress is not until messages arrive in time",
-            "；异步：{safety}；在消息按时到达之前不保证进展",
+            "; asynchronous: {safety}, liveness is not until messages arrive in time",
+            "；异步：{safety}；在消息按时到达之前不保证活性",
         ),
         AssumptionViolation::Unavailable(1) => say!(
             language,
-            "; {safety}, progress is not until one more replica takes part",
-            "；{safety}；在再有 1 个副本参与之前不保证进展",
+            "; {safety}, liveness is not until one more replica takes part",
+            "；{safety}；在再有 1 个副本参与之前不保证活性",
         ),
         AssumptionViolation::Unavailable(more) => say!(
             language,
-            "; {safety}, progress is not until {more} more replicas take part",
-            "；{safety}；在再有 {more} 个副本参与之前不保证进展",
+            "; {safety}, liveness is not until {more} more replicas take part",
+            "；{safety}；在再有 {more} 个副本参与之前不保证活性",
         ),
         AssumptionViolation::ClientDown(client) => say!(
             language,
-            "; {safety}, progress is not until {client} is back",
-            "；{safety}；在 {client} 恢复之前不保证进展",
+            "; {safety}, liveness is not until {client} is running again",
+            "；{safety}；在 {client} 恢复之前不保证活性",
         ),
         AssumptionViolation::ClientIsolated(client) => say!(
             language,
-            "; {safety}, progress is not while {client} reaches too few replicas in time",
-            "；{safety}；在 {client} 无法按时联系足够多的副本期间不保证进展",
+            "; {safety}, liveness is not while {client} reaches too few replicas in time",
+            "；{safety}；在 {client} 无法按时联系足够多的副本期间不保证活性",
         ),
     }
 }
@@ -392,7 +392,7 @@ fn describe_scope(correct: ProcessSet, untrue: ProcessSet, language: Language) -
     };
     say!(
         language,
-        " The other properties are about the correct replicas: {who}.",
+        " The other properties apply to the correct replicas: {who}.",
         "其他性质只针对正确的副本：{who}。",
     )
 }

@@ -164,11 +164,11 @@ pub fn describe_faulty_replicas<P: Replication>(
     let mut told = Vec::new();
     if lied().next().is_some() {
         let who = list(language, lied().map(one));
-        told.push(say!(language, "{who} had turned traitor", "{who}已叛变"));
+        told.push(say!(language, "{who} had become Byzantine", "{who}已成为拜占庭节点"));
     }
     if forgot().next().is_some() {
         let who = list(language, forgot().map(one));
-        told.push(say!(language, "{who} had come back with an empty disk", "{who}丢失了磁盘数据"));
+        told.push(say!(language, "{who} had restarted with an empty disk", "{who}丢失了磁盘数据"));
     }
     if told.is_empty() {
         return None;

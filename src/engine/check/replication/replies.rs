@@ -193,12 +193,12 @@ impl<P: Replication> Monitor<P> for ReplyConsistency {
             let why = match right {
                 Some(right) => say!(
                     language,
-                    "{client} accepted {result} for {request} ({operation}); executed in sequence it gives {right}.",
+                    "{client} accepted {result} for {request} ({operation}); sequential execution gives {right}.",
                     "{client} 为 {request}（{operation}）接受了 {result}；按序执行的结果是 {right}。",
                 ),
                 None => say!(
                     language,
-                    "{client} accepted {result} for {request} ({operation}), a value that the store never held after what clients had already been told.",
+                    "{client} accepted {result} for {request} ({operation}), a value that the store never held after the results that clients had already received.",
                     "{client} 为 {request}（{operation}）接受了 {result}，而在客户端此前已得知的结果之后，存储从未有过这个值。",
                 ),
             };
@@ -212,7 +212,7 @@ impl<P: Replication> Monitor<P> for ReplyConsistency {
             let client = request.client;
             let why = say!(
                 language,
-                "{client} accepted {result} for {request}, which no correct replica has executed for good yet.",
+                "{client} accepted {result} for {request}, which no correct replica has irrevocably executed yet.",
                 "{client} 为 {request} 接受了 {result}，而还没有正确副本最终执行它。",
             );
             return PropertyVerdict { status, why, witness: vec![*step] };
@@ -221,12 +221,12 @@ impl<P: Replication> Monitor<P> for ReplyConsistency {
             0 => say!(language, "No result has been accepted yet.", "还没有接受任何结果。"),
             1 => say!(
                 language,
-                "The accepted result is the one that executing the requests in sequence gives.",
+                "The accepted result matches a sequential execution of the requests.",
                 "已接受的结果与按顺序执行的结果一致。",
             ),
             accepted => say!(
                 language,
-                "All {accepted} accepted results are those that executing the requests in sequence gives.",
+                "All {accepted} accepted results match a sequential execution of the requests.",
                 "已接受的 {accepted} 个结果都与按顺序执行的结果一致。",
             ),
         };

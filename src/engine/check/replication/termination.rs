@@ -46,15 +46,15 @@ impl RequestTermination {
         let gone: Vec<(&ProcessId, &u32)> = self.stopped.iter().filter(of_replica).collect();
         let who = list(language, gone.iter().map(|(p, _)| p));
         let why = match replicas - gone.len() as u32 {
-            0 => say!(language, "Every replica crashed for good.", "所有副本都已永久停止。",),
+            0 => say!(language, "Every replica crashed permanently.", "所有副本都已永久停止。",),
             1 => say!(
                 language,
-                "{who} crashed for good: {quorum} of {replicas} replicas are needed, and only one is left.",
+                "{who} crashed permanently: {quorum} of {replicas} replicas are needed, and only one is left.",
                 "{who} 已永久停止：需要 {replicas} 个副本中的 {quorum} 个，而只剩下 1 个。",
             ),
             left => say!(
                 language,
-                "{who} crashed for good: {quorum} of {replicas} replicas are needed, and only {left} are left.",
+                "{who} crashed permanently: {quorum} of {replicas} replicas are needed, and only {left} are left.",
                 "{who} 已永久停止：需要 {replicas} 个副本中的 {quorum} 个，而只剩下 {left} 个。",
             ),
         };
@@ -72,14 +72,14 @@ fn describe_wait<P: Replication>(
     if engine.state_of(client).status.is_down() {
         return say!(
             language,
-            "{request}: {client} is down, and will ask again if it comes back",
-            "{request}：{client} 已崩溃，如果恢复，会再次请求",
+            "{request}: {client} is down, and will retry if it restarts",
+            "{request}：{client} 已崩溃，如果重启，会重发请求",
         );
     }
     let waits = P::wait_chain(engine, request);
     let waits: Vec<String> = waits.iter().map(|one| one.describe(engine, language)).collect();
     if waits.is_empty() {
-        return say!(language, "{request}: no answer yet", "{request}：尚无应答");
+        return say!(language, "{request}: no reply yet", "{request}：尚无应答");
     }
     let waits = waits.join(&say!(language, ", ", "，"));
     say!(language, "{request}: {waits}", "{request}：{waits}")

@@ -45,7 +45,7 @@ impl EventRule for RequestValidity {
     fn describe_violation(p: ProcessId, request: RequestId, language: Language) -> String {
         say!(
             language,
-            "{p} executed {request}, which nobody had requested.",
+            "{p} executed {request}, which no client had requested.",
             "{p} 执行了 {request}，而没有客户端提出过它。",
         )
     }

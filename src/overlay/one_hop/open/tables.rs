@@ -64,8 +64,8 @@ impl Tables<'_> {
             name: "unit".to_owned(),
             title: phrase!("its unit", "所在单元").say(language).to_owned(),
             about: phrase!(
-                "The members of its unit that it believes to be up. Keep-alives carry news from one to the next, and never out of the unit.",
-                "它认为在线的本单元成员：保活消息把新闻逐个传下去，不越出单元。"
+                "The members of its unit that it believes to be up. Events are piggybacked on keep-alives from node to node, and never leave the unit.",
+                "它认为在线的本单元成员：事件由保活消息捎带，逐个节点传递，不越出单元。"
             )
             .say(language)
             .to_owned(),
@@ -96,8 +96,8 @@ impl Tables<'_> {
             name: "leaders".to_owned(),
             title: phrase!("leaders", "领导者").say(language).to_owned(),
             about: phrase!(
-                "Who it believes leads its own slice, that slice's units, and the other slices. Nobody is elected: whoever knows the members knows the leader.",
-                "在它看来，谁领导本切片及其各单元，以及其他切片。没有选举：知道成员就知道领导者。"
+                "The presumed leaders of its slice, that slice's units, and the other slices. There is no election: the membership determines the leader.",
+                "它所认定的本切片、其各单元及其他切片的领导者。无需选举：领导者由成员列表决定。"
             )
             .say(language)
             .to_owned(),
@@ -123,11 +123,11 @@ impl Tables<'_> {
         };
         TableView {
             name: "unheard".to_owned(),
-            title: phrase!("not heard yet", "尚未得知").say(language).to_owned(),
+            title: phrase!("not yet received", "尚未得知").say(language).to_owned(),
             about: say!(
                 language,
-                "It knows every node, except for {count} changes in the last five minutes that it has not heard of yet.",
-                "它认识所有节点，只是最近五分钟内还有 {count} 次变动尚未得知。"
+                "It knows every node, except for {count} membership changes in the last five minutes that it has not received yet.",
+                "它知道所有节点，只是最近五分钟内还有 {count} 次成员变更尚未收到。"
             ),
             columns: Vec::new(),
             rows: events.iter().take(MOST_ROWS).map(row).collect(),

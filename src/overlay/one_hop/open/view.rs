@@ -33,15 +33,15 @@ fn owner(open: &OneHopOverlay, language: Language) -> OverlayPropertyStatus {
             let (all, wrong) = (group_digits(all), group_digits(wrong));
             Some(say!(
                 language,
-                "{wrong} of {all} lookups ended at a node that had not heard of a new node right before it",
-                "{all} 次查找中有 {wrong} 次停在一个节点，它还没听说自己前面来了新节点"
+                "{wrong} of {all} lookups ended at a node that did not know of its new predecessor",
+                "{all} 次查找中有 {wrong} 次停在还不知道自己有了新前驱的节点"
             ))
         }
         (_, 0) => {
             let (all, lost) = (group_digits(all), group_digits(lost));
             Some(say!(
                 language,
-                "{lost} of {all} lookups were given up after four seconds: too many nodes in a row did not answer",
+                "{lost} of {all} lookups timed out after four seconds: too many nodes in a row did not respond",
                 "{all} 次查找中有 {lost} 次在四秒后放弃：接连太多节点没有响应"
             ))
         }
@@ -75,8 +75,8 @@ fn first_try(open: &OneHopOverlay, language: Language) -> OverlayPropertyStatus 
         let (all, failed) = (group_digits(all), group_digits(failed));
         let why = say!(
             language,
-            "the first node asked was not the owner in {failed} of {all} lookups: {percent}%",
-            "{all} 次查找中有 {failed} 次，第一个被问的节点不是键所属的节点：{percent}%"
+            "the first node queried was not the owner in {failed} of {all} lookups: {percent}%",
+            "{all} 次查找中有 {failed} 次，首个被询问的节点不是键所属的节点：{percent}%"
         );
         (status, why)
     };
@@ -91,7 +91,7 @@ fn once(open: &OneHopOverlay, language: Language) -> OverlayPropertyStatus {
     let verdict = match (heard, twice) {
         (0, _) => (
             VerdictStatus::Pending,
-            say!(language, "no node has been told of an event yet", "还没有事件传到任何节点"),
+            say!(language, "no node has received an event yet", "还没有事件传到任何节点"),
         ),
         (_, 0) => {
             let why = say!(
@@ -142,17 +142,17 @@ pub fn route(open: &OneHopOverlay, route: &Route, language: Language) -> RouteVi
         outcome: match trace.found {
             Some(found) if !trace.right => say!(
                 language,
-                "node #{found} believes that the key is its own: it has not heard of the new node before it",
-                "节点 #{found} 以为键属于自己：它还没听说自己前面来了新节点"
+                "node #{found} believes that it owns the key: it does not know of its new predecessor",
+                "节点 #{found} 以为键属于自己：它还不知道自己有了新的前驱"
             ),
             Some(found) => say!(
                 language,
-                "found node #{found}: the first live node at or after the key",
-                "找到节点 #{found}：键处或键后的第一个在线节点"
+                "found node #{found}: the key's live successor",
+                "找到节点 #{found}：键的在线后继节点"
             ),
             None => say!(
                 language,
-                "given up after {timeouts} that did not answer",
+                "abandoned after {timeouts} did not respond",
                 "有 {timeouts} 个没有响应，于是放弃"
             ),
         },
@@ -183,13 +183,13 @@ fn why(question: Question, silent: u32, language: Language) -> String {
         ),
         Reason::Believed => say!(
             language,
-            "as far as node #{from} has heard, node #{to} is the first live node at or after the key",
-            "据节点 #{from} 所知，节点 #{to} 是键处或键后的第一个在线节点"
+            "according to node #{from}'s table, node #{to} is the key's live successor",
+            "据节点 #{from} 所知，节点 #{to} 是键的在线后继节点"
         ),
         Reason::Named => say!(
             language,
-            "node #{to} joined in the meantime: the node that was asked knows it, and told node #{from}",
-            "节点 #{to} 是后来加入的：被问的节点认识它，并告诉了节点 #{from}"
+            "node #{to} has joined since: the queried node knows it and redirected node #{from}",
+            "节点 #{to} 是后来加入的：被询问的节点知道它，并告知了节点 #{from}"
         ),
     };
     after_silence(silent, why, language)
@@ -262,7 +262,7 @@ pub fn role_words(role: Role) -> Phrase {
 fn kind_words(kind: one_hop::Kind) -> Phrase {
     use one_hop::Kind;
     match kind {
-        Kind::KeepAlive => phrase!("keep-alives that carry news", "携带新闻的保活"),
+        Kind::KeepAlive => phrase!("keep-alives with events", "捎带事件的保活"),
         Kind::Report => phrase!("reports to slice leaders", "上报切片领导者"),
         Kind::Across => phrase!("between slice leaders", "切片领导者之间"),
         Kind::ToUnit => phrase!("to unit leaders", "发给单元领导者"),

@@ -137,7 +137,7 @@ impl ManualLookup {
             let (shared, next) = (self.shared, self.view().next);
             return say!(
                 language,
-                "node #{at} has it. Digits that match: {shared}; the next digit is {next}. Where does it go?",
+                "the lookup is at node #{at}. Matching digits: {shared}; the next digit is {next}. Which node is next?",
                 "查找在节点 #{at}：已匹配 {shared} 位，下一位是 {next}。转发给谁？"
             );
         }
@@ -149,7 +149,7 @@ impl ManualLookup {
             ),
             _ => say!(
                 language,
-                "delivered at node #{at}, the closest live node: you made {made} hops, Pastry makes {usual}",
+                "delivered at node #{at}, the closest live node: you took {made} hops, Pastry takes {usual}",
                 "到达节点 #{at}，即离键最近的在线节点：你用了 {made} 跳，Pastry 用 {usual} 跳"
             ),
         }
@@ -174,7 +174,7 @@ impl ManualHop {
         let (before, after, other) = (self.before, self.hop.shared, self.usual.to);
         let what = say!(
             language,
-            "digits that match: {before} before, {after} now",
+            "matching digits: {before} before, {after} now",
             "匹配位数从 {before} 变为 {after}"
         );
         if other == self.hop.to {
@@ -183,15 +183,15 @@ impl ManualHop {
         what + &match self.usual.rule {
             Rule::LeafSet => say!(
                 language,
-                "; Pastry takes node #{other}, the closest of the leaf set",
+                "; Pastry chooses node #{other}, the closest in the leaf set",
                 "；Pastry 选叶集中最接近的节点 #{other}"
             ),
             Rule::Table => say!(
                 language,
-                "; Pastry takes node #{other} of the routing table",
+                "; Pastry chooses node #{other} from the routing table",
                 "；Pastry 选路由表中的节点 #{other}"
             ),
-            _ => say!(language, "; Pastry takes node #{other}", "；Pastry 选节点 #{other}"),
+            _ => say!(language, "; Pastry chooses node #{other}", "；Pastry 选节点 #{other}"),
         }
     }
 }

@@ -69,8 +69,8 @@ impl Tables<'_> {
             title: phrase!("leaf set", "叶集").say(language).to_owned(),
             about: say!(
                 language,
-                "The {half} nodes before it and the {half} nodes after it on the ring, the nearest first. They make delivery correct.",
-                "环上在它之前的 {half} 个和之后的 {half} 个节点，近的在前。送达是否正确，靠的是它们。"
+                "Its {half} predecessors and {half} successors on the ring, the nearest first. They ensure correct delivery.",
+                "它在环上的 {half} 个前驱和 {half} 个后继，近的在前。叶集保证正确送达。"
             ),
             columns: Vec::new(),
             rows: vec![self.row(smaller, &self.look.smaller), self.row(larger, &self.look.larger)],
@@ -96,8 +96,8 @@ impl Tables<'_> {
             title: phrase!("routing table", "路由表").say(language).to_owned(),
             about: say!(
                 language,
-                "Each row matches one more digit with this node, each column has another next digit. Each entry is the nearest such node in the plane that it knows. They make routes short.",
-                "每往下一行，就多一位与它相同；每一列的下一位各不相同。每格是它所知的、平面上最近的这样一个节点。路由短，靠的是它们。"
+                "Each row shares one more prefix digit with this node; the column gives the next digit. Each entry is the nearest such node in the plane that it knows. They keep routes short.",
+                "每往下一行，与它的公共前缀就多一位；各列对应下一位的取值。每个表项是它所知的、平面上最近的此类节点。路由表使路径较短。"
             ),
             columns: (0..1 << bits).map(|it| ColumnView { title: digit(it, bits) }).collect(),
             rows: rows.collect(),
@@ -108,9 +108,9 @@ impl Tables<'_> {
         let language = self.language;
         TableView {
             name: "neighbourhood".to_owned(),
-            title: phrase!("neighbourhood", "邻居集").say(language).to_owned(),
+            title: phrase!("neighbourhood set", "邻居集").say(language).to_owned(),
             about: phrase!(
-                "The nodes nearest to it in the plane: new nodes learn from them what is near. Routes hardly ever use them.",
+                "The nodes nearest to it in the plane: joining nodes use them to find nearby nodes. Routing rarely uses them.",
                 "平面上离它最近的节点：新节点由此得知附近有谁。路由几乎不用它。"
             )
             .say(language)

@@ -26,11 +26,8 @@ pub fn lane(open: &PastryOverlay, language: Language) -> OverlayPropertyStatus {
     let (status, mut why) = properties::verdict(*right, all, wrong, language);
     if *dropped > 0 {
         let dropped = group_digits(*dropped);
-        why += &say!(
-            language,
-            "; nodes that drop messages stopped {dropped}",
-            "；丢弃消息的节点拦下了 {dropped} 次"
-        );
+        why +=
+            &say!(language, "; malicious nodes dropped {dropped}", "；恶意节点丢弃了 {dropped} 次");
     }
     let witness = open.witness.map(|one| witness(open, &one));
     OverlayPropertyStatus { witness, ..properties::lane(Kind::Pastry, 0, (status, why), language) }
@@ -43,12 +40,12 @@ fn misdelivered(one: &Misdelivery, all: u64, bad: u64, language: Language) -> St
     match one.end {
         End::Lost => say!(
             language,
-            "{bad} of {all} lookups went astray: {key}... from #{source} goes in circles; #{closer} is the closest",
-            "{all} 次查找中 {bad} 次出错，如从 #{source} 查找 {key}…：原地打转，应到 #{closer}"
+            "{bad} of {all} lookups were misrouted: {key}... from #{source} loops; #{closer} is the closest",
+            "{all} 次查找中 {bad} 次出错，如从 #{source} 查找 {key}…：陷入环路，应到 #{closer}"
         ),
         _ => say!(
             language,
-            "{bad} of {all} lookups went astray: {key}... from #{source} ended at #{at}, though #{closer} is closer",
+            "{bad} of {all} lookups were misrouted: {key}... from #{source} ended at #{at}, though #{closer} is closer",
             "{all} 次查找中 {bad} 次出错，如从 #{source} 查找 {key}…：停在 #{at}，应到 #{closer}"
         ),
     }
@@ -97,7 +94,7 @@ fn outcome(route: &Route, is_up: bool, language: Language) -> String {
         Some(End::Delivered) if route.right => {
             say!(
                 language,
-                "found at node #{end}, which holds a copy",
+                "found at node #{end}, which holds a replica",
                 "在持有副本的节点 #{end} 找到"
             )
         }
@@ -108,8 +105,8 @@ fn outcome(route: &Route, is_up: bool, language: Language) -> String {
         ),
         _ => say!(
             language,
-            "given up at node #{end}: it goes in circles",
-            "在节点 #{end} 放弃：它在原地打转"
+            "abandoned at node #{end}: routing loop",
+            "在节点 #{end} 放弃：路由陷入环路"
         ),
     }
 }
@@ -150,27 +147,27 @@ fn why(pastry: &Pastry, key: Id, hop: &Hop, language: Language) -> String {
         ),
         Rule::Table if row == 0 => say!(
             language,
-            "no digit of the key matches yet; its first is {next}, and in row 0 of the routing table column {next} names node #{to}",
+            "no digit of the key matches yet; its first is {next}, and row 0, column {next} of the routing table holds node #{to}",
             "键还没有一位匹配；它的第一位是 {next}，路由表第 0 行 {next} 列是节点 #{to}"
         ),
         Rule::Table => say!(
             language,
-            "the key matches as far as {prefix}; its next digit is {next}, and in row {row} of the routing table column {next} names node #{to}",
+            "the key matches the prefix {prefix}; its next digit is {next}, and row {row}, column {next} of the routing table holds node #{to}",
             "键已匹配到 {prefix}；下一位是 {next}，路由表第 {row} 行 {next} 列是节点 #{to}"
         ),
         Rule::Rare => say!(
             language,
-            "row {row} of the routing table has no entry for {next}, and the leaf set does not reach the key: of all known nodes, node #{to} matches as many digits and is closer",
-            "路由表第 {row} 行的 {next} 列没有节点，叶集也够不到键：在已知的节点中，节点 #{to} 匹配的位数不比现在少，而且更接近"
+            "row {row} of the routing table has no entry for {next}, and the leaf set does not cover the key: of all known nodes, node #{to} matches as many digits and is closer",
+            "路由表第 {row} 行的 {next} 列没有节点，键也不在叶集范围内：在已知的节点中，节点 #{to} 匹配的位数不比现在少，而且更接近"
         ),
         Rule::Replica => say!(
             language,
-            "the nodes that hold a copy are at hand: node #{to} is the nearest in the plane that holds one or knows who does",
+            "the replicas are close: node #{to} is the nearest in the plane that holds one or knows a node that does",
             "持有副本的节点已在附近：节点 #{to} 是平面上持有副本或知道谁持有的最近者"
         ),
         Rule::Chance => say!(
             language,
-            "not to the best node, by chance: node #{to} is allowed too",
+            "randomized routing: node #{to} is eligible, though not the best",
             "随机选择，没有取最佳节点：节点 #{to} 也符合规则"
         ),
     };
@@ -218,20 +215,20 @@ fn published(open: &PastryOverlay, language: Language) -> Option<PaperFigureView
 const KINDS: [Phrase; 18] = [
     phrase!("join requests", "加入请求"),
     phrase!("state sent to new nodes", "告知新节点的状态"),
-    phrase!("requests for tables", "索取整张表"),
+    phrase!("table requests", "请求整张表"),
     phrase!("tables", "整张表"),
-    phrase!("announcements of new nodes", "新节点的通告"),
+    phrase!("join announcements", "新节点的通告"),
     phrase!("welcomes", "欢迎"),
-    phrase!("requests for leaf sets", "索取叶集"),
+    phrase!("leaf set requests", "请求叶集"),
     phrase!("leaf sets", "叶集"),
-    phrase!("requests for entries", "索取表项"),
+    phrase!("entry requests", "请求表项"),
     phrase!("entries", "表项"),
-    phrase!("requests for neighbourhoods", "索取邻居集"),
+    phrase!("neighbourhood requests", "请求邻居集"),
     phrase!("neighbourhoods", "邻居集"),
-    phrase!("checks of leaves", "探询叶节点"),
-    phrase!("checks of entries", "探询表项"),
-    phrase!("checks of neighbours", "探询邻居"),
+    phrase!("leaf probes", "探测叶节点"),
+    phrase!("entry probes", "探测表项"),
+    phrase!("neighbour probes", "探测邻居"),
     phrase!("keep-alives", "保活"),
-    phrase!("replies to keep-alives", "保活应答"),
+    phrase!("keep-alive replies", "保活应答"),
     phrase!("timers", "定时器"),
 ];

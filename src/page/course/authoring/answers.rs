@@ -14,20 +14,20 @@ use bivalent_wire::{
 use yew::prelude::*;
 
 const ABOUT: Phrase = phrase!(
-    "Whoever opens the link sees the question first. The run stands at the present step and goes on once an answer is given.",
+    "The link opens with the question. The run is paused at the current step and continues once the reader answers.",
     "打开链接的人首先看到问题。运行停在当前这一步，回答之后才会继续。"
 );
 const TEXT: Phrase = phrase!("Question", "问题");
 const TEXT_PLACEHOLDER: Phrase = phrase!("Which value will p2 decide?", "p2 会决定哪个值？");
-const TITLE: Phrase = phrase!("Answers: mark each that is right", "答案：标出所有正确的");
+const TITLE: Phrase = phrase!("Answers: mark the correct ones", "答案：标出所有正确的");
 const TYPED: Phrase = phrase!("The answer is typed, not chosen", "答案由读者输入，而不是选择");
-const REMARK: Phrase = phrase!("what those read who choose it", "选了它的人会读到的话");
+const REMARK: Phrase = phrase!("feedback for readers who choose it", "选择此答案后显示的反馈");
 const MORE: Phrase = phrase!("One more answer", "再加一个答案");
-const UNTIL: Phrase = phrase!("Then the run plays on to step", "然后运行播放到第几步");
+const UNTIL: Phrase = phrase!("Then play the run to step", "然后运行播放到第几步");
 const END: Phrase = phrase!("its end", "结束");
 const LOOKUPS: Phrase = phrase!("Then make 2,000 lookups", "然后进行 2000 次查找");
 const INCOMPLETE: Phrase = phrase!(
-    "The link appears here once there are a question, two answers, and a mark at each that is right.",
+    "The link appears here once you write a question and two answers, and mark the correct ones.",
     "写好问题和至少两个答案，并标出正确的答案，链接就会出现在这里。"
 );
 
@@ -83,12 +83,12 @@ impl QuestionDraft {
         Some(match outcome.decided.as_ref() == Some(fact) {
             true => say!(
                 language,
-                "The run decides {fact}, and that answer is not marked as right. Is that meant?",
+                "The run decides {fact}, but that answer is not marked as correct. Is this intended?",
                 "运行决定的是 {fact}，而这个答案没有标为正确。这是有意的吗？"
             ),
             false => say!(
                 language,
-                "{fact} is the first to decide, and that answer is not marked as right. Is that meant?",
+                "{fact} decides first, but that answer is not marked as correct. Is this intended?",
                 "最先做出决定的是 {fact}，而这个答案没有标为正确。这是有意的吗？"
             ),
         })

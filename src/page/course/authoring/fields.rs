@@ -12,9 +12,9 @@ use yew::prelude::*;
 
 pub const TASK: Phrase = phrase!("Task", "任务");
 pub const HINT: Phrase = phrase!("Hint", "提示");
-pub const OPTIONAL: Phrase = phrase!("may be left empty", "可以留空");
+pub const OPTIONAL: Phrase = phrase!("optional", "可以留空");
 const SIGNED: Phrase = phrase!("Solutions are signed", "解答需要署名");
-const SIGNED_WITH: Phrase = phrase!("What solvers sign with", "解题者用什么署名");
+const SIGNED_WITH: Phrase = phrase!("Solvers sign with", "解题者用什么署名");
 const SIGNED_DEFAULT: Phrase = phrase!("Your student number", "你的学号");
 
 /// The textarea for the text of the question or task.

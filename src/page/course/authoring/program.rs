@@ -17,20 +17,20 @@ use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
 const ABOUT: Phrase = phrase!(
-    "Others begin with the program that is open now. Write it yourself first: the link of your solution is tried out, and stays with you.",
-    "别人从现在打开的程序开始写。请先自己完成：你的解答会被检验，但不会给出去。"
+    "Solvers start from the program that is open now. Solve the task yourself first: your solution is checked, but not shared.",
+    "解题者从当前打开的程序开始写。请先自己完成：你的解答会被检验，但不会公开。"
 );
 const TASK_PLACEHOLDER: Phrase =
-    phrase!("Commit only if everybody votes for it.", "全体赞成才能提交。");
+    phrase!("Commit only if every process votes yes.", "全体赞成才能提交。");
 const SOLUTION: Phrase = phrase!("The link of your solution", "你的解答的链接");
-const TOLERATED_FAULTS: Phrase = phrase!("What it has to bear", "它要经受");
-const TRYING: Phrase = phrase!("Your solution is being tried out.", "正在检验你的解答。");
+const TOLERATED_FAULTS: Phrase = phrase!("Faults to tolerate", "需要容忍的故障");
+const TRYING: Phrase = phrase!("Checking your solution.", "正在检验你的解答。");
 const ALREADY_SOLVED: Phrase = phrase!(
-    "This program solves the task already. Take an idea out of the one that is open, and share that.",
-    "这个程序已经完成了任务。请从打开的程序里去掉一个想法，再分享。"
+    "This program already solves the task. Remove a key part from the open program, then share it.",
+    "这个程序已经完成了任务。请从打开的程序里去掉一个关键部分，再分享。"
 );
 const INCOMPLETE: Phrase = phrase!(
-    "The link appears here once there are a task and a solution.",
+    "The link appears here once you enter a task and a solution.",
     "写好任务并给出解答，链接就会出现在这里。"
 );
 
@@ -78,8 +78,8 @@ fn all_hold_condition(view: &RunView, language: Language) -> Result<String, Stri
         let why = &property.why;
         return Err(say!(
             language,
-            "An ordinary run of your solution does not keep {title}: {why}",
-            "你的解答在普通的运行中没有做到{title}：{why}"
+            "A normal run of your solution does not satisfy {title}: {why}",
+            "你的解答在普通的运行中不满足{title}：{why}"
         ));
     }
     let conditions = view.lanes.iter().map(|property| format!("{} is holds", property.name));

@@ -19,33 +19,32 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 const ABOUT: Phrase = phrase!(
-    "Solve the task yourself first: what is open now is its solution. Then choose what of it counts.",
-    "先自己完成任务：现在打开的就是它的解答。然后选择其中哪些算数。"
+    "Solve the task yourself first: what is open now is the solution. Then choose which outcomes are required.",
+    "先自己完成任务：现在打开的就是它的解答。然后选择必须达成哪些结果。"
 );
 const NOTHING_DONE: Phrase = phrase!(
-    "Nothing was done here yet. Close this, bring about what others are to bring about, and come back.",
-    "这里还没有做过任何事。请关闭此窗口，先自己做到要布置的事，再回来。"
+    "You have not intervened yet. Close this dialog, solve the task yourself, then open it again.",
+    "你还没有进行任何干预。请关闭此窗口，先自己完成任务，再回来。"
 );
 const TASK_PLACEHOLDER: Phrase =
     phrase!("Make two processes decide different values.", "让两个进程决定不同的值。");
 const DONE_WHEN: Phrase =
-    phrase!("It is done when all of this holds", "以下各项全部成立时，任务完成");
+    phrase!("The task is solved when all of these hold", "以下各项全部成立时，任务完成");
 const BEGINS: Phrase = phrase!("It begins", "任务开始于");
 const ALLOWED: Phrase = phrase!("What is allowed", "允许的手段");
-const TIMING: Phrase =
-    phrase!("only delays, pauses and another order", "只允许推迟、暂停和改变顺序");
+const TIMING: Phrase = phrase!("only delays, pauses and reordering", "只允许推迟、暂停和改变顺序");
 const SETUP: Phrase = phrase!("other settings", "改动设置");
 const SEARCH: Phrase = phrase!("the search", "使用搜索");
 const ALREADY_MET: Phrase = phrase!(
-    "All that is ticked holds when the task begins: there would be nothing to do. Tick what you have brought about.",
+    "Every ticked goal already holds at the start, so there is nothing to solve. Tick an outcome that you caused.",
     "所选各项在任务开始时就已成立，没有什么可做的。请勾选你做到的事。"
 );
 const MET_WITHOUT_INTERVENTION: Phrase = phrase!(
-    "This also comes about when nobody does anything but play the run.",
+    "This also happens if the run plays without any intervention.",
     "什么都不做，只播放运行，也会出现这种情况。"
 );
 const INCOMPLETE: Phrase =
-    phrase!("The link appears here once there is a task.", "写好任务，链接就会出现在这里。");
+    phrase!("The link appears here once you enter a task.", "写好任务，链接就会出现在这里。");
 
 /// The current content of the form.
 #[derive(Clone, Default, PartialEq)]

@@ -14,7 +14,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const ANSWER_FIRST: Phrase = phrase!(
-    "The run goes on once you have answered. Until then you can look at everything in it.",
+    "The run continues once you answer. Until then you can inspect everything in it.",
     "回答之后，运行才会继续。在此之前，你可以随意查看它的现状。"
 );
 const ALL: Phrase = phrase!("Choose all that are right.", "选出所有正确的答案。");

@@ -13,7 +13,7 @@ use yew::prelude::*;
 const COPY: Phrase = phrase!("Copy my solution", "复制我的解答");
 const SOLUTION: Phrase = phrase!("The link of your solution", "你的解答的链接");
 const SIGN_FIRST: Phrase =
-    phrase!("Fill this in, and the link to hand in appears.", "填写之后，就会出现要提交的链接。");
+    phrase!("Fill this in to get the link to hand in.", "填写之后，就会出现要提交的链接。");
 
 #[derive(PartialEq, Properties)]
 pub struct SubmissionProps {

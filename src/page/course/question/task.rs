@@ -12,7 +12,7 @@ use yew::prelude::*;
 const HINT: Phrase = phrase!("Hint", "提示");
 const UNDO: Phrase = phrase!("Undo", "撤销");
 const GOAL: Phrase = phrase!("Goal", "目标");
-const PROGRAM_GOAL: Phrase = phrase!("In an ordinary run", "在普通的运行中");
+const PROGRAM_GOAL: Phrase = phrase!("In a normal run", "在普通的运行中");
 const RULES: Phrase = phrase!("Rules", "规则");
 const NO_SEARCH: Phrase = phrase!("The search is off.", "搜索功能已关闭。");
 const EDIT: Phrase =
@@ -73,7 +73,7 @@ fn checks(title: Phrase, checks: &[ChecklistItem], language: Language) -> Html {
     let item = |ChecklistItem { text, status, current }: &ChecklistItem| {
         let state = match status {
             VerdictStatus::Holds => phrase!("met", "已满足"),
-            VerdictStatus::Violated => phrase!("broken", "已违反"),
+            VerdictStatus::Violated => phrase!("violated", "已违反"),
             _ => phrase!("not met yet", "尚未满足"),
         };
         html! {

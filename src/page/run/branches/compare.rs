@@ -18,7 +18,7 @@ const SAME_VERDICTS: Phrase = phrase!(
 );
 const ENDS: Phrase = phrase!("nothing: the run ends here", "没有了：运行到此结束");
 const DECIDED: Phrase = phrase!("decided", "决定");
-const NO_DECISION: Phrase = phrase!("nobody decided", "无人决定");
+const NO_DECISION: Phrase = phrase!("no process decided", "没有进程决定");
 const MESSAGES: Phrase = phrase!("messages sent", "发出的消息");
 const TIME: Phrase = phrase!("time taken", "用时");
 const STEPS: Phrase = phrase!("steps", "步数");

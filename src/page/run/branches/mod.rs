@@ -27,8 +27,8 @@ const CHOOSE_TWO: Phrase =
     phrase!("Choose two branches to compare them.", "选择两个分支进行比较。");
 const SHOWN: Phrase = phrase!("shown", "当前显示");
 const ONLY_ONE: Phrase = phrase!(
-    "There is only one branch so far. Go back to an earlier step and do something there: the old continuation is kept, so that you can compare the two.",
-    "目前只有一个分支。退回到较早的一步，做点什么：原来的后续会保留下来，可以与新的后续比较。"
+    "There is only one branch so far. Go back to an earlier step and intervene there: the old continuation is kept, so that you can compare the two.",
+    "目前只有一个分支。退回到较早的一步进行干预：原来的后续会保留下来，可以与新的后续比较。"
 );
 
 #[derive(PartialEq, Properties)]

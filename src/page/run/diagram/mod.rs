@@ -29,29 +29,29 @@ use yew::prelude::*;
 
 const BY_LAMPORT: Phrase = phrase!("Lamport", "Lamport");
 const ABOUT_ORDER: Phrase = phrase!(
-    "In the order of the steps: every cause stands left of its effect",
+    "In step order: every cause is to the left of its effect",
     "按步骤顺序：每个原因都在其结果的左边"
 );
 const ABOUT_LAMPORT: Phrase = phrase!(
-    "By Lamport time: one more than the latest of its causes",
-    "按 Lamport 时间：比它所有原因的最大时间多一"
+    "By Lamport timestamp: one more than the largest among its causes",
+    "按 Lamport 时间戳：比它所有原因的最大时间戳大一"
 );
 const ABOUT_TIME: Phrase = phrase!("By the virtual time of the run", "按运行的虚拟时间");
 const STAMPS: Phrase = phrase!("Timestamps and cut", "时间戳与割线");
 const LAMPORT_CLOCK: Phrase = phrase!("Lamport clock", "Lamport 时钟");
 const ABOUT_LAMPORT_CLOCK: Phrase = phrase!(
-    "Writes at each event one more than the greatest number it knows of",
-    "在每个事件旁写下比它所知最大的数多一的数"
+    "Labels each event with its Lamport timestamp: the largest one it knows of, plus one",
+    "为每个事件标上 Lamport 时间戳：它所知的最大时间戳加一"
 );
 const VECTOR_CLOCK: Phrase = phrase!("Vector clock", "向量时钟");
 const ABOUT_VECTOR_CLOCK: Phrase = phrase!(
-    "Writes at each event how many events of each process it knows of",
-    "在每个事件旁写下它知道每个进程的多少个事件"
+    "Labels each event with its vector timestamp: how many events of each process it knows of",
+    "为每个事件标上向量时间戳：它知道每个进程的多少个事件"
 );
 const HYBRID_CLOCK: Phrase = phrase!("Hybrid clock", "混合时钟");
 const ABOUT_HYBRID_CLOCK: Phrase = phrase!(
-    "Writes at each event the latest time in ms on a process's clock that it knows of, and counts on where that stands still",
-    "在每个事件旁写下它所知进程时钟的最晚读数（毫秒）；读数不前进时就接着计数"
+    "Labels each event with the latest physical clock reading it knows of (ms), plus a counter for when that does not advance",
+    "为每个事件标上它所知的最大物理时钟读数（毫秒）；读数不变时递增计数器"
 );
 const HIDE: Phrase = phrase!("Hide timestamps", "隐藏时间戳");
 const ABOUT_HIDE: Phrase = phrase!(
@@ -62,20 +62,20 @@ const SHOW: Phrase = phrase!("Show timestamps", "显示时间戳");
 const ABOUT_SHOW: Phrase = phrase!("Shows the timestamp of every event", "显示每个事件的时间戳");
 const CUT: Phrase = phrase!("Cut", "割线");
 const ABOUT_CUT: Phrase = phrase!(
-    "Drag it at each process: could there have been such a moment?",
-    "在每个进程上拖动它：可能有过这样的时刻吗？"
+    "Drag the cut at each process. Is it consistent: a possible global state?",
+    "在每个进程上拖动割线。它是一致割，即可能的全局状态吗？"
 );
-const STRAIGHTEN: Phrase = phrase!("Bend it straight", "把割线拉直");
+const STRAIGHTEN: Phrase = phrase!("Straighten the cut", "把割线拉直");
 const BACK: Phrase = phrase!("Back to the run", "回到原来的运行");
 const STRAIGHT: Phrase = phrase!(
-    "Every event has slid along its own line, and now this is a moment. No process can tell this run from the real one.",
+    "Every event has moved along its own line, so the cut is now a single instant. No process can distinguish this run from the real one.",
     "每个事件都沿自己的线滑动，割线成了一个时刻。没有哪个进程能看出这与真实运行的区别。"
 );
 const ZOOM_IN: Phrase = phrase!("Zoom in", "放大");
 const ZOOM_OUT: Phrase = phrase!("Zoom out", "缩小");
 const FIT: Phrase = phrase!("Show all", "显示全部");
 const KEY_HELP: Phrase = phrase!(
-    "Arrow keys move from event to event, Enter goes to its step, M changes when its message arrives, X has a cut pass behind it, plus, minus and 0 zoom. In a diagram by hand D and then the numbers of two processes draw a message from the first to the second.",
+    "Arrow keys move from event to event, Enter goes to its step, M changes when its message arrives, X places the cut after it, plus, minus and 0 zoom. In a hand-drawn diagram, D followed by two process numbers draws a message from the first to the second.",
     "方向键在事件之间移动，回车键转到该步，M 键改变其消息的到达时间，X 键让割线从它之后穿过，加号、减号和 0 缩放。在手绘时空图中，按 D 键再按两个进程的编号，就画出一条从前者到后者的消息。"
 );
 
@@ -213,7 +213,7 @@ fn summary(language: Language, view: &RunView, events: usize) -> String {
     let step = view.step;
     say!(
         language,
-        "Space-time diagram of {events} events at {processes} processes, at step {step}; the list of events says the same in words",
+        "Space-time diagram of {events} events at {processes} processes, at step {step}; the event list gives the same as text",
         "时空图：{processes} 个进程，{events} 个事件，当前为第 {step} 步；事件列表以文字给出相同内容"
     )
 }

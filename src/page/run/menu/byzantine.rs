@@ -13,18 +13,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-const MAKE_BYZANTINE: Phrase = phrase!("Make it a traitor", "让它成为叛徒");
-const CHANGE_BEHAVIOUR: Phrase = phrase!("How it misbehaves", "它如何作恶");
-const ACCOMPLICES: Phrase = phrase!("Together with", "同伙");
-const REPLAY: Phrase = phrase!("Send an old message again", "重发旧消息");
+const MAKE_BYZANTINE: Phrase = phrase!("Make it Byzantine", "设为拜占庭节点");
+const CHANGE_BEHAVIOUR: Phrase = phrase!("Byzantine behaviour", "拜占庭行为");
+const ACCOMPLICES: Phrase = phrase!("Colludes with", "合谋节点");
+const REPLAY: Phrase = phrase!("Replay an old message", "重放旧消息");
 const REPLAY_TO: Phrase = phrase!("to", "发给");
 const SEND: Phrase = phrase!("Send", "发送");
 const OLD: Phrase = phrase!("message", "消息");
-const FORGE: Phrase = phrase!("Forge", "篡改");
+const FORGE: Phrase = phrase!("Forge", "伪造");
 const CANNOT: Phrase = phrase!("What cannot be forged", "无法伪造的部分");
 const EACH: Phrase = phrase!(
-    "Each receiver gets its own message: tell each something different, or drop one to withhold it.",
-    "每个接收者各有一份消息：可以对每个说不同的话，也可以丢弃它以扣下不发。"
+    "Each receiver gets its own message: equivocate by sending each something different, or drop one to withhold it.",
+    "每个接收者各有一份消息：可以向它们发送互相矛盾的内容，也可以丢弃某一份，扣下不发。"
 );
 
 /// The maximum value of a forged message field.
@@ -136,8 +136,8 @@ fn warning(view: &RunView, group: &[u32], language: Language) -> Option<String> 
         );
         say!(
             language,
-            "{who}: {count} traitors where f = {most}. There will be no guarantees any more.",
-            "{who}：叛徒 {count} 个，而 f = {most}。此后不再有任何保证。",
+            "{who}: {count} Byzantine processes, but f = {most}. The guarantees will no longer apply.",
+            "{who}：{count} 个拜占庭节点，而 f = {most}。此后不再有任何保证。",
         )
     })
 }
@@ -300,8 +300,8 @@ fn ForgeChoice(props: &ForgeChoiceProps) -> Html {
 fn forged_by(sender: &str, language: Language) -> String {
     say!(
         language,
-        "{sender} is a traitor: what it signs it can forge",
-        "{sender} 是叛徒：它能篡改自己签名的内容"
+        "{sender} is Byzantine: it can forge anything it signs",
+        "{sender} 是拜占庭节点：它能伪造自己签名的内容"
     )
 }
 

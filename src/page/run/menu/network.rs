@@ -17,22 +17,22 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 const PARTITION: Phrase =
-    phrase!("Cut some processes off from the others", "把一部分进程与其余的隔离");
-const CUT_OFF: Phrase = phrase!("Cut off", "隔离");
+    phrase!("Partition some processes from the others", "网络分区：把一部分进程与其余的隔开");
+const CUT_OFF: Phrase = phrase!("Partition", "网络分区");
 const HEAL_ALL: Phrase = phrase!("Heal all links", "恢复所有链路");
 const NOTHING_CUT: Phrase = phrase!("no link is cut", "没有链路被切断");
 const ALL_LINKS: Phrase = phrase!("All links", "所有链路");
-const SCHEDULE: Phrase = phrase!("What happens next", "下一个事件");
-const TIMED: Phrase = phrase!("timed: whatever is due first", "定时：先到期的先发生");
+const SCHEDULE: Phrase = phrase!("Scheduling", "调度方式");
+const TIMED: Phrase = phrase!("timed: whatever is due first", "按时间：先到期的先发生");
 const ASYNCHRONOUS: Phrase =
     phrase!("asynchronous: anything may be next", "异步：任何事件都可能是下一个");
-const PARTIAL: Phrase = phrase!("asynchronous until a moment", "在某一时刻之前异步");
+const PARTIAL: Phrase = phrase!("asynchronous until a set time", "在某一时刻之前异步");
 const UNTIL_MS: Phrase = phrase!("until ms", "直到（毫秒）");
-const CRASHES: Phrase = phrase!("What a crash means", "崩溃的含义");
+const CRASHES: Phrase = phrase!("Failure model", "故障模型");
 const RECOVERY: Phrase = phrase!("the process", "进程");
-const STOP: Phrase = phrase!("never comes back", "不再恢复");
-const STABLE: Phrase = phrase!("comes back with its disk", "重启（磁盘数据还在）");
-const AMNESIA: Phrase = phrase!("comes back with an empty disk", "重启（数据全丢）");
+const STOP: Phrase = phrase!("never restarts", "不再重启");
+const STABLE: Phrase = phrase!("restarts with its disk", "重启（磁盘数据还在）");
+const AMNESIA: Phrase = phrase!("restarts with an empty disk", "重启（数据全丢）");
 const INBOUND: Phrase = phrase!("messages to it", "发给它的消息");
 const OUTBOUND: Phrase = phrase!("messages from it", "它发出的消息");
 const TIMERS: Phrase = phrase!("its timers", "它的定时器");

@@ -19,7 +19,7 @@ const RECOVER_NOTHING: Phrase = phrase!("Recover with an empty disk", "重启（
 const PAUSE: Phrase = phrase!("Pause", "暂停");
 const RESUME: Phrase = phrase!("Resume", "继续");
 const ISOLATE: Phrase = phrase!("Isolate from all others", "与其他进程隔离");
-const ASK: Phrase = phrase!("Ask it to do something", "让它做一件事");
+const ASK: Phrase = phrase!("Send it a request", "向它发送请求");
 const CRASH_DURING: Phrase = phrase!("Crash in the middle of its next step", "在下一步中途崩溃");
 const SCHEDULE_CRASH: Phrase = phrase!("Crash", "崩溃");
 const AFTER: Phrase = phrase!("after this many actions", "在多少个动作之后");
@@ -32,7 +32,7 @@ const LINKS: Phrase = phrase!("Its links", "它的链路");
 const LINK_TO: Phrase = phrase!("The link to", "通往");
 const MUTE: Phrase = phrase!("Cut all links from it", "切断从它发出的所有链路");
 const DEAFEN: Phrase = phrase!("Cut all links to it", "切断通往它的所有链路");
-const FAILS: Phrase = phrase!("How it may fail", "故障模型");
+const FAILS: Phrase = phrase!("Failure model", "故障模型");
 const OPEN: Phrase = phrase!("Open", "打开");
 
 /// The maximum clock drift, in parts per million.

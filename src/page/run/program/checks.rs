@@ -23,7 +23,7 @@ use yew::prelude::*;
 const BEGIN: Phrase = phrase!("Is it right?", "写对了吗？");
 const STOP: Phrase = phrase!("Stop", "停止");
 const WATCH: Phrase = phrase!("Watch it", "看看怎么回事");
-const ORDINARY: Phrase = phrase!("An ordinary run", "一次普通的运行");
+const ORDINARY: Phrase = phrase!("A normal run", "一次普通的运行");
 const SEARCH: Phrase = phrase!("The search", "搜索");
 const OTHERS: Phrase = phrase!("Other properties", "其他性质");
 const TASK: Phrase = phrase!("The task", "这道题");
@@ -31,13 +31,16 @@ const TASK: Phrase = phrase!("The task", "这道题");
 /// The fault budgets that a task's author can choose from. All allow timeouts, without which most
 /// programs do nothing.
 pub const FAULTS: [(Phrase, FaultBudget); 3] = [
-    (phrase!("Messages late or lost", "消息迟到或丢失"), FaultBudget { timeouts: 2, ..NO_FAULTS }),
     (
-        phrase!("A message that arrives twice", "一条消息到达两次"),
+        phrase!("Delayed or lost messages", "消息延迟或丢失"),
+        FaultBudget { timeouts: 2, ..NO_FAULTS },
+    ),
+    (
+        phrase!("A duplicated message", "一条消息重复"),
         FaultBudget { timeouts: 1, duplicates: 1, ..NO_FAULTS },
     ),
     (
-        phrase!("A process that crashes and comes back", "一个进程崩溃后恢复"),
+        phrase!("A process that crashes and restarts", "一个进程崩溃后重启"),
         FaultBudget { timeouts: 1, crashes: 1, ..NO_FAULTS },
     ),
 ];
@@ -184,7 +187,7 @@ fn progress(title: Phrase, search: Option<&SearchPortfolio>, language: Language)
     let [value, max] = [done, total].map(|count| count.map(|count| count.to_string()));
     let visited = search.map(|search| {
         let count = group_digits(search.configurations());
-        say!(language, "{count} configurations", "{count} 个配置")
+        say!(language, "{count} states", "{count} 个状态")
     });
     html! {
         <p class="quiet">

@@ -23,7 +23,7 @@ const TITLE: Phrase = phrase!("What every process does", "每个进程都这样�
 
 const RUNS: Phrase = phrase!("It runs.", "程序在运行。");
 const STALE_RUN: Phrase =
-    phrase!("The run shows the program as it was before this mistake.", "图中仍是出错之前的程序。");
+    phrase!("The run still shows the program from before this error.", "图中仍是出错之前的程序。");
 const MANUAL_TITLE: Phrase = phrase!("How to write one", "怎样写程序");
 const RESET: Phrase = phrase!("Restore the original program", "恢复题目原来的程序");
 const UNDO_RESET: Phrase = phrase!("Back to my program", "回到我的程序");
@@ -186,27 +186,30 @@ const MANUAL: [(&str, Phrase); 19] = [
     (
         "def on_tell(value):",
         phrase!(
-            "nobody sends this: it becomes a button at each process",
+            "no process sends this: it becomes a button on each process",
             "没有进程发送它：它成为每个进程上的一个按钮"
         ),
     ),
     (
         "votes = set()",
         phrase!(
-            "at the top: a variable of each process, lost in a crash",
+            "at the top level: a variable of each process, lost in a crash",
             "写在最上面：每个进程各有一个变量，崩溃后丢失"
         ),
     ),
-    ("promised: disk = 0", phrase!("the same, but it survives a crash", "同上，但崩溃后仍在")),
+    (
+        "promised: disk = 0",
+        phrase!("the same, but persisted: it survives a crash", "同上，但会持久化，崩溃后仍在"),
+    ),
     (
         "patience: setting = 100",
-        phrase!("a number that can be set beside the run", "可以在运行旁边设置的数"),
+        phrase!("a parameter that can be set beside the run", "可以在运行旁边设置的参数"),
     ),
     (
         "me, n, everyone, others, majority",
         phrase!(
-            "its own number from 0, how many there are, who they are, and more than half",
-            "自己的编号（从 0 起）、进程总数、有哪些进程、过半数"
+            "its own ID from 0, the number of processes, all of them, the others, and the majority size",
+            "自己的编号（从 0 起）、进程总数、所有进程、其他进程、多数派的大小"
         ),
     ),
     (
@@ -219,8 +222,8 @@ const MANUAL: [(&str, Phrase); 19] = [
     (
         "deliver(m)",
         phrase!(
-            "for a broadcast: all have to deliver in the same order",
-            "用于广播：所有进程的交付顺序必须相同"
+            "for total order broadcast: all processes must deliver in the same order",
+            "用于全序广播：所有进程的交付顺序必须相同"
         ),
     ),
     (
@@ -233,13 +236,13 @@ const MANUAL: [(&str, Phrase); 19] = [
     (
         "def never_two_leaders(processes):",
         phrase!(
-            "your own promise: broken if it ever returns True",
-            "你自己的承诺：一旦返回 True 就算违反"
+            "your own property: violated if it ever returns True",
+            "你自己定义的性质：一旦返回 True 就算违反"
         ),
     ),
     (
         "def always_...  def eventually_...",
-        phrase!("has to be True in every step, or in the end", "每一步都要为 True，或最终为 True"),
+        phrase!("must be True at every step, or in the end", "每一步都要为 True，或最终为 True"),
     ),
     ("if, elif, else, for x in list, return, pass", phrase!("as in Python", "与 Python 相同")),
     (
@@ -254,8 +257,8 @@ const MANUAL: [(&str, Phrase); 19] = [
     (
         "ignore(\"why\"), log(\"text\")",
         phrase!(
-            "says in the list of events why nothing was done, or anything else",
-            "在事件列表中说明为什么没有反应，或写下任何话"
+            "writes to the event list: why a message was ignored, or any text",
+            "写入事件列表：忽略消息的原因，或任意文字"
         ),
     ),
 ];

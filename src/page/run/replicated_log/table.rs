@@ -10,7 +10,7 @@ use bivalent_wire::{CounterpartRun, LogEntryView, LogRowView, ReplicaView, Repli
 use yew::prelude::*;
 
 const OTHER_PROTOCOL: Phrase =
-    phrase!("The same story under other rules: ", "同样的故事，换一种规则：");
+    phrase!("The same scenario under other rules: ", "同一场景，换一种规则：");
 const EMPTY: Phrase = phrase!("The logs are empty.", "日志都是空的。");
 
 /// Returns the caption that explains the table.
@@ -21,8 +21,7 @@ pub fn caption(ledger: &ReplicatedLogView, language: Language) -> String {
     let number = &ledger.number;
     say!(
         language,
-        "A row for each server, a box for each entry: its {number}, and the command. Filled boxes are known to that \
-         server as committed. Dashed ones are not what the server with the latest {number} has there.",
+        "One row per server, one box per log entry: its {number} and command. Filled entries are known to that server as committed. Dashed ones differ from the log of the server with the latest {number}.",
         "每行是一台服务器，每格是一个条目：上面是{number}，下面是命令。实心表示该服务器已知它已提交；虚线框与{number}最新的服务器不同。"
     )
 }

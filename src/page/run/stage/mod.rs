@@ -33,7 +33,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 const NETWORK: Phrase = phrase!("Network", "网络");
-const DRAW: Phrase = phrase!("Draw a cut", "画线切断");
+const DRAW: Phrase = phrase!("Partition", "网络分区");
 const DRAW_HINT: Phrase = phrase!(
     "Draw a line between the processes that you want to separate.",
     "在要隔开的进程之间画一条线。"
@@ -297,7 +297,7 @@ impl StageRenderer<'_> {
                 let who = |ids: &[u32]| list(language, ids.iter().map(|id| view.name(*id)));
                 let off = who(&off);
                 let rest = who(&rest);
-                say!(language, "Cuts {off} off from {rest}", "将 {off} 与 {rest} 隔离")
+                say!(language, "Partitions {off} from {rest}", "将 {off} 与 {rest} 隔离")
             }
             Some(_) => ONE_SIDE.say(language).to_owned(),
             None if armed => DRAW_HINT.say(language).to_owned(),

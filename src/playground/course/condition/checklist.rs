@@ -252,7 +252,7 @@ impl NamedQuantity {
             Self::Values => phrase!("different values decided", "被决定的不同值的个数"),
             Self::Messages => phrase!("messages in flight", "在途消息数"),
             Self::Cuts => phrase!("cut links, counting each direction", "切断的链路数（按方向计）"),
-            Self::Byzantine => phrase!("Byzantine processes (traitors)", "拜占庭进程（叛徒）数"),
+            Self::Byzantine => phrase!("Byzantine processes", "拜占庭进程数"),
             Self::Rounds => phrase!("fair rounds without a decision", "无人决定的公平轮次数"),
             Self::Losses => phrase!("lost messages", "丢失的消息数"),
             Self::Forged => phrase!("forged messages", "伪造的消息数"),

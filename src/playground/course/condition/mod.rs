@@ -324,7 +324,7 @@ impl<'a> ConditionParser<'a> {
 
     fn counted(&mut self, what: MessageCounter) -> Result<Quantity, ConditionError> {
         let kind = self.parse_word(|word| (!word.is_empty()).then(|| word.to_owned()));
-        let kind = kind.ok_or_else(|| self.error("a kind of message, as in prepare"))?;
+        let kind = kind.ok_or_else(|| self.error("a message type, as in prepare"))?;
         let by = if self.keyword("by") { Some(self.process()?) } else { None };
         let to = if self.keyword("to") { Some(self.process()?) } else { None };
         Ok(Quantity::Counted { what, kind, by, to })

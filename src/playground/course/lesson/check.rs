@@ -15,7 +15,7 @@ pub fn check(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<String> {
     for (beat, shows) in english.lesson.beats.iter().zip(&english.shows) {
         run = beat.run.clone().or(run);
         let found = match &run {
-            None => vec!["there is no run to look at".to_owned()],
+            None => vec!["the section has no run".to_owned()],
             Some(run) => check_section(beat, run, shows.as_deref()),
         };
         problems.extend(found.into_iter().map(|what| format!("{}: {what}", beat.id)));
@@ -60,13 +60,13 @@ fn compare_languages(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<Stri
     let right = &chinese.lesson;
     let mut problems = Vec::new();
     if left.beats.len() != right.beats.len() || left.minutes != right.minutes {
-        problems.push("the languages do not have as many beats and minutes".to_owned());
+        problems.push("the languages differ in the number of sections or in minutes".to_owned());
     }
     let pairs = left.beats.iter().zip(&right.beats);
     let differ = pairs.filter(|(one, other)| structure(one) != structure(other));
     let say = |(one, other): (&LessonSection, &LessonSection)| {
         format!(
-            "{}: the languages differ in what is no text: {:?}, {:?}",
+            "{}: the languages differ in structure: {:?}, {:?}",
             one.id,
             structure(one),
             structure(other)
@@ -75,7 +75,7 @@ fn compare_languages(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<Stri
     problems.extend(differ.map(say));
     let steps =
         left.beats.iter().zip(&right.beats).filter(|(a, b)| linked_steps(a) != linked_steps(b));
-    problems.extend(steps.map(|(a, _)| format!("{}: the languages link to other steps", a.id)));
+    problems.extend(steps.map(|(a, _)| format!("{}: the languages link to different steps", a.id)));
     if english.shows != chinese.shows || english.order != chinese.order {
         problems.push("the languages differ in `shows` or `order`".to_owned());
     }
@@ -106,8 +106,8 @@ fn facts(link: &str, step: Option<u32>, does: Option<&str>) -> Result<ConditionF
     match (Kind::of_link(link), step, does) {
         (Some(_), None, does) => overlay_facts(link, does),
         (None, step, None) => run_facts(link, step),
-        (Some(_), Some(_), _) => Err(format!("{link}: an overlay has no steps, but `does`")),
-        (None, _, Some(_)) => Err(format!("{link}: a run has steps, and no `does`")),
+        (Some(_), Some(_), _) => Err(format!("{link}: an overlay takes `does`, not a step")),
+        (None, _, Some(_)) => Err(format!("{link}: a run takes a step, not `does`")),
     }
 }
 
@@ -135,7 +135,10 @@ fn overlay_facts(link: &str, does: Option<&str>) -> Result<ConditionFacts, Strin
     }
     // The page uses this suffix to detect that the interventions were applied.
     if !session.link().write().ends_with(does.unwrap_or_default()) {
-        return Err(format!("{link}: a link would have {} otherwise", does.unwrap_or_default()));
+        return Err(format!(
+            "{link}: {} is not in the form that a link uses",
+            does.unwrap_or_default()
+        ));
     }
     Ok(ConditionFacts::of_overlay(session.view(Language::English)))
 }
@@ -169,7 +172,7 @@ fn check_section(beat: &LessonSection, run: &str, shows: Option<&str>) -> Vec<St
         note(facts(run, Some(step), None).map(|_| ()));
     }
     if beat.prediction.is_some() && beat.then.is_none() {
-        note(Err("after a prediction stands what is to be understood: ### then".to_owned()));
+        note(Err("a prediction must be followed by an explanation: ### then".to_owned()));
     }
     if let Some(task) = &beat.task {
         let met = facts(&task.solution, None, None).and_then(|facts| all_hold(beat, &facts));
@@ -184,7 +187,7 @@ fn check_section(beat: &LessonSection, run: &str, shows: Option<&str>) -> Vec<St
 fn check_shows(shows: Option<&str>, facts: &ConditionFacts) -> Result<(), String> {
     match shows {
         Some(condition) if !holds(condition, facts)? => {
-            Err(format!("when it has played does not hold: {condition}"))
+            Err(format!("this condition is false after the section has played: {condition}"))
         }
         _ => Ok(()),
     }
@@ -193,7 +196,7 @@ fn check_shows(shows: Option<&str>, facts: &ConditionFacts) -> Result<(), String
 /// Checks that the task is not already solved at its start.
 fn check_unsolved(beat: &LessonSection, facts: &ConditionFacts) -> Result<(), String> {
     match beat.task.is_some() && all_hold(beat, facts)? {
-        true => Err("the task is met before it is begun".to_owned()),
+        true => Err("the task is already solved at its start".to_owned()),
         false => Ok(()),
     }
 }

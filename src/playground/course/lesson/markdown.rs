@@ -19,17 +19,19 @@ pub fn html(text: &str, line: usize) -> Result<String, LessonError> {
         let at = line + text[..range.start].matches('\n').count();
         match event {
             Event::Html(_) | Event::InlineHtml(_) | Event::Start(Tag::HtmlBlock) => {
-                return Err(LessonError::at(at, "HTML is not taken over; write Markdown"));
+                return Err(LessonError::at(at, "HTML is not supported; write Markdown"));
             }
             Event::InlineMath(formula) => events.push(math(&formula, DisplayMode::Inline, at)?),
             Event::DisplayMath(formula) => events.push(math(&formula, DisplayMode::Block, at)?),
             Event::Start(Tag::Link { dest_url, .. }) => events.push(link(&dest_url, at)?),
             Event::Start(Tag::Image { .. }) => {
-                return Err(LessonError::at(at, "the run is the picture; there are no others"));
+                return Err(LessonError::at(
+                    at,
+                    "images are not supported; use the run as the illustration",
+                ));
             }
             Event::Text(ref text) if text.contains(SYNTAX_CHARS) => {
-                let what =
-                    "a mark stands here that marks nothing, as a list does without its lines";
+                let what = "stray Markdown syntax character: *, `, $ or [";
                 return Err(LessonError::at(at, what));
             }
             event => events.push(event),
@@ -48,7 +50,7 @@ pub fn html(text: &str, line: usize) -> Result<String, LessonError> {
 pub fn inline_html(text: &str, line: usize) -> Result<String, LessonError> {
     let whole = html(text, line)?;
     let inner = whole.strip_prefix("<p>").and_then(|rest| rest.strip_suffix("</p>"));
-    let what = "Markdown takes this for a list or a heading; say it in words";
+    let what = "Markdown parses this as a list or a heading; rephrase it";
     inner.map(str::to_owned).ok_or_else(|| LessonError::at(line, what))
 }
 
@@ -57,11 +59,11 @@ fn math<'a>(formula: &str, display: DisplayMode, line: usize) -> Result<Event<'a
     let config = RenderConfig { display_mode: display, ..RenderConfig::default() };
     let events: Vec<_> = Formula::new(formula, &storage).collect();
     if events.iter().any(Result::is_err) {
-        return Err(LessonError::at(line, "this formula is not understood"));
+        return Err(LessonError::at(line, "this formula cannot be parsed"));
     }
     let mut mathml = String::new();
     let written = push_mathml(&mut mathml, events.into_iter(), config);
-    written.map_err(|_| LessonError::at(line, "this formula cannot be written"))?;
+    written.map_err(|_| LessonError::at(line, "this formula cannot be rendered"))?;
     Ok(Event::InlineHtml(CowStr::from(mathml)))
 }
 

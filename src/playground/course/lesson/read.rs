@@ -43,13 +43,13 @@ pub fn read(id: &str, text: &str) -> Result<ParsedLesson, LessonError> {
         }
     }
     if lesson.title.is_empty() || lesson.about.is_empty() || lesson.minutes == 0 || order == 0 {
-        return Err(LessonError::at(1, "the head needs a title, about, minutes and order"));
+        return Err(LessonError::at(1, "the front matter needs title, about, minutes and order"));
     }
     let mut shows = Vec::new();
     for part in split(rest, "## ") {
         let (beat, condition) = beat(part)?;
         if lesson.beats.iter().any(|other| other.id == beat.id) {
-            return Err(LessonError::at(part[0].0, format!("a second beat is called {}", beat.id)));
+            return Err(LessonError::at(part[0].0, format!("duplicate section name {}", beat.id)));
         }
         lesson.beats.push(beat);
         shows.push(condition);
@@ -64,7 +64,7 @@ fn is_too_long(line: &str) -> bool {
 }
 
 fn number(line: usize, text: &str) -> Result<u32, LessonError> {
-    text.parse().map_err(|_| LessonError::at(line, format!("`{text}` is no number")))
+    text.parse().map_err(|_| LessonError::at(line, format!("`{text}` is not a number")))
 }
 
 /// Parses a line of the form `name: value`.
@@ -83,7 +83,7 @@ fn front_matter<'a, 'b>(
     let end = lines.iter().skip(1).position(is_rule).map(|index| index + 1);
     let begins = lines.first().is_some_and(is_rule);
     let Some(end) = end.filter(|_| begins) else {
-        return Err(LessonError::at(1, "a lesson begins with its head between two lines ---"));
+        return Err(LessonError::at(1, "a lesson begins with front matter between two --- lines"));
     };
     let fields: Option<Fields<'_>> = lines[1..end].iter().map(|line| field(*line)).collect();
     let fields = fields.ok_or_else(|| LessonError::at(2, "expected lines of the form name: value"));
@@ -115,7 +115,7 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
         .trim_start_matches("## ")
         .strip_suffix('}')
         .and_then(|heading| heading.split_once(" {#"))
-        .ok_or_else(|| LessonError::at(line, "a beat begins with ## Title {#name}"))?;
+        .ok_or_else(|| LessonError::at(line, "a section begins with ## Title {#name}"))?;
     let mut beat =
         LessonSection { id: id.to_owned(), title: title.to_owned(), ..LessonSection::default() };
     let mut shows = None;
@@ -146,7 +146,7 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
         }
     }
     if beat.text.is_empty() {
-        return Err(LessonError::at(line, "a beat begins with a text"));
+        return Err(LessonError::at(line, "a section begins with text"));
     }
     Ok((beat, shows))
 }
@@ -170,7 +170,7 @@ fn prediction(line: usize, lines: &[Line<'_>]) -> Result<Prediction, LessonError
     let options = options?;
     let right = options.iter().filter(|option| option.right).count();
     if question.is_empty() || options.len() < 2 || right != 1 {
-        let what = "a prediction has a question and two answers or more, one of them right: - [x]";
+        let what = "a prediction needs a question and at least two answers, exactly one marked correct: - [x]";
         return Err(LessonError::at(line, what));
     }
     Ok(Prediction { question, options })
@@ -186,7 +186,7 @@ fn choice(lines: &[Line<'_>]) -> Result<AnswerOption, LessonError> {
     let reveal: Vec<Line<'_>> = lines[1..].iter().map(|(i, text)| (*i, text.trim())).collect();
     let reveal = html_of(&reveal)?;
     if reveal.is_empty() {
-        return Err(LessonError::at(line, "below an answer stands what is said to its choosers"));
+        return Err(LessonError::at(line, "an answer needs an explanation below it"));
     }
     Ok(AnswerOption { text: inline_html(answer, line)?, right, reveal })
 }
@@ -198,7 +198,7 @@ fn task(line: usize, lines: &[Line<'_>]) -> Result<LessonTask, LessonError> {
     let named = |wanted| fields().find(|(_, name, _)| *name == wanted);
     let both = named("hint").zip(named("solution"));
     let ((at, _, hint), (_, _, solution)) =
-        both.ok_or_else(|| LessonError::at(line, "a task has a hint: and a solution:"))?;
+        both.ok_or_else(|| LessonError::at(line, "a task needs hint: and solution:"))?;
     let task = LessonTask {
         text: html_of(words)?,
         goals: goals?,
@@ -206,7 +206,7 @@ fn task(line: usize, lines: &[Line<'_>]) -> Result<LessonTask, LessonError> {
         solution: solution.to_owned(),
     };
     match task.text.is_empty() || task.goals.is_empty() {
-        true => Err(LessonError::at(line, "a task has a text and conditions: - `...` words")),
+        true => Err(LessonError::at(line, "a task needs text and conditions: - `...` description")),
         false => Ok(task),
     }
 }
@@ -214,9 +214,12 @@ fn task(line: usize, lines: &[Line<'_>]) -> Result<LessonTask, LessonError> {
 fn goal(lines: &[Line<'_>]) -> Result<TaskGoal, LessonError> {
     let (line, _) = lines[0];
     let (whole, _) = text(lines);
-    let (condition, words) = whole
-        .strip_prefix("- `")
-        .and_then(|rest| rest.split_once("` "))
-        .ok_or_else(|| LessonError::at(line, "a condition is written - `decided = 5` in words"))?;
+    let (condition, words) =
+        whole.strip_prefix("- `").and_then(|rest| rest.split_once("` ")).ok_or_else(|| {
+            LessonError::at(
+                line,
+                "expected a condition and its description: - `decided = 5` description",
+            )
+        })?;
     Ok(TaskGoal { condition: condition.to_owned(), text: inline_html(words, line)? })
 }

@@ -32,7 +32,11 @@ pub fn candidate_goals(opened: &mut Document, language: Language) -> Vec<(String
                 let (word, title) = match route.right {
                     true => (
                         "delivered",
-                        say!(language, "The lookup ended where it belongs", "查找到达了正确的节点"),
+                        say!(
+                            language,
+                            "The lookup ended at the right node",
+                            "查找到达了正确的节点"
+                        ),
                     ),
                     false => (
                         "astray",
@@ -84,10 +88,15 @@ fn run_goals(view: &RunView, language: Language) -> Vec<(String, String)> {
             say!(language, "At least {decided} have decided", "至少 {decided} 个进程已做出决定");
         offer(format!("decided >= {decided}"), title);
     } else if view.lanes.iter().any(|property| property.name == VALIDITY) {
-        offer("decided = 0".to_owned(), say!(language, "Nobody has decided", "没有进程做出决定"));
+        offer(
+            "decided = 0".to_owned(),
+            say!(language, "No process has decided", "没有进程做出决定"),
+        );
     }
     match count(|it| it.status.is_down()) {
-        0 => offer("down = 0".to_owned(), say!(language, "Everybody is up", "所有进程都在运行")),
+        0 => {
+            offer("down = 0".to_owned(), say!(language, "Every process is up", "所有进程都在运行"))
+        }
         down => offer(
             format!("down <= {down}"),
             say!(language, "At most {down} are down", "最多 {down} 个进程崩溃"),
@@ -96,7 +105,11 @@ fn run_goals(view: &RunView, language: Language) -> Vec<(String, String)> {
     offer("losses = 0".to_owned(), say!(language, "No message was lost", "没有丢失任何消息"));
     if !view.conducts.is_empty() {
         let traitors = count(|it| it.traitor);
-        let title = say!(language, "Traitors: at most {traitors}", "叛徒：最多 {traitors} 个");
+        let title = say!(
+            language,
+            "Byzantine processes: at most {traitors}",
+            "拜占庭节点：最多 {traitors} 个"
+        );
         offer(format!("traitors <= {traitors}"), title);
     }
     let stamped = view.processes.iter().take(MAX_CLOCKS).filter(|_| view.protocol == "lamport");
@@ -105,8 +118,8 @@ fn run_goals(view: &RunView, language: Language) -> Vec<(String, String)> {
             format!("clock(p{id}) = CLOCK"),
             say!(
                 language,
-                "The latest event of {name} has its present number",
-                "{name} 最近的事件具有现在的编号"
+                "The latest event of {name} has its current Lamport timestamp",
+                "{name} 最近事件的 Lamport 时间戳与现在相同"
             ),
         );
     }
@@ -115,8 +128,8 @@ fn run_goals(view: &RunView, language: Language) -> Vec<(String, String)> {
     if view.processes.len() <= MAX_NAMED_PROCESSES {
         let title = say!(
             language,
-            "As it stands now: who is up, and who has decided what",
-            "与现在完全一样：谁在运行，谁决定了什么"
+            "Same as now: each process's status and decision",
+            "与现在相同：各进程的状态和决定"
         );
         offer(current_state_condition(view), title);
     }

@@ -21,15 +21,13 @@ use bivalent_wire::{
 };
 use bivalent_wire::{phrase, say};
 
-const NO_TASK: Phrase = phrase!("this link sets no task", "这个链接没有布置任务");
+const NO_TASK: Phrase = phrase!("this link has no task", "这个链接没有布置任务");
 const SETTINGS_CHANGED: Phrase = phrase!(
-    "The settings were changed, and the task is about the run with its own.",
+    "The settings were changed, but the task requires the original ones.",
     "设置被改动过，而任务针对的是原来的设置。"
 );
-const PREFIX_CHANGED: Phrase = phrase!(
-    "What had been done before the task began is a part of it, and was changed.",
-    "任务开始之前已经发生的事情是题目的一部分，却被改动了。"
-);
+const PREFIX_CHANGED: Phrase =
+    phrase!("The interventions given with the task were changed.", "题目已有的干预被改动了。");
 
 /// Grades the open document as a solution of the task in the link `task`.
 ///
@@ -133,7 +131,7 @@ fn violated_restriction(
         let text = text.unwrap_or_else(|| intervention.clone());
         return Some(say!(
             language,
-            "Only delays, pauses and another order are allowed, but step {step} is: {text}",
+            "Only delays, pauses and reordering are allowed, but step {step} is: {text}",
             "只允许推迟、暂停和改变顺序，而第 {step} 步是：{text}"
         ));
     }

@@ -17,17 +17,17 @@ const STEPS: u32 = 300;
 /// The bounds of a search without a counterexample, or the reason to refuse the program.
 type Checked = Result<SearchBounds, String>;
 
-const NO_PROGRAM: Phrase =
-    phrase!("The task is about a program, and this is none.", "题目要求写程序，而这里不是程序。");
-const HAS_ERRORS: Phrase = phrase!("The program has mistakes.", "程序有错误。");
+const NO_PROGRAM: Phrase = phrase!(
+    "The task requires a program, but this is not one.",
+    "题目要求写程序，而这里不是程序。"
+);
+const HAS_ERRORS: Phrase = phrase!("The program has errors.", "程序有错误。");
 const PROPERTIES_CHANGED: Phrase = phrase!(
-    "The functions by which the program is judged have to stay as they are in the task.",
-    "评判程序的函数必须保持题目中的样子。"
+    "The functions that define the task's properties must not be changed.",
+    "定义题目性质的函数不能改动。"
 );
-const SETTINGS_REMOVED: Phrase = phrase!(
-    "The settings of the task have to stay in the program.",
-    "题目中的设置项必须留在程序里。"
-);
+const SETTINGS_REMOVED: Phrase =
+    phrase!("The program must keep the task's settings.", "题目中的设置项必须留在程序里。");
 const GOAL_NOT_REACHED: Phrase =
     phrase!("An ordinary run does not reach the goal.", "普通的运行没有达到目标。");
 

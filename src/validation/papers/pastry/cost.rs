@@ -10,7 +10,7 @@ use bivalent_wire::words::Phrase;
 
 pub(super) const FIGURES: &[PaperFigure] = &[PaperFigure {
     name: "pastry-cost",
-    title: phrase!("Pastry: what a node costs, by size", "Pastry：不同规模下每个节点的开销"),
+    title: phrase!("Pastry: cost per node, by network size", "Pastry：不同规模下每个节点的开销"),
     source: PAPER,
     setup: phrase!(
         "Ideal tables, b = 4, |L| = 16, |M| = 32. The paper gives about 75 entries in the \
@@ -56,7 +56,7 @@ fn cost(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
             columns: COSTS.to_vec(),
             rows: counts.iter().enumerate().map(row).collect(),
             notes: vec![phrase!(
-                "All tables together grow like N log N: bytes a node over log2 N does not grow.",
+                "Total table size grows as N log N: bytes per node divided by log2 N does not grow.",
                 "全部表的总量按 N log N 增长：每节点字节数除以 log2 N 并不增长。",
             )],
         }

@@ -17,8 +17,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
         ),
         source: PAPER,
         setup: phrase!(
-            "5,000 nodes by joins, 500 fall silent, then everybody repairs; after the repair only \
-             entries that were used count, of as many as a row could have.",
+            "5,000 nodes built by joins; 500 fail silently, then every node repairs its tables. After the repair only entries that were used count, scaled to a full row.",
             "5,000 个通过加入构成的节点，500 个静默失效，随后全体修复；修复后只统计用到过的表项，并折算为整行。",
         ),
         x_axis: XAxis::Linear(phrase!("row", "行")),
@@ -32,8 +31,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
         ),
         source: PAPER,
         setup: phrase!(
-            "Random keys, each from two nodes; a lookup ends at the first of the five closest, and \
-             the rare case takes anybody allowed.",
+            "Random keys, each looked up from two nodes; a lookup ends at the first of the five closest, and the rare case picks any eligible node.",
             "随机键，每个键由两个节点查找；到达五个最近节点中的第一个即结束，罕见情形任取一个合格节点。",
         ),
         x_axis: XAxis::Categorical(phrase!("stage", "阶段"), STAGES),
@@ -42,12 +40,12 @@ pub(super) const FIGURES: &[PaperFigure] = &[
     PaperFigure {
         name: "pastry-repair",
         title: phrase!(
-            "Pastry, section 3.4: requests that repair one failed node",
+            "Pastry, section 3.4: repair requests per failed node",
             "Pastry 3.4 节：修复一个失效节点所用的请求数",
         ),
         source: PAPER,
         setup: phrase!(
-            "The repair of figure 10: requests sent, by several ways to count them.",
+            "The repair in figure 10: requests sent, counted in several ways.",
             "图 10 的修复：按几种统计方式计算所发的请求数。",
         ),
         x_axis: XAxis::Categorical(phrase!("what is counted", "统计对象"), COUNTED),
@@ -137,10 +135,7 @@ fn figure_9(results: &[TaskResult]) -> ResultTable {
         ],
         rows: (0..3).map(row).collect(),
         notes: vec![phrase!(
-            "After the failures the paper's bars show 0.16 missing entries in row 0, where a tenth of \
-             15 must be: what is optimal agrees, so the colours of the rest may be another count. After \
-             the repair the paper's own row 2 shows missing entries that its text says were all recovered; \
-             that column is no test.",
+            "After the failures, the paper's bars show 0.16 missing entries in row 0, where a tenth of 15 is expected. The optimal entries agree, so the other colours may count something else. After the repair, the paper's row 2 shows missing entries that its text says were all recovered; that column is not checked.",
             "失效之后，论文第 0 行的柱形显示缺失 0.16 项，而按失效一成应约为 1.5 项：最优项数一致，\
              其余颜色可能另有所指。修复之后，论文第 2 行仍显示缺失项，而正文称已全部恢复；该列不作检验。",
         )],
@@ -165,9 +160,7 @@ fn figure_10(results: &[TaskResult]) -> ResultTable {
         columns: vec![phrase!("average hops", "平均跳数")],
         rows: FIGURE_10.iter().enumerate().map(row).collect(),
         notes: vec![phrase!(
-            "Routed to the closest node instead of the first of the five closest, the same network \
-             takes 3.0 and 3.3 hops; with the numerically closest in the rare case, 2.62 and 2.74. The \
-             paper's numbers need both readings. A time-out is not a hop.",
+            "Routed to the closest node instead of the first of the five closest, the same network takes 3.0 and 3.3 hops; with the numerically closest in the rare case, 2.62 and 2.74. The paper's numbers need both interpretations. A timeout is not a hop.",
             "若路由到最近节点而非五个最近节点中的第一个，同一网络需 3.0 与 3.3 跳；\
              若罕见情形取数值最近者，则为 2.62 与 2.74。论文的数字需要同时采用这两种解读。超时不计为一跳。",
         )],
@@ -214,11 +207,7 @@ fn repair(results: &[TaskResult]) -> ResultTable {
         columns: vec![phrase!("requests for each failed node", "每个失效节点的请求数")],
         rows: (0..COUNTED.len()).map(row).collect(),
         notes: vec![phrase!(
-            "The paper has 57 on average and does not say what it counts. All requests of a repair are \
-             far more: one asks on until somebody is found or nobody is left (often there is nobody), \
-             and asks whoever was named whether it is there. What comes near are the requests for \
-             leaf sets and entries up to the first answer, once messages have been tried through all \
-             entries: a failed node stands in 16 leaf sets and about 42 routing tables, 58 together.",
+            "The paper reports 57 on average but does not say what it counts. A full repair sends far more requests: a node keeps asking until it finds a replacement or has no node left to ask (often no replacement exists), and probes each candidate. The closest match counts leaf set and entry requests up to the first reply, once all entries have been used: a failed node appears in 16 leaf sets and about 42 routing tables, 58 in total.",
             "论文给出平均 57，但没有说明统计了什么。一次修复的全部请求要多得多：它会一直询问，\
              直到找到节点或无人可问（常常本来就没有），并且先确认被提到的节点是否存活。\
              接近论文的是叶集与表项的请求，数到首个答复为止，且表项都已用过：\

@@ -16,8 +16,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
         ),
         source: PAPER,
         setup: phrase!(
-            "Joins one after the other by messages; each newcomer's contact is the nearest of four \
-             drawn at random. Entries of 15 in a row.",
+            "Nodes join one by one using messages; each new node's contact is the nearest of four chosen at random. Values are entries out of 15 per row.",
             "节点依次通过消息加入；新节点的联系人是随机抽取的四个节点中最近的。数字为每行 15 项中的项数。",
         ),
         x_axis: XAxis::Linear(phrase!("row", "行")),
@@ -26,13 +25,12 @@ pub(super) const FIGURES: &[PaperFigure] = &[
     PaperFigure {
         name: "pastry-figure-8",
         title: phrase!(
-            "Pastry, figure 8: which of the five copies is found",
+            "Pastry, figure 8: which of five replicas is found",
             "Pastry 图 8：找到的是五个副本中的哪一个",
         ),
         source: PAPER,
         setup: phrase!(
-            "10,000 nodes by joins, b = 3, |L| = 8, |M| = 16; the share of lookups that first meet \
-             the copy that so many others are nearer than.",
+            "10,000 nodes built by joins, b = 3, |L| = 8, |M| = 16; the fraction of lookups, by how many replicas are nearer than the first one reached.",
             "10,000 个通过加入构成的节点，b = 3，|L| = 8，|M| = 16；按比所遇副本更近的副本数统计的查找比例。",
         ),
         x_axis: XAxis::Linear(phrase!("nearer copies", "更近的副本数")),
@@ -106,11 +104,7 @@ fn figure_7(_: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
             ],
             rows: (0..4).map(row).collect(),
             notes: vec![phrase!(
-                "WTF reproduces where those to whom a newcomer announces itself take up its whole \
-                 state, and its contact is the nearest of four. What is taken up under SL and WT the paper \
-                 does not say: the newcomer alone (here) leaves fewer optimal entries than its bars, the \
-                 whole state more (rows 0 and 1: SL 7.0 and 10.1, WT 9.0 and 11.8). The bars lie between, \
-                 in the same order.",
+                "WTF is reproduced if the nodes that receive a join announcement adopt the new node's whole state, and its contact is the nearest of four. The paper does not say what SL and WT adopt: the new node alone (as here) gives fewer optimal entries than its bars, the whole state more (rows 0 and 1: SL 7.0 and 10.1, WT 9.0 and 11.8). The bars lie in between, in the same order.",
                 "若收到通告的节点采纳新节点的全部状态，且联系人取四个中最近者，则 WTF 可以复现。\
                  论文没有说明 SL 与 WT 下采纳什么：只采纳新节点本身（此处），最优项少于论文的柱形；\
                  采纳全部状态则多于它（第 0、1 行：SL 为 7.0 与 10.1，WT 为 9.0 与 11.8）。\
@@ -166,11 +160,7 @@ fn figure_8(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
             ],
             rows: (0..5).map(row).collect(),
             notes: vec![phrase!(
-                "Only the order is a test: SL, WT, WTF, and standard, estimation, perfect. The \
-                 paper's text gives 68 % and 87 % for standard routing with WTF, its own figure 59.3 % \
-                 and 78.4 %. Standard comes out near the figure if a node whose leaf set reaches the key \
-                 sends to the nearest of the copies there. SL and WT come out near it because what a \
-                 newcomer announces is taken up as in figure 7; WTF stays below it.",
+                "Only the ranking is checked: SL, WT, WTF, and standard, estimation, perfect. The paper's text gives 68 % and 87 % for standard routing with WTF, its own figure 59.3 % and 78.4 %. Standard is close to the figure if a node whose leaf set covers the key forwards to the nearest replica in it. SL and WT are close because join announcements are handled as in figure 7; WTF stays below it.",
                 "只检验次序：SL、WT、WTF，以及标准、估计、完美。论文正文称 WTF 标准路由为 68 % 与 87 %，\
                  而其图中为 59.3 % 与 78.4 %。若叶集覆盖该键的节点把消息发给其中最近的副本，标准路由接近图中数值。\
                  通告的采纳方式同图 7，因此 SL 与 WT 接近图中数值；WTF 略低。",

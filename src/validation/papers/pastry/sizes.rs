@@ -24,7 +24,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
         title: phrase!("Pastry, figure 5: distribution of hops", "Pastry 图 5：跳数分布"),
         source: PAPER,
         setup: phrase!(
-            "100,000 nodes, otherwise as figure 4: the share of lookups that took so many hops.",
+            "100,000 nodes, otherwise as figure 4: the fraction of lookups by hop count.",
             "100,000 个节点，其余同图 4：各跳数所占的查找比例。",
         ),
         x_axis: XAxis::Linear(phrase!("hops", "跳数")),
@@ -33,12 +33,12 @@ pub(super) const FIGURES: &[PaperFigure] = &[
     PaperFigure {
         name: "pastry-figure-6",
         title: phrase!(
-            "Pastry, figure 6: distance travelled against the direct one",
+            "Pastry, figure 6: route distance relative to direct distance",
             "Pastry 图 6：路由距离与直线距离之比",
         ),
         source: PAPER,
         setup: phrase!(
-            "As figure 4: the sum of all ways travelled over the sum of all direct ones.",
+            "As figure 4: total route distance divided by total direct distance.",
             "同图 4：全部路由距离之和除以全部直线距离之和。",
         ),
         x_axis: XAxis::Logarithmic(phrase!("nodes", "节点数")),

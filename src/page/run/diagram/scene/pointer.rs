@@ -509,8 +509,8 @@ fn refusal_text(refusal: &DeliveryObstacle, language: Language) -> String {
         }
         DeliveryObstacle::Overtakes(_) => say!(
             language,
-            "links deliver in order: it would pass another message",
-            "链路按序送达：不能越过另一条消息"
+            "links are FIFO: it would overtake another message",
+            "链路是 FIFO（先进先出）的：不能越过另一条消息"
         ),
     }
 }
