@@ -35,7 +35,6 @@ const NEXT: Phrase = phrase!("Next", "下一节");
 const PREDICT: Phrase = phrase!("What do you expect?", "猜一猜");
 const RIGHT: Phrase = phrase!("Right. ", "正确。");
 const WRONG: Phrase = phrase!("Not quite. ", "不对。");
-const REMEMBER: Phrase = phrase!("What to remember", "要点回顾");
 const RUN: Phrase = phrase!("Let it run", "运行");
 const IN_CONTROL: Phrase = phrase!("You are in control", "由你操控");
 const HINT: Phrase = phrase!("Hint", "提示");
@@ -298,7 +297,6 @@ fn BeatText(props: &BeatProps) -> Html {
                 <h3>{ IN_CONTROL.say(page.language) }</h3>
                 { text(yours) }
             }
-            { parts.review() }
             { parts.exit_buttons() }
             { parts.task_status() }
         </article>
@@ -417,32 +415,6 @@ impl BeatSections<'_> {
         let verdict = if *right { RIGHT } else { WRONG }.say(self.language());
         let said = reveal.replacen("<p>", &format!("<p><b>{verdict}</b>"), 1);
         html! { <div class="reveal">{ text(&said) }</div> }
-    }
-
-    /// A review of all questions and their correct answers, shown on the last beat.
-    fn review(&self) -> Html {
-        let beats = &self.props.lesson.beats;
-        if self.props.place + 1 < beats.len() {
-            return html! {};
-        }
-        let asked = beats.iter().filter_map(|beat| {
-            let Prediction { question, options } = beat.prediction.as_ref()?;
-            let right = options.iter().find(|option| option.right)?;
-            Some(html! {
-                <li>
-                    <p class="quiet">{ &beat.title }</p>
-                    { text(question) }
-                    <p><b>{ markup(&right.text) }</b></p>
-                    { text(&right.reveal) }
-                </li>
-            })
-        });
-        html! {
-            <section class="remember">
-                <h3>{ REMEMBER.say(self.language()) }</h3>
-                <ul class="plain">{ for asked }</ul>
-            </section>
-        }
     }
 
     /// The first unmet goal, which stays visible on small screens.
