@@ -126,7 +126,7 @@ fn sparse_workbook_is_read_with_hyperlinks_and_formulas() {
         [3, "Ann", "solved", null],
         [4, "Bo", "solved", null],
         [5, "Cem", "solved", null],
-        [1_048_576, "Dana", "unread", "Nothing was handed in."],
+        [1_048_576, "Dana", "unread", "Nothing was submitted."],
     ]);
     assert_eq!(pick(&marks["solutions"], &["line", "name", "result", "why"]), expected);
 }
@@ -140,7 +140,7 @@ fn unsupported_files_are_rejected_with_a_reason() {
         (compound.clone(), ".xls"),
         (compound.into_iter().chain(stream).collect(), "encrypted"),
         (archive(&[("content.xml", "")]), ".ods"),
-        (archive(&[("ann.txt", "")]), "unpack"),
+        (archive(&[("ann.txt", "")]), "extract"),
         (workbook("", "")[..200].to_vec(), "damaged"),
         (workbook(&wide, ""), "4,000,000 cells"),
     ] {
@@ -166,7 +166,9 @@ fn totals_count_each_task_once_per_student() {
         json!([["José", "1", 2, 2, [1, 2]], ["José", "2", 1, 2, [2]], ["=Bo", "3", 0, 2, []]]);
     assert_eq!(pick(&marks["totals"], &["name", "id", "solved", "of", "tasks"]), expected);
     assert_eq!(marks["solutions"][2]["why"], Value::Null, "handing in twice is not copying");
-    assert!(marks["solutions"][5]["why"].as_str().is_some_and(|why| why.contains("no link")));
+    assert!(
+        marks["solutions"][5]["why"].as_str().is_some_and(|why| why.contains("no solution link"))
+    );
     let csv = "\u{feff}name,id,solved,of,solved tasks\nJosé,1,2,2,1 2\nJosé,2,1,2,2\n'=Bo,3,0,2,\n";
     assert_eq!(mark(&file, &["--totals", "--csv"]).1, csv);
     assert!(mark(&file, &["--totals"]).1.contains("José  1   2       2   1 2\n"));

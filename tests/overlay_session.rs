@@ -135,7 +135,10 @@ fn hop_names_the_table_entry_that_it_used() {
         let entry = &node.tables[table as usize].rows[row as usize].entries[column as usize];
         assert_eq!(entry.node, Some(hop.to), "{}", hop.why);
         assert!(hop.rule == "table" && hop.shared > matched, "{}", hop.why);
-        assert!(hop.why.contains(&format!("column {column} names node #{}", hop.to)));
+        assert!(
+            hop.why
+                .contains(&format!("column {column} of the routing table holds node #{}", hop.to))
+        );
         matched = hop.shared;
     }
 }
@@ -152,7 +155,7 @@ fn manually_routed_lookup_is_compared_with_pastry() {
     // Take a detour to a neighbour that matches no digit either.
     let strayed = act(&mut session, "pass.101");
     let hop = &strayed.route.as_ref().expect("it is shown").hops[0];
-    assert!(hop.why.contains("Pastry takes node #846 of the routing table"), "{}", hop.why);
+    assert!(hop.why.contains("Pastry chooses node #846 from the routing table"), "{}", hop.why);
     assert_eq!(hop.used, Some((0, 1, 0)), "the first larger leaf");
 
     for (to, shared) in [(100, 0), (846, 1), (823, 2)] {
@@ -162,8 +165,8 @@ fn manually_routed_lookup_is_compared_with_pastry() {
     let over = act(&mut session, "pass.824");
     let route = over.ended().expect("it has ended");
     assert!(route.right && route.hops.len() == 5 && route.owner == Some(824), "{route:?}");
-    assert!(route.outcome.contains("you made 5 hops, Pastry makes 3"), "{}", route.outcome);
-    assert!(route.hops[1].why.contains("Pastry takes node #828"), "{}", route.hops[1].why);
+    assert!(route.outcome.contains("you took 5 hops, Pastry takes 3"), "{}", route.outcome);
+    assert!(route.hops[1].why.contains("Pastry chooses node #828"), "{}", route.hops[1].why);
     assert!(route.hops[4].why.contains("as Pastry does"), "{}", route.hops[4].why);
 }
 
@@ -177,7 +180,7 @@ fn manually_routed_lookup_goes_only_to_known_live_nodes() {
     act(&mut session, "hand.100.d3f");
     let before = view(&session);
     assert!(refused(&mut session, "pass.500").contains("node #100 does not know node #500"));
-    assert!(refused(&mut session, "pass.846").contains("does not answer"));
+    assert!(refused(&mut session, "pass.846").contains("does not respond"));
     assert_eq!(view(&session), before, "nothing changed");
 
     // In a link, the same commands are no-ops.
@@ -519,7 +522,7 @@ fn link_errors_say_what_is_expected() {
             Ok(_) => panic!("{link} cannot be read"),
         };
         let (en, zh) = (error.explain(Language::English), error.explain(Language::Chinese));
-        assert!(en.contains(english) || en.contains("are allowed"), "{link}: {en}");
+        assert!(en.contains(english) || en.contains("but the limit is"), "{link}: {en}");
         assert!(zh.contains(chinese), "{link}: {zh}");
     }
 }

@@ -279,7 +279,7 @@ fn forging_signed_content_is_rejected_and_names_the_signer() {
     let refusal =
         |session: &mut Session, act: &str| session.act(act).expect_err("it is refused").to_string();
     let honest = refusal(session, &format!("forge.{request}.value.9"));
-    assert!(honest.contains("p4 keeps to its protocol"), "{honest}");
+    assert!(honest.contains("p4 follows the protocol"), "{honest}");
     act(session, &["cut.4-0", "turn.1.hand"]);
     let passed_on = next_in_flight(session, "request", 1);
     let why = refusal(session, &format!("forge.{passed_on}.value.9"));
@@ -391,18 +391,18 @@ fn view_change_explanation_covers_requesters_certificates_and_slots() {
     let link = "#v1/pbft?requests=3&do=13:crash.0;58:recover.0";
     let asked = view_change_explanation(link, 52);
     for line in [
-        "How view 1 came about",
-        "p3 has given up p0 and asks for view 1",
+        "View change to view 1",
+        "p3 suspects p0 and is changing to view 1",
         "p0 is down",
-        "p1 still takes part in view 0",
-        "0 of 3 VIEW-CHANGEs: the view cannot begin yet",
+        "p1 is still in view 0",
+        "0 of 3 VIEW-CHANGEs: the view cannot start yet",
     ] {
         assert!(asked.contains(line), "{line}:\n{asked}");
     }
     let begun = view_change_explanation(link, 65);
     for line in [
         "1: p4#1 prepared in view 0; signed by p0 (PRE-PREPARE), p1 and p2 (PREPARE)",
-        "1: p4#1, whose certificate of view 0 is shown by p1, p2 and p3",
+        "1: p4#1, with a certificate for view 0 from p1, p2 and p3",
     ] {
         assert!(begun.contains(line), "{line}:\n{begun}");
     }
@@ -410,13 +410,13 @@ fn view_change_explanation_covers_requesters_certificates_and_slots() {
         "#v1/pbft?n=6&clients=2&jitter=0&do=2:drop.0-1;drop.0-2;drop.0-3;14:crash.0",
         136,
     );
-    assert!(gap.contains("1: null, since nobody shows a certificate here"), "{gap}");
+    assert!(gap.contains("1: null, since no VIEW-CHANGE has a certificate for it"), "{gap}");
     let built_in = Pbft.scenarios().into_iter().find(|one| one.name == "liar-with-macs");
     let scenario = built_in.expect("there is one").scenario;
     let link = Link { scenario, checks: Vec::new() }.write();
     let claimed = view_change_explanation(&link, 400);
     assert!(claimed.contains("A1, not contradicted by"), "{claimed}");
-    assert!(claimed.contains("nothing proves it"), "{claimed}");
+    assert!(claimed.contains("without a certificate"), "{claimed}");
 }
 
 #[test]

@@ -63,7 +63,7 @@ fn lease_reads_get_no_false_positive_from_untimely_timers() {
 fn lease_after_transfer_bug_is_found_by_a_leadership_transfer() {
     let search = run_portfolio(&open_with_bug("raft", "lease-after-transfer"), u64::MAX);
     let found = search.counterexample().expect("there is a counterexample");
-    assert!(found.way.contains("transfer") && !found.why.contains("clocks"), "{found:?}");
+    assert!(found.way.contains("transfer") && !found.why.contains("clock"), "{found:?}");
 }
 
 /// Two elections take a dozen steps, but the random runs that find them have up to 250.
@@ -81,7 +81,7 @@ fn counterexample_is_shrunk_by_removing_unneeded_elections() {
 fn negative_result_mentions_further_requests_only_where_possible() {
     let describe =
         |link| run_portfolio(&open(link).expect("it opens"), 100_000).describe(Language::English);
-    let unasked = "as long as nobody makes another request";
+    let unasked = "as long as no further request is made";
     let (store, consensus) = (describe("#v1/pbft?requests=0"), describe("#v1/initially-dead?n=2"));
     assert!(store.starts_with("No run") && store.contains(unasked), "{store}");
     assert!(consensus.starts_with("No run") && !consensus.contains(unasked), "{consensus}");
@@ -97,7 +97,7 @@ fn exhaustive_round_stops_at_the_memory_limit_without_a_proof() {
     assert!(searched.excluded.is_none() && searched.configurations < 1_000_000, "{searched:?}");
     let mut search = SearchPortfolio::new(SearchTarget::Violation, None);
     search.record_result(0, searched);
-    assert!(search.describe(Language::English).contains("the memory did not suffice"));
+    assert!(search.describe(Language::English).contains("memory ran out"));
 }
 
 #[test]

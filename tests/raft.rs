@@ -62,7 +62,11 @@ fn old_links_with_delayed_refusals_replay_unchanged() {
 #[test]
 fn vote_and_append_rejections_are_explained() {
     for (run, english, chinese) in [
-        ("logs=1/11/1&do=fire.0-1;next.0-1&at=2", "its log is more up to date", "它的日志更新"),
+        (
+            "logs=1/11/1&do=fire.0-1;next.0-1&at=2",
+            "its log is more up to date",
+            "它的日志比候选人的新",
+        ),
         (
             "do=fire.0-1;fire.2-1;next.2-2;next.0-1&at=4",
             "it has voted for p2",
@@ -76,7 +80,7 @@ fn vote_and_append_rejections_are_explained() {
         (
             "logs=1/11/1&pre-vote=on&do=fire.0-1;next.0-1&at=2",
             "its log is more up to date",
-            "它的日志更新",
+            "它的日志比候选人的新",
         ),
         (
             "logs=11/11/1&do=fire.0-1;next.0-1;next.1-1;next.0-4&at=4",
@@ -85,21 +89,21 @@ fn vote_and_append_rejections_are_explained() {
         ),
         (
             "logs=12/12/11&do=fire.0-1;next.0-1;next.1-1;next.0-4&at=4",
-            "it lacks entry 2 of term 2 (its entry at that index is of term 1)",
+            "it lacks entry 2 of term 2 (its entry at that index has term 1)",
             "它没有任期 2 的条目 2",
         ),
     ] {
         let link = format!("raft?n=3&schedule=async&{run}");
         let description = view(&link).happened;
         assert!(
-            description.contains(&format!("refuses, because {english}")),
+            description.contains(&format!("rejects it, because {english}")),
             "{link}: {description}"
         );
         let description = view_in(&link, Language::Chinese).happened;
         assert!(description.contains(&format!("拒绝，因为{chinese}")), "{link}: {description}");
     }
     let granted = view("raft?n=3&schedule=async&do=fire.0-1;next.0-1&at=2").happened;
-    assert!(!granted.contains("refuses"), "{granted}");
+    assert!(!granted.contains("rejects"), "{granted}");
 }
 
 #[test]
@@ -126,8 +130,8 @@ fn committed_entry_is_safe_while_a_later_one_is_overwritten() {
 #[test]
 fn implausible_initial_logs_run_with_a_warning() {
     for (link, expected) in [
-        ("raft?logs=12/12/1/1/1/12/12", "7 logs are given, but the number of servers is 5"),
-        ("multi-paxos?n=3&logs=1/1/1/2", "4 logs are given, but the number of servers is 3"),
+        ("raft?logs=12/12/1/1/1/12/12", "7 initial logs, but the number of servers is 5"),
+        ("multi-paxos?n=3&logs=1/1/1/2", "4 initial logs, but the number of servers is 3"),
         ("raft?n=3&logs=1/2/3", "cannot arise in Raft: no leader of term 3"),
         ("raft?n=3&logs=11/12/13", "cannot arise in Raft: no leader of term 3"),
         ("raft?n=5&members=3&logs=1/2/3", "cannot arise"),
@@ -158,19 +162,23 @@ fn progress_counts_members_and_what_others_have_committed() {
         (
             "raft?n=3&do=60:crash.1;crash.2;ask.0.command.7&at=300",
             Pending,
-            "Not yet at p0, p1 and p2.",
+            "Still pending at p0, p1 and p2.",
         ),
         // The leader can still remove the stopped server, after which it alone is a majority.
-        ("raft?n=2&crashes=stop&do=60:crash.1;ask.0.command.7&at=100", Pending, "Not yet at p0."),
+        (
+            "raft?n=2&crashes=stop&do=60:crash.1;ask.0.command.7&at=100",
+            Pending,
+            "Still pending at p0.",
+        ),
         (
             "raft?n=2&crashes=stop&do=60:crash.1;ask.0.command.7;100:ask.0.remove.1&at=100",
             Holds,
             "entry 4.",
         ),
-        ("raft?n=3&do=60:split.0&at=600", Pending, "Not yet at p0."),
+        ("raft?n=3&do=60:split.0&at=600", Pending, "Still pending at p0."),
         ("raft?n=5&members=3&clients=log&at=1500", Holds, "No command is waiting"),
         ("raft?n=4&do=60:split.0-1&at=400", Holds, "No command is waiting"),
-        ("multi-paxos?n=3&do=60:split.0;ask.2.command.7&at=600", Pending, "Not yet at p0."),
+        ("multi-paxos?n=3&do=60:split.0;ask.2.command.7&at=600", Pending, "Still pending at p0."),
         ("multi-paxos?n=3&crashes=stop&do=6:crash.0;crash.1&at=100", Impossible, "Never at p2:"),
     ] {
         let properties = view(link).lanes;

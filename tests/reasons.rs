@@ -84,13 +84,13 @@ fn impossible_termination_names_its_witness_steps() {
     assert_eq!((verdict.status, verdict.witness), (VerdictStatus::Impossible, vec![1, 2]));
     let votes = "#v1/attempts?n=4&rule=vote-once&proposers=2&crashes=stop&at=24";
     let verdict =
-        assert_reason(votes, "termination", ("nobody votes twice", "不会再投第二次"), &[]);
+        assert_reason(votes, "termination", ("no process votes twice", "每个进程只投一次"), &[]);
     assert_eq!((verdict.status, verdict.witness.len()), (VerdictStatus::Impossible, 4));
     let replicas = "#v1/pbft?crashes=stop&do=1:crash.1;crash.2&at=60";
     let verdict = assert_reason(
         replicas,
         "termination",
-        ("p1 and p2 crashed for good", "p1 和 p2 已永久停止"),
+        ("p1 and p2 crashed permanently", "p1 和 p2 已永久停止"),
         &[],
     );
     assert_eq!((verdict.status, verdict.witness), (VerdictStatus::Impossible, vec![1, 2]));
@@ -99,7 +99,7 @@ fn impossible_termination_names_its_witness_steps() {
 #[test]
 fn termination_reason_mentions_a_possible_resend() {
     let run = "#v1/attempts?do=crash.1;11:recover.1;14:ask.0.propose.1";
-    let why = ("p0 only if asked to send it again", "p0 要有人要求重发才会再发");
+    let why = ("p0 only if asked to resend", "p0 收到重传请求才会再发");
     assert_reason(&format!("{run}&at=14"), "termination", why, &["crash"]);
     let asked = format!("{run};ask.0.repeat&at=40");
     assert_eq!(verdicts(&asked, "termination")[0].status, VerdictStatus::Holds);
@@ -108,7 +108,7 @@ fn termination_reason_mentions_a_possible_resend() {
 #[test]
 fn termination_reason_names_a_held_message() {
     let run = "#v1/attempts?n=2&proposers=1&rule=first&do=1:hold.0-1&at=1";
-    let why = ("what p0 sent is held", "p0 发来的消息被扣住");
+    let why = ("messages from p0 are held", "p0 发来的消息被扣住");
     assert_reason(run, "termination", why, &[]);
 }
 
@@ -127,7 +127,7 @@ fn blocked_store_names_the_responsible_crashes() {
     let verdict = assert_reason(
         run,
         "termination",
-        ("p0 is the primary, it crashed for good", "p0 是主副本"),
+        ("the primary p0 crashed permanently", "主副本 p0"),
         &[many],
     );
     assert_eq!((verdict.status, verdict.witness), (VerdictStatus::Impossible, vec![12]));
@@ -144,7 +144,7 @@ fn blocked_store_names_the_responsible_crashes() {
     let verdict = assert_reason(
         copies,
         "termination",
-        ("p0 and p1 crashed for good", "p0 和 p1 已永久停止"),
+        ("p0 and p1 crashed permanently", "p0 和 p1 已永久停止"),
         &[],
     );
     assert_eq!((verdict.status, verdict.witness), (VerdictStatus::Impossible, vec![1, 2]));
@@ -153,7 +153,7 @@ fn blocked_store_names_the_responsible_crashes() {
 #[test]
 fn operation_without_a_quorum_can_only_be_abandoned() {
     let run = "#v1/register?n=2&crashes=stop.lost.lost.lost&do=10:crash.0;37:crashes.amnesia.lost.kept.lost&at=40";
-    let why = ("p1 can get done only by giving up", "p1 只有崩溃并重启");
+    let why = ("p1 can finish only by crashing and restarting", "p1 只有崩溃并重启");
     assert_reason(run, "termination", why, &["waits for"]);
 }
 
@@ -161,18 +161,22 @@ fn operation_without_a_quorum_can_only_be_abandoned() {
 fn awaited_messages_can_still_arrive() {
     let run = "#v1/paxos?n=3&proposers=1&crashes=stop.lost.kept.lost&do=12:crash.0;crash.1";
     let on_its_way = ("p2 waits for chosen 1 from p0", "p2 在等待 p0 的“已选定 1”");
-    assert_reason(&format!("{run}&at=13"), "termination", on_its_way, &["try again"]);
+    assert_reason(&format!("{run}&at=13"), "termination", on_its_way, &["retry"]);
     let [lost, _] = verdicts(&format!("{run};drop.0-10&at=14"), "termination");
     assert_eq!(lost.status, VerdictStatus::Impossible);
     let cut = "#v1/paxos?n=3&do=1:split.0&at=200";
-    let alone = ("reaches too few (nothing from p1 and p2 arrives)", "收不到 p1 和 p2 的消息");
+    let alone =
+        ("cannot reach a quorum (no messages from p1 and p2 arrive)", "收不到 p1 和 p2 的消息");
     assert_reason(cut, "termination", alone, &[]);
 }
 
 #[test]
 fn stale_reply_violation_names_the_client_with_amnesia() {
     let run = "#v1/pbft?clients=4&do=16:crash.0;20:ask.4.put-c.9;34:crash.4;37:recover.0;recover.4.nothing&at=40";
-    let why = ("p4 (step 38) had forgotten", "p4（第 38 步）忘了");
+    let why = (
+        "p4 (step 38) had lost the record of earlier requests",
+        "p4（第 38 步）丢失了以往请求的记录",
+    );
     let verdict = assert_reason(run, "linearizable", why, &[]);
     assert_eq!(verdict.status, VerdictStatus::Violated);
     assert!(verdict.witness.contains(&38), "{verdict:?}");
@@ -207,9 +211,9 @@ fn reasons_use_the_terms_of_their_protocol() {
 fn reason_names_a_seeded_bug_only_if_there_is_one() {
     let bug = "#v1/register?n=3&operations=1&bug=own-copy&name=cache&do=fire.0-1;next.0-1;next.1-1;next.0-3;\
                next.1-2;fire.2-1&at=11";
-    assert_reason(bug, "linearizable", ("Rule broken: ", "故意引入的缺陷："), &[]);
+    assert_reason(bug, "linearizable", ("Injected bug: ", "注入的缺陷："), &[]);
     let byzantine = "#v1/pbft?n=6&clients=2&name=two-tongues&do=turn.0.equivocate&at=15";
-    assert_reason(byzantine, "agreement", (".", "。"), &["Rule broken"]);
+    assert_reason(byzantine, "agreement", (".", "。"), &["Injected bug"]);
 }
 
 /// Continues a run without interventions, and returns the monitors' predictions that prove false.
@@ -257,7 +261,9 @@ fn false_predictions(link: &str) -> Vec<String> {
                 VerdictClaim::Awaits { .. } if !has_come && !why.contains('(') => {
                     wrong.push(format!("{who} never decided: {why}"));
                 }
-                VerdictClaim::Retries { .. } if !has_come && !why.contains("too few") => {
+                VerdictClaim::Retries { .. }
+                    if !has_come && !why.contains("cannot reach a quorum") =>
+                {
                     wrong.push(format!("{who} never decided: {why}"));
                 }
                 _ => {}
@@ -336,7 +342,7 @@ fn lost_message_blocks_mutual_exclusion_among_many_processes() {
 fn reason_does_not_attribute_an_entry_to_servers_that_lack_it() {
     for protocol in ["raft?clients=index", "multi-paxos?clients=log"] {
         let run = format!("#v1/{protocol}&n=3&do=150:crash.0;crash.1;crash.2");
-        let why = ("no running server is that far now", "没有运行中的服务器执行到这里");
+        let why = ("no running server has reached it now", "没有运行中的服务器执行到这里");
         let down = assert_reason(&format!("{run}&at=152"), "agreement", why, &["Some"]);
         assert_eq!(down.status, VerdictStatus::Pending);
         let amnesia =
@@ -354,7 +360,7 @@ fn guarantees_of_the_correct_algorithm_are_not_claimed_for_an_injected_bug() {
     let dls = "#v1/dls?n=3&crashes=stop.lost.kept.lost&do=mute.0;22:mute.1;crash.2;30:join";
     for (link, bug, property, guarantee) in [
         (&*format!("{dls}&at=30"), "keeps-locks", "deadline", "will have decided"),
-        (&*format!("{dls}&at=10"), "keeps-locks", "deadline", "everybody decides"),
+        (&*format!("{dls}&at=10"), "keeps-locks", "deadline", "every process decides"),
         ("#v1/physical-clocks?n=3&at=1", "silent", "together", "is promised once"),
         ("#v1/pbft?do=split.0-1&at=2", "quorum-off-by-one", "assumptions", "safety is promised"),
         (
@@ -368,7 +374,7 @@ fn guarantees_of_the_correct_algorithm_are_not_claimed_for_an_injected_bug() {
         assert_reason(
             &format!("{link}&bug={bug}"),
             property,
-            ("injected bug", "引入了缺陷"),
+            ("injected bug", "注入了缺陷"),
             &[guarantee],
         );
     }
@@ -393,7 +399,7 @@ fn property_that_needs_every_process_is_impossible_after_a_permanent_crash() {
     for (protocol, property) in [("physical-clocks", "together"), ("commit", "assumptions")] {
         let link = format!("#v1/{protocol}?n=3&do=crash.1&at=4");
         assert_eq!(verdicts(&link, property)[0].status, VerdictStatus::Pending);
-        let why = ("p1 crashed for good", "p1 已永久停止");
+        let why = ("p1 crashed permanently", "p1 已永久停止");
         assert_eq!(
             assert_reason(&format!("{link}&crashes=stop"), property, why, &[]).status,
             VerdictStatus::Impossible

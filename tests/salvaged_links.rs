@@ -26,8 +26,7 @@ fn corrupted_intervention_shows_the_run_up_to_the_previous_one() {
         salvaged(&LINK.replace("12:crash", "12:crush")).expect("something can be shown");
     let view = session.view(Language::English);
     assert_eq!(view.step, 9, "at the last act that could be read");
-    let expected =
-        "This link is incomplete; a chat program may have cut it off. Shown up to step 9.";
+    let expected = "This link is incomplete; a chat app may have truncated it. Shown up to step 9.";
     assert_eq!(view.warnings, [expected], "in the words of a reader, not of a link");
     let mut whole = open(LINK).expect("a good link");
     whole.seek(9);
@@ -42,7 +41,7 @@ fn truncated_link_gives_one_plain_warning() {
         let mut session = salvaged(&link).expect("something can be shown");
         let warnings = session.view(Language::English).warnings;
         assert_eq!(warnings.len(), 1, "{link}");
-        assert!(warnings[0].contains("a chat program may have cut it off"), "{warnings:?}");
+        assert!(warnings[0].contains("a chat app may have truncated it"), "{warnings:?}");
     }
 }
 

@@ -83,7 +83,10 @@ fn control_runs_satisfy_their_properties() {
         session.seek(at);
         for (property, verdict) in session.verdicts(English) {
             if (name, property) == ("too-loyal", "progress") {
-                assert_eq!(verdict.why, "Not yet at p4.", "only p4 waits, whose links are all cut");
+                assert_eq!(
+                    verdict.why, "Still pending at p4.",
+                    "only p4 waits, whose links are all cut"
+                );
                 continue;
             }
             assert_eq!(verdict.status, VerdictStatus::Holds, "{name}: {property}: {}", verdict.why);
@@ -263,7 +266,7 @@ fn inapplicable_scenario_interventions_are_dropped_with_one_warning() {
             let left = session.link().scenario.interventions;
             assert!(left.iter().all(|act| interventions.contains(act)), "{}", scenario.link);
             let view = session.view(English);
-            let said = view.warnings.iter().filter(|said| said.ends_with("left out.")).count();
+            let said = view.warnings.iter().filter(|said| said.ends_with(" removed.")).count();
             assert_eq!(said, usize::from(left.len() < interventions.len()), "{}", scenario.link);
             let refused = view.warnings.iter().any(|said| said.contains("was not possible"));
             assert!(!refused, "{}: {:?}", scenario.link, view.warnings);

@@ -103,7 +103,7 @@ fn truncated_search_is_not_reported_as_a_proof() {
             description.contains("30 timeouts") && description.contains("not a proof"),
             "{description}"
         );
-        assert!(!description.contains("lies"), "{description}");
+        assert!(!description.contains("Byzantine action"), "{description}");
     }
 }
 
@@ -147,7 +147,7 @@ fn liveness_properties_are_reported_apart_from_safety() {
     {
         let (safety, rest) = description.split_once(". ").expect("there are several sentences");
         assert!(
-            safety.contains("breaks “no errors”") && !safety.contains("eventually"),
+            safety.contains("violates “no errors”") && !safety.contains("eventually"),
             "{description}"
         );
         assert!(rest.contains("does not check “eventually both”"), "{description}");

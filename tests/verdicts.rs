@@ -53,7 +53,12 @@ fn agreement_is_final_if_a_majority_accepted_and_no_disk_was_lost() {
     let forgot = format!("{run}&do=15:crash.2;recover.2.nothing&at=16");
     let own = "#v1/attempts?n=3&rule=vote-once&proposers=2&at=15".to_owned();
     for link in [bug, forgot, own] {
-        assert_verdict(&link, "agreement", VerdictStatus::Holds, &["nobody decided anything else"]);
+        assert_verdict(
+            &link,
+            "agreement",
+            VerdictStatus::Holds,
+            &["no process decided differently"],
+        );
     }
 }
 
@@ -109,7 +114,7 @@ fn termination_is_impossible_only_if_it_cannot_happen() {
         &stop,
         "termination",
         VerdictStatus::Impossible,
-        &["p0 for 1, p1 for 2", "nobody votes twice"],
+        &["p0 for 1, p1 for 2", "no process votes twice"],
     );
     // One of five can never learn the decision, and all must decide.
     let one = "#v1/attempts?rule=appointed&crashes=stop&do=2:drop.0-3;crash.0&at=3";
@@ -141,7 +146,7 @@ fn messages_of_crashed_processes_determine_whether_termination_is_possible() {
 fn recoverable_process_keeps_termination_possible_only_if_it_can_help() {
     // Only p7 can recover, but the others wait for information that only p5 had.
     let run = "#v1/initially-dead?n=8&do=7:crash.7;11:crashes.stop.lost.kept.lost;24:crashduring.5.3&at=80";
-    assert_verdict(run, "termination", VerdictStatus::Impossible, &["what p5 heard"]);
+    assert_verdict(run, "termination", VerdictStatus::Impossible, &["the predecessors of p5"]);
 }
 
 #[test]
@@ -177,12 +182,7 @@ fn termination_excuses_only_permanently_crashed_processes() {
     let later = "#v1/paxos?n=3&do=60:crash.0;crash.1;crash.2&at=62";
     assert_verdict(later, "termination", VerdictStatus::Holds, &["Every process has decided"]);
     let client = "#v1/pbft?do=5:crash.4&at=60";
-    assert_verdict(
-        client,
-        "termination",
-        VerdictStatus::Pending,
-        &["p4 is down, and will ask again"],
-    );
+    assert_verdict(client, "termination", VerdictStatus::Pending, &["p4 is down, and will retry"]);
 }
 
 #[test]
@@ -194,7 +194,7 @@ fn assumptions_verdict_reflects_the_current_network() {
             &link,
             "assumptions",
             VerdictStatus::Pending,
-            &["safety is promised, progress is not"],
+            &["safety is promised, liveness is not"],
         );
     }
     let held = "#v1/pbft?do=1:hold.4-1&at=2";
@@ -213,7 +213,7 @@ fn assumptions_verdict_reflects_the_current_network() {
         blank,
         "assumptions",
         VerdictStatus::Holds,
-        &["traitors so far 0", "without their disks 1 (p1)"],
+        &["Byzantine so far 0", "with disk loss 1 (p1)"],
     );
 }
 
@@ -296,7 +296,7 @@ fn reply_to_a_request_from_before_a_crash_is_not_reused() {
 fn byzantine_replica_cannot_supply_a_reply_that_it_never_had() {
     let link = "#v1/pbft?n=3&do=dup.2-1;3:fire.2-1;8:crashduring.0.4;16:recover.0.nothing;23:crashduring.1.2;\
                 35:fails.0.omission;37:crashduring.0.0;41:turn.1.slow&at=72";
-    assert_verdict(link, "termination", VerdictStatus::Impossible, &["p0 crashed for good"]);
+    assert_verdict(link, "termination", VerdictStatus::Impossible, &["p0 crashed permanently"]);
 }
 
 #[test]

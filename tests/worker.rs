@@ -432,5 +432,7 @@ fn history_round_trips_through_jepsen_edn_with_the_same_verdicts() {
     };
     assert_eq!(file.name.rsplit('.').next(), Some("edn"));
     view(&mut worker, Command::Open { link: "#v1/paxos".to_owned() });
-    assert!(error(&mut worker, Command::Export { format, figure }).contains("no history"));
+    assert!(
+        error(&mut worker, Command::Export { format, figure }).contains("no operation history")
+    );
 }
