@@ -1,5 +1,5 @@
 // @ts-check
-// How long a visitor waits for "Break it from here" after choosing a broken rule, for each variant that the tests convict.
+// How long a visitor waits for "Find a counterexample" after choosing a broken rule, for each variant that the tests convict.
 //
 //   node tools/bench-convictions.mjs [SECONDS]   gives up on a variant after so many, 60 by default
 
@@ -34,14 +34,14 @@ const page = await browser.newPage({ locale: "en", reducedMotion: "reduce", serv
 const times = [];
 for (const [protocol, bug] of variants) {
   await page.goto(`${server.url}?${times.length}#v1/${protocol}`);
-  await page.getByRole("button", { name: "Set up" }).click();
+  await page.getByRole("button", { name: "Settings" }).click();
   await page.locator("#parameter-bug").selectOption(bug);
   await page.locator(".broken-rule").waitFor();
   await page.keyboard.press("Escape");
   await page.locator("dialog").waitFor({ state: "detached" });
-  await page.getByRole("button", { name: "Let the computer try" }).click();
+  await page.locator(".prompts").getByRole("button", { name: "Find a counterexample" }).click();
   const start = performance.now();
-  const found = page.waitForFunction(() => document.querySelector("h1")?.textContent?.startsWith("Found"), null, { timeout, polling: 50 });
+  const found = page.waitForFunction(() => document.querySelector("h1")?.textContent?.startsWith("Counterexample"), null, { timeout, polling: 50 });
   const seconds = await found.then(() => (performance.now() - start) / 1000, () => Infinity);
   console.log(`${protocol.padEnd(16)}${bug.padEnd(30)}${seconds.toFixed(2).padStart(9)} s`);
   times.push(seconds);

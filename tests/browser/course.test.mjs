@@ -58,9 +58,9 @@ test("a sheet of three exercises is solved on a phone and on a desk, and marked 
   const told = new Map(marked.solutions.map(({ name, result, why }) => [name, why ?? result]));
   const count = (wanted) => marked.solutions.filter(({ name, result }) => name === wanted && result === "solved").length;
   assert.deepEqual(["s0", "s1", "s2"].map(count), [3, 3, 0]);
-  assert.match(told.get("s2"), /^Somebody else's solution: signed s0.*s0\.csv:2/);
-  assert.match(told.get("s3"), /end may be missing/);
+  assert.match(told.get("s2"), /^Another student's solution: signed s0.*s0\.csv:2/);
+  assert.match(told.get("s3"), /link may be truncated/);
   assert.match(told.get("s4"), /the task, not a solution/);
-  assert.match(told.get("s7"), /end may be missing/);
+  assert.match(told.get("s7"), /link may be truncated/);
   assert.match(told.get("s8"), /a run without a task/);
 });

@@ -65,8 +65,8 @@ test("clocks tell what happened before what, or that they cannot tell", async (t
   await page.mouse.up();
   await until(async () => (await step(page)) === 27, "the step");
   await pointAt(24, 4);
-  assert.match(await caption(page), /Lamport: \d+ < \d+, which does not tell/);
-  assert.match(await caption(page), /Vectors: .* are each greater somewhere, so they are concurrent/);
+  assert.match(await caption(page), /Lamport: \d+ < \d+, which does not imply/);
+  assert.match(await caption(page), /Vectors: .* each have a greater entry, so the events are concurrent/);
 });
 
 test("a diagram is drawn by hand, and shared without its timestamps", async (t) => {

@@ -307,7 +307,7 @@ test("an embed names the rule that is broken, and restores it unless it can only
   await load(page, home);
   const [free, watched] = [0, 1].map((nth) => frame(page, nth).inside.locator(".broken-rule"));
   for (const rule of [free, watched]) {
-    await rule.filter({ hasText: "Rule broken: accepted values are not written to disk" }).waitFor();
+    await rule.filter({ hasText: "Injected bug: accepted values are not persisted" }).waitFor();
   }
   assert.equal(await watched.getByRole("button").count(), 0);
   await free.getByRole("button", { name: "Restore" }).click();
@@ -401,7 +401,7 @@ test("properties that were set before the script loaded take effect", async (t) 
 test("an exercise opens in an embed; a lesson or an address without a run raises an error", async (t) => {
   const refused = {
     "?lesson=adversary&amp;beat=4": /A lesson cannot be embedded/,
-    "?exercise=three-generals,no-such-exercise": /no exercise of this name/,
+    "?exercise=three-generals,no-such-exercise": /This exercise does not exist/,
     "v1/paxos?n=3": /set src to a link/,
     "": /set src to a link/,
   };

@@ -147,7 +147,7 @@ test("what draws in pixels comes once somebody asks for a PNG, and trouble is to
   await page.locator(".export-preview img").waitFor();
   assert.deepEqual(asked, []);
   await choose(page, "PNG");
-  await page.locator('.exports [role="alert"]', { hasText: "see whether you are connected" }).waitFor();
+  await page.locator('.exports [role="alert"]', { hasText: "check your connection" }).waitFor();
   assert.equal(await page.locator(".export-deeds .deed").isDisabled(), true);
   assert.ok(asked.length > 0);
   page.faults = page.faults.filter((fault) => !/Failed to load resource/.test(fault));
@@ -157,7 +157,7 @@ test("what draws in pixels comes once somebody asks for a PNG, and trouble is to
   await choose(page, "PNG");
   await page.locator('.export-preview img[src^="data:image/png"]').waitFor();
   const remark = await page.locator('.exports .export-about[role="status"]').textContent();
-  assert.match(remark, /^1 character is not in the picture's font/);
+  assert.match(remark, /^1 character is missing from the image's font/);
   const { bytes } = await download(page);
   const [, width, height] = /width="([\d.]+)" height="([\d.]+)"/.exec(command("export", NOTED, "--format", "svg"));
   assert.equal(bytes.readUInt32BE(16), Math.floor(2 * width), "two of its pixels for one");
@@ -211,7 +211,7 @@ test("a file that is none is told in words, in both languages, and the run stays
   const { open } = await chromium(t);
   const bad = join(folder, "bad.json");
   for (const [language, cases] of [
-    ["en", [["{", /cut off or changed/], ["{}", /no run of Bivalent/], ['{"format":"bivalent-run","version":7}', /version 7/]]],
+    ["en", [["{", /truncated or changed/], ["{}", /not a Bivalent run/], ['{"format":"bivalent-run","version":7}', /version 7/]]],
     ["zh-Hans", [["{", /截断或改动/], ["{}", /不是 Bivalent 的运行文件/], ['{"format":"bivalent-run","version":7}', /版本是 7/]]],
   ]) {
     const page = await open(`?lang=${language}${RUN}`);
@@ -270,7 +270,7 @@ test("the lines for somebody's own page show the run there, and its picture is s
   await sheet(page, 2);
   await page.getByLabel("Colours").selectOption({ label: "dark" });
   await page.getByLabel("Width").selectOption({ label: "at most 480 pixels" });
-  const lines = page.getByLabel("Lines for your page");
+  const lines = page.getByLabel("Embed code");
   await until(async () => (await lines.inputValue()).includes("<img"), "the picture in the lines");
   const coming = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download the picture" }).click();

@@ -11,7 +11,7 @@ test("a flipped bit is a fault, an error and a failure, one after the other", as
   await page.getByText("It became an error.").waitFor();
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await page.getByText("It became a failure.").waitFor();
-  await page.getByText(/p1 has told p2 74 instead of 10/).first().waitFor();
+  await page.getByText(/p1 sent p2 74 instead of 10/).first().waitFor();
 });
 
 test("beside a violation it is told from which step on it could hardly be avoided", async (t) => {
@@ -30,21 +30,21 @@ test("how a process may fail is chosen in its menu, and what is forbidden then s
   const menu = page.locator(".menu");
   const look = () => page.locator('[data-process="0"] .body-of').click();
   await look();
-  await menu.getByText("How it may fail").click();
+  await menu.getByText("Failure model").click();
   await menu.getByRole("button", { name: /^crash-stop/ }).click();
   await until(async () => /fails\.0\.stop/.test(await page.evaluate(() => location.hash)), "the address to say so");
   await look();
   await menu.getByRole("button", { name: "Crash", exact: true }).first().click();
   await until(async () => /crash\.0/.test(await page.evaluate(() => location.hash)), "the crash");
   await look();
-  await menu.getByText(/crashed for good/).first().waitFor();
+  await menu.getByText(/crashed permanently/).first().waitFor();
 });
 
 test("which protocol survives what is tried, and its runs stand side by side", async (t) => {
   const { open } = await chromium(t);
   const page = await open("", { reducedMotion: "reduce" });
   await page.getByRole("button", { name: "Lessons" }).click();
-  await page.getByRole("button", { name: "Which protocol survives what?" }).click();
+  await page.getByRole("button", { name: "Which protocol tolerates which fault?" }).click();
   const table = page.locator(".failures");
   await until(async () => (await table.locator("tbody tr").count()) === 8, "eight ways to fail");
   await table.getByRole("button", { name: "Paxos", exact: true }).click();

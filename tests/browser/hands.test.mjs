@@ -150,14 +150,14 @@ test("a line through the stage parts it; undo takes the whole line back; heal jo
     await page.mouse.move(x + 5, room.y + room.height - 60, { steps: 3 });
   };
   await draw();
-  await page.locator(".cut-words", { hasText: /^Cuts p3 and p4 off from/ }).waitFor();
+  await page.locator(".cut-words", { hasText: /^Partitions p3 and p4 from/ }).waitFor();
   assert.equal(await page.locator(".process.side-off").count(), 2);
   await page.mouse.up();
   await written(page, /split\.3-4/);
   assert.equal(await menu(page).count(), 0, "a line is not a click");
   assert.deepEqual((await page.locator(".region-name").allTextContents()).sort(), [
-    "p0, p1 and p2 together",
-    "p3 and p4 together",
+    "partition: p0, p1 and p2",
+    "partition: p3 and p4",
   ]);
   assert.match(await page.locator(".network-summary").innerText(), /12 one-way links cut/);
   await accessible(page);
@@ -186,10 +186,10 @@ test("a partition without drawing, and the rest of the network's menu", async (t
   assert.equal(await heal.getAttribute("aria-disabled"), "true");
   assert.match(await heal.innerText(), /no link is cut/);
   await accessible(page);
-  await group(page, "Cut some processes off");
+  await group(page, "Partition some processes");
   await menu(page).getByLabel("p0").check();
   await menu(page).getByLabel("p2").check();
-  await deed(page, "Cut off").click();
+  await deed(page, "Partition").click();
   await written(page, /split\.0-2/);
   await until(async () => (await page.locator(".region").count()) === 2, "two parts");
 
@@ -203,7 +203,7 @@ test("a partition without drawing, and the rest of the network's menu", async (t
   await until(async () => /5% lost, \+40 ms/.test(await page.locator(".network-button").innerText()), "the summary");
 
   await network();
-  await group(page, "What happens next");
+  await group(page, "Scheduling");
   await menu(page).locator("select").first().selectOption("gst");
   await menu(page).getByLabel("until ms").fill("250");
   await deed(page, "Set").click();
@@ -211,7 +211,7 @@ test("a partition without drawing, and the rest of the network's menu", async (t
 
   // What is undone shows in the menu that is open, and so does what is done again.
   await network();
-  await group(page, "What happens next");
+  await group(page, "Scheduling");
   const schedule = menu(page).locator("select").first();
   assert.equal(await schedule.inputValue(), "gst");
   await page.keyboard.press("Control+z");
@@ -221,7 +221,7 @@ test("a partition without drawing, and the rest of the network's menu", async (t
   await page.keyboard.press("Escape");
 
   await network();
-  await group(page, "What a crash means");
+  await group(page, "Failure model");
   await menu(page).getByLabel("the process").selectOption("amnesia");
   await menu(page).getByLabel("its timers").selectOption("kept");
   await deed(page, "Set").click();
@@ -369,7 +369,7 @@ test("every verb on a process, by menu; what is impossible says why", async (t) 
   await menu(page).getByLabel("ahead by (ms)").press("Enter");
   await written(page, /clock\.1\.-15\.0/);
   await handle(page, 1).click();
-  await deed(page, "begin a ballot").click();
+  await deed(page, "start a ballot").click();
   await written(page, /ask\.1\.ballot/);
   await handle(page, 1).click();
   await group(page, "Crash in the middle");
@@ -444,7 +444,7 @@ test("a phone: sheets with words, targets for a thumb, and a line by finger", as
   await menu(page).waitFor({ state: "detached" });
 
   // By finger: armed first, since up and down is scrolling otherwise.
-  await page.getByRole("button", { name: "Draw a cut" }).tap();
+  await page.getByRole("button", { name: "Partition", exact: true }).tap();
   const room = await page.locator(".stage-drawing").boundingBox();
   const touch = await page.context().newCDPSession(page);
   const finger = (type, x, y) =>
@@ -456,8 +456,8 @@ test("a phone: sheets with words, targets for a thumb, and a line by finger", as
   await finger("touchStart", x, room.y + 70);
   await finger("touchMove", x, room.y + 150);
   await finger("touchMove", x, room.y + 240);
-  await page.locator(".cut-words", { hasText: /^Cuts/ }).waitFor();
+  await page.locator(".cut-words", { hasText: /^Partitions/ }).waitFor();
   await finger("touchEnd");
   await written(page, /split\.3-4/);
-  assert.equal(await page.getByRole("button", { name: "Draw a cut" }).getAttribute("aria-pressed"), "false");
+  assert.equal(await page.getByRole("button", { name: "Partition", exact: true }).getAttribute("aria-pressed"), "false");
 });

@@ -17,7 +17,7 @@ test("the way back leads from a lesson to the run that was open, with all that w
   await crashed(page, 1);
   const before = await link(page);
   await page.getByRole("button", { name: "Lessons" }).click();
-  await page.locator(".lesson-list .scenario", { hasText: "What happened before" }).click();
+  await page.locator(".lesson-list .scenario", { hasText: /^Lamport clocks/ }).click();
   await beat(page).waitFor();
   await page.locator(".lesson-next").click();
   await until(() => page.url().endsWith("beat=2"), "the next part's address");
@@ -44,7 +44,7 @@ test("the way back leads from a lesson to the first page, and closes a menu befo
   assert.equal(page.url(), start);
 
   await page.getByRole("button", { name: "Lessons" }).tap();
-  await page.locator(".lesson-list .scenario", { hasText: "What consensus asks" }).tap();
+  await page.locator(".lesson-list .scenario", { hasText: /^Consensus/ }).tap();
   await beat(page).waitFor();
   await back(page);
   await page.locator(".prompt").first().waitFor();
@@ -59,7 +59,7 @@ test("the name of the page leads home, where the same buttons are whatever panel
   await page.getByRole("heading", { name: "Try to stop them." }).waitFor();
   await page.getByRole("button", { name: /^Delay p\d's message to p\d$/ }).click();
   await page.getByRole("button", { name: "Now play" }).click();
-  await until(async () => (await page.locator("h1").innerText()) === "You broke agreement.", "the outcome");
+  await until(async () => (await page.locator("h1").innerText()) === "You violated agreement.", "the outcome");
   await back(page);
   await page.locator('[data-process="3"]').waitFor();
   assert.match(page.url(), /#v1\/pbft/);
