@@ -61,14 +61,14 @@ fn link_with_at_0_is_shown_at_step_0() {
     assert_eq!(json(&["run", "#v1/paxos?n=3&at=0", "--json"], 0)["step"], 0);
     assert_ne!(json(&["run", "#v1/paxos?n=3", "--json"], 0)["step"], 0);
     let text = out(&bivalent(&["run", "#v1/raft?at=0"]));
-    assert!(text.contains("step 0,") && !text.contains("names no step"), "{text}");
+    assert!(text.contains("step 0,") && !text.contains("specifies no step"), "{text}");
     assert_eq!(json(&["export", "#v1/paxos?n=3&at=0", "--format", "json"], 0)["step"], 0);
 }
 
 #[test]
 fn run_prints_who_could_be_elected_and_which_entries_can_be_lost() {
     let text = out(&bivalent(&["run", "#v1/raft?n=3&logs=3/334/335&at=0"]));
-    assert!(text.contains("p1  yes, with the votes of p0 and p1"), "{text}");
+    assert!(text.contains("p1  yes, with votes from p0 and p1"), "{text}");
     assert!(text.contains("entry 3 of term 4: yes, p2 could be elected without it"), "{text}");
 }
 
@@ -222,7 +222,7 @@ fn non_numeric_values_are_rejected_with_field_and_range() {
     assert_rejected(&["run", "#v1/paxos?at=soon"], &["`at`", "between 0 and", "`soon`"]);
     assert_rejected(&["run", "#v1/paxos", "--to", "soon"], &["--to", "between 0 and", "soon"]);
     assert_rejected(&["sweep", "#v1/paxos", "--seeds", "many"], &["--seeds", "A..B", "many"]);
-    assert_rejected(&["sweep", "#v1/paxos", "--seeds", "5..5"], &["--seeds", "no seed"]);
+    assert_rejected(&["sweep", "#v1/paxos", "--seeds", "5..5"], &["--seeds", "range is empty"]);
 }
 
 #[test]
@@ -231,7 +231,7 @@ fn unknown_fields_verbs_and_inputs_are_rejected_with_the_known_ones() {
     assert_rejected(&["run", "#v1/paxos?colour=red"], &["`colour`", "bug"]);
     assert_rejected(&["run", "#v1/paxos?do=3:explode.1"], &["explode", "crash"]);
     assert_rejected(&["run", "#v1/paxos?do=3:crash.one"], &["crash.one", "crash.0"]);
-    assert_rejected(&["run", "#v1/paxos?do=0:crash.1"], &["0:crash.1", "from 1 on"]);
+    assert_rejected(&["run", "#v1/paxos?do=0:crash.1"], &["0:crash.1", "a step of at least 1"]);
     assert_rejected(&["run", "#v1/paxos?do=3:ask.1.dance"], &["dance", "propose"]);
     assert_rejected(&["run", "#v1/paxos?do=3:ask.1.propose.1000"], &["propose", "0 and 999"]);
 }
@@ -268,17 +268,14 @@ fn step_beyond_the_end_gives_a_notice_and_no_error() {
     assert!(stdout.contains("The run ends at step") && stdout.contains("100000"), "{stdout}");
     let json = bivalent(&["run", "#v1/paxos?at=100000", "--json"]);
     assert_eq!(json.status.code(), Some(0));
-    assert!(err(&json).contains("step 100000 was asked for"), "{}", err(&json));
+    assert!(err(&json).contains("before the requested step 100000"), "{}", err(&json));
 }
 
 #[test]
 fn step_limit_is_not_reported_as_the_end_of_the_run() {
     let ring = "#v1/lamport?n=3&pattern=ring";
     let stdout = out(&bivalent(&["run", ring, "--to", "300000"]));
-    assert!(
-        stdout.contains("last that a run can have") && !stdout.contains("run ends"),
-        "{stdout}"
-    );
+    assert!(stdout.contains("the step limit") && !stdout.contains("run ends"), "{stdout}");
     let sweep = json(&["sweep", ring, "--seeds", "0..1", "--steps", "300000", "--json"], 0);
     assert_eq!((&sweep["ended"], &sweep["steps"]), (&0.into(), &200_000.into()));
 }
@@ -296,7 +293,7 @@ fn link_without_a_step_runs_to_its_end_or_to_step_1000() {
     let ends = out(&bivalent(&["run", "#v1/paxos"]));
     assert!(ends.contains("The run ends at step"), "{ends}");
     let goes_on = bivalent(&["run", "#v1/lamport?pattern=ring"]);
-    assert!(out(&goes_on).contains("this is step 1000; more follow"), "{}", out(&goes_on));
+    assert!(out(&goes_on).contains("this is step 1000; the run continues"), "{}", out(&goes_on));
 }
 
 #[test]
@@ -369,7 +366,7 @@ fn sweep_of_correct_paxos_injects_faults_and_finds_no_violation() {
         assert!(count > Some(0), "no {what} in {}", sweep["tally"]);
     }
     let stdout = out(&bivalent(&["sweep", CORRECT, "--seeds", "0..10"]));
-    assert!(stdout.contains("Nothing was violated in these 10 runs."), "{stdout}");
+    assert!(stdout.contains("No property was violated in these 10 runs."), "{stdout}");
 }
 
 #[test]
@@ -444,7 +441,7 @@ fn explain_describes_every_field_and_checks_the_digests() {
         "version: 1, readable",
         "Paxos (paxos). ",
         "set; default 5",
-        "How many processes there are.",
+        "The number of processes.",
         "12:crash.0",
         "p0 crashes",
         "13:crash.9",
@@ -460,10 +457,10 @@ fn explain_describes_every_field_and_checks_the_digests() {
     // Defaults are shown as their effective values, and the meaning of 0 is explained.
     let copies = out(&bivalent(&["explain", "#v1/register?n=5"]));
     assert!(copies.contains("copies=5 "), "{copies}");
-    assert!(out(&bivalent(&["explain", "#v1/pbft"])).contains("0: as many as fit"));
+    assert!(out(&bivalent(&["explain", "#v1/pbft"])).contains("0: the maximum"));
     let own = json(&["run", link, "--json"], 0);
     let stdout = out(&bivalent(&["explain", text(&own["link"])]));
-    assert!(stdout.contains("as in the replay") && !stdout.contains("differs"), "{stdout}");
+    assert!(stdout.contains("matches the replay") && !stdout.contains("differs"), "{stdout}");
 }
 
 #[test]
@@ -536,18 +533,17 @@ fn explore_prints_a_counterexample_or_its_coverage() {
 
     let stale = "#v1/paxos?n=3&learn=off&bug=stale-replies";
     let shortest = out(&bivalent(&["explore", stale, "--timeouts", "1", "--shortest"]));
-    let description =
-        "Found: agreement breaks in 17 steps. Within these limits no run does it in fewer.";
+    let description = "Counterexample: agreement is violated in 17 steps. Within these bounds, no shorter run exists.";
     assert!(shortest.starts_with(description), "{shortest}");
 
     let nothing = bivalent(&["explore", "#v1/paxos?n=3&learn=off", "--crashes", "0"]);
     assert_eq!(nothing.status.code(), Some(0), "{}", err(&nothing));
-    assert!(out(&nothing).starts_with("Nothing breaks agreement"), "{}", out(&nothing));
+    assert!(out(&nothing).starts_with("No run violates agreement"), "{}", out(&nothing));
 
     let by_itself = bivalent(&["explore", "#v1/paxos?bug=wrong-pick", "--seconds", "600"]);
     assert_eq!(by_itself.status.code(), Some(1), "{}", err(&by_itself));
     let description = out(&by_itself);
-    assert!(description.starts_with("Found: agreement breaks in"), "{description}");
+    assert!(description.starts_with("Counterexample: agreement is violated in"), "{description}");
     assert!(description.contains("adopts the oldest accepted value"), "{description}");
     let safe = ["explore", "#v1/attempts?n=3&rule=two-phase", "--seconds", "600", "--json"];
     let safe: Value = serde_json::from_str(&out(&bivalent(&safe))).expect("it prints JSON");
@@ -558,13 +554,12 @@ fn explore_prints_a_counterexample_or_its_coverage() {
 
     let commit = ["explore", "#v1/attempts?n=5&rule=two-phase&proposers=5", "--reduce"];
     let reduced = out(&bivalent(&[&commit[..], &["symmetry,order", "--depth-first"]].concat()));
-    for description in ["have only swapped places", "in one order only", "Nor does a run get stuck"]
-    {
+    for description in ["permutation of processes", "in one order only", "no run gets stuck"] {
         assert!(reduced.contains(description), "{reduced}");
     }
     let own = bivalent(&["explore", "#v1/paxos?n=3&learn=off", "--reduce", "symmetry"]);
-    assert!(err(&own).contains("Not every reduction can be used here"), "{}", err(&own));
-    assert_rejected(&[&commit[..], &["luck"]].concat(), &["luck", "merging, symmetry and order"]);
+    assert!(err(&own).contains("Not every reduction applies here"), "{}", err(&own));
+    assert_rejected(&[&commit[..], &["luck"]].concat(), &["luck", "merging, symmetry or order"]);
 }
 
 #[test]
@@ -591,8 +586,8 @@ fn check_reports_the_conflicting_operations() {
     let link = "#v1/history?ops=0.w1.0-10;1.r0.15-25";
     assert_eq!(json(&["check", link, "--json"], 1)["linearizable"], false);
     assert_eq!(json(&["check", "#v1/register?n=3&at=60", "--json"], 0)["linearizable"], true);
-    assert_rejected(&["check", "#v1/history?ops="], &["no history of operations"]);
-    assert_rejected(&["check", "#v1/paxos?n=3&at=20"], &["no history of operations"]);
+    assert_rejected(&["check", "#v1/history?ops="], &["no operation history"]);
+    assert_rejected(&["check", "#v1/paxos?n=3&at=20"], &["no operation history"]);
     std::fs::write(&file, history + "hello").expect("it can be written");
     assert_rejected(&["check", &name], &["line 5", "an operation in braces", "hello"]);
     std::fs::remove_file(&file).expect("it can be removed");

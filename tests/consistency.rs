@@ -262,7 +262,7 @@ fn parse_errors_name_the_line_and_the_expected_input() {
             "0\t:invoke\t:read\tnil\n0\t:okay\t:read\t1",
             "line 2: expected :invoke, :ok, :fail or :info",
         ),
-        ("hello", "the file has no operations"),
+        ("hello", "the file has no client operations"),
         (
             "{:process 0, :type :invoke, :f :wirte, :value 1}",
             "line 1: expected read, write, cas, add",
@@ -271,16 +271,19 @@ fn parse_errors_name_the_line_and_the_expected_input() {
             "{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :fail, :f :write, :value 1}",
             "every operation in the file failed",
         ),
-        ("INFO  jepsen.util - 0 :ok :read 1", "line 1: expected the :invoke"),
+        ("INFO  jepsen.util - 0 :ok :read 1", "line 1: expected an earlier :invoke"),
         (
             "{:process 0, :type :invoke, :f :read}\n{:process 0, :type :invoke, :f :read}",
-            "operations of client 0 overlap, and one client does one thing at a time: `read` (line 1) and `read` (line 2)",
+            "operations of client 0 overlap, but a client must be sequential: `read` (line 1) and `read` (line 2)",
         ),
         (
             "{:process 0, :type :invoke, :f :read}\n{:process 0, :type :okay, :f :read}",
             "line 2: expected :invoke, :ok, :fail or :info, found `okay`",
         ),
-        ("{:process 0, :type :invoke\n:f \"read}", "line 2: expected a text that ends"),
+        (
+            "{:process 0, :type :invoke\n:f \"read}",
+            "line 2: expected a string with a closing quote",
+        ),
         ("{:process 0,\n\n[", "line 3: expected a value"),
         (
             "{\"operations\": [\n{\"client\": 0, \"start\": 5, \"end\": 3, \"do\": \"read\"}]}",
@@ -290,7 +293,7 @@ fn parse_errors_name_the_line_and_the_expected_input() {
             "{\"model\": \"lock\", \"operations\": [\n{\"client\": 0, \"start\": 5, \"do\": \"read\"}]}",
             "line 2: expected acquire or release, found `read`",
         ),
-        ("", "the file has no operations"),
+        ("", "the file has no client operations"),
     ] {
         let error = read(text, None).expect_err(text).to_string();
         assert!(error.contains(message), "{text}: {error}");
@@ -337,10 +340,10 @@ fn lock_and_queue_violations_get_short_explanations() {
         ),
         (
             "ops=0.e1.0-10;1.d1.12-16;2.d1.20-24",
-            "client 2 dequeued 1, which had been taken already",
+            "client 2 dequeued 1, which had already been dequeued",
         ),
-        ("ops=0.d1.0-10;1.e1.12-16", "client 0 dequeued 1, which nobody had added"),
-        ("ops=0.e1.0-9;1.d1.12-16;2.d1.12-16", "1 was taken more often than it was added"),
+        ("ops=0.d1.0-10;1.e1.12-16", "client 0 dequeued 1, which no client had enqueued"),
+        ("ops=0.e1.0-9;1.d1.12-16;2.d1.12-16", "1 was dequeued more often than it was enqueued"),
     ] {
         let opened = Document::open(&format!("#v1/history?{link}"));
         let Answer::Lab(lab) = opened.expect("it opens").look(Language::English) else {
@@ -375,7 +378,7 @@ fn stale_reads_are_explained() {
     let late = "#v1/history?ops=0.w1.0-10;1.r0.15-25";
     assert_eq!(why(late), "client 1 read 0 after 1 had been written.");
     let replaced = "#v1/history?ops=0.w1.0-4;1.w2.6-10;2.r1.12-16";
-    assert_eq!(why(replaced), "client 2 read 1 after 2 had replaced it.");
+    assert_eq!(why(replaced), "client 2 read 1 after 2 had overwritten it.");
     let backwards = "#v1/history?ops=0.w1.0-40;1.r1.5-12;2.r0.18-30";
     assert_eq!(why(backwards), "client 2 read 0 after client 1 had already read 1.");
 }

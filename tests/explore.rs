@@ -100,13 +100,13 @@ fn search_continues_until_it_has_a_lower_bound_on_the_counterexample() {
     let duplicate = FaultBudget { duplicates: 1, ..FaultBudget::default() };
     // A crash with its restart takes two steps, and so does a duplicated message.
     for (bug, faults, first, last) in [
-        ("promise-amnesia", crash, 18, "18 steps. Within these limits at least 17 are"),
-        ("vote-amnesia", crash, 18, "18 steps. Within these limits at least 17 are"),
-        ("late-persist", crash, 18, "18 steps. Within these limits at least 16 are"),
-        ("wrong-pick", timeout, 22, "22 steps. Within these limits no run"),
-        ("no-raise", timeout, 22, "22 steps. Within these limits no run"),
-        ("stale-replies", timeout, 17, "17 steps. Within these limits no run"),
-        ("count-twice", duplicate, 16, "16 steps. Within these limits at least 15 are"),
+        ("promise-amnesia", crash, 18, "18 steps. Within these bounds, at least 17 are"),
+        ("vote-amnesia", crash, 18, "18 steps. Within these bounds, at least 17 are"),
+        ("late-persist", crash, 18, "18 steps. Within these bounds, at least 16 are"),
+        ("wrong-pick", timeout, 22, "22 steps. Within these bounds, no shorter run"),
+        ("no-raise", timeout, 22, "22 steps. Within these bounds, no shorter run"),
+        ("stale-replies", timeout, 17, "17 steps. Within these bounds, no shorter run"),
+        ("count-twice", duplicate, 16, "16 steps. Within these bounds, at least 15 are"),
     ] {
         let mut run = open(&format!("#v1/paxos?n=3&learn=off&bug={bug}")).expect("it opens");
         let mut description = Vec::new();
@@ -118,9 +118,16 @@ fn search_continues_until_it_has_a_lower_bound_on_the_counterexample() {
                 break;
             }
         }
-        assert_eq!(description[0], format!("Found: agreement breaks in {first} steps."), "{bug}");
+        assert_eq!(
+            description[0],
+            format!("Counterexample: agreement is violated in {first} steps."),
+            "{bug}"
+        );
         let end = &description[description.len() - 1];
-        assert!(end.starts_with(&format!("Found: agreement breaks in {last}")), "{bug}: {end}");
+        assert!(
+            end.starts_with(&format!("Counterexample: agreement is violated in {last}")),
+            "{bug}: {end}"
+        );
     }
 }
 
@@ -209,7 +216,11 @@ fn random_search_finds_a_byzantine_stale_read_in_pbft() {
     let faults = FaultBudget { lies: 1, ..FaultBudget::default() };
     // One search in two hundred finds it.
     let found = run.wander(faults, 48, Language::English).expect("it is searched");
-    assert!(found.told.is_some_and(|description| description.starts_with("Found: replies breaks")));
+    assert!(
+        found.told.is_some_and(
+            |description| description.starts_with("Counterexample: replies is violated")
+        )
+    );
 }
 
 #[test]
@@ -382,7 +393,7 @@ fn counterexamples_from_built_in_scenarios_replay() {
             let explored = explored.unwrap_or_else(refused);
             let Some(trace) = explored.way.filter(|_| !explored.is_stuck) else {
                 let description = explored.told.unwrap_or_default();
-                assert!(!description.contains("mistake"), "{}", scenario.link);
+                assert!(!description.contains("bug in Bivalent"), "{}", scenario.link);
                 continue;
             };
             let broken = |run: &mut Session| {
@@ -415,20 +426,20 @@ fn unsearchable_run_is_rejected_with_a_reason() {
 fn negative_result_states_its_coverage() {
     let mut run = open("#v1/paxos?n=3&learn=off").expect("a plain scenario opens");
     let description = explored(&mut run).told.expect("it is over");
-    assert!(description.starts_with("Nothing breaks agreement, validity"), "{description}");
+    assert!(description.starts_with("No run violates agreement, validity"), "{description}");
     assert!(
         description.contains("without crashes, timeouts and duplicated messages"),
         "{description}"
     );
     assert!(
-        description.contains("nobody can tell apart") && !description.contains("put to the test"),
+        description.contains("Indistinguishable states") && !description.contains("says little"),
         "{description}"
     );
 
     let mut run = open("#v1/attempts?n=4&rule=vote-once&proposers=2&at=24").expect("it opens");
     run.seek(24);
     let description = explored(&mut run).told.expect("it is over");
-    assert!(description.contains("none of them leads to termination"), "{description}");
+    assert!(description.contains("none of them reaches termination"), "{description}");
 
     // Crashes that lose in-flight messages are not searched, so the result must not claim them.
     let mut run = open("#v1/paxos?n=3&learn=off&crashes=stable.lost.lost.lost").expect("it opens");
@@ -491,7 +502,7 @@ fn deadlocks_are_found_or_proven_absent() {
                 let is_over = why.contains("Nothing more happens") || why.contains("never decide");
                 assert!(is_over, "{link}, {crashes} crashes: {why}");
             }
-            None => assert!(description.contains("Nor does a run get stuck"), "{description}"),
+            None => assert!(description.contains("no run gets stuck"), "{description}"),
         }
     }
 }
@@ -501,10 +512,7 @@ fn livelock_is_reported_as_a_cycle() {
     let mut run = open("#v1/attempts?n=2&rule=give-way").expect("a plain scenario opens");
     let explored = explored(&mut run);
     let description = explored.told.unwrap_or_default();
-    assert!(
-        description.contains("can go round in a circle for ever: the same 4 steps"),
-        "{description}"
-    );
+    assert!(description.contains("can livelock: the same 4 steps"), "{description}");
     let values = |run: &mut Session| -> Vec<String> {
         let fields = run.view(Language::English).processes.into_iter().flat_map(|it| it.state);
         fields.map(|field| field.value).collect()

@@ -76,9 +76,9 @@ fn every_export_format_names_the_seeded_bug() {
         ExportFormat::Html,
     ] {
         let of = |link| file(run(link, 3).as_mut(), format, Language::English);
-        let rule = "Rule broken: promises are not written to disk";
+        let rule = "Injected bug: promises are not persisted";
         assert!(of("#v1/paxos?n=3&bug=promise-amnesia").contains(rule), "{format:?}");
-        assert!(!of("#v1/paxos?n=3").contains("Rule broken"), "{format:?}");
+        assert!(!of("#v1/paxos?n=3").contains("Injected bug"), "{format:?}");
     }
 }
 
@@ -102,16 +102,16 @@ fn invalid_import_explains_the_error() {
     let cases = [
         (String::new(), "the file is empty"),
         ("hello".to_owned(), "not a JSON file"),
-        ("[1, 2]".to_owned(), "no run of Bivalent"),
-        (good[..good.len() / 2].to_owned(), "cut off or changed"),
-        (with("bivalent-run", "something"), "no run of Bivalent"),
+        ("[1, 2]".to_owned(), "not a Bivalent run"),
+        (good[..good.len() / 2].to_owned(), "truncated or changed"),
+        (with("bivalent-run", "something"), "not a Bivalent run"),
         (with("\"version\": 1", "\"version\": 9"), "version 9"),
         (with("\"protocol\":\"paxos\"", "\"protocol\":\"pacsos\""), "no protocol `pacsos`"),
         (with("\"n\":\"3\"", "\"n\":\"300\""), "between 1 and 100"),
         (with("\"n\":\"3\"", "\"n\":3"), "expected a string"),
         (with("[\"3:crash.0", "[\"3:crush.0"), "crush"),
         (with("[\"3:crash.0", "[\"30:crash.0"), "steps must increase"),
-        (format!("{{\"format\":{}", "[".repeat(100_000)), "cut off or changed"),
+        (format!("{{\"format\":{}", "[".repeat(100_000)), "truncated or changed"),
         (format!("{{{}}}", " ".repeat(33 * 1024 * 1024)), "too large"),
     ];
     for (text, says) in cases {

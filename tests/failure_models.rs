@@ -30,7 +30,7 @@ fn each_model_allows_its_failures_and_rejects_others_with_a_reason() {
             if let Some(why) = refused {
                 let description = (why.to_string(), why.chinese());
                 let says_why =
-                    description.0.contains("for good") || description.0.contains("does not fail");
+                    description.0.contains("permanently") || description.0.contains("cannot fail");
                 assert!(says_why && !description.1.contains("fail"), "{description:?}");
             }
         }
@@ -41,7 +41,7 @@ fn each_model_allows_its_failures_and_rejects_others_with_a_reason() {
 fn failed_process_cannot_change_its_model() {
     for failure in ["crash.0", "turn.0.silent"] {
         let refused = after(failure).act("fails.0.correct").expect_err("it is too late");
-        assert!(refused.to_string().contains("has failed already"), "{refused}");
+        assert!(refused.to_string().contains("has already failed"), "{refused}");
     }
 }
 
@@ -65,7 +65,7 @@ fn search_respects_each_process_failure_model() {
     let kept = searched("fails.0.recovery;fails.1.recovery;fails.2.recovery");
     assert_eq!(kept.way, None);
     let description = kept.told.expect("it is over");
-    assert!(description.contains("as its model allows"), "{description}");
+    assert!(description.contains("as its failure model allows"), "{description}");
 }
 
 #[test]

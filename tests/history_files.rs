@@ -58,12 +58,12 @@ fn history(operations: &[&str]) -> String {
     operations.iter().enumerate().map(events).collect()
 }
 
-const YES: &str = "One order of the operations explains every answer.";
+const YES: &str = "One order of the operations explains every result.";
 
 #[test]
 fn whole_logs_are_judged_by_their_operation_lines() {
     for name in ["01-whole.log", "01-gbk.log", "01-console.log"] {
-        assert_eq!(why(&case(name)), "client 2 read 1 after 2 had replaced it.", "{name}");
+        assert_eq!(why(&case(name)), "client 2 read 1 after 2 had overwritten it.", "{name}");
     }
     assert_eq!(evidence(&case("01-whole.log"))[0], "line 7: client 0 wrote 1");
 }
@@ -133,7 +133,7 @@ fn initial_value_is_assumed_only_for_keys_that_need_one() {
     let both = record(&format!("{needless}{}", history(&["ok read [:b 5]"])));
     for question in ConsistencyModel::STRONG {
         let why = both.judge(question, DEFAULT_LIMIT, ENGLISH).why;
-        assert!(why.ends_with("if b began with 5."), "{why}");
+        assert!(why.ends_with("if b started with 5."), "{why}");
     }
 }
 
@@ -142,20 +142,20 @@ fn value_of_a_failed_write_is_never_the_initial_value() {
     for (operations, expected) in [
         (&["fail write 7", "ok read 7"][..], "client 1 read 7, whose write had failed."),
         (&["fail cas [1 7]", "ok read 7"], "client 1 read 7, whose write had failed."),
-        (&["ok read 7", "fail write 7"], "client 0 read 7, which nobody wrote."),
+        (&["ok read 7", "fail write 7"], "client 0 read 7, which no client wrote."),
         (&["fail write 7", "ok cas [7 8]"], "client 1's compare-and-set found 7, whose write"),
         (&["fail append \"x\"", "ok append \"y\"", "ok get \"xy\""], "whose write had failed"),
         (&["fail append \"x\"", "fail append \"y\"", "ok get \"xy\""], "whose write had failed"),
-        (&["fail write 6", "ok read 7"], "if it began with 7."),
-        (&["fail write [:a 7]", "ok read [:b 7]"], "if b began with 7."),
-        (&["fail write 7", "info cas [1 7]", "ok read 7"], "if it began with 1."),
+        (&["fail write 6", "ok read 7"], "if the initial value was 7."),
+        (&["fail write [:a 7]", "ok read [:b 7]"], "if b started with 7."),
+        (&["fail write 7", "info cas [1 7]", "ok read 7"], "if the initial value was 1."),
     ] {
         let why = why(&history(operations));
         assert!(why.contains(expected), "{operations:?}: {why}");
     }
     let refused = r#"[{"client": 0, "start": 0, "end": 1, "do": "cas", "value": [1, 7], "was_set": false},
         {"client": 1, "start": 2, "end": 3, "do": "read", "value": 7}]"#;
-    assert!(why(refused).starts_with("There is no order"), "{}", why(refused));
+    assert!(why(refused).starts_with("No order of these"), "{}", why(refused));
 }
 
 #[test]
@@ -183,7 +183,11 @@ fn absent_key_has_no_initial_value() {
         for failed in ["read [:a nil]", "cas [:a [1 2]]"] {
             let failed = format!("fail {failed} {error}");
             let why = why(&history(&[&failed, "ok read [:b 4]", "ok read [:a 0]"]));
-            assert_eq!(why == "client 2 read 0, which nobody wrote.", is_absent, "{failed}: {why}");
+            assert_eq!(
+                why == "client 2 read 0, which no client wrote.",
+                is_absent,
+                "{failed}: {why}"
+            );
         }
     }
 }
@@ -265,7 +269,7 @@ fn unsupported_formats_are_identified_by_every_reader() {
         (br#"[{"ClientId": 0, "Input": 1, "Call": 0, "Output": 1, "Return": 5}]"#, "Porcupine"),
         (br#"{"operations": [{"client": 0, "call": 0, "return": 5}]}"#, "Porcupine"),
         (b"{:linear {:op {:process 1, :type :invoke}},\n :valid? false}", "results.edn"),
-        (b"INFO jepsen.core: Running test:\n{:name \"x\"}\n", "no operations of clients"),
+        (b"INFO jepsen.core: Running test:\n{:name \"x\"}\n", "no client operations"),
         (b"PK\x03\x04\xff\n0 :invoke :read nil\n", "archive"),
         (b"\x1f\x8b\x08\x00", "archive"),
         (b"JEPSEN\0\0\0\x01", "test.jepsen"),

@@ -171,10 +171,10 @@ fn errors_truncate_very_long_values() {
     }
     assert_setting_rejected(&long, "1", &["no parameter"]);
     assert_link_rejected(&format!("#v1/{long}"), &["no protocol"]);
-    assert_link_rejected(&format!("#v1/paxos?do=1:{long}.0"), &["known are", "crash"]);
+    assert_link_rejected(&format!("#v1/paxos?do=1:{long}.0"), &["expected one of", "crash"]);
     assert_link_rejected(&format!("#v1/paxos?do={long}:crash.0"), &["STEP"]);
     assert_link_rejected(&format!("#v1/paxos?do=1:ask.0.{long}"), &["ask.1.propose.7"]);
-    assert_intervention_rejected(&long, &["known are", "crash"]);
+    assert_intervention_rejected(&long, &["expected one of", "crash"]);
     assert_intervention_rejected(&format!("crash.{long}"), &["a process"]);
 }
 
@@ -236,7 +236,7 @@ fn malformed_intervention_error_shows_an_example() {
         assert_link_rejected(&format!("#v1/paxos?do=3:{act}"), &["expected", form]);
     }
     for act in ["", ".", "explode.0", "CRASH.0", "崩溃.0", "crash\u{0}.0", "3:crash.0"] {
-        assert_intervention_rejected(act, &["known are", "crash", "crashes"]);
+        assert_intervention_rejected(act, &["expected one of", "crash", "crashes"]);
     }
 }
 

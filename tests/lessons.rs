@@ -244,9 +244,9 @@ fn checker_detects_false_claims_about_runs() {
         GOOD.replacen(from, to, 1)
     };
     for (from, to, found) in [
-        ("shows: agreement is violated", "shows: agreement is holds", "does not hold"),
+        ("shows: agreement is violated", "shows: agreement is holds", "condition is false"),
         ("`p0 is crashed`", "`p1 is crashed`", "does not meet the task"),
-        ("`p0 is crashed`", "`p0 is up`", "met before it is begun"),
+        ("`p0 is crashed`", "`p0 is up`", "already solved at its start"),
         ("`p0 is crashed`", "`p0 is dead`", "expected up, paused"),
         ("(@1)", "(@900)", "before step 900"),
         ("do=crash.0", "do=recover.0", "not possible"),
@@ -296,11 +296,11 @@ solution: #v1/pastry?l=8&do=kill.30.4;lookups.2000
 fn checker_detects_false_claims_about_overlays() {
     assert_eq!(problems(OVERLAY, OVERLAY), "");
     for (from, to, found) in [
-        ("adjacent = 3", "adjacent = 2", "does not hold"),
-        ("does: kill.30.3", "does: kill.30.03", "otherwise"),
+        ("adjacent = 3", "adjacent = 2", "condition is false"),
+        ("does: kill.30.3", "does: kill.30.03", "not in the form that a link uses"),
         ("does: kill.30.3", "does: kill.64", "0 to 63"),
-        ("does: kill.30.3;lookups.200", "until: 3", "no steps"),
-        ("run: #v1/pastry?l=8", "run: #v1/paxos?n=3", "no `does`"),
+        ("does: kill.30.3;lookups.200", "until: 3", "takes `does`, not a step"),
+        ("run: #v1/pastry?l=8", "run: #v1/paxos?n=3", "takes a step, not `does`"),
         ("kill.30.4;lookups.2000", "kill.30.3;lookups.2000", "does not meet the task"),
         ("`silent <= 4`", "`silent <= four`", "expected"),
     ] {
@@ -352,17 +352,17 @@ fn overlay_conditions_evaluate_correctly() {
 fn lesson_parse_errors_name_their_line() {
     for (from, to, line, what) in [
         ("A *text*", "A <b>text</b>", 13, "HTML"),
-        ("A *text*", "![picture](https://example.org/a.png)", 13, "picture"),
+        ("A *text*", "![picture](https://example.org/a.png)", 13, "images"),
         ("(@1)", "(javascript:alert(1))", 13, "a link is"),
-        ("A *text*", "A list; * one", 13, "marks nothing"),
-        ("A *text*", "A **text*", 13, "marks nothing"),
+        ("A *text*", "A list; * one", 13, "stray Markdown"),
+        ("A *text*", "A **text*", 13, "stray Markdown"),
         ("$a < b$", "$\\nonsense$", 13, "formula"),
-        ("- [x] That.", "- [ ] That.", 15, "one of them right"),
-        ("- [x] That.", "- [x] 5.", 20, "takes this for a list"),
-        ("  Yes.\n", "", 20, "its choosers"),
+        ("- [x] That.", "- [ ] That.", 15, "exactly one marked correct"),
+        ("- [x] That.", "- [x] 5.", 20, "parses this as a list"),
+        ("  Yes.\n", "", 20, "needs an explanation"),
         ("hint: Open it.\n", "", 26, "hint"),
         ("### yours", "### theirs", 34, "yours"),
-        ("minutes: 1", "minutes: many", 4, "no number"),
+        ("minutes: 1", "minutes: many", 4, "not a number"),
         ("So it is.", &"So it is. ".repeat(12), 24, "columns"),
     ] {
         let error = read("bad", &GOOD.replacen(from, to, 1)).expect_err(to);
