@@ -119,7 +119,7 @@ fn node_view_shows_the_tables_of_figure_1() {
         }
     }
     let error = session.answer(OverlayCommand::Look { node: 64 }, Language::English);
-    assert_eq!(error, Err("there is no node #64; there are 0 to 63".to_owned()));
+    assert_eq!(error, Err("there is no node #64; nodes are numbered 0 to 63".to_owned()));
 }
 
 #[test]

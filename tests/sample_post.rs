@@ -62,7 +62,7 @@ fn every_run_opens_and_has_the_verdicts_that_the_post_claims() {
     assert_eq!(verdict(half, 500, "agreement").map(VerdictStatus::name), Some("holds"));
     let (before, after) = (at(remembers, 10).happened, at(remembers, 14).happened);
     assert!(before.contains("p0") && before.contains("decides 1"), "{before}");
-    assert!(after.contains("voted 1"), "{after}");
+    assert!(after.contains("accepted 1 in"), "{after}");
     assert_eq!(verdict(remembers, 18, "agreement").map(VerdictStatus::name), Some("holds"));
     assert_eq!(verdict(forgets, 17, "agreement").map(VerdictStatus::name), Some("holds"));
     assert_eq!(verdict(forgets, 18, "agreement").map(VerdictStatus::name), Some("violated"));

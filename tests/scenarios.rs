@@ -247,7 +247,7 @@ fn modified_scenario_describes_its_changes() {
     session.act("crash.0").expect("it is possible");
     assert_eq!(session.view(English).title, invitation);
     session.set("n", "5").expect("a good value");
-    assert_eq!(session.view(English).title, "Simple attempts, changed");
+    assert_eq!(session.view(English).title, "Naive consensus, changed");
 }
 
 #[test]
