@@ -312,7 +312,7 @@ impl NextStep {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "BrokenRule"))]
 pub struct SeededBug {
-    /// A one-sentence description: `Rule broken: promises are not written to disk`.
+    /// A one-sentence description: `Injected bug: promises are not persisted`.
     pub title: String,
     /// The parameter that enables the bug.
     pub parameter: String,

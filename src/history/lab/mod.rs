@@ -610,7 +610,7 @@ mod tests {
             (
                 "2-0-1",
                 VerdictStatus::Holds,
-                "not the order of real time: client 1 read 1, and only later client 2 read 0",
+                "violates real-time order: client 1 read 1, and only later client 2 read 0",
             ),
         ] {
             editor.act(&format!("order.{order}")).expect("it can be proposed");

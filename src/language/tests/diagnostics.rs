@@ -11,7 +11,7 @@ const LINES: &[Case] = &[
     ("if ballot = value:\n    pass", "2:15", "`==`"),
     ("if ballot == value\n    pass", "2:23", "colon"),
     ("if ballot == value:\npass", "3:5", "`pass`"),
-    ("ballot += 1\n  votes = 0", "3:7", "indented"),
+    ("ballot += 1\n  votes = 0", "3:7", "Unexpected indent"),
     ("balot += 1", "2:5", "`ballot`?"),
     ("count += 1", "2:5", "`count = 0`"),
     ("send(sender, \"aks\", 1)", "2:5", "`ask`?"),
@@ -20,7 +20,7 @@ const LINES: &[Case] = &[
     ("send(sender, \"ask\", max(1, 2)", "2:9", "`(`"),
     ("ballot++", "2:11", "`+= 1`"),
     ("if ballot > 1 && value > 1:\n    pass", "2:19", "`and`"),
-    ("import random", "2:5", "imported"),
+    ("import random", "2:5", "Imports are not supported"),
     ("broadcast(\"ask\", 1)", "2:5", "`send(everyone, ...)`"),
     ("ballot = true", "2:14", "`True`"),
     ("balot = 1", "2:5", "`ballot`?"),
@@ -30,7 +30,7 @@ const LINES: &[Case] = &[
     ("ballot == 1", "2:5", "`=`"),
     ("ballot + 1", "2:5", "`x = ...`"),
     ("ballot: int = 1", "2:11", "`count = 0`"),
-    ("ballot + 1 = 2", "2:5", "left of `=`"),
+    ("ballot + 1 = 2", "2:5", "left side of `=`"),
     ("ballot = value = 1", "2:20", "`==`"),
     ("me = 1", "2:5", "`me`"),
     ("decided = 1", "2:5", "`decide(value)`"),
@@ -46,8 +46,8 @@ const LINES: &[Case] = &[
     ("log(\"ballot \" + ballot)", "2:9", "f-string"),
     ("for i in range(10):\n    for j in range(99999):\n        ballot += 1", "3:18", "loop"),
     ("send(7, \"ask\", 1)", "2:5", "from 0"),
-    ("ballot = log[0]", "2:17", "nothing is in it"),
-    ("ballot = [1, 2][2]", "2:20", "last one is 1"),
+    ("ballot = log[0]", "2:17", "no items yet"),
+    ("ballot = [1, 2][2]", "2:20", "from 0 to 1"),
 ];
 
 /// Whole programs.
@@ -119,6 +119,6 @@ fn diagnostics_are_available_in_both_languages() {
     );
     assert_eq!(
         all[1].to_string(),
-        "line 2, column 5: Nobody reads `balot`. Did you mean `ballot`?"
+        "line 2, column 5: `balot` is never read. Did you mean `ballot`?"
     );
 }

@@ -225,7 +225,7 @@ fn deeply_nested_programs_fit_a_small_stack() {
             (1..5000).map(|depth| format!("{}if me:\n", " ".repeat(depth))).take(200).collect();
         assert!(format_diagnostics(&format!("def f():\n{blocks}")).contains("nested too deeply"));
         let recursive = "def f(x):\n    if x:\n        return max([1 + f(x + 1)])\n\ndef on_ask(sender, value):\n    f(1)\n";
-        assert!(format_diagnostics(recursive).contains("calls itself again and again"));
+        assert!(format_diagnostics(recursive).contains("recurses too deeply"));
     };
     let thread = std::thread::Builder::new().stack_size(512 << 10).spawn(deepest);
     thread.expect("a thread").join().expect("a result");

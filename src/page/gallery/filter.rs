@@ -143,7 +143,7 @@ mod tests {
         assert_eq!(found(English, "forgotten VOTE").1, found(English, "vote forgotten").1);
         assert!(!found(English, "forgotten vote").1.is_empty());
         assert_eq!(found(English, "vote xyzzy"), (false, Vec::new()));
-        assert_eq!(found(Chinese, "逐位匹配").1, ["pastry/one-route"]);
+        assert_eq!(found(Chinese, "前缀路由").1, ["pastry/one-route"]);
         let nothing = bivalent_playground::gallery(English);
         assert_eq!(find(&nothing, &[], "  "), None, "nothing is sought");
     }

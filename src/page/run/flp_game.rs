@@ -435,10 +435,12 @@ mod tests {
         let two = Some(2);
         let open = "As things stand, they decide 2. That changes if p1 is slow.";
         assert_eq!(said([two, two, one, two], None), open);
-        assert_eq!(said([two; 4], None), "They decide 2 now, whoever is slow.");
-        let blocked = "As things stand, they decide 2. If p1 is slow, nobody decides for long.";
+        assert_eq!(said([two; 4], None), "They now decide 2, whichever process is slow.");
+        let blocked =
+            "As things stand, they decide 2. If p1 is slow, no process decides for a long time.";
         assert_eq!(said([two, two, None, two], None), blocked);
-        assert_eq!(said([None, one, two, two], None), "As things stand, nobody decides for long.");
+        let undecided = "As things stand, no process decides for a long time.";
+        assert_eq!(said([None, one, two, two], None), undecided);
         assert_eq!(said([None; 4], two), "They decided 2 after 7 fair rounds.");
     }
 }

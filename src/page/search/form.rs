@@ -1,5 +1,4 @@
-//! The "Break it from here" dialog, which runs the model checker to find a counterexample from the
-//! current step.
+//! The "Find a counterexample" dialog, which runs the model checker from the current step.
 
 use super::pool::{SearchProgress, SearchRequest, WorkerPool};
 use crate::context::{PageContext, use_page};

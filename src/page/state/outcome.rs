@@ -152,7 +152,7 @@ mod tests {
         let mut view = RunView { lanes, quiescent: true, can_undo: true, ..RunView::default() };
         let said = |view: &RunView| RunOutcome::of(view).describe(view, Language::English);
         assert_eq!(RunOutcome::of(&view), RunOutcome::Violated(&view.lanes[2], 9));
-        assert_eq!(said(&view).map(|said| said.0), Some("You broke agreement.".to_owned()));
+        assert_eq!(said(&view).map(|said| said.0), Some("You violated agreement.".to_owned()));
         let name = "p1".to_owned();
         let decided = Some(2);
         view.processes = vec![ProcessView { id: 1, name, decided, ..ProcessView::default() }];
@@ -176,7 +176,8 @@ mod tests {
         let view = RunView { lanes, quiescent: true, can_undo: true, ..RunView::default() };
         let (said, why) =
             RunOutcome::of(&view).describe(&view, Language::English).expect("it is over");
-        assert_eq!((said.as_str(), why.as_str()), ("Nothing broke this time.", "why termination"));
+        assert_eq!(said, "No property was violated this time.");
+        assert_eq!(why, "why termination");
 
         let down = ProcessView {
             status: ProcessStatus::Crashed,

@@ -179,15 +179,15 @@ fn analysis_reports_which_entries_can_change() {
     let account =
         MultiPaxos.progress_summary(machine.engine(), Language::English).expect("there is one");
     let lines: Vec<&str> = account.parts[1].lines.iter().map(|line| &*line.text).collect();
-    assert!(lines[0].starts_with("index 1: no"), "{lines:?}");
+    assert!(lines[0].starts_with("slot 1: no"), "{lines:?}");
     // A leader that asks p1, p2 and p3 learns only of p0's entry. One that asks p2, p3 and p4
     // learns only of the other.
     assert!(
-        lines[1].starts_with("3 at index 2: yes") && lines[2].starts_with("2 at index 2: yes"),
+        lines[1].starts_with("3 in slot 2: yes") && lines[2].starts_with("2 in slot 2: yes"),
         "{lines:?}"
     );
     let machine = built_in("figure-8", 49);
     let account =
         MultiPaxos.progress_summary(machine.engine(), Language::English).expect("there is one");
-    assert!(account.parts[1].lines[0].text.starts_with("indexes 1 to 2: no"), "{account:?}");
+    assert!(account.parts[1].lines[0].text.starts_with("slots 1 to 2: no"), "{account:?}");
 }

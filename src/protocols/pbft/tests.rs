@@ -581,10 +581,15 @@ fn totality_verdict_explains_why_replicas_lag() {
             cut_off,
             100,
             VerdictStatus::Pending,
-            "6 was executed, but not yet by p3 (p3 not aware of it",
+            "6 was executed, but not yet by p3 (p3 unaware of it",
         ),
         (down, 59, VerdictStatus::Pending, "1 was executed, but not yet by p3 (p3 down)."),
-        (alone, 100, VerdictStatus::Impossible, "never will be by p3: p0 and p1 crashed for good"),
+        (
+            alone,
+            100,
+            VerdictStatus::Impossible,
+            "p3 can never execute it: p0 and p1 crashed permanently",
+        ),
     ] {
         let verdict = totality(set, interventions, at);
         assert!(

@@ -42,8 +42,7 @@ const STATES: [(PhrasePattern, Predicate); 9] = [
 ];
 
 /// Statements that each listed process can never finish.
-const BLOCKED: [PhrasePattern; 4] =
-    [Before(" can never "), After("Never at "), After("never at "), After("never will be by ")];
+const BLOCKED: [PhrasePattern; 3] = [Before(" can never "), After("Never at "), After("never at ")];
 
 /// Statements that a property will not be violated, at least once the network is timely.
 const BOUNDS: [&str; 3] = ["will have decided", "every process decides within", "is promised once"];
@@ -148,7 +147,7 @@ fn blocked(why: &str) -> ProcessSet {
     BLOCKED.iter().fold(ProcessSet::default(), |all, subjects| all.or(subjects.named_in(why)))
 }
 
-/// Refutes "Some have ...; not yet p0 and p1" if no other process is running.
+/// Refutes "Some servers have ...; not yet p0 and p1" if no other process is running.
 fn check_some_have<P: Protocol>(machine: &TimeMachine<P>, why: &str) -> Option<String> {
     let configuration = machine.engine().configuration();
     let named = After("not yet ").named_in(why);

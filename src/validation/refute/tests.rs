@@ -43,15 +43,15 @@ fn assert_refuted(link: &str, property: &str, why: &str, flaw: &str) {
 #[test]
 fn explanation_must_hold_for_every_named_process() {
     let link = "#v1/mutex?n=3&do=12:crash.0;recover.0&at=17";
-    let why = "Never at p0, p1 and p2: it crashed and forgot everything.";
+    let why = "Never at p0, p1 and p2: it crashed and lost its state.";
     assert_refuted(link, "progress", why, "`it crashed` is not true of p1");
     assert_eq!(refutation(link, "progress", "Never at p0: it crashed."), None);
 
     let link = "#v1/paxos?n=4&crashes=stop&do=crash.1;crash.2&at=2";
-    let why = "Only 2 are left (p0, p1 and p2 crashed for good).";
+    let why = "Only 2 are left (p0, p1 and p2 crashed permanently).";
     assert_refuted(link, "termination", why, "is not true of p0");
-    assert_refuted(link, "termination", "f = 1, crashed for good 2 (p1 and p3).", "true of p3");
-    let why = "p0 waits for a vote from p1 or p3 (p1 and p2 down, nothing gets to p3).";
+    assert_refuted(link, "termination", "f = 1, crashed permanently 2 (p1 and p3).", "true of p3");
+    let why = "p0 waits for a vote from p1 or p3 (p1 and p2 down, no messages reach p3).";
     assert_eq!(refutation(link, "termination", why), None);
 }
 
@@ -66,14 +66,14 @@ fn process_reported_as_blocked_must_stay_blocked() {
 fn some_have_statement_needs_a_running_process() {
     let link = "#v1/raft?n=3&clients=index&crashes=amnesia.lost.lost.lost\
                 &do=150:crash.0;crash.1;crash.2;recover.0;recover.1;recover.2&at=160";
-    let why = "Some have executed everything up to entry 4; not yet p0, p1 and p2.";
+    let why = "Some servers have executed all entries up to 4; not yet p0, p1 and p2.";
     assert_refuted(link, "agreement", why, "no other process");
 }
 
 #[test]
 fn stated_bound_must_hold_with_a_seeded_bug() {
     let link = "#v1/dls?n=3&crashes=stop.lost.kept.lost&do=mute.0;22:mute.1;crash.2;30:join&at=60";
-    let why = "If messages go on arriving in time, p0 and p1 will have decided by round 26.";
+    let why = "If messages keep arriving in time, p0 and p1 will have decided by round 26.";
     assert_refuted(&format!("{link}&bug=keeps-locks"), "deadline", why, "it is violated");
     assert_eq!(refutation(link, "deadline", why), None);
 
@@ -84,7 +84,7 @@ fn stated_bound_must_hold_with_a_seeded_bug() {
 #[test]
 fn links_reported_as_timely_must_deliver() {
     let link = "#v1/pbft?do=2:cut.0-1;cut.1-0&at=10";
-    let why = "f = 1, not reached in time 1 (p0); messages arrive in time";
+    let why = "f = 1, not reachable in time 1 (p0); messages arrive in time";
     assert_refuted(link, "assumptions", why, "from p0 to p1");
     let why = format!("{why} between the other replicas.");
     assert_eq!(refutation(link, "assumptions", &why), None);

@@ -436,7 +436,7 @@ mod tests {
             "{work}"
         );
         let description = search.describe(Language::English);
-        let expected = "No run with at most one crash and 2 timeouts breaks agreement";
+        let expected = "No run with at most one crash and 2 timeouts violates agreement";
         assert!(description.starts_with(expected), "{description}");
         assert!(!description.contains("random"), "{description}");
     }

@@ -164,10 +164,10 @@ mod tests {
         };
         assert_eq!(refused("", ""), None, "the solution, unchanged");
         for (old, new, why) in [
-            ("decide(value)", "if decided is None: decide(0)", "Found"),
+            ("decide(value)", "if decided is None: decide(0)", "Counterexample"),
             ("\"outcome\", 1", "\"outcome\", 0", "With against = 0"),
-            ("\"outcome\", 0", "\"outcome\", 1", "Found"),
-            ("== n and all(votes.values())", ">= majority", "Found"),
+            ("\"outcome\", 0", "\"outcome\", 1", "Counterexample"),
+            ("== n and all(votes.values())", ">= majority", "Counterexample"),
             ("against: setting", "against", SETTINGS_REMOVED.en),
         ] {
             let text = refused(old, new).unwrap_or_default();
@@ -189,6 +189,6 @@ mod tests {
         let impatient = right.replace("        send(everyone, \"tell\", 1)\n", late)
             + "\ndef on_late():\n    if decided is None:\n        decide(2)\n";
         let text = text(tried(&impatient));
-        assert!(text.starts_with("Found"), "{text}");
+        assert!(text.starts_with("Counterexample"), "{text}");
     }
 }
