@@ -126,7 +126,7 @@ test("what a store answered in a run is opened as bars", async (t) => {
     "#v1/register?n=3&operations=1&bug=own-copy&do=fire.0-1;next.0-1;next.1-1;next.0-3;next.1-2;fire.2-1&at=6",
   );
   await page.getByRole("button", { name: "linearizability violated" }).click();
-  await page.getByRole("link", { name: "See the operations as bars, and change them" }).click();
+  await page.getByRole("link", { name: "View and edit the history of operations" }).click();
   await says(page, "no,yes");
 });
 
@@ -135,5 +135,5 @@ test("the papers of the field stand below the lessons, and each can be played", 
   const page = await open("");
   await page.getByRole("button", { name: "Lessons" }).click();
   await page.getByRole("button", { name: /^1995/ }).click();
-  await page.getByRole("heading", { name: "A register with copies" }).waitFor();
+  await page.getByRole("heading", { name: "ABD register" }).waitFor();
 });

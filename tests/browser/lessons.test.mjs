@@ -38,7 +38,7 @@ test("a prediction is asked before the run reveals, and the engine says when a t
     "the first step is ticked off",
   );
   await page.getByRole("button", { name: "Next", exact: true }).click();
-  await beat(page, "Ask a majority");
+  await beat(page, "Majority quorums");
   assert.match(page.url(), /lesson=paxos&beat=2$/, "each beat has its own address");
 
   await page.goto(page.url().replace("beat=2", "beat=11"));
@@ -57,7 +57,7 @@ test("an answer is judged at once, is still there on the way back, and is not in
   const page = await open("?lesson=liars&beat=2");
   await beat(page, beats("liars", "en")[1].title);
   const header = page.locator("header.top");
-  assert.equal(await header.locator("h1").innerText(), "Agreeing among liars");
+  assert.equal(await header.locator("h1").innerText(), "PBFT");
   assert.equal(await header.locator(".about").innerText(), "Part 2 of 14");
   await page.locator(".lesson-step").nth(4).click();
   await beat(page, beats("liars", "en")[4].title);
@@ -85,14 +85,14 @@ test("progress is kept, and the lesson goes on in the other language", async (t)
   await page.locator(".lesson").waitFor({ state: "detached" });
   await until(() => !page.url().includes("lesson="), "the address is the run's again");
   await page.getByRole("button", { name: "课程", exact: true }).click();
-  await page.getByRole("button", { name: /谁先谁后/ }).click();
+  await page.getByRole("button", { name: /Lamport 时钟.*先于关系、逻辑时间/ }).click();
   await beat(page, "沿着链条");
 });
 
 test("a text moves the run that it speaks of", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=paxos&beat=6", { reducedMotion: "reduce" });
-  await beat(page, "Then vote");
+  await beat(page, "Phase 2: accept");
   await page.getByRole("button", { name: /When two of the three/ }).click();
   await page.getByRole("button", { name: "step 9", exact: true }).click();
   await until(async () => (await step(page)) === 9, "step 9");
@@ -207,7 +207,7 @@ test("what is revealed comes into view, also on a phone", async (t) => {
 test("what is done by hand meets a task, and something else does not", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=consensus&beat=10", { reducedMotion: "reduce" });
-  await beat(page, "Break termination");
+  await beat(page, "Violate termination");
   const met = page.locator(".goal.verdict-holds");
   await until(async () => (await met.count()) === 1, "that at most one is down holds before anything is done");
   const process = page.locator('[data-process="2"]');
@@ -241,7 +241,7 @@ test("the length of a lesson is seen, and what was finished is still finished an
   await beat(page, "Two events");
   assert.equal(await done.count(), 1);
   await page.getByRole("button", { name: "Lessons" }).click();
-  const entry = page.locator(".lesson-list li", { hasText: "What happened before" });
+  const entry = page.locator(".lesson-list li", { hasText: "Lamport clocks" });
   await entry.locator(".scenario-expect", { hasText: "1 of 13 parts done, 12 minutes" }).waitFor();
   await page.locator(".lesson-list .scenario-expect", { hasText: /^14 parts, 14 minutes$/ }).waitFor();
 });
@@ -258,19 +258,19 @@ test("a lookup is sent on by hand, hop by hop, and each choice is told beside Pa
   const pass = (node) => page.locator(`.hand .entry[title="#${node}"]`).first().click();
   for (const [node, matched] of [[101, ""], [100, ""], [846, "d"], [823, "d3"]]) {
     await pass(node);
-    await page.locator(".hand-told", { hasText: `node #${node} has it` }).waitFor();
+    await page.locator(".hand-told", { hasText: `the lookup is at node #${node}.` }).waitFor();
     assert.equal(await digits(page).innerText(), matched);
   }
   assert.equal(await met(page).count(), 0, "it has not arrived yet");
   await page.locator(".overlay-bar button").first().click();
-  await page.locator(".hand-told", { hasText: "node #846 has it" }).waitFor();
+  await page.locator(".hand-told", { hasText: "the lookup is at node #846." }).waitFor();
   await pass(823);
-  await page.locator(".hand-told", { hasText: "node #823 has it" }).waitFor();
+  await page.locator(".hand-told", { hasText: "the lookup is at node #823." }).waitFor();
   await pass(824);
-  await page.locator(".hand-told", { hasText: "you made 5 hops, Pastry makes 3" }).waitFor();
+  await page.locator(".hand-told", { hasText: "you took 5 hops, Pastry takes 3" }).waitFor();
   await met(page).waitFor();
   const told = await page.locator(".hand .hop p").allInnerTexts();
-  assert.match(told[0], /Pastry takes node #846/);
+  assert.match(told[0], /Pastry chooses node #846/);
   assert.match(told[2], /as Pastry does/);
 });
 
@@ -306,7 +306,7 @@ test("an overlay is broken by hand as a task asks, and one node fewer does not d
   const ring = page.locator("canvas.over").first();
   const silent = async () => {
     const told = await page.locator(".overlay-told").innerText();
-    const [, live, all] = /^(\d+) of (\d+) nodes answer/.exec(told) ?? [null, 0, 0];
+    const [, live, all] = /^(\d+) of (\d+) nodes are up/.exec(told) ?? [null, 0, 0];
     return all - live;
   };
   const silence = async (count) => {
@@ -339,7 +339,7 @@ test("what is expected of an overlay is asked before it is done", async (t) => {
   await page.locator(".overlay-told", { hasText: /100.000 nodes/ }).waitFor();
   await page.getByRole("button", { name: "About 4." }).click();
   await page.locator(".reveal", { hasText: "65,536" }).waitFor({ timeout: 60_000 });
-  await page.locator(".measures", { hasText: "Hops on average: 3.97" }).waitFor();
+  await page.locator(".measures", { hasText: "Mean hops: 3.97" }).waitFor();
 });
 
 test("what a broken promise shows of itself can be pressed beside a lesson", async (t) => {
@@ -355,7 +355,7 @@ test("what a broken promise shows of itself can be pressed beside a lesson", asy
   });
   assert.ok(width > 0 && right >= 0, `it is ${right} px within the lanes`);
   await button.click();
-  await page.locator(".route .warning", { hasText: "goes in circles" }).waitFor();
+  await page.locator(".route .warning", { hasText: "routing loop" }).waitFor();
 });
 
 test("a lookup in hand can be sent on with a thumb, beside the lesson and back", async (t) => {
@@ -367,7 +367,7 @@ test("a lookup in hand can be sent on with a thumb, beside the lesson and back",
   const chooser = page.locator(".overlay-lesson nav.tabs button").first();
   await chooser.tap();
   for (const node of [846, 823, 824]) await page.locator(`.hand .entry[title="#${node}"]`).first().tap();
-  await page.locator(".hand-told", { hasText: "Pastry makes 3" }).waitFor();
+  await page.locator(".hand-told", { hasText: "Pastry takes 3" }).waitFor();
   await accessible(page);
   await chooser.tap();
   await met(page).waitFor();
@@ -377,14 +377,14 @@ test("a lookup in hand can be sent on with a thumb, beside the lesson and back",
 test("beside a lesson the lists take turns with the diagram, and the text stays", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=liars&beat=1", { reducedMotion: "reduce" });
-  await beat(page, "A store in four copies");
+  await beat(page, "Four replicas");
   await page.locator(".place-diagram .diagram").waitFor();
   await page.getByRole("tab", { name: "Log" }).click();
   await page.locator(".place-diagram .ledger").waitFor();
   await page.locator(".lesson-beat").focus();
   await page.keyboard.press("m");
   await page.locator(".place-diagram .matrix").waitFor();
-  await beat(page, "A store in four copies");
+  await beat(page, "Four replicas");
   await accessible(page);
   await page.keyboard.press("Escape");
   await page.locator(".place-diagram .diagram").waitFor();
@@ -397,7 +397,7 @@ test("after the last step the other lessons are offered", async (t) => {
   await beat(page, beats("clocks", "en").at(-1).title);
   await page.locator(".lesson-next", { hasText: "Lessons" }).click();
   // The papers below are listed sooner than the lessons.
-  await page.locator(".lesson-list .scenario", { hasText: "What consensus asks" }).click();
+  await page.locator(".lesson-list .scenario", { hasText: /Consensus.*Agreement, validity, termination/s }).click();
   await beat(page, beats("consensus", "en")[0].title);
 });
 
@@ -438,7 +438,7 @@ test("who was chosen in a large overlay is let go in a small one that does not h
 test("formulas are MathML of the build's own, and are drawn", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=paxos&beat=2", { reducedMotion: "reduce" });
-  await beat(page, "Ask a majority");
+  await beat(page, "Majority quorums");
   await page.locator(".answer").first().click();
   const formula = page.locator('.lesson-beat math[display="block"]');
   await formula.waitFor();

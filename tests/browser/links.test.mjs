@@ -68,7 +68,7 @@ test("of a damaged link is shown what can be read, in both languages, with a wor
   for (const [language, hash, step, words] of [
     ["en", whole.replace("v1", "v9"), 30, /made by a newer version/],
     ["zh-Hans", whole.slice(0, whole.indexOf(":crash.1") + 4), 9, /链接不完整.*第 9 步/],
-    ["en", `${whole}&d=0000`, 30, /another version of the engine, or changed on its way/],
+    ["en", `${whole}&d=0000`, 30, /another version of the engine, or changed in transit/],
   ]) {
     const page = await open(`?lang=${language}${hash}`);
     await there(page);

@@ -53,7 +53,7 @@ test("a node is chosen and a key pressed on the ring: the route goes to the clos
   const page = await opened(open, "#v1/pastry?nodes=64&seed=7");
   await chosen(page, 2);
   const tables = panel(page).locator(".node-table h4");
-  assert.deepEqual(await tables.allInnerTexts(), ["leaf set", "routing table", "neighbourhood"]);
+  assert.deepEqual(await tables.allInnerTexts(), ["leaf set", "routing table", "neighbourhood set"]);
   await page.getByRole("button", { name: "Look up a key" }).click();
   await page.mouse.click(...(await onRing(page, 0xa5de0000)));
   await written(page, /route\.2\.a5[cdef]/);
@@ -81,7 +81,7 @@ test("as much of a key stands out as matches, in the digits that the overlay com
       // Kademlia says of the receiver how much it shares, Pastry of the sender how far the key matches.
       const why = await hop.locator("p").innerText();
       const [, count] = /shares (\d+)$/.exec(why) ?? [];
-      const [, prefix] = /matches as far as (\w+);/.exec(why) ?? [];
+      const [, prefix] = /matches the prefix (\w+);/.exec(why) ?? [];
       if (count) assert.equal(matched.length, Number(count));
       if (prefix && before) assert.equal(prefix, before);
       told += Number(Boolean(count || (prefix && before)));
@@ -116,7 +116,7 @@ test("silencing half of |L| adjacent nodes breaks delivery, with a witness that 
   await count.fill("24");
   await panel(page).getByRole("button", { name: "Take down the arc" }).click();
   await written(page, /kill\.0\.24/);
-  await until(async () => /does not answer/.test(await caption(page).innerText()), "a word on who is silent");
+  await until(async () => /is down/.test(await caption(page).innerText()), "a word on who is silent");
   await tab(page, "Actions").click();
   await panel(page).getByRole("button", { name: "Look up", exact: true }).click();
   await until(async () => /violated/.test(await lane(page).innerText()), "a wrong delivery");
@@ -125,7 +125,7 @@ test("silencing half of |L| adjacent nodes breaks delivery, with a witness that 
   await panel(page).locator(".warning").waitFor();
   for (let i = 0; i < 3; i += 1) await page.getByRole("button", { name: "Undo" }).click();
   await until(async () => !/kill/.test(await link(page)), "everything to be taken back");
-  await until(async () => /All 200 nodes answer/.test(await page.locator(".overlay-told").innerText()), "all to be back");
+  await until(async () => /All 200 nodes are up/.test(await page.locator(".overlay-told").innerText()), "all to be back");
 });
 
 test("a node is moved in the plane by a drag, and by keys", async (t) => {
@@ -155,7 +155,7 @@ test("who looks at another node after a lookup sees that node, and a hop is read
   const page = await opened(open, "#v1/pastry?nodes=400&seed=3&do=route.9.c4");
   await until(async () => /delivered at/.test(await caption(page).innerText()), "the delivery");
   await chosen(page, 20);
-  await caption(page).filter({ hasText: "Node #20 is chosen" }).waitFor();
+  await caption(page).filter({ hasText: "Node #20 is selected" }).waitFor();
   await tab(page, "Route").click();
   await caption(page).filter({ hasText: "delivered at" }).waitFor();
   const read = () =>
@@ -211,7 +211,7 @@ test("a number that is typed is meant: any between the ends is taken, and none t
 test("One-Hop counts no lookup that nobody made before anything was done", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/one-hop?nodes=64&seed=7&do=kill.20");
-  assert.match(await lane(page).innerText(), /no lookup was made/);
+  assert.match(await lane(page).innerText(), /no lookups since the last change/);
 });
 
 test("everything is done by keyboard: choose, look up, silence, zoom", async (t) => {
@@ -228,7 +228,7 @@ test("everything is done by keyboard: choose, look up, silence, zoom", async (t)
   await written(page, /kill\./);
   await page.keyboard.press("+");
   await page.keyboard.press("0");
-  await until(async () => /39 of 40 nodes answer/.test(await page.locator(".overlay-told").innerText()), "one node less");
+  await until(async () => /39 of 40 nodes are up/.test(await page.locator(".overlay-told").innerText()), "one node less");
 });
 
 test("One-Hop's event reaches everybody along its slices and units, and its time can be moved", async (t) => {
@@ -244,10 +244,10 @@ test("of a damaged link is shown what can be read, and what was wrong", async (t
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pastry?nodes=banana&seed=7&do=kill.3");
   assert.match(await page.locator(".overlay-warning").innerText(), /could not be read/);
-  assert.match(await page.locator(".overlay-told").innerText(), /63 of 64 nodes answer/);
+  assert.match(await page.locator(".overlay-told").innerText(), /63 of 64 nodes are up/);
   await page.evaluate(() => { location.hash = "#v1/pastri?nodes=64"; });
   await until(async () => /pastri/.test(await page.locator(".toast").innerText()), "the reason");
-  assert.match(await page.locator(".overlay-told").innerText(), /63 of 64 nodes answer/);
+  assert.match(await page.locator(".overlay-told").innerText(), /63 of 64 nodes are up/);
 });
 
 test("a run and an overlay take each other's place", async (t) => {
@@ -266,7 +266,7 @@ test("what is being typed stays while an overlay works", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/pastry?nodes=3000&build=joins", still);
   await page.locator(".overlay-work progress").waitFor();
-  await page.getByRole("button", { name: "Set up", exact: true }).click();
+  await page.getByRole("button", { name: "Settings", exact: true }).click();
   const nodes = page.locator("#parameter-nodes");
   await nodes.fill("400");
   assert.equal(await page.locator(".overlay-work").count(), 1, "it is still at work");

@@ -47,7 +47,7 @@ for (const [viewport, touch] of [[{ width: 1440, height: 900 }, false], [phone, 
     };
     await press(/^Delay p\d's message to p\d$/);
     await press("Now play");
-    await until(async () => (await title(page)) === "You broke agreement.", "the end of the story");
+    await until(async () => (await title(page)) === "You violated agreement.", "the end of the story");
     assert.match(await page.locator(".lane-why").innerText(), /p\d decided \d.*p\d decided \d/s);
     await page.locator(".about", { hasText: /^p\d has not received .* you are holding it back/ }).waitFor();
     await page.locator('.tool.primary[aria-label="Play"]').waitFor();
@@ -57,12 +57,12 @@ for (const [viewport, touch] of [[{ width: 1440, height: 900 }, false], [phone, 
         return process.contains(document.elementFromPoint((left + right) / 2, bottom - 2)) && top > 0;
       }).length;
     await until(async () => (await page.locator(".process").evaluateAll(inSight)) === 3, "all processes in sight");
-    assert.equal((await prompts(page))[0], "Is there a rule you cannot break?");
+    assert.equal((await prompts(page))[0], "Is there an algorithm you cannot break?");
     await page.getByRole("button", { name: "Undo", exact: true }).first().click();
     await stepIs(page, at);
     assert.match(await title(page), /^Three computers must agree/, "one press takes it back");
     await page.keyboard.press("Control+y");
-    await page.getByRole("button", { name: "Is there a rule you cannot break?" }).click();
+    await page.getByRole("button", { name: "Is there an algorithm you cannot break?" }).click();
     await until(async () => (await title(page)) === "Two proposers, one value", "Paxos");
   });
 }
@@ -274,7 +274,7 @@ test("the gallery shows one algorithm at a time, and finds scenarios of all", as
   assert.equal(await dialog.locator(".scenario").count(), 0);
   await search.fill("forgets vote");
   await dialog.getByRole("status").filter({ hasText: /\d scenarios? found/ }).waitFor();
-  await dialog.locator(".scenario", { hasText: "A forgotten vote" }).click();
+  await dialog.locator(".scenario", { hasText: /A forgotten vote.*An acceptor restarts/s }).click();
   await page.locator("h1", { hasText: "A forgotten vote" }).waitFor();
 });
 

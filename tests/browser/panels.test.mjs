@@ -418,8 +418,8 @@ test("everything that is pressed is as large as a finger", async (t) => {
 test("what is set up wrongly is said beside its field; what is off or on is a box", async (t) => {
   const { open } = await chromium(t);
   for (const [language, setup, refusal, box] of [
-    ["en", "Set up", "999 is not possible: a whole number from 1 to 100 is needed.", "in order"],
-    ["zh-CN", "设置", "不能是 999：需要 1 到 100 之间的整数。", "按序送达"],
+    ["en", "Settings", "999 is not valid: enter a whole number from 1 to 100.", "FIFO links"],
+    ["zh-CN", "设置", "不能是 999：需要 1 到 100 之间的整数。", "FIFO 链路"],
   ]) {
     const page = await steppedTo(open, 10, PAXOS, { language });
     await rewritten(page, /at=10/);
@@ -456,7 +456,7 @@ test("what is set up wrongly is said beside its field; what is off or on is a bo
 test("shares are typed in percent, a bug leads to what provokes it, and an algorithm can be chosen", async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 10, "#v1/paxos?n=3");
-  await page.getByRole("button", { name: "Set up", exact: true }).click();
+  await page.getByRole("button", { name: "Settings", exact: true }).click();
   await page.locator(".parameter-group", { hasText: "Network" }).locator("summary").click();
   const loss = page.locator("#parameter-loss");
   await loss.fill("2.5");
@@ -471,7 +471,7 @@ test("shares are typed in percent, a bug leads to what provokes it, and an algor
   await page.locator("#parameter-bug").selectOption("vote-amnesia");
   await rewritten(page, /^#v1\/paxos\?bug=vote-amnesia/);
   const provoked = page.locator(".provoked");
-  await says(provoked, /An acceptor reboots and forgets its vote/);
+  await says(provoked, /An acceptor restarts and forgets its vote/);
   await provoked.getByRole("button").click();
   await dialog(page).waitFor({ state: "detached" });
   await says(page.locator("h1"), /^A forgotten vote$/);
@@ -491,7 +491,7 @@ test("what is being typed stays while the run plays on", async (t) => {
   await page.locator("details.clock summary").click();
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await kept(page.locator("details.clock input").first(), "250");
-  await page.getByRole("button", { name: "Set up", exact: true }).click();
+  await page.getByRole("button", { name: "Settings", exact: true }).click();
   const processes = page.locator("#parameter-n");
   await kept(processes, "4");
   await processes.press("Enter");
@@ -507,12 +507,12 @@ test("what is refused while a sheet is open is said over that sheet", async (t) 
   const { open } = await chromium(t);
   const page = await open("#v1/pastry?nodes=50&build=joins", { reducedMotion: "reduce" });
   await page.locator(".overlay-places").waitFor();
-  await page.getByRole("button", { name: "Set up", exact: true }).click();
+  await page.getByRole("button", { name: "Settings", exact: true }).click();
   await page.locator(".parameter-group", { hasText: "Algorithm" }).locator("summary").click();
   const [nodes, build] = [page.locator("#parameter-nodes"), page.locator("#parameter-build")];
   const told = dialog(page).getByRole("alert");
   const refused = async () => {
-    await says(told, /can join one after the other, not 100000/);
+    await says(told, /can join one by one, not 100000/);
     await told.getByRole("button", { name: "Close" }).click();
     await told.waitFor({ state: "detached" });
   };

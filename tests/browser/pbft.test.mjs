@@ -21,7 +21,7 @@ async function group(page, name) {
 /** Turns a process by its menu. */
 async function turned(page, id, conduct) {
   await handle(page, id).click();
-  const turning = await group(page, /traitor|misbehaves/);
+  const turning = await group(page, /Make it Byzantine|Byzantine behaviour/);
   await turning.getByRole("button", { name: conduct, exact: true }).click();
   await until(
     () => process(page, id).evaluate((node) => node.classList.contains("traitor")),
@@ -36,7 +36,7 @@ test("a primary is turned and tells one backup something else; the others agree 
   await stepIs(page, 1);
   assert.equal(await process(page, 0).locator("polygon.body").count(), 1, "its outline is jagged");
   assert.equal(await process(page, 1).locator("polygon.body").count(), 0);
-  assert.match(await handle(page, 0).getAttribute("aria-label"), /traitor: forged by hand/);
+  assert.match(await handle(page, 0).getAttribute("aria-label"), /Byzantine: forged by hand/);
   // With the focus on the process, arrow keys would move it.
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press("ArrowRight");
@@ -45,7 +45,7 @@ test("a primary is turned and tells one backup something else; the others agree 
 
   // What stands beside it is not changed by what one receiver is told.
   await page.locator('[data-message="0-3"] .body-of').click({ force: true });
-  const form = menu(page).locator(".forge form", { hasText: "request of client" });
+  const form = menu(page).locator(".forge form", { hasText: /(?<!attached )request of client/ });
   await form.locator("input").fill("4");
   await form.getByRole("button", { name: "Forge" }).click();
   await rewritten(page, /forge\.0-3\.request\.4/);
@@ -78,11 +78,11 @@ test("what others signed is shown as what it is: to be copied or withheld, never
 test("one traitor more than is tolerated: the page says so before it is made, and before anything breaks", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pbft?n=6&clients=2", still);
-  assert.match(await premises(page).innerText(), /n = 4, f = 1, traitors so far 0/);
+  assert.match(await premises(page).innerText(), /n = 4, f = 1, Byzantine so far 0/);
   // By keyboard alone.
   await handle(page, 0).focus();
   await page.keyboard.press("Enter");
-  await menu(page).locator("summary", { hasText: "Make it a traitor" }).focus();
+  await menu(page).locator("summary", { hasText: "Make it Byzantine" }).focus();
   await page.keyboard.press("Enter");
   const alone = menu(page).getByRole("button", { name: "colludes", exact: true });
   await alone.waitFor();
@@ -91,11 +91,11 @@ test("one traitor more than is tolerated: the page says so before it is made, an
   await page.keyboard.press("Space");
   const warning = menu(page).locator(".warning");
   await warning.waitFor();
-  assert.match(await warning.innerText(), /2 traitors where f = 1/);
+  assert.match(await warning.innerText(), /2 Byzantine processes, but f = 1/);
   await alone.focus();
   await page.keyboard.press("Enter");
   await rewritten(page, /turn\.0-1\.collude/);
-  await page.locator(".premises.warning", { hasText: "The guarantee is off" }).waitFor();
+  await page.locator(".premises.warning", { hasText: "Safety is not guaranteed" }).waitFor();
   assert.match(await lane(page, "agreement").innerText(), /holds/);
 });
 
@@ -105,7 +105,7 @@ test("the focus stays on a way to misbehave while it is learnt late which of the
   await page.evaluate(() => (globalThis.late = 1500));
   await handle(page, 0).focus();
   await page.keyboard.press("Enter");
-  await menu(page).locator("summary", { hasText: "Make it a traitor" }).focus();
+  await menu(page).locator("summary", { hasText: "Make it Byzantine" }).focus();
   await page.keyboard.press("Enter");
   const deeds = menu(page).locator(".deeds").filter({ hasText: "colludes" }).getByRole("button");
   const listed = await deeds.count();
@@ -121,7 +121,7 @@ test("a finger sends an old message again", async (t) => {
   const page = await opened(open, hash, { ...still, viewport: phone, touch: true });
   await stepIs(page, 12);
   await handle(page, 2).tap();
-  const replay = await group(page, "Send an old message again");
+  const replay = await group(page, "Replay an old message");
   await replay.locator("select").first().selectOption({ index: 0 });
   await replay.locator("select").nth(1).selectOption({ label: "p3" });
   await replay.getByRole("button", { name: "Send" }).tap();
@@ -146,9 +146,9 @@ test("the log fills vote by vote, and tells how a view came about", async (t) =>
   const account = page.locator(".account");
   await account.waitFor();
   const story = await account.innerText();
-  assert.match(story, /How view 1 came about/);
+  assert.match(story, /View change to view 1/);
   assert.match(story, /1: p4#1 prepared in view 0; signed by p0 \(PRE-PREPARE\)/);
-  assert.match(story, /whose certificate of view 0 is shown by/);
+  assert.match(story, /with a certificate for view 0 from/);
   await accessible(page);
   await page.getByRole("tab", { name: "Messages" }).click();
   await page.locator(".matrix .price", { hasText: "2n² − n + 1 = 29" }).waitFor();
@@ -170,17 +170,17 @@ test("on a phone what is opened in the menu is in sight, and only who can do som
   const page = await opened(open, "#v1/pbft?at=3", { ...still, viewport: phone, touch: true });
   await stepIs(page, 3);
   await handle(page, 1).tap();
-  const turning = await group(page, "Make it a traitor");
+  const turning = await group(page, "Make it Byzantine");
   const isSeen = async (it) => {
     const { y, height } = await it.boundingBox();
     return y >= 0 && y + height <= phone.height;
   };
   await until(() => isSeen(turning.getByRole("button", { name: "silent" })), "the first ways to misbehave");
   await until(() => isSeen(menu(page).locator(".sheet-head")), "the way out");
-  assert.equal(await menu(page).locator("summary", { hasText: "Ask it" }).count(), 0, "a replica is asked nothing");
+  assert.equal(await menu(page).locator("summary", { hasText: "Send it a request" }).count(), 0, "a replica is asked nothing");
   await page.keyboard.press("Escape");
   await handle(page, 4).tap();
-  await menu(page).locator("summary", { hasText: "Ask it to do something" }).waitFor();
+  await menu(page).locator("summary", { hasText: "Send it a request" }).waitFor();
 });
 
 test("what committed before the view changed is not told as if too few votes had sufficed", async (t) => {
@@ -190,13 +190,13 @@ test("what committed before the view changed is not told as if too few votes had
   await page.getByRole("tab", { name: "Log" }).click();
   const note = page.locator(".ledger-note", { hasText: "committed in an earlier view" });
   await note.first().waitFor();
-  assert.match(await note.first().innerText(), /the votes of view 1 are counted anew/);
+  assert.match(await note.first().innerText(), /votes are counted again in view 1/);
 });
 
 test("the reader breaks three replicas by hand, and the lesson says that it is done", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=liars&beat=2", still);
-  await page.locator(".lesson-beat h2", { hasText: "Three of them" }).waitFor();
+  await page.locator(".lesson-beat h2", { hasText: "Three replicas, one Byzantine" }).waitFor();
   await process(page, 0).waitFor();
   await turned(page, 0, "equivocates");
   await page.evaluate(() => document.activeElement.blur());

@@ -92,12 +92,12 @@ test("whether a program is right is tried out, and a run that breaks it can be w
   await type(page, TWO_LEADERS);
   await until(() => verdict(page, "never two leaders"), "the promise is judged");
   await ask();
-  await until(async () => (await tried.innerText()).includes("An ordinary run: “never two leaders”"), "it is not");
+  await until(async () => (await tried.innerText()).includes("A normal run: “never two leaders”"), "it is not");
   await type(page, ONE_AFTER_THE_OTHER);
   await until(() => verdict(page, "never two waiting"), "another promise is judged");
   await ask();
   await tried.getByRole("button", { name: "Watch it" }).click({ timeout: 60_000 });
-  await until(async () => (await page.locator("body").innerText()).includes("never_two_waiting` was broken"), "the run");
+  await until(async () => (await page.locator("body").innerText()).includes("never_two_waiting` was violated"), "the run");
 });
 
 test("a search that is stopped gets no tick, and a property that returns nothing gets a warning", async (t) => {
@@ -107,7 +107,7 @@ test("a search that is stopped gets no tick, and a property that returns nothing
   await page.locator("#program-mistakes", { hasText: "`never_negative` returns nothing" }).waitFor();
   const tried = page.locator(".trials");
   await tried.getByRole("button", { name: "Is it right?" }).click();
-  await tried.getByText(/[1-9][\d,]* configurations/).waitFor();
+  await tried.getByText(/[1-9][\d,]* states/).waitFor();
   await tried.getByRole("button", { name: "Stop" }).click();
   await tried.locator("li", { hasText: "this is not a proof" }).locator(".verdict-unknown").waitFor();
 });
@@ -142,10 +142,10 @@ def never_forgotten(processes):
   await author.locator(".share summary", { hasText: "Make this a question" }).click();
   await author.getByRole("button", { name: "Set a task" }).click();
   await author.getByLabel("Task", { exact: true }).fill("Let everybody hear.");
-  await author.getByLabel("A message that arrives twice").click();
+  await author.getByLabel("A duplicated message").click();
   const solution = author.getByLabel("The link of your solution");
   await solution.fill(link("start.py", right.replace("heard = True", "pass")));
-  await author.getByText("An ordinary run of your solution does not keep").waitFor();
+  await author.getByText("A normal run of your solution does not satisfy").waitFor();
   await solution.fill(link("right.py", right));
   const task = await author.locator(".ask-form .link-field").inputValue();
 

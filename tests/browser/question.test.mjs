@@ -66,7 +66,7 @@ test("a task that its author has solved is solved, signed and handed in", async 
   await teacher.locator('[data-process="0"]').waitFor();
   await ask(teacher);
   await teacher.getByRole("button", { name: "Set a task" }).click();
-  await teacher.getByText("Nothing was done here yet").waitFor();
+  await teacher.getByText("You have not intervened yet").waitFor();
   await teacher.keyboard.press("Escape");
   await command(teacher, { act: { act: "delay.0-2.300" } });
   await teacher.evaluate(() => globalThis.bivalent.seek(9));
@@ -75,7 +75,7 @@ test("a task that its author has solved is solved, signed and handed in", async 
   await teacher.getByLabel("Task", { exact: true }).fill("Break agreement.");
   assert.equal(await teacher.getByLabel("termination: violated").count(), 0, "what can never be is not on offer");
   assert.ok(await teacher.getByLabel("agreement: violated").isChecked(), "what was brought about");
-  await teacher.getByLabel("only delays, pauses and another order").click();
+  await teacher.getByLabel("only delays, pauses and reordering").click();
   await teacher.getByLabel("Solutions are signed").click();
   const link = await teacher.locator(".ask-form .link-field").inputValue();
 
@@ -89,7 +89,7 @@ test("a task that its author has solved is solved, signed and handed in", async 
   await question.getByText("The settings were changed").waitFor();
   await question.getByRole("button", { name: "Undo" }).click();
   await command(student, { act: { act: "crash.0" } });
-  await question.getByText("Only delays, pauses and another order are allowed, but").waitFor();
+  await question.getByText("Only delays, pauses and reordering are allowed, but").waitFor();
   await question.getByRole("button", { name: "Undo" }).click();
   assert.equal(await question.locator(".hand-in").count(), 0, "nothing is done yet");
   await student.evaluate(() => globalThis.bivalent.seek(0));

@@ -88,12 +88,12 @@ for (const viewport of SIZES.slice(0, 2)) {
     await page.getByRole("button", { name: "Gallery" }).tap();
     await page.locator(".scenario", { hasText: "A forgotten promise" }).tap();
     await page.locator("h1", { hasText: "A forgotten promise" }).waitFor();
-    await page.getByRole("button", { name: "Set up" }).tap();
+    await page.getByRole("button", { name: "Settings" }).tap();
     await page.locator("#parameter-n").fill("5");
     await page.keyboard.press("Enter");
     await page.locator("dialog .sheet-head button").tap();
     await until(() => areInSight(page, 5), "five processes in sight");
-    assert.match(await page.locator(".caption .warning").innerText(), /no longer fit/);
+    assert.match(await page.locator(".caption .warning").innerText(), /no longer appl(y|ies)/);
   });
 
   test(`a long reason covers no process (${viewport.width} px)`, async (t) => {

@@ -157,7 +157,7 @@ test("a link that loses or is slow shows it, with a word, one way", async (t) =>
   await page.locator('[data-link="0-1"] .lossy.slow').waitFor();
   assert.equal(await page.locator('[data-link="0-1"] .link-label').count(), 1);
   assert.equal(await page.locator('[data-link="0-1"] .link-label').textContent(), "12.5% lost, +30 ms");
-  assert.match(await page.locator(".legend").textContent(), /loses messages/);
+  assert.match(await page.locator(".legend").textContent(), /lossy/);
   assert.match(await page.locator(".legend").textContent(), /slow/);
   assert.equal(await page.locator('[data-link="0-2"] .link-label').count(), 0);
 });
