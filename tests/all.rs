@@ -51,4 +51,5 @@ mod time_machine;
 mod variants;
 mod verdicts;
 mod view_size;
+mod wording;
 mod worker;

@@ -262,7 +262,7 @@ fn parse_errors_name_the_line_and_the_expected_input() {
             "0\t:invoke\t:read\tnil\n0\t:okay\t:read\t1",
             "line 2: expected :invoke, :ok, :fail or :info",
         ),
-        ("hello", "the file has no client operations"),
+        ("hello", "the file has no operations"),
         (
             "{:process 0, :type :invoke, :f :wirte, :value 1}",
             "line 1: expected read, write, cas, add",
@@ -293,7 +293,7 @@ fn parse_errors_name_the_line_and_the_expected_input() {
             "{\"model\": \"lock\", \"operations\": [\n{\"client\": 0, \"start\": 5, \"do\": \"read\"}]}",
             "line 2: expected acquire or release, found `read`",
         ),
-        ("", "the file has no client operations"),
+        ("", "the file has no operations"),
     ] {
         let error = read(text, None).expect_err(text).to_string();
         assert!(error.contains(message), "{text}: {error}");

@@ -361,13 +361,13 @@ fn guarantees_of_the_correct_algorithm_are_not_claimed_for_an_injected_bug() {
     for (link, bug, property, guarantee) in [
         (&*format!("{dls}&at=30"), "keeps-locks", "deadline", "will have decided"),
         (&*format!("{dls}&at=10"), "keeps-locks", "deadline", "every process decides"),
-        ("#v1/physical-clocks?n=3&at=1", "silent", "together", "is promised once"),
-        ("#v1/pbft?do=split.0-1&at=2", "quorum-off-by-one", "assumptions", "safety is promised"),
+        ("#v1/physical-clocks?n=3&at=1", "silent", "together", "is guaranteed once"),
+        ("#v1/pbft?do=split.0-1&at=2", "quorum-off-by-one", "assumptions", "safety is guaranteed"),
         (
             "#v1/pbft?crashes=stop&do=crash.1;crash.2&at=2",
             "quorum-off-by-one",
             "assumptions",
-            "still promised",
+            "still guaranteed",
         ),
     ] {
         assert_reason(link, property, (guarantee, "。"), &["injected bug"]);

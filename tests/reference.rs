@@ -190,7 +190,7 @@ fn settings_tables(
     }
     let rows = parameters.into_iter().map(parameter_row);
     table(["Parameter", "Values", "Default", "Meaning"], rows)
-        + &table(["Seeded bug", "Description"], bugs)
+        + &table(["Injected bug", "Description"], bugs)
 }
 
 fn request_row(input: &InputSpec) -> [String; 2] {

@@ -16,14 +16,19 @@ const MIN_MODULE_DOC_LINES: usize = 12;
 
 /// Returns the Rust files under a folder of `src/`, with their contents.
 fn sources(root: &str) -> Vec<(PathBuf, String)> {
+    files(&format!("src/{root}"), "rs")
+}
+
+/// Returns the files with this extension under a folder of the repository, with their contents.
+pub fn files(root: &str, extension: &str) -> Vec<(PathBuf, String)> {
     let mut all = Vec::new();
-    let mut folders = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(root)];
+    let mut folders = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join(root)];
     while let Some(folder) = folders.pop() {
         for entry in fs::read_dir(&folder).expect("the sources can be read") {
             let path = entry.expect("the sources can be read").path();
             if path.is_dir() {
                 folders.push(path);
-            } else if path.extension().is_some_and(|extension| extension == "rs") {
+            } else if path.extension().is_some_and(|it| it == extension) {
                 let text = fs::read_to_string(&path).expect("a source is text");
                 all.push((path, text));
             }

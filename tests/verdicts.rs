@@ -194,7 +194,7 @@ fn assumptions_verdict_reflects_the_current_network() {
             &link,
             "assumptions",
             VerdictStatus::Pending,
-            &["safety is promised, liveness is not"],
+            &["safety is guaranteed, liveness is not"],
         );
     }
     let held = "#v1/pbft?do=1:hold.4-1&at=2";

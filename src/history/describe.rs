@@ -137,7 +137,7 @@ impl RecordedHistory {
             let key = clip(&self.keys[*object as usize]);
             let value = format_value(value);
             match (key.as_str(), nth) {
-                ("", _) => say!(language, "the initial value was {value}", "它最初为 {value}"),
+                ("", _) => say!(language, "it began with {value}", "它最初为 {value}"),
                 (key, 0) => say!(language, "{key} started with {value}", "{key} 最初为 {value}"),
                 (key, _) => say!(language, "{key} with {value}", "{key} 为 {value}"),
             }
@@ -373,7 +373,7 @@ impl RecordedHistory {
             ),
             false => say!(
                 language,
-                "{observation}, which no client wrote.",
+                "{observation}, which nobody wrote.",
                 "{observation}，但没有客户端写入过它。"
             ),
         }

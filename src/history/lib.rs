@@ -255,12 +255,12 @@ pub enum HistoryError {
     #[error("line {line}: expected {}, found `{found}`", expected.en)]
     Line { line: usize, expected: Phrase, found: String },
     #[error(
-        "the file has no client operations: expected Jepsen's history.edn, history.txt or jepsen.log, or a history in Bivalent's JSON"
+        "the file has no operations of clients: expected Jepsen's history.edn, history.txt or jepsen.log, or a history in Bivalent's JSON"
     )]
     Empty,
     #[error("every operation in the file failed, so there is nothing to check")]
     AllFailed,
-    #[error("the file contains transactions, which are not supported (line {line})")]
+    #[error("the file is about transactions, which are not judged here (line {line})")]
     Transactions { line: usize },
     #[error(
         "operations of client {client} overlap, but a client must be sequential: {} and {}",

@@ -22,7 +22,7 @@ use bivalent_wire::{
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-const WRITE: Phrase = phrase!("Write this yourself", "自己动手写");
+const WRITE: Phrase = phrase!("Write it yourself", "自己动手写");
 const SEARCH: Phrase = phrase!("Search lessons and scenarios", "搜索课程和场景");
 const START: Phrase = phrase!("Start here", "从这里开始");
 const ALGORITHMS: Phrase = phrase!("All scenarios by algorithm", "按算法浏览全部场景");

@@ -316,7 +316,7 @@ impl Monitor<CommitProcess> for Assumptions {
                     ),
                     false => say!(
                         language,
-                        "Agreement is still promised, termination is not",
+                        "Agreement is still guaranteed, termination is not",
                         "仍保证一致性，但不再保证可终止性"
                     ),
                 };

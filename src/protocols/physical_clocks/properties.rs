@@ -253,7 +253,7 @@ impl Monitor<Node> for BoundedSkew {
             let from = self.since + Time(self.parameters.convergence_time());
             say!(
                 language,
-                "The clock skew is {apart} ms. At most {bound} ms is promised once each clock's time has reached every process: from {from} ms on.",
+                "The clock skew is {apart} ms. At most {bound} ms is guaranteed once each clock's time has reached every process: from {from} ms on.",
                 "各时钟现在最多相差 {apart} 毫秒。等时间从每个进程传遍所有进程后（{from} 毫秒起），才保证不超过 {bound} 毫秒。",
             )
         } else {

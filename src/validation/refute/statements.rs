@@ -45,10 +45,11 @@ const STATES: [(PhrasePattern, Predicate); 9] = [
 const BLOCKED: [PhrasePattern; 3] = [Before(" can never "), After("Never at "), After("never at ")];
 
 /// Statements that a property will not be violated, at least once the network is timely.
-const BOUNDS: [&str; 3] = ["will have decided", "every process decides within", "is promised once"];
+const BOUNDS: [&str; 3] =
+    ["will have decided", "every process decides within", "is guaranteed once"];
 
 /// Statements that no safety property is violated.
-const GUARANTEES: [&str; 2] = ["afety is promised", "is still promised"];
+const GUARANTEES: [&str; 2] = ["afety is guaranteed", "is still guaranteed"];
 
 /// Checks explanations, and remembers the part of the run's past that they refer to.
 #[derive(Default)]

@@ -78,7 +78,7 @@ fn stated_bound_must_hold_with_a_seeded_bug() {
     assert_eq!(refutation(link, "deadline", why), None);
 
     let link = "#v1/pbft?n=6&clients=2&bug=quorum-off-by-one&do=split.0-1-4&at=60";
-    assert_refuted(link, "assumptions", "f = 1; safety is promised.", "agreement is violated");
+    assert_refuted(link, "assumptions", "f = 1; safety is guaranteed.", "agreement is violated");
 }
 
 #[test]

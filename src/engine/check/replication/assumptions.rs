@@ -320,7 +320,7 @@ fn consequence(
             "with the injected bug safety is not guaranteed",
             "由于注入了缺陷，不保证安全性"
         ),
-        false => say!(language, "safety is promised", "保证安全性"),
+        false => say!(language, "safety is guaranteed", "保证安全性"),
     };
     match violation {
         AssumptionViolation::TooFewReplicas => say!(
@@ -345,12 +345,12 @@ fn consequence(
         ),
         AssumptionViolation::TooManyStopped => say!(
             language,
-            ". Safety is still promised, liveness is not: too few replicas are left",
+            ". Safety is still guaranteed, liveness is not: too few replicas are left",
             "。仍保证安全性，但不再保证活性：剩下的副本太少",
         ),
         AssumptionViolation::TooManyRepliesNeeded => say!(
             language,
-            ". Safety is promised, liveness is not: with fast reads, one faulty replica can keep a client waiting forever",
+            ". Safety is guaranteed, liveness is not: with fast reads, one faulty replica can keep a client waiting forever",
             "。保证安全性，但不保证活性：启用快速读取时，一个故障副本就能让客户端永远等待",
         ),
         AssumptionViolation::Asynchronous => say!(
