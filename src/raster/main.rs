@@ -28,7 +28,7 @@ impl PngImage {
 ///
 /// # Errors
 /// Returns an error if `svg` is invalid or too large.
-#[wasm_bindgen]
+#[wasm_bindgen(js_name = picture)]
 pub fn rasterize(svg: &str, scale: f32) -> Result<PngImage, JsError> {
     let picture = bivalent_raster::rasterize(svg, scale);
     Ok(PngImage { picture: picture.map_err(|error| JsError::new(&error.to_string()))? })
