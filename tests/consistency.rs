@@ -274,7 +274,7 @@ fn parse_errors_name_the_line_and_the_expected_input() {
         ("INFO  jepsen.util - 0 :ok :read 1", "line 1: expected an earlier :invoke"),
         (
             "{:process 0, :type :invoke, :f :read}\n{:process 0, :type :invoke, :f :read}",
-            "operations of client 0 overlap, but a client must be sequential: `read` (line 1) and `read` (line 2)",
+            "operations of client 0 overlap, and one client does one thing at a time: `read` (line 1) and `read` (line 2)",
         ),
         (
             "{:process 0, :type :invoke, :f :read}\n{:process 0, :type :okay, :f :read}",

@@ -34,7 +34,8 @@ const EXEMPT_PATHS: &[&str] = &[
 ];
 
 /// Link syntax, a variable in a code sample, and an answer that recorded data sets expect.
-const EXEMPT_TEXTS: &[&str] = &["traitors.100", "patience: setting", "which nobody wrote"];
+const EXEMPT_TEXTS: &[&str] =
+    &["traitors.100", "traitors <=", "patience: setting", "which nobody wrote"];
 
 /// Returns the text without `code`, {placeholders} and words that are joined like link syntax.
 fn prose(text: &str) -> String {

@@ -263,7 +263,7 @@ pub enum HistoryError {
     #[error("the file is about transactions, which are not judged here (line {line})")]
     Transactions { line: usize },
     #[error(
-        "operations of client {client} overlap, but a client must be sequential: {} and {}",
+        "operations of client {client} overlap, and one client does one thing at a time: {} and {}",
         cite(&both[0], Language::English), cite(&both[1], Language::English)
     )]
     Overlap { client: String, both: [CitedOperation; 2] },

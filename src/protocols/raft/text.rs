@@ -65,7 +65,7 @@ fn describe_entry(entry: Entry, language: Language) -> String {
 
 fn describe_position(LogPosition { term, index }: LogPosition, language: Language) -> String {
     match index {
-        0 => say!(language, "index 0", "日志开头"),
+        0 => say!(language, "index 0", "索引 0"),
         _ => say!(language, "entry {index} of term {term}", "任期 {term} 的条目 {index}"),
     }
 }

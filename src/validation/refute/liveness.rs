@@ -73,7 +73,7 @@ impl<'a> LivenessOracle<'a> {
             {
                 let description =
                     format!("{property} held one step before, and is {}", status.name());
-                return Err(FalseClaim { claim: "what held for good", description }.into());
+                return Err(FalseClaim { claim: "a final verdict", description }.into());
             }
             if status == VerdictStatus::Impossible && before != Some(VerdictStatus::Impossible) {
                 self.check_impossible(machine, property)?;

@@ -325,7 +325,7 @@ fn consequence(
     match violation {
         AssumptionViolation::TooFewReplicas => say!(
             language,
-            ". Safety is not guaranteed: f = {f} needs at least {needed} replicas",
+            ". Safety is not guaranteed: f = {f} takes at least {needed} replicas",
             "。不保证安全性：f = {f} 至少需要 {needed} 个副本",
         ),
         AssumptionViolation::TooManyUntrusted => say!(

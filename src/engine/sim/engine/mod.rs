@@ -338,7 +338,7 @@ impl<P: Process> Engine<P> {
         }
         match action {
             Action::Deliver(id) => {
-                let key = self.key(id).expect("a possible action names a message under way");
+                let key = self.key(id).expect("a possible action names a message in flight");
                 self.deliver(key, observer);
             }
             Action::Fire(id) => {
