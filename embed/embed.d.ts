@@ -279,7 +279,7 @@ export interface BranchView {
  * is not a flaw of the algorithm.
  */
 export interface BrokenRule {
-  /** A one-sentence description: `Rule broken: promises are not written to disk`. */
+  /** A one-sentence description: `Injected bug: promises are not persisted`. */
   title: string;
   /** The parameter that enables the bug. */
   parameter: string;
