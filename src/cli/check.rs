@@ -48,7 +48,8 @@ fn model_parser() -> impl TypedValueParser<Value = DataModelKind> {
     names.try_map(|name| DataModelKind::named(&name).ok_or("no such model"))
 }
 
-/// Checks the history in a file or link.
+/// Runs `bivalent check`: checks the consistency of the operation history in a file or scenario
+/// URL.
 pub fn check(arguments: &Arguments, language: Language) -> CommandResult {
     let record = read_history(&arguments.file, arguments.model, language)?;
     let record = match &arguments.initial {
@@ -109,8 +110,8 @@ fn read_history(
     Ok(read(&text, model).map_err(|error| error.explain(language))?)
 }
 
-/// Returns the history of a link: either the link is a history, or it is a run whose clients'
-/// operations form one.
+/// Returns the operation history that a URL encodes, or that the clients of its simulated run
+/// produce.
 fn history_from_link(
     link: &str,
     language: Language,

@@ -47,8 +47,8 @@ impl ClusterArguments {
         self.workers > 1 || self.hosts.is_some()
     }
 
-    /// Searches until a counterexample is found or the state space is exhausted. Returns `None` if
-    /// no parallel search was requested.
+    /// Runs the parallel search until a counterexample is found or the state space is exhausted.
+    /// Returns `None` if the options request only one worker.
     pub fn search(
         &self,
         link: &Link,
@@ -117,16 +117,16 @@ enum WorkerMessage {
     Visit(WorkItem),
     /// A trace of moves that leads to a violation.
     Broken(Vec<u32>),
-    /// The number of configurations that a worker has newly visited.
+    /// The number of global states that a worker has newly visited.
     Visited(u64),
 }
 
 /// The search result as known to one worker.
 #[derive(Clone, Default)]
 struct WorkerResult {
-    /// The total number of configurations visited. Only worker 0 of process 0 has this count.
+    /// The total number of global states visited. Only worker 0 of process 0 has this count.
     configurations: u64,
-    /// The depth of the last level, in steps.
+    /// The depth of the last breadth-first level, in steps.
     steps: u32,
     /// The moves that lead to a violation, if one was found.
     counterexample: Option<Vec<u32>>,

@@ -1,4 +1,4 @@
-//! `draw`: draws the space-time diagram of a link's run.
+//! `draw`: draws the space-time diagram of the run that a scenario URL describes.
 
 use super::run::{DEFAULT_STEPS, explicit_step};
 use super::{CommandResult, Report, text};
@@ -37,7 +37,7 @@ pub struct Arguments {
     small: bool,
 }
 
-/// Draws the diagram.
+/// Runs `bivalent draw`: writes a run's space-time diagram as SVG.
 pub fn draw(arguments: &Arguments, language: Language) -> CommandResult {
     let link = Link::read(&arguments.link)?;
     let at = explicit_step(&arguments.link, &link).unwrap_or(DEFAULT_STEPS);

@@ -16,8 +16,8 @@ pub fn decode(bytes: Vec<u8>) -> String {
     text
 }
 
-/// Decodes like [`decode`], but leaves the signatures of binary files recognizable, and does not let a stray byte in a
-/// Jepsen log change how its other lines are read.
+/// Decodes like [`decode_text`], but leaves the signatures of binary files recognizable, and does
+/// not let a stray byte in a Jepsen log change how its other lines are read.
 pub fn decode_input(bytes: Vec<u8>) -> String {
     let head = decode_lossy(bytes[..bytes.len().min(MAX_SAMPLE)].to_vec());
     let is_mixed = head.contains("jepsen.") || head.contains('\0');

@@ -1,4 +1,4 @@
-//! `explain`: describes a link field by field.
+//! `explain`: describes a scenario URL field by field.
 
 use super::{CommandResult, Report, text};
 use bivalent_playground::{Link, LinkError, Session, open_at_start};
@@ -13,8 +13,8 @@ pub struct Arguments {
     link: String,
 }
 
-/// Explains each field of a link, and reports whether the replay still matches the link's check
-/// digests.
+/// Explains each field of a scenario URL, and reports whether a replay still matches the state
+/// digests stored in the URL.
 pub fn explain(arguments: &Arguments, language: Language) -> CommandResult {
     let link = Link::read(&arguments.link)?;
     let plain = default_link(&link)?;
@@ -35,7 +35,7 @@ pub fn explain(arguments: &Arguments, language: Language) -> CommandResult {
     Ok(Report { text: parts.join("\n"), ..Report::default() })
 }
 
-/// Returns the link of the same protocol with default settings.
+/// Returns a scenario link for the protocol of `link`, with default settings.
 fn default_link(link: &Link) -> Result<Link, LinkError> {
     Link::read(&format!("#v1/{}", link.scenario.protocol))
 }
@@ -103,8 +103,8 @@ fn parameters(link: &Link, plain: &Link, view: &RunView, language: Language) -> 
     text + &say!(language, "  failure model: {crashes}\n", "  故障模型：{crashes}\n")
 }
 
-/// Lists the interventions. Those after the current step are replayed too, because their effect is
-/// only known from the replay.
+/// Lists the user actions, such as injected faults, in a scenario link. Those after the current
+/// step are replayed too, because their effect is only known from the replay.
 fn interventions(link: &Link, session: &mut Session, language: Language) -> String {
     let interventions = &link.scenario.interventions;
     let Some(last) = interventions.last() else {

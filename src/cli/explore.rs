@@ -12,10 +12,10 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::error::Error;
 
-/// Configurations visited per call of the search.
+/// The number of global states visited per call of the search.
 const BATCH_SIZE: u32 = 100_000;
 
-/// Configurations visited between two progress reports.
+/// The number of global states visited between two progress reports.
 const PROGRESS_INTERVAL: u64 = 1_000_000;
 
 #[derive(clap::Args)]
@@ -165,7 +165,8 @@ pub fn explore(arguments: &Arguments, language: Language) -> CommandResult {
     report(&mut run, explored, sought, &arguments.format, language)
 }
 
-/// Prints the warnings that apply before a search.
+/// Prints the warnings about a user-defined protocol, and warns if Byzantine faults were requested
+/// but are not modelled.
 fn warn(run: &Session, faults: FaultBudget, language: Language) {
     for DiagnosticView { line, text, .. } in run.program_warnings(language) {
         let text = text::printable(&text);
@@ -220,7 +221,7 @@ fn report(
     Ok(Report { text, notices: Vec::new(), code })
 }
 
-/// Runs the portfolio search, which raises the fault budget automatically, and reports its result.
+/// Tries several search strategies with growing fault budgets, and reports the result.
 fn explore_automatically(link: &Link, arguments: &Arguments, language: Language) -> CommandResult {
     let search = run_portfolio(link, arguments.seconds, language)?;
     let finding = search.counterexample();
@@ -272,7 +273,7 @@ fn explore_single_threaded(
     }
 }
 
-/// Applies `trace` to the run and returns the resulting link.
+/// Applies the actions in `trace` to the run and returns the run's scenario URL.
 fn counterexample_link(run: &mut Session, trace: &str) -> Result<String, Box<dyn Error>> {
     run.act(trace)?;
     Ok(run.link().text())

@@ -1,4 +1,4 @@
-//! `export`: exports a link's run to a file.
+//! `export`: writes the run that a scenario URL describes to a file.
 
 use super::draw::{axis_parser, theme_parser};
 use super::run::{DEFAULT_STEPS, explicit_step};
@@ -41,7 +41,7 @@ fn format_parser() -> impl TypedValueParser<Value = ExportFormat> {
         .try_map(move |name| of(name).ok_or("unknown format"))
 }
 
-/// Exports the run.
+/// Runs `bivalent export`: writes a run in the requested file format.
 pub fn export(arguments: &Arguments, language: Language) -> CommandResult {
     let link = Link::read(&arguments.link)?;
     let at = explicit_step(&arguments.link, &link).unwrap_or(DEFAULT_STEPS);

@@ -18,7 +18,7 @@ pub struct Arguments {
     format: OutputFormat,
 }
 
-/// Reports the file's run at its current step.
+/// Runs `bivalent import`: loads a run from exported JSON and reports its state.
 pub fn import(arguments: &Arguments, language: Language) -> CommandResult {
     let name = arguments.file.display();
     let text =

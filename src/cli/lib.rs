@@ -1,14 +1,14 @@
 //! The `bivalent` command-line tool.
 //!
-//! It works on the same links that the page creates and opens, and accesses runs only through
-//! [`wire`](bivalent_wire), so it prints what the page would show. A run made by hand can be replayed
-//! in a script, checked in a build or swept over a million seeds, and any counterexample is again a
-//! link that opens in the page.
+//! It works on scenario links, the URLs that the web page creates and opens, and accesses runs only
+//! through [`wire`](bivalent_wire), so it prints what the page would show. A run made by hand can
+//! be replayed in a script, checked in a build or repeated with a million seeds, and any
+//! counterexample is again a URL that opens in the page.
 //!
 //! A subcommand is a function from its arguments to a `Report` and prints nothing itself. The
 //! result goes to standard output. Notices and progress go to standard error, so that `--json` can
 //! be piped. The exit code is 0 on success, 1 if a sweep, search or check found a violation, 2 for
-//! invalid input (a bad link or option), 3 if the output could not be written, 4 if a check was
+//! invalid input (a bad URL or option), 3 if the output could not be written, 4 if a check was
 //! inconclusive, and 130 if the command was interrupted before it found anything.
 
 mod adversary;
@@ -44,7 +44,8 @@ use std::error::Error;
 use std::io::{self, ErrorKind, Write};
 use std::process::ExitCode;
 
-/// Exit code: a sweep, search or check found a violation, or a verdict was refuted.
+/// Exit code: a property violation was found, or fuzzing showed one of Bivalent's verdicts to be
+/// wrong.
 const VIOLATED: u8 = 1;
 /// Exit code: invalid input. clap uses the same code for invalid options.
 const BAD_INPUT: u8 = 2;
@@ -136,7 +137,7 @@ enum Command {
     Previews(previews::Arguments),
 }
 
-/// The output format.
+/// The `--json` option shared by the subcommands.
 #[derive(Args)]
 struct OutputFormat {
     /// Prints JSON, for scripts
@@ -151,7 +152,7 @@ struct Report {
     text: String,
     /// Notices for standard error, one per line.
     notices: Vec<String>,
-    /// The exit code.
+    /// The exit code of the process.
     code: u8,
 }
 

@@ -7,7 +7,7 @@ use bivalent_wire::say;
 use bivalent_wire::words::{Language, clip};
 use bivalent_wire::{ExerciseList, ExerciseTopic, ExerciseView, ProtocolView, ScenarioView};
 
-/// The name under which exercises are listed.
+/// The name that selects the exercises in `bivalent list NAME`.
 const EXERCISES: &str = "exercises";
 
 #[derive(clap::Args)]
@@ -19,7 +19,7 @@ pub struct Arguments {
     format: OutputFormat,
 }
 
-/// Lists the protocols with their scenarios and links.
+/// Lists the protocols with their built-in scenarios and the URL of each.
 pub fn list(arguments: &Arguments, language: Language) -> CommandResult {
     let gallery = gallery(language);
     let text = match (&arguments.name, arguments.format.json) {
@@ -55,7 +55,7 @@ pub fn list(arguments: &Arguments, language: Language) -> CommandResult {
     Ok(Report { text, ..Report::default() })
 }
 
-/// Formats the exercises, each with the link that opens it.
+/// Formats the exercises, each with the URL that opens it.
 fn format_exercises(exercises: &ExerciseList, language: Language) -> String {
     let mut text = say!(
         language,

@@ -18,7 +18,7 @@ pub struct Arguments {
     format: OutputFormat,
 }
 
-/// The contents of an input file: the JSON output of one of these commands.
+/// An input file of `merge`: the JSON output of `sweep` or `explore --random`.
 #[derive(Deserialize)]
 #[serde(untagged)]
 enum ResultFile {
@@ -38,7 +38,8 @@ enum MergeError {
     Mismatch,
 }
 
-/// Merges the results and reports what a single command over all seeds would print.
+/// Merges the result files of all shards and reports what a single command over all seeds would
+/// print.
 pub fn merge(arguments: &Arguments, language: Language) -> CommandResult {
     let mut swept = Vec::new();
     let mut searched = Vec::new();

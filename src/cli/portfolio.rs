@@ -1,5 +1,5 @@
-//! `explore` without options: runs the portfolio search on all cores until it finds a
-//! counterexample or time runs out.
+//! `explore` without options: tries several search strategies and fault budgets on all cores until
+//! a counterexample is found or time runs out.
 #![allow(clippy::disallowed_types, reason = "the time limit does not affect the result of a round")]
 
 use super::print_notice;
@@ -18,11 +18,12 @@ use std::time::{Duration, Instant};
 /// The default time limit, in seconds.
 pub const DEFAULT_SECONDS: u32 = 10;
 
-/// The intervals between deadline checks and between progress lines.
+/// The interval between checks of the deadline.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 
-/// Searches from the link's current step for at most `seconds` seconds.
+/// Searches for a counterexample on all cores for at most `seconds` seconds, starting at the
+/// current step of the scenario link.
 ///
 /// # Errors
 /// Returns an error if the run cannot be opened or searched.
@@ -68,7 +69,7 @@ pub fn run_portfolio(
     }
 }
 
-/// Runs rounds until none are left.
+/// Takes search jobs from the shared portfolio and runs them until none are left.
 fn run_rounds(
     run: &Session,
     shared: &Mutex<SearchPortfolio>,

@@ -14,8 +14,8 @@ use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The drawing's size, in the aspect ratio that link previews use, and the scale (a fraction) at
-/// which it is rasterized. The scale keeps all images together to a few megabytes.
+/// The width and height of a preview image before scaling, in the aspect ratio that link previews
+/// use. `SCALE` (a fraction) shrinks it so that all images together take a few megabytes.
 const SIZE: (u32, u32) = (1200, 630);
 const SCALE: (u32, u32) = (3, 5);
 /// The horizontal and vertical margins around the diagram.
@@ -45,13 +45,14 @@ pub struct Arguments {
 /// The content and target of a preview page.
 struct Preview {
     name: String,
-    /// The link and step of the run that the image shows.
+    /// The scenario URL and step of the run that the image shows.
     run: (String, u32),
-    /// Per language: the title, the description, and the query and fragment that open it.
+    /// Per language: the title, the description, and the URL query and fragment that open the
+    /// scenario or lesson.
     texts: [(String, String, String); 2],
 }
 
-/// Writes the pages and their images.
+/// Writes a link-preview page and an image for every built-in scenario and lesson.
 pub fn previews(arguments: &Arguments) -> CommandResult {
     let out = &arguments.out;
     fs::create_dir_all(out).map_err(|error| path_error(out, &error))?;

@@ -1,4 +1,4 @@
-//! `program`: checks the source file of a user-defined protocol and prints its link.
+//! `program`: checks the source file of a user-defined protocol and prints a URL that runs it.
 
 use super::{BAD_INPUT, CommandResult, OutputFormat, Report, import, text};
 use bivalent_engine::run::Scenario;
@@ -23,7 +23,7 @@ pub struct Arguments {
     format: OutputFormat,
 }
 
-/// Checks a program and prints its link or its diagnostics.
+/// Checks the source of a user-defined protocol and prints a URL that runs it, or the errors found.
 pub fn program(arguments: &Arguments, language: Language) -> CommandResult {
     let name = arguments.file.display();
     let source = import::read_text(&arguments.file)

@@ -1,4 +1,4 @@
-//! `refute`: fuzzes the verdicts that the page reports.
+//! `refute`: tests Bivalent itself, by looking for random runs on which it reports a wrong verdict.
 #![allow(clippy::disallowed_types, reason = "the time limit does not affect a run")]
 
 use super::seeds::{install_seed_panic_hook, interrupt_flag, with_seed};
@@ -17,7 +17,7 @@ use std::time::{Duration, Instant};
 /// The interval between progress lines when there is no terminal for a progress bar.
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(10);
 
-/// The maximum number of refutations printed per kind of claim.
+/// The maximum number of wrong verdicts printed for each kind of verdict.
 const MAX_PRINTED: usize = 3;
 
 #[derive(clap::Args)]
@@ -38,7 +38,7 @@ pub struct Arguments {
     format: OutputFormat,
 }
 
-/// A refutation and the seed that produced it.
+/// Evidence that a verdict is wrong, and the seed of the run that produced it.
 type SeededRefutation = (u64, Box<Refutation>);
 
 /// Tracks the deadline and reports progress.
@@ -106,8 +106,8 @@ impl ProgressTracker {
     }
 }
 
-/// Checks random runs until the time is up or the command is interrupted, and reports the
-/// refutations.
+/// Checks Bivalent's verdicts on random runs until the time is up or the command is interrupted,
+/// and reports the wrong ones.
 pub fn refute(arguments: &Arguments, language: Language) -> CommandResult {
     if let Some(link) = &arguments.link {
         let scenario = Link::read(link)?.scenario;

@@ -1,4 +1,4 @@
-//! `run`: replays a link up to a step.
+//! `run`: replays the run that a scenario URL describes, up to a given step.
 
 use super::stepless::report_stepless;
 use super::{CommandResult, OutputFormat, Report, text};
@@ -10,9 +10,9 @@ use bivalent_wire::{
     ProcessView, PropertyStatus, RunView, StateField, SummaryLineView, SummarySectionView,
 };
 
-/// The number of steps to run if neither the link nor an option gives one.
+/// The number of steps to run if neither the scenario URL nor an option gives one.
 pub const DEFAULT_STEPS: u32 = 1000;
-/// The maximum number of witness steps printed.
+/// The maximum number of step numbers printed as evidence for a property's verdict.
 const MAX_WITNESS: usize = 8;
 
 #[derive(clap::Args)]
@@ -26,7 +26,7 @@ pub struct Arguments {
     format: OutputFormat,
 }
 
-/// Reports the run at the requested step.
+/// Runs `bivalent run`: replays a scenario URL and reports the state at the requested step.
 pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
     let link = match Link::read(&arguments.link) {
         Err(LinkError::Overlay { .. } | LinkError::History) if arguments.to.is_none() => {
@@ -44,8 +44,8 @@ pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
     report(&view, notices, &arguments.format, language)
 }
 
-/// Returns the link's `at`, if it has one. Only the raw `text` distinguishes `at=0` from a missing
-/// `at`.
+/// Returns the step in the `at` field of a scenario URL, if it has that field. Only the raw `text`
+/// distinguishes `at=0` from a missing `at`.
 pub fn explicit_step(text: &str, link: &Link) -> Option<u32> {
     let has_field = |fragment: LinkFragment| fragment.fields().any(|(key, _)| key == "at");
     LinkFragment::read(text).is_ok_and(has_field).then_some(link.scenario.at)
@@ -68,7 +68,8 @@ pub fn report(
     })
 }
 
-/// Returns a notice if the step shown is the last one or is not a requested one.
+/// Returns a notice if the run has ended, has reached the step limit, or was stopped at the default
+/// step.
 fn step_notice(view: &RunView, to: u32, asked: bool, language: Language) -> Option<String> {
     let step = view.step;
     if step >= MAX_STEPS {

@@ -210,13 +210,13 @@ fn progress_bar(seeds: SeedRange, language: Language) -> ProgressBar {
     ProgressBar::new(seeds.count().try_into().unwrap_or(u64::MAX)).with_style(style)
 }
 
-/// The result for a range of seeds. Merging all shards gives the same result as one run over all
-/// seeds.
+/// The result of a command for one range of seeds. Merging the results of all ranges gives the same
+/// result as one command over all seeds.
 pub trait ShardResult: Sized {
     fn seeds(&self) -> SeedRange;
 
-    /// Merges with the result for the next range. Returns `None` if the ranges are not adjacent, or
-    /// the links or options differ.
+    /// Merges this result with that of the next seed range. Returns `None` if the ranges are not
+    /// adjacent, or the scenarios or options differ.
     fn merge(self, next: Self) -> Option<Self>;
 
     fn report(&self, format: &OutputFormat, language: Language) -> CommandResult;

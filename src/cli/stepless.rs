@@ -1,4 +1,5 @@
-//! The output of `run` for links without steps: overlays and histories.
+//! The output of `run` for URLs that describe an overlay network or an operation history instead of
+//! a step-by-step run.
 
 use super::overlay::{decimal, run_with_progress};
 use super::{CommandResult, OutputFormat, Report, text};
@@ -9,7 +10,8 @@ use bivalent_wire::say;
 use bivalent_wire::words::{Language, group_digits};
 use bivalent_wire::{ConsistencyVerdictView, HistoryView, OperationView};
 
-/// Completes any work that the link requests, and reports the overlay or history.
+/// Reports an operation history, or an overlay network after finishing the simulation that its URL
+/// requests.
 pub fn report_stepless(
     mut opened: Document,
     format: &OutputFormat,

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
 
-/// The number of steps per run if neither the link nor an option gives one.
+/// The number of steps per run if neither the scenario URL nor an option gives one.
 const DEFAULT_STEPS: u32 = 2000;
 
 #[derive(clap::Args)]
@@ -50,7 +50,7 @@ struct VerdictCounts {
     verdicts: BTreeMap<VerdictStatus, u64>,
 }
 
-/// The result of a sweep.
+/// The statistics and first violation from running one scenario with a range of seeds.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SweepResult {
@@ -67,7 +67,7 @@ pub struct SweepResult {
 struct SweepTotals {
     runs: u64,
     steps: u64,
-    /// Runs that became quiescent before they reached a limit.
+    /// The number of runs that had no events left before they reached the step or memory limit.
     ended: u64,
     tally: BTreeMap<String, u64>,
     lanes: Vec<VerdictCounts>,
@@ -145,7 +145,7 @@ impl ShardResult for SweepResult {
     }
 }
 
-/// Removes the check digests and notes, which apply only to the link's own seed.
+/// Removes a scenario link's state digests and notes, which apply only to its original seed.
 fn without_seed_specifics(mut link: Link) -> Link {
     link.checks.clear();
     link.scenario.notes.clear();
@@ -226,7 +226,7 @@ impl SweepResult {
     }
 }
 
-/// The counters and their labels, in printing order.
+/// The key and label of each event counter, in printing order.
 const COUNTERS: [(&str, Phrase); 9] = [
     ("delivered", phrase!("messages delivered", "送达的消息")),
     ("lost", phrase!("messages lost", "丢失的消息")),

@@ -10,7 +10,7 @@ use std::collections::BinaryHeap;
 /// Invoked operations that are not linearized yet, earliest end first.
 type Waiting = BinaryHeap<Reverse<(u64, u32)>>;
 
-/// The sweep's state for one value.
+/// The checker's state for one value in the queue.
 #[derive(Default)]
 struct ValueState {
     copies: usize,
@@ -20,8 +20,8 @@ struct ValueState {
     linearized_dequeues: BinaryHeap<LinearizedDequeue>,
 }
 
-/// A linearized dequeue: (end time, number of earlier empty observations, position in the order,
-/// operation index).
+/// A linearized dequeue: (end time, number of times the queue was seen empty before it, position in
+/// the order, operation index).
 type LinearizedDequeue = (u64, usize, usize, u32);
 
 struct Sweep<'a> {
@@ -34,7 +34,7 @@ struct Sweep<'a> {
     /// The dequeues that returned "empty" and are not linearized yet.
     found_empty: Vec<u32>,
     times_empty: usize,
-    /// The dequeues of unknown outcome, which may have removed any value.
+    /// The dequeues that never returned, which may have removed any value.
     unknown: Vec<u32>,
     is_done: Vec<bool>,
     order: Vec<Option<u32>>,
@@ -133,7 +133,7 @@ impl Sweep<'_> {
         }
     }
 
-    /// Linearizes waiting dequeues of a value while copies of it remain.
+    /// Linearizes waiting dequeues of a value while the queue still holds that value.
     fn take(&mut self, at: usize) {
         while self.items[at].copies > 0
             && let Some(Reverse((end, index))) = self.items[at].dequeues.pop()
@@ -161,8 +161,8 @@ impl Sweep<'_> {
         true
     }
 
-    /// Postpones a dequeue that was linearized too early, to free its value. Only a dequeue since
-    /// the last empty observation that ends after `deadline` can move.
+    /// Postpones a dequeue that was linearized too early, to free its value. A dequeue can move
+    /// only if it ends after `deadline` and the queue has not been seen empty since.
     fn postpone_dequeue(&mut self, at: usize, deadline: u64) -> bool {
         while let Some((end, times_empty, nth, index)) = self.items[at].linearized_dequeues.pop() {
             if times_empty == self.times_empty {
@@ -181,7 +181,7 @@ impl Sweep<'_> {
         false
     }
 
-    /// Empties the queue using dequeues of unknown outcome. Returns false if there are too few.
+    /// Empties the queue using dequeues that never returned. Returns false if there are too few.
     fn drain(&mut self) -> bool {
         let Some(left) = self.unknown.len().checked_sub(self.count) else { return false };
         for index in self.unknown.split_off(left) {

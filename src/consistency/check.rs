@@ -16,7 +16,8 @@ pub fn linearizable<O: DataModel>(history: &History<O>, limit: usize) -> Consist
     each_object(history, limit, |all, budget| check_object(history, all, budget))
 }
 
-/// Merges the orders that `judge` finds for the operations of each object into one that respects real time.
+/// Linearizes the operations on each object with `judge`, and merges the orders into one that
+/// respects real time.
 pub(crate) fn each_object<O: DataModel>(
     history: &History<O>,
     limit: usize,
@@ -40,8 +41,8 @@ pub(crate) fn each_object<O: DataModel>(
     ConsistencyVerdict::Yes { order: order.into_iter().map(|(_, index)| index as usize).collect() }
 }
 
-/// Returns a linearization of the operations on one object. The error is the conflict, or `None` if
-/// the budget ran out.
+/// Returns a linearization of the operations on one object. The error holds operations that have no
+/// legal order, or is `None` if the work budget ran out.
 pub(crate) fn check_object<O: DataModel>(
     history: &History<O>,
     all: &[u32],
@@ -100,7 +101,8 @@ pub(crate) fn check_object<O: DataModel>(
     Err(Some(conflict))
 }
 
-/// Finds a minimal conflict, starting from a hint.
+/// Finds a minimal set of operations that have no legal order, starting from the suspects in
+/// `conflict_hint`.
 fn minimize_conflict<O: DataModel>(
     history: &History<O>,
     all: &[u32],
@@ -210,8 +212,8 @@ pub enum OrderFlaw {
     RealTime([usize; 2]),
 }
 
-/// Returns the most serious flaw of a proposed order, which may omit operations. `None` means that
-/// the order is a linearization of the operations in it.
+/// Returns the most serious error in a proposed order of operations, which may be incomplete.
+/// `None` means that the order is a linearization of the operations in it.
 pub fn find_order_flaw<O: DataModel>(history: &History<O>, order: &[usize]) -> Option<OrderFlaw> {
     let all = &history.operations;
     let mut object = history.object.clone();

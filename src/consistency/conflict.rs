@@ -10,14 +10,16 @@ use crate::object::DataModel;
 use crate::relaxed::{self, LinearizationStep, RelaxedOutcome};
 use std::collections::BTreeMap;
 
-/// The maximum size of a reported conflict. A larger one would not help the reader.
+/// The maximum number of mutually contradictory operations that are reported. A longer list would
+/// not help the reader.
 pub(crate) const MAX_CONFLICT_SIZE: usize = 12;
 
-/// The maximum size of the set before it is minimized.
+/// The maximum number of operations in a candidate conflict before it is minimized.
 const MAX_WORKING_SIZE: usize = 3 * MAX_CONFLICT_SIZE;
 
-/// Finds a minimal conflict among the operations on one object, starting from the operations
-/// `first` at which a check failed. Returns `None` if it is too large or the budget runs out.
+/// Finds a minimal set of operations on one object that cannot be linearized, starting from
+/// `first`, the operations at which a check failed. Returns `None` if the set is too large or the
+/// budget runs out.
 pub(crate) fn minimal_conflict<O: DataModel>(
     history: &History<O>,
     all: &[u32],
@@ -72,7 +74,7 @@ struct OrderReplay<'a, O: DataModel> {
     history: &'a History<O>,
     object: O,
     effects: &'a [LinearizationStep],
-    /// The initial state, then the state after each effect.
+    /// The object's initial state, then its state after each step of the linearization.
     states: Vec<O::State>,
     /// For each operation: how often it took effect, and its first position.
     uses: BTreeMap<u32, (usize, usize)>,
@@ -108,8 +110,8 @@ impl<'a, O: DataModel> OrderReplay<'a, O> {
         }
     }
 
-    /// True if the order ignores an operation: it cannot be inserted with its recorded result at a
-    /// point where it changes nothing.
+    /// True if the linearization cannot account for operation `index`: it cannot be inserted with
+    /// its recorded result at a point where it changes nothing.
     fn ignores(&self, index: u32) -> bool {
         let Operation { client, start, end, action, .. } = &self.history.operations[index as usize];
         let action = if end.is_some() { action.clone() } else { O::without_result(action) };

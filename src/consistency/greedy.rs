@@ -17,14 +17,15 @@ struct WriteGroup {
     reads: Vec<u32>,
 }
 
-/// The state of the pass: the linearized operations and the pending ones.
+/// The state of the greedy pass: the operations linearized so far, and those invoked but not yet
+/// linearized.
 struct GreedyPass<'a> {
     /// The register's value; `None` while the initial value is unknown.
     current: Option<&'a Value>,
     groups: Vec<WriteGroup>,
     /// The time at which the last write took effect.
     since: Option<u64>,
-    /// The pending writes of each value, ordered by end time.
+    /// The invoked writes that are not linearized yet, grouped by value and ordered by end time.
     writes: BTreeMap<&'a Value, BTreeSet<(u64, u32)>>,
     reads: BTreeMap<&'a Value, Vec<u32>>,
     is_done: Vec<bool>,
@@ -39,7 +40,7 @@ impl<'a> GreedyPass<'a> {
         (self.current, self.since) = (Some(value), Some(now));
     }
 
-    /// Removes a write from the pending ones.
+    /// Marks a write as linearized and removes it from `self.writes`.
     fn remove_pending(&mut self, value: &Value, one: (u64, u32)) {
         self.is_done[one.1 as usize] = true;
         if let Some(waiting) = self.writes.get_mut(value) {

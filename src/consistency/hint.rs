@@ -1,18 +1,20 @@
-//! What a specialized checker knows about a violation, before the conflict is minimized.
+//! The partial evidence of a linearizability violation that a fast checker returns, before it is
+//! minimized.
 
 use crate::verdict::ConflictReason;
 
-/// A conflict reported by a checker that does not search. It may be inconclusive or not minimal.
+/// The operations that a fast checker blames for a linearizability violation. The hint may be
+/// inconclusive, and the set may not be minimal.
 #[derive(Debug)]
 pub struct ConflictHint {
     /// The indexes of operations that cannot all be linearized, in increasing order.
     pub(crate) operations: Vec<u32>,
-    /// The reason, if it is known.
+    /// The reason why the operations cannot be linearized, if it is known.
     pub(crate) reason: Option<ConflictReason>,
     /// True if there is certainly no linearization.
     pub(crate) is_certain: bool,
-    /// True if the operations are known to be a minimal conflict, or the reason is more informative
-    /// than one.
+    /// True if the operations need no minimization: they are already a minimal contradictory set,
+    /// or `reason` explains the violation better.
     pub(crate) is_proven: bool,
 }
 
@@ -24,13 +26,13 @@ impl ConflictHint {
         Self { operations, reason, is_certain: true, is_proven: false }
     }
 
-    /// Creates a hint that this operation certainly cannot be linearized.
+    /// Creates a hint that operation `index` certainly cannot be linearized.
     pub(crate) fn at(index: u32) -> Self {
         let operations = vec![index];
         Self { operations, reason: None, is_certain: true, is_proven: false }
     }
 
-    /// Creates an inconclusive hint: no linearization with this operation was found.
+    /// Creates an inconclusive hint: no linearization that includes operation `index` was found.
     pub(crate) fn suspect(index: u32) -> Self {
         Self { is_certain: false, ..Self::at(index) }
     }

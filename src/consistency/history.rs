@@ -2,12 +2,13 @@
 
 use crate::DataModel;
 
-/// An operation of a client.
+/// One client operation in a history: who invoked it, on which object, when, and with what result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation<A> {
-    /// The client that invoked it.
+    /// The client that invoked the operation.
     pub client: u32,
-    /// The object that it accesses: the key in a store, or 0 if there is only one object.
+    /// The object that the operation accesses: the key in a store, or 0 if there is only one
+    /// object.
     pub object: u32,
     /// The invocation time.
     pub start: u64,
@@ -62,9 +63,9 @@ impl<O: DataModel> History<O> {
 /// cannot be ordered.
 pub(crate) struct Subproblem<'a, O: DataModel> {
     pub history: &'a History<O>,
-    /// Indexes into the history, in increasing order.
+    /// The indexes of all operations under consideration, in increasing order.
     pub all: &'a [u32],
-    /// A subsequence of `all`.
+    /// The operations that must be ordered with their recorded results; a subsequence of `all`.
     pub kept: &'a [u32],
 }
 

@@ -11,21 +11,21 @@ use crate::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The length of the first suffix that is reordered, and the factor by which it grows after each
-/// failure.
+/// The number of trailing operations that the checker first tries to reorder. It is multiplied by
+/// `GROWTH` after each failure.
 const INITIAL_SUFFIX: usize = 8;
 const GROWTH: usize = 4;
-/// The search budget per operation of the suffix.
+/// The search budget for each operation that is being reordered.
 const LIMIT_PER_OPERATION: usize = 1000;
 
-/// The value of a register; `None` after adding to a text or appending to a number, whose result no
-/// response reveals.
+/// The value of a register. It is `None` after a type mismatch (adding to a text or appending to a
+/// number), whose result no response reveals.
 type Content = Option<Value>;
 
 #[derive(Clone, Debug)]
 struct Placed {
     operation: usize,
-    /// The value of its register before it.
+    /// The value of the operation's register just before the operation.
     before: Content,
 }
 
@@ -38,11 +38,12 @@ pub struct IncrementalChecker {
     constraint: OrderConstraint,
     initial: Value,
     order: Vec<Placed>,
-    /// The value of each register at the end of the order.
+    /// The value of each register after all operations in `order`.
     contents: BTreeMap<u32, Content>,
-    /// The pending operations, each with a flag that is true if it is already in the order.
+    /// The operations that were invoked but have not returned, each with a flag that is true if it
+    /// is already in `order`.
     pending: BTreeMap<usize, bool>,
-    /// The last operation of each client. Any other pending operation will never return.
+    /// The latest operation of each client. An earlier operation that has not returned never will.
     last: BTreeMap<u32, usize>,
     /// The total number of operations passed to searches.
     pub(crate) searched: usize,
@@ -66,8 +67,8 @@ impl IncrementalChecker {
     /// Records the response of an operation. `all` is the history, including this response.
     ///
     /// # Errors
-    /// Returns the verdict on the whole history if no legal order was found. None will be found
-    /// later either.
+    /// Returns the verdict on the whole history if no legal order was found. Later responses cannot
+    /// change that verdict.
     pub fn respond(
         &mut self,
         operation: usize,
@@ -96,7 +97,7 @@ impl IncrementalChecker {
         }
     }
 
-    /// True if the value of some register cannot be represented.
+    /// True if some register's value is undefined, because of a type mismatch or an overflow.
     fn has_unknown_content(&self) -> bool {
         self.contents.values().any(Option::is_none)
     }
@@ -141,9 +142,9 @@ impl IncrementalChecker {
         })
     }
 
-    /// Searches for an order of the operations `end` after those still in the order. Pending
-    /// operations may take part. Abandoned ones do only if `with_lost`, in which case the result is
-    /// `None` if there are none.
+    /// Searches for a legal order of the operations `end`, to follow `self.order`. Operations in
+    /// progress may take part. Those that their client abandoned do only if `with_lost` is set, in
+    /// which case the result is `None` if there are none.
     fn search(
         &mut self,
         end: &[usize],
@@ -177,7 +178,7 @@ impl IncrementalChecker {
     }
 
     /// Returns synthetic operations that set the registers' current values and precede all other
-    /// operations of these clients.
+    /// operations of `clients`.
     fn setup_operations(
         &self,
         clients: impl Iterator<Item = u32>,
@@ -213,7 +214,7 @@ impl IncrementalChecker {
         }
     }
 
-    /// Checks the whole history from scratch. The order must be empty.
+    /// Checks the whole history from scratch. `self.order` must be empty.
     fn start_again(
         &mut self,
         all: &[Operation<RegisterAction>],
@@ -231,7 +232,8 @@ impl IncrementalChecker {
     }
 }
 
-/// The number of time units that the setup operations take.
+/// The time units reserved for the synthetic operations that initialize the registers before a
+/// search.
 const SETUP_DURATION: u64 = 3;
 
 /// Returns an operation's action, without its result if it has not returned.

@@ -1,7 +1,7 @@
 //! Registers whose initial value is unknown.
 //!
-//! A register is taken to start empty whenever that explains its answers. Another initial value is assumed only
-//! otherwise, and never one that the recording rules out.
+//! A register is taken to start empty whenever that explains the recorded results. Another initial
+//! value is assumed only otherwise, and never one that the recording rules out.
 
 use crate::check::{check_object, each_object, sequential};
 use crate::history::{History, Subproblem};
@@ -13,11 +13,11 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// The maximum number of assumed initial values that the sequential consistency check tries to
-/// withdraw. Each takes a separate search.
+/// The maximum number of registers for which the sequential consistency check retries with an empty
+/// initial value. Each takes a separate search.
 const MAX_RETRIES: usize = 8;
 
-/// The initial values that are ruled out, for each register. The empty value never is.
+/// The initial values that are ruled out for each register. The empty value is always allowed.
 #[derive(Clone, Debug, Default)]
 pub struct InitialValueExclusions(BTreeMap<u32, Excluded>);
 
@@ -26,7 +26,7 @@ pub struct InitialValueExclusions(BTreeMap<u32, Excluded>);
 pub(crate) struct Excluded {
     pub all: bool,
     pub values: BTreeSet<Value>,
-    /// Texts that an initial value does not contain.
+    /// Substrings that the initial value cannot contain.
     pub parts: BTreeSet<Arc<str>>,
 }
 
@@ -36,7 +36,7 @@ impl InitialValueExclusions {
         self.0.entry(object).or_default().all = true;
     }
 
-    /// Rules out one initial value.
+    /// Rules out `value` as the initial value of register `object`.
     pub fn exclude(&mut self, object: u32, value: Value) {
         if value != Value::default() {
             self.0.entry(object).or_default().values.insert(value);
@@ -62,14 +62,16 @@ impl InitialValueExclusions {
         self.0.get(&object)
     }
 
-    /// Returns the registers that are not empty at the start of `order`, with their initial values.
+    /// Returns the non-empty initial values that `order` needs to be legal, as (register, value)
+    /// pairs.
     pub fn assumed(&self, history: &History<Register>, order: &[usize]) -> Vec<(u32, Value)> {
         let mut values = allowed_initial_values(history, order, |it, value| self.allows(it, value));
         values.retain(|(_, value)| *value != Value::default());
         values
     }
 
-    /// Checks [linearizability](crate::linearizable), assuming an initial value only for the registers that need one.
+    /// Checks [linearizability](crate::check_linearizability), assuming a non-empty initial value
+    /// only for the registers that need one.
     pub fn linearizable(&self, history: &History<Register>, limit: usize) -> ConsistencyVerdict {
         if history.object.initial().is_some() {
             return crate::linearizable(history, limit);
@@ -104,7 +106,8 @@ impl InitialValueExclusions {
         })
     }
 
-    /// Checks [sequential consistency](sequential), and then tries to do without each assumed initial value.
+    /// Checks [sequential consistency](crate::check_sequential_consistency), assuming non-empty
+    /// initial values for as few registers as it can.
     pub fn sequential(&self, history: &History<Register>, limit: usize) -> ConsistencyVerdict {
         if history.object.initial().is_some() {
             return sequential(history, limit);
@@ -134,7 +137,8 @@ impl InitialValueExclusions {
         verdict
     }
 
-    /// Checks a [weaker model](crate::kept) without assuming an excluded initial value.
+    /// Checks a [weak consistency model](crate::check_weak_model) without assuming an excluded
+    /// initial value.
     pub fn check_weak_model(&self, history: &History<Register>, promise: WeakModel) -> WeakVerdict {
         let is_known = history.object.initial().is_some();
         check_weak_model_allowing(history, promise, &|object, value| {

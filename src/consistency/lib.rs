@@ -1,15 +1,16 @@
 //! Consistency checkers: can the results that clients observed be explained by a single copy of the
 //! object that executes one operation at a time?
 //!
-//! A [`History`] records each operation's client, interval and result. [`linearizable`] looks for
-//! an order of the operations that respects real time, [`sequential`] for one that respects each
-//! client's program order. [`check_weak_model`] checks a weaker model ([`WeakModel`]): causal consistency or a
-//! session guarantee. A new data type implements [`DataModel`].
+//! A [`History`] records each operation's client, interval and result. [`check_linearizability`]
+//! looks for an order of the operations that respects real time, [`check_sequential_consistency`]
+//! for one that respects each client's program order. [`check_weak_model`] checks a weaker model
+//! ([`WeakModel`]): causal consistency or a session guarantee. A new data type implements
+//! [`DataModel`].
 //!
 //! Registers with distinct writes, locks, queues and sets have specialized O(n log n) checkers.
 //! Everything else falls back to a general search.
 //!
-//! This is a separate crate because it is optimized for speed, while the rest of the page is
+//! This is a separate crate because it is optimized for speed, while the rest of the web page is
 //! optimized for size.
 #![warn(missing_docs)]
 

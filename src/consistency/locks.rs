@@ -8,7 +8,7 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 /// Linearizes the operations on a lock that any client may release. Acquires and releases must
-/// alternate. Among the candidates, it picks the one that ends first, and one of unknown outcome
+/// alternate. Among the candidates, it picks the one that ends first, and one that never returned
 /// only if there is no other.
 pub(crate) fn check(
     history: &History<Lock>,
@@ -51,7 +51,7 @@ pub(crate) fn check(
 
 /// Linearizes the operations on a lock that only its holder may release. No other client can hold
 /// it between the end of an acquire and the start of its release. Returns `None` if a client's
-/// operations overlap or one before its last has an unknown outcome.
+/// operations overlap, or one before its last never returned.
 pub(crate) fn check_owned(
     history: &History<OwnedLock>,
     all: &[u32],

@@ -17,7 +17,8 @@ struct QueueElement {
     dequeue: Option<u32>,
 }
 
-/// Returns a linearization, or an operation that could not be placed. A failure is inconclusive.
+/// Returns a linearization of a FIFO queue's operations, or an operation that could not be placed.
+/// A failure does not prove a violation.
 pub(crate) fn check(
     history: &History<Queue>,
     all: &[u32],

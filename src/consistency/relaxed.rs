@@ -8,37 +8,41 @@ use crate::history::{History, Operation};
 use crate::object::DataModel;
 use std::collections::{BTreeMap, VecDeque};
 
-/// A step that leads to a configuration: one operation taking effect.
+/// One step of a linearization: an operation taking effect.
 pub(crate) struct LinearizationStep {
-    /// The number of the preceding configuration.
+    /// The index of the preceding step.
     before: u32,
     pub operation: u32,
-    /// True if the operation was relaxed.
+    /// True if the operation was relaxed: allowed to take effect any number of times, with any
+    /// result.
     pub is_relaxed: bool,
-    /// The index of the alternative state that the action led to, if it has several.
+    /// The index of the state that the operation led to, if it can lead to several.
     pub alternative: Option<u32>,
-    /// The time at which it took effect.
+    /// The time at which the operation took effect.
     pub time: u64,
 }
 
 pub(crate) enum RelaxedOutcome {
-    /// A linearization, including the relaxed operations that it needs.
+    /// A linearization of the required operations, including any optional (relaxed) ones that it
+    /// needs.
     Order(Vec<LinearizationStep>),
     NoOrder,
-    /// The budget ran out.
+    /// The work budget ran out before the search finished.
     Unknown,
 }
 
-/// The pending operations that have taken effect, in increasing order, and the object's state.
+/// A search state: the operations in progress that have taken effect, in increasing order, and the
+/// object's state.
 type Configuration<S> = (Vec<u32>, S);
 
 struct Sweep<'a, O: DataModel> {
     object: O,
     history: &'a History<O>,
     now: u64,
-    /// The pending operations that must be linearized.
+    /// The operations in progress that must be linearized.
     open: Vec<(u32, O::Action)>,
-    /// The pending relaxed operations. Of equal ones, only the one that ends last is kept.
+    /// The optional (relaxed) operations in progress. Of equal ones, only the one that ends last is
+    /// kept.
     relaxed: Vec<(u64, u32, O::Action)>,
     possible: BTreeMap<Configuration<O::State>, u32>,
     effects: Vec<LinearizationStep>,
@@ -46,8 +50,8 @@ struct Sweep<'a, O: DataModel> {
 
 const ROOT: u32 = u32::MAX;
 
-/// Looks for a linearization of `kept` (sorted indexes), with the rest of `all` relaxed. All
-/// operations are on one object.
+/// Looks for a linearization of `kept` (sorted indexes), where each other operation in `all` may
+/// take effect any number of times, or never. All operations are on one object.
 pub(crate) fn order<O: DataModel>(
     history: &History<O>,
     all: &[u32],
@@ -114,7 +118,8 @@ pub(crate) fn order<O: DataModel>(
 }
 
 impl<O: DataModel> Sweep<'_, O> {
-    /// Handles a response: keeps only the configurations in which the operation has taken effect.
+    /// Handles the response of an operation: keeps only the search states in which it has taken
+    /// effect.
     fn finish(&mut self, index: u32) {
         self.open.retain(|(open, _)| *open != index);
         for ((mut done, state), number) in std::mem::take(&mut self.possible) {
@@ -147,8 +152,8 @@ impl<O: DataModel> Sweep<'_, O> {
         }
     }
 
-    /// Adds the configurations that the latest invocation makes reachable: the given relaxed
-    /// operation, or else the last one in `open`.
+    /// Adds the search states that become reachable when an operation is invoked:
+    /// `self.relaxed[relaxed]` if given, or else the last one in `self.open`.
     fn expand(&mut self, relaxed: Option<usize>, budget: &mut usize) {
         let mut new = VecDeque::new();
         let known: Vec<(Configuration<O::State>, u32)> =

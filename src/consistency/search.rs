@@ -28,19 +28,21 @@ pub enum OrderConstraint {
 #[derive(Debug)]
 pub(crate) enum SearchOutcome {
     Order(Vec<u32>),
-    /// No legal order exists. Holds the first operation that no order gets past.
+    /// No legal order exists. Holds the first operation that no partial order could include.
     NoOrder(u32),
-    /// The limit was reached. Holds the operation that no order got past so far.
+    /// The work limit was reached. Holds the first operation that no partial order has included so
+    /// far.
     Unknown(u32),
 }
 
 /// A work budget shared by several searches.
 pub(crate) struct WorkBudget {
-    /// The count of numbers that may still be written or compared. It bounds memory and time.
+    /// The remaining work, counted in 32-bit numbers written or compared. It bounds memory and
+    /// time.
     pub left: usize,
-    /// The initial value of `left`.
+    /// The total work allowed, which is the initial value of `left`.
     pub limit: usize,
-    /// The number of configurations visited.
+    /// The number of search states visited.
     pub visited: usize,
 }
 
@@ -54,15 +56,15 @@ impl WorkBudget {
 
 /// An operation, prepared for the search.
 struct SearchOperation<A> {
-    /// Its index in the history.
+    /// The operation's index in the history.
     index: u32,
     client: u32,
-    /// The index of its object among the object states of a row.
+    /// The index of the operation's object among the objects being searched.
     object: usize,
     start: u64,
     end: u64,
-    /// For an operation of unknown outcome under program order: (chain, position) that must be
-    /// reached first.
+    /// For an operation that never returned, under program order: the index of its client's
+    /// operation list, and how many of those must take effect first.
     after: (u32, u32),
     is_read: bool,
     /// An ID shared by equal operations.
@@ -79,9 +81,9 @@ pub(crate) struct OrderSearch<O: DataModel> {
     returned: Chains<O::Action>,
     /// The number of objects.
     objects: usize,
-    /// The number of each object's initial state.
+    /// The interned id of each object's initial state.
     starts: Vec<u32>,
-    /// The operations of unknown outcome. Equal ones share a chain.
+    /// The operations that never returned, with equal ones grouped in one list.
     unknown: Chains<O::Action>,
     /// The relaxed operations, which may take effect at any time and any number of times.
     free: Vec<SearchOperation<O::Action>>,
@@ -96,7 +98,7 @@ struct StateInterner<S> {
 }
 
 impl<S: Clone + Ord> StateInterner<S> {
-    /// Returns the number of a state, and whether it is new.
+    /// Returns the interned id of an object state, and whether the state is new.
     fn number(&mut self, state: S) -> (u32, bool) {
         if let Some(number) = self.numbers.get(&state) {
             return (*number, false);
@@ -113,7 +115,7 @@ impl<O: DataModel> OrderSearch<O> {
         Self::with_model(part.history.object.clone(), part, order)
     }
 
-    /// Like `new`, with another data model instance than the history's.
+    /// Creates a search that uses the data model `object` instead of the history's own.
     pub fn with_model(mut object: O, part: &Subproblem<'_, O>, order: OrderConstraint) -> Self {
         let operations = &part.history.operations;
         let mut objects: Vec<u32> =
@@ -175,7 +177,8 @@ impl<O: DataModel> OrderSearch<O> {
         Self { object, order, returned, objects, starts, unknown, free, states, rows }
     }
 
-    /// Searches until an order is found, all configurations are visited, or the budget runs out.
+    /// Searches until a legal order is found, all search states are visited, or the budget runs
+    /// out.
     pub fn run(mut self, budget: &mut WorkBudget) -> SearchOutcome {
         // Any order needs at least one row per operation, so that much work is not charged.
         let width = self.returned.len() + self.objects + self.unknown.len();
@@ -215,12 +218,13 @@ impl<O: DataModel> OrderSearch<O> {
         SearchOutcome::NoOrder(furthest.1)
     }
 
-    /// Returns the next operation of each chain.
+    /// Returns the next operation of each chain (a list of completed operations whose order is
+    /// fixed).
     fn next<'a>(&'a self, row: &'a [u32]) -> impl Iterator<Item = &'a SearchOperation<O::Action>> {
         self.returned.iter().zip(row).filter_map(|(chain, at)| chain.get(*at as usize))
     }
 
-    /// Returns the initial row, and the reads that were taken at once.
+    /// Returns the initial search state, and the reads that could be linearized in it immediately.
     fn start(&mut self) -> (Vec<u32>, Vec<u32>) {
         let mut row = vec![0; self.returned.len()];
         row.extend(&self.starts);
@@ -284,7 +288,7 @@ impl<O: DataModel> OrderSearch<O> {
         choices
     }
 
-    /// Returns the operation that a choice denotes: the next of a chain, or a relaxed one.
+    /// Returns the operation that the number `choice` denotes in the search state `row`.
     fn step(&self, row: &[u32], choice: u32) -> Option<&SearchOperation<O::Action>> {
         let choice = choice as usize;
         if let Some(chain) = self.returned.get(choice) {
@@ -297,8 +301,8 @@ impl<O: DataModel> OrderSearch<O> {
         }
     }
 
-    /// Applies a choice, then all reads that can follow at once. Returns false if the choice is
-    /// illegal or useless.
+    /// Applies the operation `choice` to the search state `row`, then all reads that can follow
+    /// immediately. Returns false if the operation is illegal or useless.
     fn take(&mut self, row: &mut [u32], choice: u32, taken: &mut Vec<u32>) -> bool {
         let all = (self.returned.len() + self.unknown.len() + self.free.len()) as u32;
         let other = choice / all;
@@ -336,7 +340,7 @@ impl<O: DataModel> OrderSearch<O> {
         true
     }
 
-    /// Takes all reads that can be next and whose result is legal.
+    /// Linearizes all reads that can come next and whose result is legal.
     fn take_legal_reads(&mut self, row: &mut [u32], taken: &mut Vec<u32>) {
         loop {
             let before = taken.len();
@@ -365,7 +369,7 @@ impl<O: DataModel> OrderSearch<O> {
         self.object.apply(state, step.client, &step.action).as_ref() == Some(state)
     }
 
-    /// Reconstructs the order of operations that leads to a row.
+    /// Reconstructs the order of operations that leads to the search state `to`.
     fn order(&mut self, to: u32) -> Vec<u32> {
         let mut choices = Vec::new();
         let mut at = to;
@@ -431,7 +435,8 @@ fn by_client<A>(mut steps: Vec<SearchOperation<A>>) -> Chains<A> {
     grouped(steps, |a, b| a.client == b.client)
 }
 
-/// Returns the chain of an operation's client, and the number of its operations that come before.
+/// Returns the index of the list that holds the operations of `step`'s client, and how many of them
+/// precede `step`.
 fn before<A>(chains: &Chains<A>, step: &SearchOperation<A>) -> (u32, u32) {
     let chain = chains.partition_point(|chain| chain[0].client < step.client);
     let own = chains.get(chain).filter(|own| own[0].client == step.client);

@@ -214,7 +214,8 @@ fn find_missing_append(history: &History<Register>, all: &[u32]) -> Option<Confl
 /// bytes.
 const MAX_APPEND_GAP: usize = 1000;
 
-/// Returns the reason for a minimal conflict of one or two operations.
+/// Explains why a set of one or two register operations cannot be linearized, if there is a simple
+/// reason.
 pub(crate) fn reason(
     history: &History<Register>,
     all: &[u32],

@@ -1,13 +1,14 @@
 //! The results of the consistency checkers.
 
-/// The default search limit: about 200 MB and a few seconds.
+/// The default work limit of a consistency check, in 32-bit numbers stored: about 200 MB and a few
+/// seconds.
 pub const DEFAULT_LIMIT: usize = 50_000_000;
 
 /// The result of checking whether a history has a legal order. Operations are identified by their
 /// index in the history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ConsistencyVerdict {
-    /// A legal order exists. Operations of unknown outcome that it omits had no effect.
+    /// A legal order exists. Operations that never returned and are not in it had no effect.
     Yes {
         /// The operations in the order in which they took effect.
         order: Vec<usize>,
@@ -16,7 +17,7 @@ pub enum ConsistencyVerdict {
     No(Conflict),
     /// The search reached its limit without a result.
     Unknown {
-        /// The number of configurations visited.
+        /// The number of search states visited.
         visited: usize,
     },
 }
@@ -25,12 +26,12 @@ pub enum ConsistencyVerdict {
 /// times within its interval, or never, with any result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Conflict {
-    /// The operations, in increasing order.
+    /// The indexes of the operations in the history, in increasing order.
     pub operations: Vec<usize>,
-    /// True if every operation is needed for the conflict. False if the limit was reached before
-    /// that was established.
+    /// True if every listed operation is needed for the contradiction. False if the work limit was
+    /// reached before that was established.
     pub is_minimal: bool,
-    /// The explanation of the conflict.
+    /// The reason why the operations have no legal order.
     pub reason: ConflictReason,
 }
 
@@ -39,14 +40,14 @@ pub struct Conflict {
 pub enum ConflictReason {
     /// The value that was read was never written.
     NeverWritten {
-        /// The operation that read it.
+        /// The operation that read the value.
         read: usize,
     },
     /// A read ended before the write of its value began.
     ReadTooEarly {
         /// The operation that read the value.
         read: usize,
-        /// The operation that wrote it.
+        /// The operation that wrote the value.
         write: usize,
     },
     /// A value was read after another one was known to have replaced it.
@@ -65,34 +66,36 @@ pub enum ConflictReason {
         /// True if `bound` is the maximum.
         is_most: bool,
     },
-    /// A text lacks an earlier append, although it was not overwritten since.
+    /// A text that was read lacks an earlier append, although it was not overwritten since.
     MissingAppend {
-        /// The operation that found the text.
+        /// The operation that read the text.
         read: usize,
         /// The append that is missing.
         append: usize,
     },
-    /// The history can be explained until one operation returns, but not with its response. The
-    /// conflict is too large to list.
+    /// The history is consistent until the one listed operation returns, but not with its response.
+    /// The full set of contradictory operations is too large to list.
     LastResponse,
-    /// Two values had to be current at the same time.
+    /// The register would have had to hold two values at the same time.
     BothCurrent {
         /// For each value, an operation that wrote or read it.
         values: [usize; 2],
-        /// The start of the interval in which both had to be current.
+        /// The start of the interval in which the register had to hold both values.
         from: u64,
-        /// The end of that interval.
+        /// The end of the interval in which the register had to hold both values.
         to: u64,
     },
-    /// A value was never current, because another one had to be current during its whole interval.
+    /// The register could never hold a written value, because it had to hold another one for the
+    /// whole interval in question.
     NeverCurrent {
-        /// An operation that wrote or read the value that was never current.
+        /// An operation that wrote or read the value that the register could never hold.
         missing: usize,
-        /// An operation that wrote or read the other value.
+        /// An operation that wrote or read the value that the register had to hold instead.
         current: usize,
-        /// The time from which the other value was current; `None` for the start of the history.
+        /// The time from which the register had to hold the value of `current`; `None` for the
+        /// start of the history.
         from: Option<u64>,
-        /// The time until which it was current.
+        /// The time until which the register had to hold the value of `current`.
         to: u64,
     },
     /// Every order makes some result illegal.

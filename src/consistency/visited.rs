@@ -1,8 +1,9 @@
-//! The visited set of the search: configurations as fixed-width rows of numbers.
+//! The set of search states already visited, each stored as a fixed-width row of numbers.
 
 const NONE: u32 = u32::MAX;
 
-/// A hash set of fixed-width rows, each with a link to its predecessor.
+/// A hash set of search states, each stored as a fixed-width row of numbers with the index of its
+/// predecessor.
 ///
 /// A row is dominated, and not stored, if another has the same first `fixed` numbers and no greater
 /// number after them.
@@ -14,7 +15,7 @@ pub(crate) struct VisitedSet {
     /// Hash chains: the latest row of each bucket, and for each row the previous one in its bucket.
     buckets: Vec<u32>,
     before: Vec<u32>,
-    /// The count of numbers written or compared.
+    /// The work done so far, counted in 32-bit numbers written or compared.
     pub work: usize,
 }
 
@@ -34,17 +35,19 @@ impl VisitedSet {
         &self.numbers[row as usize * self.width..][..self.width]
     }
 
-    /// Returns a row's predecessor and the step from it. The initial row has none.
+    /// Returns the index of the search state from which `row` was reached, and the choice that led
+    /// to it; `None` for the initial state.
     pub fn origin(&self, row: u32) -> Option<(u32, u32)> {
         Some(self.origins[row as usize]).filter(|(from, _)| *from != NONE)
     }
 
-    /// Adds the initial row.
+    /// Adds the initial search state and returns its index.
     pub fn begin(&mut self, row: &[u32]) -> u32 {
         self.add(row, (NONE, NONE))
     }
 
-    /// Adds a row, unless it is dominated.
+    /// Adds a search state and returns its index, or returns `None` if a stored state is equal or
+    /// subsumes it.
     pub fn insert(&mut self, row: &[u32], origin: (u32, u32)) -> Option<u32> {
         let mut other = self.buckets[self.bucket(row)];
         while other != NONE {

@@ -9,7 +9,8 @@ use crate::history::{History, Operation};
 use crate::object::{Register, RegisterAction, Value};
 use std::collections::BTreeMap;
 
-/// The maximum number of operations. Longer histories take too long.
+/// The maximum number of operations in a history that is checked against a weak model. Longer
+/// histories take too long.
 const MAX_OPERATIONS: usize = 2000;
 
 /// The maximum number of attempts to reinterpret a read as a read of the initial value.
@@ -18,19 +19,18 @@ const MAX_TRIES: u32 = 200;
 /// A consistency model that is weaker than sequential consistency.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WeakModel {
-    /// No client sees an effect without its cause. It implies all of the following (Ahamad et al.
-    /// 1995).
+    /// No client sees an effect without its cause (Ahamad et al. 1995). It implies all four session
+    /// guarantees.
     Causal,
-    /// A client sees its own writes. This and the next three are the session guarantees of Terry et
-    /// al. (1994).
+    /// A client sees its own writes. One of the four session guarantees of Terry et al. (1994).
     ReadYourWrites,
     /// A write that a client has seen stays visible to it.
     MonotonicReads,
-    /// A client's writes are seen in the order in which it made them. Like the next one, this is
-    /// checked only for observers whose reads are monotonic, because only they can notice a
-    /// violation.
+    /// A client's writes are seen in the order in which it made them. This is checked only for
+    /// observers whose reads are monotonic, because only they can notice a violation.
     MonotonicWrites,
-    /// A write is seen only together with the writes that its client had read before.
+    /// A write is seen only together with the writes that its client had read before. This is
+    /// checked only for observers whose reads are monotonic.
     WritesFollowReads,
 }
 
@@ -50,11 +50,11 @@ impl WeakModel {
 pub enum WeakVerdict {
     /// The history satisfies the model.
     Yes,
-    /// These operations (sorted indexes) violate the model. If a value could be either the initial
-    /// one or a written one, they violate it both ways; otherwise the set is minimal.
+    /// The sorted indexes of operations that violate the model. If a value could be either the
+    /// initial one or a written one, they violate it both ways; otherwise the set is minimal.
     No(Vec<usize>),
-    /// This read returned a value that was never written. Only causal consistency reports this: the
-    /// session guarantees concern the order of writes and ignore such reads.
+    /// The read with this index returned a value that was never written. Only causal consistency
+    /// reports this: the session guarantees concern the order of writes and ignore such reads.
     NeverWritten(usize),
     /// The check does not apply: a value was written twice, there are operations other than reads
     /// and writes, or there are too many operations.
@@ -154,8 +154,9 @@ impl<'a> WeakChecker<'a> {
         Some((Self { operations, sources, initial_values, allows }, unwritten))
     }
 
-    /// Checks the model, letting reads read from the initial value where that helps. `near` is the
-    /// conflict before the last such choice, and is checked first.
+    /// Checks a weak model, retrying with reads treated as reads of the initial value where that
+    /// helps. `near` holds the operations that conflicted before the last retry, which are checked
+    /// first.
     fn check(&mut self, model: WeakModel, near: &[usize], tries: &mut u32) -> WeakVerdict {
         let all: Vec<usize> = self.sources.keys().copied().collect();
         let conflict = self.conflict(model, near).or_else(|| self.conflict(model, &all));
@@ -194,7 +195,8 @@ impl<'a> WeakChecker<'a> {
         WeakVerdict::No(known)
     }
 
-    /// Returns a small subset of these operations that violates the model, if they do.
+    /// Returns a small subset of the operations `all` that violates `model`, or `None` if they
+    /// satisfy it.
     fn conflict(&self, model: WeakModel, all: &[usize]) -> Option<Vec<usize>> {
         let mut clients: Vec<u32> = all.iter().map(|it| self.operations[*it].client).collect();
         clients.sort_unstable();
@@ -236,7 +238,7 @@ impl<'a> WeakChecker<'a> {
         is_asked && self.has_no_order(model, client, all)
     }
 
-    /// True if there is no order of these operations that `client` could have seen.
+    /// True if `client` could not have seen the operations `all` in any order that `model` allows.
     fn has_no_order(&self, model: WeakModel, client: u32, all: &[usize]) -> bool {
         let mut before = Precedence::new(all.len());
         let nth = |index: usize| all.binary_search(&index).ok();

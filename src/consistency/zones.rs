@@ -21,13 +21,15 @@ struct Access {
     place: u32,
 }
 
-/// Accesses that must be adjacent in the linearization.
+/// Operations that must be adjacent in a linearization: a write and the reads of its value, or a
+/// lock's acquire and release.
 pub(crate) struct Block {
     pub accesses: Range<usize>,
     write: Option<u32>,
-    /// The earliest end of an access; `None` for the initial value.
+    /// The earliest end time of an operation in the block; `None` for the reads of the initial
+    /// value.
     from: Option<u64>,
-    /// The latest start.
+    /// The latest start time of an operation in the block.
     to: u64,
     /// The operations that determine `from` and `to`.
     first: u32,
@@ -61,7 +63,7 @@ impl Block {
         Self { accesses, write: None, from, to, first, last: last.unwrap_or(first) }
     }
 
-    /// True if the value had to be current for longer than an instant.
+    /// True if the register had to hold this block's value for longer than an instant.
     fn is_zone(&self) -> bool {
         self.from < Some(self.to)
     }
@@ -85,8 +87,8 @@ pub struct Zone {
     pub to: u64,
 }
 
-/// Returns the zones of a register's values. The result is empty unless there is a single register
-/// with only reads and distinct writes.
+/// Returns the intervals during which a register had to hold each value. The result is empty unless
+/// there is a single register with only reads and distinct writes.
 pub fn zones(history: &History<Register>) -> Vec<Zone> {
     let [all] = history.by_object().try_into().unwrap_or_default();
     let Some(mut accesses) = accesses(history, &all) else { return Vec::new() };
@@ -98,8 +100,8 @@ pub fn zones(history: &History<Register>) -> Vec<Zone> {
     zones.map(zone).collect()
 }
 
-/// Returns a linearization of a register's operations, or a conflict. Returns `None` if zones do
-/// not apply.
+/// Returns a linearization of a register's operations, or operations that contradict each other.
+/// Returns `None` unless there are only reads and writes of distinct values.
 pub(crate) fn check(
     history: &History<Register>,
     all: &[u32],
@@ -219,7 +221,8 @@ fn blocks(
     Some(Ok(blocks))
 }
 
-/// Sorts the blocks in an order that respects real time.
+/// Sorts blocks of adjacent operations in an order that respects real time, or returns the
+/// operations of two blocks that cannot be ordered.
 pub(crate) fn in_order(blocks: &[Block]) -> Result<Vec<&Block>, ConflictHint> {
     let mut zones: Vec<&Block> = blocks.iter().filter(|block| block.is_zone()).collect();
     zones.sort_unstable_by_key(|zone| zone.from);

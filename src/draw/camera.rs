@@ -20,7 +20,7 @@ pub struct Margins {
 }
 
 impl Margins {
-    /// The margins of the page's diagram and of full-size pictures.
+    /// The margins of the web page's space-time diagram and of full-size pictures.
     pub const DEFAULT: Self =
         Self { names: 40.0, above: 20.0, below: 22.0, row_height_range: (14.0, 50.0) };
 
@@ -42,14 +42,14 @@ pub const MAX_VISIBLE_STEPS: u32 = 12_000;
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct RunExtent {
     pub steps: f64,
-    /// The length in axis units: steps, Lamport time or microseconds.
+    /// The length of the run in units of the horizontal axis: steps, Lamport time or microseconds.
     pub units: f64,
 }
 
 /// The viewport of a space-time diagram. It maps axis units and process rows to pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Camera {
-    /// The horizontal axis.
+    /// The quantity on the horizontal axis: step order, Lamport time or virtual time.
     pub axis: DiagramAxis,
     /// The drawing's width and height.
     pub size: Point,
@@ -77,7 +77,7 @@ impl Camera {
         camera
     }
 
-    /// Sets the size and the number of process lines.
+    /// Sets the size of the viewport and the number of process lines.
     pub fn resize(&mut self, size: Point, rows: usize) {
         (self.size, self.rows) = (size, rows);
         let (least, most) = self.margins.row_height_range;
@@ -106,12 +106,12 @@ impl Camera {
         self.margins.names + LEFT_PADDING
     }
 
-    /// Converts an axis position to an x coordinate.
+    /// Converts a position on the time axis to an x coordinate in pixels.
     pub fn x(&self, unit: f64) -> f64 {
         self.origin() + unit * self.scale - self.left
     }
 
-    /// Converts an x coordinate to an axis position.
+    /// Converts an x coordinate in pixels to a position on the time axis.
     pub fn unit(&self, x: f64) -> f64 {
         (x - self.origin() + self.left) / self.scale
     }
@@ -163,7 +163,7 @@ impl Camera {
     }
 
     /// Zooms in until steps are `spacing` pixels apart, then shows the whole run or the part around
-    /// `unit`. Never zooms out.
+    /// axis position `unit`. Never zooms out.
     pub fn ensure_spacing(&mut self, spacing: f64, unit: f64, extent: RunExtent) {
         let scale = self.clamp_scale(spacing / units_per_step(extent), extent);
         if scale > self.scale {
@@ -178,13 +178,13 @@ impl Camera {
         self.clamp(extent);
     }
 
-    /// Zooms out to show the whole run, or as much as possible around `unit`.
+    /// Zooms out to show the whole run, or as much as possible around axis position `unit`.
     pub fn fit(&mut self, unit: f64, extent: RunExtent) {
         self.scale = self.clamp_scale(0.0, extent);
         self.show(unit, extent);
     }
 
-    /// Scrolls to the start, or to `unit` if the run does not fit.
+    /// Scrolls to the start, or to axis position `unit` if the run does not fit.
     fn show(&mut self, unit: f64, extent: RunExtent) {
         (self.left, self.top) = (0.0, 0.0);
         if extent.units * self.scale + LEFT_PADDING > self.plot_width() {
@@ -192,7 +192,7 @@ impl Camera {
         }
     }
 
-    /// Scrolls horizontally to bring `unit` into view.
+    /// Scrolls horizontally to bring axis position `unit` into view.
     pub fn follow(&mut self, unit: f64, extent: RunExtent) {
         let x = self.x(unit) - self.margins.names;
         let available = self.plot_width();
@@ -212,8 +212,8 @@ impl Camera {
         self.clamp(extent);
     }
 
-    /// Switches to another axis, so that `unit` on the new axis appears where `was` did on the old
-    /// one.
+    /// Switches to another time axis, so that position `unit` on the new axis appears where
+    /// position `was` did on the old one.
     pub fn switch_axis(
         &mut self,
         axis: DiagramAxis,

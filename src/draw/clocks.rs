@@ -18,7 +18,7 @@ const SEPARATOR: &str = " · ";
 const LAMPORT: Phrase = phrase!("Lamport", "Lamport");
 const HYBRID: Phrase = phrase!("Hybrid", "混合");
 
-/// The timestamps of a run's events, for the prefix of the run that has been loaded.
+/// The logical-clock timestamps that label a run's events, for the steps loaded so far.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Timestamps {
     clocks: ShownClocks,
@@ -31,8 +31,8 @@ pub struct Timestamps {
     width: f64,
 }
 
-/// Computes the timestamps by step for the loaded prefix of a run. `tick` is the resolution of the
-/// physical clocks, in microseconds.
+/// Computes the hybrid logical clock timestamp of each loaded step of a run. `tick` is the
+/// resolution of the physical clocks, in microseconds.
 pub fn hybrid_timestamps(events: &EventCache, tick: u64) -> Vec<HybridTimestamp> {
     let mut stamps: Vec<HybridTimestamp> = Vec::new();
     for (step, event) in events.range(..) {
@@ -89,12 +89,14 @@ impl Timestamps {
         }
     }
 
-    /// Returns the distance between steps at which most labels fit above or below the line.
+    /// Returns the distance between steps, in pixels, at which most timestamp labels fit without
+    /// overlapping.
     pub fn spacing(&self) -> f64 {
         self.width * 0.6
     }
 
-    /// Returns the label of an event, or `None` if no selected clock gives it a timestamp.
+    /// Returns the timestamp label of an event, or `None` if no selected clock gives it a
+    /// timestamp.
     pub fn text(&self, event: &EventView) -> Option<String> {
         event.process?;
         let counts = !self.uncounted.contains(&event.step);

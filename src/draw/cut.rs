@@ -9,7 +9,7 @@ use bivalent_wire::{DiagramAxis, EventMessage, EventView};
 /// The minimum distance between a cut and the last event inside it, in pixels.
 const MIN_OFFSET: f64 = 5.0;
 
-/// A cut, given by the last included step of each process.
+/// A cut of a distributed run: a prefix of each process's events, given by its last included step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cut(Vec<u32>);
 

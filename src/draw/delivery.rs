@@ -9,24 +9,25 @@ use bivalent_wire::{DiagramAxis, StatusChange};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MovableDelivery {
     pub message: String,
-    /// The step that sends it.
+    /// The step in which the message is sent.
     pub sent: u32,
     pub from: u32,
     pub to: u32,
-    /// A description of its content.
+    /// A description of the message's content.
     pub text: String,
-    /// The step in which it arrives; `None` if it is in transit.
+    /// The step in which the message arrives; `None` if it is in transit.
     pub arrival: Option<u32>,
 }
 
 /// The reason why a message cannot arrive at a given step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DeliveryObstacle {
-    /// The arrival would precede the send, which is in this step.
+    /// The message would arrive before it is sent. Holds the step in which it is sent.
     BeforeSent(u32),
-    /// The receiver is paused at that step.
+    /// The receiver is paused at the requested arrival step.
     Paused,
-    /// Links are FIFO, and the message would be reordered with this one.
+    /// Network links are FIFO, and the move would reorder the message with another one. Holds the
+    /// other message's ID.
     Overtakes(String),
 }
 
@@ -57,7 +58,8 @@ impl MovableDelivery {
         })
     }
 
-    /// Returns the arrival step that corresponds to a position on an axis.
+    /// Returns the step at which the message would arrive if its arrow were dropped at `position`
+    /// on the time axis.
     pub fn step_at(&self, run: DiagramInput<'_>, axis: DiagramAxis, position: f64) -> u32 {
         let last = run.view.steps;
         if axis == DiagramAxis::Order {
@@ -82,8 +84,8 @@ impl MovableDelivery {
         overtaken.map(DeliveryObstacle::Overtakes)
     }
 
-    /// True if the receiver is paused at `step`. Only the steps before both the old and the new
-    /// arrival count, because later ones are recomputed.
+    /// True if the receiver is paused at `step`. Only steps before both the old and the new arrival
+    /// are considered, because moving the message changes the later ones.
     fn receiver_is_paused(&self, run: DiagramInput<'_>, step: u32) -> bool {
         let fixed_until = step.min(self.arrival.unwrap_or(step));
         let turns = run.events.chunks().flat_map(|(_, chunk)| &chunk.status_steps);

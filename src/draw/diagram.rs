@@ -36,23 +36,23 @@ const MIN_AXIS_LABEL_GAP: f64 = 76.0;
 pub struct DiagramHighlights<'a> {
     /// The event under the pointer, with its causal past and future.
     pub cone: Option<&'a CausalCone>,
-    /// The steps highlighted as evidence for a verdict.
+    /// The steps highlighted as evidence for a property being satisfied or violated.
     pub witness_steps: &'a [u32],
     /// The ID of the selected message.
     pub selected: Option<&'a str>,
-    /// The preview of the arrow that is being dragged.
+    /// The preview of the message arrow that the user is dragging.
     pub drag_preview: Option<&'a DragPreview>,
-    /// The timestamps of the selected clocks.
+    /// The timestamps that label the events, from the logical clocks that the user selected.
     pub clocks: Option<&'a Timestamps>,
     /// True if timestamps are hidden, except at the event under the pointer.
     pub hide_timestamps: bool,
-    /// A cut through the run.
+    /// The cut to draw: a line that divides each process's events into past and future.
     pub cut: Option<&'a Cut>,
-    /// True to mark the current step. False for a picture that ends there.
+    /// True to mark the current step. False for a static picture that ends at that step.
     pub show_current_step: bool,
 }
 
-/// The preview of an arrow that is being dragged to another arrival step.
+/// The preview of a message arrow that the user is dragging to another arrival step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DragPreview {
     pub message: String,
@@ -62,13 +62,14 @@ pub struct DragPreview {
     pub to: u32,
     /// The x coordinate of the arrow's head.
     pub x: f64,
-    /// True if the message cannot arrive there.
+    /// True if the message cannot arrive at the step under the pointer.
     pub is_blocked: bool,
     /// A label that says what would happen, or why the move is impossible.
     pub label: String,
 }
 
-/// Draws a run as seen through `camera`. Returns the shapes in painting order.
+/// Draws the space-time diagram of a run for the viewport `camera`. Returns the shapes in painting
+/// order.
 pub fn diagram(
     run: DiagramInput<'_>,
     camera: &Camera,
@@ -130,7 +131,8 @@ impl<'a> DiagramPainter<'a> {
         self.camera().size.0
     }
 
-    /// Returns the tone of an event or message that spans the given steps.
+    /// Returns the highlighting of an event or message that spans the steps from `began` to
+    /// `ended`.
     fn tone(&self, began: u32, ended: u32) -> ShapeTone {
         let Some(cone) = self.marks.cone else {
             let is_later = self.marks.show_current_step && ended > self.layout.run.view.step;
@@ -445,7 +447,8 @@ impl<'a> DiagramPainter<'a> {
         self.shapes.append(&mut dots);
     }
 
-    /// Draws badges for decisions at any zoom, and for proposals when zoomed in.
+    /// Draws a symbol with the value on each decision event, and also on each proposal when zoomed
+    /// in.
     fn badges(&mut self) {
         let detail = self.layout.detail;
         let radius = (detail.spacing * 0.45).clamp(3.2, 8.0).min(self.camera().row_height * 0.26);
@@ -473,7 +476,8 @@ impl<'a> DiagramPainter<'a> {
         self.shapes.append(&mut badges);
     }
 
-    /// Draws rings around the hovered event, the current event and the witnesses of a verdict.
+    /// Draws rings around the hovered event, the current event and the events that are evidence for
+    /// a property's verdict.
     fn rings(&mut self) {
         let radius = self.layout.detail.dot + 5.0;
         let now = self.marks.show_current_step.then_some(self.layout.run.view.step);
@@ -548,7 +552,8 @@ impl<'a> DiagramPainter<'a> {
         }
     }
 
-    /// Draws the cut across all lines and marks its orphan messages.
+    /// Draws the cut across all process lines, and marks the messages received before it but sent
+    /// after it.
     fn cut(&mut self) {
         let Some(cut) = self.marks.cut else { return };
         let layout = self.layout;
@@ -571,7 +576,8 @@ impl<'a> DiagramPainter<'a> {
 
     // The dragged arrow.
 
-    /// Shades the part of the receiver's line before the send, where the arrow cannot end.
+    /// Shades the part of the receiver's line before the dragged message was sent, where it cannot
+    /// arrive.
     fn blocked_area(&mut self) {
         // A new message that is being drawn can end anywhere.
         let Some(ghost) = self.marks.drag_preview.filter(|ghost| !ghost.message.is_empty()) else {
@@ -695,7 +701,8 @@ impl<'a> DiagramPainter<'a> {
     }
 }
 
-/// Returns the bar in front of the arrow of a held message.
+/// Returns the bar drawn in front of an arrowhead to show that the message is held back from
+/// delivery.
 fn hold_bar(from: Point, end: Point, size: f64) -> Primitive {
     let (ux, uy) = direction(from, end);
     let out = size * 0.5;
@@ -732,7 +739,8 @@ fn event_symbol(
     }
 }
 
-/// Draws a value's badge. `double` adds the ring that marks a decision.
+/// Draws the symbol that stands for a proposed or decided value. `double` adds the ring that marks
+/// a decision.
 fn badge(
     (value, text): (u32, String),
     at: Point,

@@ -17,16 +17,16 @@ pub struct EventCache {
     len: usize,
 }
 
-/// The events of [`CHUNK_STEPS`] consecutive steps, with bounds that allow skipping chunks outside the
-/// view.
+/// The events of [`STEPS_PER_CHUNK`] consecutive steps, with time bounds that allow skipping chunks
+/// outside the view.
 #[derive(Clone, Debug)]
 pub struct EventChunk {
     events: Vec<Option<Rc<EventView>>>,
     /// The earliest send step of any message that arrives or is lost in this chunk.
     pub earliest_send: u32,
-    /// The minimum and maximum virtual time.
+    /// The minimum and maximum virtual time of the chunk's events.
     pub time_range: (u64, u64),
-    /// The minimum and maximum Lamport time.
+    /// The minimum and maximum Lamport time of the chunk's events.
     pub lamport_range: (u32, u32),
     /// The steps in which a process crashed, recovered, paused, resumed or became Byzantine, or a
     /// partition began or healed.
@@ -197,11 +197,11 @@ pub enum CausalRelation {
     /// Neither happened before the other.
     #[default]
     Concurrent,
-    /// It happened before the reference event.
+    /// The event happened before the reference event.
     Past,
-    /// The reference event happened before it.
+    /// The reference event happened before the event.
     Future,
-    /// It is the reference event.
+    /// The event is the reference event itself.
     Same,
 }
 
@@ -210,16 +210,16 @@ pub enum CausalRelation {
 pub struct CausalCone {
     pub step: u32,
     relations: Vec<CausalRelation>,
-    /// The number of events in its causal past.
+    /// The number of events that happened before the event at `step`.
     pub past: usize,
-    /// The number of events in its causal future.
+    /// The number of events that the event at `step` happened before.
     pub future: usize,
-    /// The number of process events that are concurrent with it.
+    /// The number of process events that are concurrent with the event at `step`.
     pub concurrent: usize,
 }
 
 impl CausalCone {
-    /// Computes the cone of the event of `step`, among the loaded events.
+    /// Computes the causal past and future of the event at `step`, among the loaded events.
     pub fn new(cache: &EventCache, step: u32) -> Self {
         let mut relations = vec![CausalRelation::Concurrent; cache.end().max(step + 1) as usize];
         mark_past(cache, step, &mut relations);
@@ -237,7 +237,8 @@ impl CausalCone {
         cone
     }
 
-    /// Returns the relation of the event of `step` to the cone's event.
+    /// Returns the happened-before relation of the event at `step` to the reference event, at
+    /// `self.step`.
     pub fn relation(&self, step: u32) -> CausalRelation {
         self.relations.get(step as usize).copied().unwrap_or_default()
     }

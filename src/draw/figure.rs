@@ -16,7 +16,7 @@ use bivalent_wire::{EventView, FigureOptions, RunView, StepNote, title_with_bugs
 /// The size of a thumbnail.
 const THUMBNAIL_SIZE: (f64, f64) = (336.0, 168.0);
 
-/// The maximum number of steps in a thumbnail. It shows the last ones, which contain the outcome.
+/// The maximum number of steps in a thumbnail. A longer run shows only its last steps.
 const MAX_THUMBNAIL_STEPS: u32 = 96;
 
 /// The distance between two process lines in a full-size picture.
@@ -25,24 +25,24 @@ const ROW_HEIGHT: f64 = 42.0;
 /// The minimum and maximum width of a full-size picture.
 const WIDTHS: (f64, f64) = (560.0, 20_000.0);
 
-/// The heights of the header and the footer of a full-size picture.
+/// The height of the header of a full-size picture, in pixels.
 const HEADER_HEIGHT: f64 = 52.0;
 const FOOTER_HEIGHT: f64 = 30.0;
 
-/// The side padding of the text, and the font size of all text except the title.
+/// The padding to the left and right of the text, in pixels.
 const SIDE_PADDING: f64 = 16.0;
 const FONT_SIZE: f64 = 12.0;
 
 /// The distance between the last line of text and the bottom edge.
 const BOTTOM_PADDING: f64 = 12.0;
 
-/// The gap above the notes, the width of their step column, and the line height.
+/// The gap above the user's notes at the bottom of a picture, in pixels.
 const NOTES_GAP: f64 = 6.0;
 const STEP_COLUMN_WIDTH: f64 = 80.0;
 const LINE_HEIGHT: f64 = 18.0;
 
-/// Renders a run up to its current step as SVG. `events` are the last events up to that step, at
-/// most [`MOST_STEPS`](super::MOST_STEPS).
+/// Renders the space-time diagram of a run up to its current step as SVG. `events` are the last
+/// events up to that step, at most [`MAX_VISIBLE_STEPS`](crate::MAX_VISIBLE_STEPS).
 pub fn run_svg(
     mut view: RunView,
     events: Vec<EventView>,
@@ -123,7 +123,8 @@ fn shift_down(form: &mut Primitive, by: f64) {
     }
 }
 
-/// Returns the text around a full-size picture: title, seeded bugs, current step and verdicts.
+/// Returns the text around a full-size picture: title, deliberately enabled bugs, current step and
+/// property verdicts.
 fn captions(view: &RunView, size: Point, language: Language) -> Vec<Shape> {
     let title = Primitive::Text {
         at: (SIDE_PADDING, 24.0),
@@ -154,7 +155,7 @@ fn line(role: ShapeRole, at: Point, text: String) -> Shape {
     Shape { role, tone: ShapeTone::Plain, form }
 }
 
-/// Returns the notes up to the current step.
+/// Returns the user's notes on the steps up to the current one.
 fn notes_of(view: &RunView) -> impl Iterator<Item = &StepNote> {
     view.notes.iter().filter(|note| note.step <= view.step)
 }
@@ -170,7 +171,7 @@ fn note_markers(run: DiagramInput<'_>, camera: &Camera) -> Vec<Shape> {
         .collect()
 }
 
-/// Appends the notes at the bottom. Returns the height that they add.
+/// Appends the user's notes at the bottom of the picture. Returns the height that they add.
 fn notes(view: &RunView, size: Point, language: Language, shapes: &mut Vec<Shape>) -> f64 {
     if notes_of(view).next().is_none() {
         return 0.0;
@@ -209,7 +210,7 @@ fn describe_verdicts(view: &RunView, language: Language) -> String {
     properties.collect::<Vec<_>>().join(" · ")
 }
 
-/// Returns the picture's description, including the link to the run.
+/// Returns the picture's description, including the URL of the run.
 fn about(view: &RunView) -> String {
     format!("{} {}", view.about, view.link)
 }

@@ -9,14 +9,14 @@ use bivalent_wire::{
     FigureOptions, HistoryValue, HistoryView, OperationKind, OperationView, object_name,
 };
 
-/// The size of a thumbnail, and the width and row height of a full-size picture.
+/// The width and height of a thumbnail, in pixels.
 const THUMBNAIL_SIZE: Point = (336.0, 168.0);
 const FULL_WIDTH: f64 = 720.0;
 const ROW_HEIGHT: f64 = 64.0;
 /// The width of the column of client names in a full-size picture.
 const NAMES_WIDTH: f64 = 72.0;
 
-/// Renders a history as SVG.
+/// Renders a history of client operations as an SVG timeline.
 pub fn history_svg(view: &HistoryView, figure: FigureOptions, language: Language) -> String {
     let clients = view.operations.iter().map(|it| it.client + 1).max().unwrap_or(1);
     let latest = view.operations.iter().map(|it| it.end.unwrap_or(it.start)).max();
@@ -125,7 +125,7 @@ impl HistoryLayout {
     }
 }
 
-/// Returns a short label for an operation, in the style of papers.
+/// Returns a short label for an operation, such as `r`, `w` or `enq`.
 fn short_label(operation: &OperationView) -> String {
     let expected = &operation.expected;
     match operation.deed {

@@ -8,7 +8,7 @@ use bivalent_wire::{EventKind, EventView};
 /// The element of the diagram under the pointer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DiagramHit {
-    /// The event of a step.
+    /// The event at the given step.
     Event(u32),
     /// The head of a message's arrow.
     Tip(String),
@@ -21,8 +21,8 @@ const ARROW_TOLERANCE: f64 = 5.0;
 /// The length of the draggable end of an arrow, in pixels.
 const TIP_LENGTH: f64 = 18.0;
 
-/// Returns the nearest element within `reach` of a point. An event wins over an arrow at a similar
-/// distance.
+/// Returns the event or message arrow nearest to `at`, within `reach` pixels. An event wins over an
+/// arrow at a similar distance.
 pub fn hit_test(
     run: DiagramInput<'_>,
     camera: &Camera,
@@ -104,7 +104,7 @@ pub enum NavigationDirection {
     Down,
 }
 
-/// Returns the step that an arrow key moves to from `step`.
+/// Returns the step of the event that an arrow key selects, starting from the event at `step`.
 pub fn neighbour(
     run: DiagramInput<'_>,
     camera: &Camera,

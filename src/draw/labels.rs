@@ -1,4 +1,4 @@
-//! Localized labels used by the stage and the page around it.
+//! Localized labels for the network drawing and the page around it.
 
 use bivalent_wire::ProcessView;
 use bivalent_wire::words::{Language, Phrase};

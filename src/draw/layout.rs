@@ -15,9 +15,9 @@ const MAX_ARROWS: f64 = 800.0;
 /// Data about a run that is computed once and reused for every frame.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LayoutCache {
-    /// The row of each process, by its number.
+    /// The diagram row of each process, indexed by process ID.
     rows: Vec<Option<usize>>,
-    /// The indexes in the view of the messages that no loaded event delivers or loses.
+    /// The indexes into `RunView::messages` of the messages that no loaded event delivers or loses.
     in_transit: Vec<usize>,
     steps: u32,
     lamport: u32,
@@ -67,7 +67,7 @@ pub struct CutReordering {
 }
 
 impl CutReordering {
-    /// Returns the position of a step in this order.
+    /// Returns the position of a step after the reordering.
     pub fn position(&self, step: u32) -> f64 {
         f64::from(self.positions.get(step as usize).copied().unwrap_or(step))
     }
@@ -102,7 +102,7 @@ impl<'a> DiagramInput<'a> {
         self.cache.in_transit.iter().filter_map(move |index| messages.get(*index))
     }
 
-    /// Returns the row of a process.
+    /// Returns the index of the diagram row that shows a process.
     pub fn row(&self, process: u32) -> Option<usize> {
         self.cache.rows.get(process as usize).copied().flatten()
     }
@@ -144,7 +144,7 @@ impl<'a> DiagramInput<'a> {
         self.extent(axis).units
     }
 
-    /// Returns the process in a row.
+    /// Returns the ID of the process shown in a diagram row.
     pub fn process_at(&self, row: usize) -> Option<u32> {
         self.view.processes.get(row).map(|process| process.id)
     }
@@ -158,7 +158,7 @@ pub enum ArrowEnd {
     LostAtReceiver,
     /// The message is lost when it is sent or in transit.
     LostInTransit,
-    /// The message is in transit. The flag is true if an intervention holds it back.
+    /// The message is in transit. The flag is true if the user has blocked its delivery.
     InTransit(bool),
 }
 
@@ -166,23 +166,23 @@ pub enum ArrowEnd {
 #[derive(Clone, Debug)]
 pub struct MessageArrow<'a> {
     pub id: &'a str,
-    /// The point at which it is sent.
+    /// The point at which the message is sent.
     pub from: Point,
-    /// The point at which it arrives, is lost, or is now.
+    /// The point at which the message arrives, is lost, or currently is.
     pub to: Point,
-    /// The step that sent it.
+    /// The step that sent the message.
     pub sent: u32,
-    /// The step in which it arrives or is lost; the current step if it is in transit.
+    /// The step in which the message arrives or is lost; the current step if it is in transit.
     pub ended: u32,
-    /// The value that it carries.
+    /// The proposed value that the message carries, if any.
     pub mark: Option<u32>,
     pub end: ArrowEnd,
-    /// True if a Byzantine process forged it.
+    /// True if a Byzantine process forged the message.
     pub forged: bool,
 }
 
 impl MessageArrow<'_> {
-    /// True if it is a duplicate, made by the network or by an intervention.
+    /// True if the message is a duplicate, made by the network or by the user.
     pub fn is_duplicate(&self) -> bool {
         self.id.contains('.')
     }
@@ -220,7 +220,7 @@ impl DetailLevel {
     }
 }
 
-/// The pixel positions of a run's events and arrows under a camera.
+/// The pixel positions of a run's events and arrows at the current zoom and scroll position.
 #[derive(Clone, Copy)]
 pub struct DiagramLayout<'a> {
     pub run: DiagramInput<'a>,
@@ -248,7 +248,8 @@ impl<'a> DiagramLayout<'a> {
         self.run.row(process).map(|row| self.camera.y(row))
     }
 
-    /// Returns the position of an event. An event of no process is in the top margin.
+    /// Returns the pixel position of an event. An event that belongs to no process is in the top
+    /// margin.
     pub fn point(&self, event: &EventView) -> Point {
         let y = event.process.and_then(|process| self.y(process));
         (self.x_of(event), y.unwrap_or(self.camera.margins.above * 0.5))
@@ -259,7 +260,7 @@ impl<'a> DiagramLayout<'a> {
         self.camera.x(self.run.current_position(self.camera.axis))
     }
 
-    /// Returns the minimum and maximum axis position of a chunk.
+    /// Returns the minimum and maximum axis position of the events in a chunk.
     fn units(&self, number: u32, chunk: &EventChunk) -> (f64, f64) {
         match self.camera.axis {
             DiagramAxis::Order if self.run.reordering.is_some() => {

@@ -1,10 +1,11 @@
-//! Drawing of runs, overlays and histories: as a list of shapes, and that list as SVG.
+//! Drawing of runs, overlay networks and operation histories: as a list of shapes, and that list as
+//! SVG.
 //!
 //! One layout serves the page's canvas, the gallery's thumbnails and exported files. It gives each
-//! event, arrow and badge a position and a meaning ([`ShapeRole`], [`ShapeTone`]), and [`style`] maps the
-//! meaning to an appearance. The module uses only floating-point operations that give the same
-//! result on every platform (`+ - * /`, square roots, rounding), so a picture is byte-identical
-//! everywhere.
+//! event, arrow and badge a position and a meaning ([`ShapeRole`], [`ShapeTone`]), and
+//! [`shape_style`] maps the meaning to an appearance. The module uses only floating-point
+//! operations that give the same result on every platform (`+ - * /`, square roots, rounding), so a
+//! picture is byte-identical everywhere.
 
 mod camera;
 mod clocks;

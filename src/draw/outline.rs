@@ -8,7 +8,7 @@ use std::fmt::Write;
 /// together would appear far apart.
 const MIN_VISIBLE_RANGE: (i32, i32) = (250, 750);
 
-/// Returns the range of these coordinates, extended to the minimum visible range.
+/// Returns the minimum and maximum of the coordinates, widened to include `MIN_VISIBLE_RANGE`.
 pub fn visible_range(positions: impl Iterator<Item = i32> + Clone) -> (f64, f64) {
     let least = positions.clone().min().unwrap_or(MIN_VISIBLE_RANGE.0).min(MIN_VISIBLE_RANGE.0);
     let greatest = positions.max().unwrap_or(MIN_VISIBLE_RANGE.1).max(MIN_VISIBLE_RANGE.1);

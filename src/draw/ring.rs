@@ -1,4 +1,5 @@
-//! An overlay as SVG: its ring, which nodes are up, and the path of a lookup or membership event.
+//! Draws an overlay network as SVG: its identifier ring, which nodes are up, and the path of a
+//! lookup or membership event.
 
 use super::shape::{Point, Primitive, Shape, TextAnchor, head, short_of};
 use super::style::{ShapeRole, ShapeTone};
@@ -7,15 +8,15 @@ use bivalent_wire::overlay::{NodePositionsView, OverlayView};
 use bivalent_wire::words::Language;
 use bivalent_wire::{FigureOptions, title_with_bugs};
 
-/// The sizes of a thumbnail and of a full-size picture.
+/// The size of a thumbnail, in pixels.
 const THUMBNAIL_SIZE: Point = (336.0, 168.0);
 const FULL_SIZE: Point = (640.0, 640.0);
-/// The maximum number of dissemination messages drawn.
+/// The maximum number of messages drawn for the spread of one membership event.
 const MAX_MESSAGES: usize = 400;
 /// Nodes are labelled only if there are at most this many.
 const MAX_LABELLED_NODES: usize = 64;
 
-/// Renders an overlay as SVG.
+/// Renders an overlay network's identifier ring as SVG.
 pub fn ring_svg(
     view: &OverlayView,
     outline: &NodePositionsView,

@@ -44,8 +44,9 @@ pub struct Shape {
     pub form: Primitive,
 }
 
-/// The badge shapes of values, as corners around a unit circle in thousandths. A circle has no
-/// corners. The numbers of shapes and colours are coprime, so that thirty values look different.
+/// The badge shapes of proposed values, as corners around a unit circle in thousandths. A circle
+/// has no corners. The numbers of shapes and colours are coprime, so that thirty values look
+/// different.
 const VALUE_SHAPES: [&[(i32, i32)]; 6] = [
     &[],
     &[(-840, -840), (840, -840), (840, 840), (-840, 840)],
@@ -124,7 +125,7 @@ pub fn bar(from: Point, to: Point, size: f64) -> Primitive {
     Primitive::Line((to.0 - uy * size, to.1 + ux * size), (to.0 + uy * size, to.1 - ux * size))
 }
 
-/// Returns a parallel line at a distance of `by`.
+/// Returns a line parallel to the segment from `from` to `to`, offset by `by` pixels.
 pub fn parallel_line(from: Point, to: Point, by: f64) -> Primitive {
     let (ux, uy) = direction(from, to);
     let moved = |(x, y): Point| (x - uy * by, y + ux * by);

@@ -11,9 +11,9 @@ pub enum PaletteColour {
     /// The background.
     Background,
     Foreground,
-    /// Secondary content.
+    /// The colour of secondary content.
     Muted,
-    /// Barely visible content.
+    /// The colour of barely visible content.
     Faint,
     Rule,
     Wash,
@@ -22,14 +22,15 @@ pub enum PaletteColour {
     Past,
     /// The causal future of the event under the pointer.
     Future,
-    /// Violations and disallowed actions.
+    /// The colour of property violations and disallowed actions.
     Violated,
     Value(u32),
     /// Text on the badge of a proposed value.
     OnValue(u32),
 }
 
-/// The number of colours for values: the Okabe-Ito palette without the two that mark verdicts.
+/// The number of colours for proposed values: the Okabe-Ito palette without the two colours that
+/// show whether a property holds.
 pub const VALUE_COLOUR_COUNT: u32 = 5;
 
 /// Every colour except those of values: (colour, CSS custom property, light theme, dark theme).
@@ -46,7 +47,8 @@ pub const PALETTE: [(PaletteColour, &str, &str, &str); 10] = [
     (PaletteColour::Violated, "violated", "#b84a00", "#f58a4a"),
 ];
 
-/// The fill and text colour of each value. They are the same in both themes.
+/// The (fill, text) colours for the badges of proposed values, in both the light and the dark
+/// theme.
 pub const VALUE_COLOURS: [(&str, &str); VALUE_COLOUR_COUNT as usize] = [
     ("#0072b2", "#ffffff"),
     ("#e69f00", "#1b1b1a"),
@@ -94,7 +96,7 @@ pub enum ShapeRole {
     Head,
     /// The arrow of a message in transit.
     InTransit,
-    /// The bar in front of a held message.
+    /// The bar in front of a message whose delivery is blocked.
     HoldBar,
     /// The mark at which a message was lost.
     Loss,
@@ -105,11 +107,11 @@ pub enum ShapeRole {
     /// An event when zoomed out.
     Tick,
     Value(u32),
-    /// The second ring of a decision.
+    /// The outer ring that marks a value's badge as decided.
     Ring,
     Number(u32),
     Cursor,
-    /// The line of a cut.
+    /// The line of a cut, which divides the events into past and future.
     Cut,
     /// The background of the current step's label.
     CursorLabel,
@@ -117,13 +119,13 @@ pub enum ShapeRole {
     CursorLabelText,
     /// The ring around the event under the pointer.
     Hovered,
-    /// The ring around an event that is evidence for a verdict.
+    /// The ring around an event that shows why a property holds or is violated.
     Witness,
-    /// The selected arrow and its drag handle.
+    /// The selected message arrow and its drag handle.
     Selected,
     /// The preview of a dragged arrow.
     DragPreview,
-    /// An arrow that is not possible.
+    /// A dragged message arrow whose delivery would be impossible.
     Blocked,
     /// The area in which a dragged arrow cannot end.
     BlockedArea,
@@ -139,7 +141,7 @@ pub enum ShapeRole {
     /// A text label inside the drawing.
     Label,
     Title,
-    /// A warning, such as an enabled seeded bug.
+    /// A warning, such as that a deliberate bug is enabled.
     Warning,
 }
 

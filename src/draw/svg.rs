@@ -7,7 +7,7 @@ use std::fmt::Write;
 
 /// The contents of an SVG file.
 pub struct SvgDocument<'a> {
-    /// Its width and height.
+    /// The width and height of the picture, in pixels.
     pub size: Point,
     pub title: &'a str,
     /// The description for screen readers.

@@ -40,7 +40,7 @@ struct TextPiece {
 /// The width of a space.
 const SPACE: u32 = 35;
 
-/// Punctuation that must not start a line, and punctuation that must not end one.
+/// Chinese punctuation that must not start a line.
 const CLOSING: &str = "，。、；：？！）》」』】…”’％";
 const OPENING: &str = "（《「『【“‘";
 

@@ -15,13 +15,13 @@ use std::sync::Arc;
 #[derive(Clone, Debug, Default)]
 pub struct RawAction<'a> {
     pub name: Cow<'a, str>,
-    /// The argument of the invocation, and the value of the response.
+    /// The argument of the invocation.
     pub argument: Option<EdnForm<'a>>,
     pub result: Option<EdnForm<'a>>,
     pub error: Option<EdnForm<'a>>,
     /// True if a compare-and-set found the expected value.
     pub was_set: Option<bool>,
-    /// The previous text that an append returned.
+    /// The value before an append, if the append returned it.
     pub before: Option<EdnForm<'a>>,
 }
 
@@ -36,7 +36,7 @@ pub struct ActionFields<'a> {
 }
 
 impl<'a> ActionFields<'a> {
-    /// Returns the extra field if it has this name.
+    /// Returns the value of the extra JSON field if that field is called `name`.
     pub fn extra_named(&self, name: &str) -> Option<&EdnForm<'a>> {
         self.extra.as_ref().filter(|(named, _)| *named == name).map(|(_, value)| value)
     }
@@ -107,8 +107,8 @@ pub fn arity(name: &str) -> Option<usize> {
     }
 }
 
-/// Converts a form to a value. In key-value stores all values are strings, so that they can be
-/// appended. In other models a quoted number counts as a number.
+/// Converts a parsed EDN or JSON value to a stored value. In key-value stores all values are
+/// strings, so that they can be appended. In other models a quoted number counts as a number.
 pub fn parse_value(model: DataModelKind, form: &EdnForm) -> Value {
     match form {
         EdnForm::Nil => Value::default(),

@@ -31,7 +31,7 @@ impl ConsistencyModel {
         Self::Kept(WeakModel::WritesFollowReads),
     ];
 
-    /// The identifier used in conditions and in JSON.
+    /// The model's identifier in conditions and in JSON, such as `read_your_writes`.
     pub fn name(self) -> &'static str {
         match self {
             Self::Linearizable => "linearizable",
@@ -57,7 +57,7 @@ impl ConsistencyModel {
     }
 }
 
-/// Returns a one-sentence definition of a guarantee.
+/// Returns a one-sentence definition of a weak consistency model.
 fn definition(guarantee: WeakModel) -> Phrase {
     match guarantee {
         WeakModel::Causal => {
@@ -86,7 +86,7 @@ fn definition(guarantee: WeakModel) -> Phrase {
     }
 }
 
-/// Returns a sentence that describes a violation of a guarantee.
+/// Returns a sentence that describes a violation of a weak consistency model.
 fn violation_text(guarantee: WeakModel, came_late: bool) -> Phrase {
     match guarantee {
         WeakModel::Causal => phrase!(
@@ -150,7 +150,8 @@ impl RecordedHistory {
         view(question, status, why, (&[], &conflict), language)
     }
 
-    /// Checks a guarantee. Returns the status, an explanation and the operations that violate it.
+    /// Checks a weak consistency model. Returns the status, an explanation and the operations that
+    /// violate it.
     fn check_guarantee(
         &self,
         guarantee: WeakModel,
@@ -189,7 +190,8 @@ impl RecordedHistory {
         (status, say!(language, "{meaning} {why}", "{meaning}{why}"), conflict)
     }
 
-    /// Converts a checker's verdict for a consistency model into its view.
+    /// Converts a consistency checker's verdict into the form shown to the user, with an
+    /// explanation.
     pub fn answer(
         &self,
         question: ConsistencyModel,

@@ -289,7 +289,8 @@ impl RecordedHistory {
         }
     }
 
-    /// Explains that a dequeued value was not in the queue, if that is so.
+    /// Explains why the dequeue at `index` returned a value that cannot have been in the queue.
+    /// Returns `None` if it can have been.
     fn explain_impossible_dequeue(
         &self,
         operations: &[Operation<QueueAction>],

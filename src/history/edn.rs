@@ -56,7 +56,7 @@ impl<'a> EdnForm<'a> {
         if let Self::Bool(truth) = self { Some(*truth) } else { None }
     }
 
-    /// The number, if it is a non-negative integer.
+    /// Returns the value as a `u64`, if it is a non-negative integer.
     pub fn unsigned(&self) -> Option<u64> {
         if let Self::Number(number) = self { (*number).try_into().ok() } else { None }
     }
@@ -167,7 +167,7 @@ fn closing(opening: char) -> Option<char> {
     }
 }
 
-/// Parses as many forms as possible from one line of a log.
+/// Parses as many EDN values as possible from one line of a log.
 pub fn parse_line(text: &str, line: usize) -> Vec<EdnForm<'_>> {
     let mut reader = EdnParser { rest: text, line };
     let mut forms = Vec::new();
@@ -340,7 +340,7 @@ impl<'a> EdnParser<'a> {
     }
 }
 
-/// Reads a number. Equal numbers give equal forms, however they are spelled.
+/// Parses a number. Different spellings of one number give equal results.
 pub fn number(word: &str) -> Option<EdnForm<'static>> {
     if let Ok(number) = word.parse() {
         return Some(EdnForm::Number(number));

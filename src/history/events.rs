@@ -92,7 +92,7 @@ pub struct EventPairer<'a> {
     entries: Vec<RawOperation<'a>>,
     lines: Vec<usize>,
     indices: Vec<u64>,
-    /// The number of events so far, including those of the nemesis.
+    /// The number of events so far, including those of the nemesis (Jepsen's fault injector).
     count: u64,
 }
 

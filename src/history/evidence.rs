@@ -9,15 +9,17 @@ use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use std::collections::BTreeSet;
 
-/// The largest conflict for which writes are looked up. Each lookup scans the history.
+/// The maximum number of conflicting operations whose matching writes are looked up. Each lookup
+/// scans the history.
 const MAX_CONFLICT: usize = 60;
 
 /// One operation listed as evidence for a violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Evidence {
-    /// The line on which it was invoked; 0 if the history is not from a file.
+    /// The line on which the operation was invoked, or 0 if the history is not from a file.
     pub line: usize,
-    /// Its `index`, or else its position counted from 0, if the file has several operations on one line.
+    /// The operation's `index` field, or else its position counted from 0. Set only if the file has
+    /// several operations on one line.
     pub index: Option<u64>,
     /// The client, such as `client 3`.
     pub client: String,
@@ -30,7 +32,8 @@ pub struct Evidence {
 }
 
 impl Evidence {
-    /// Returns `line 3` or `index 17`, if the history is from a file.
+    /// Describes where the operation is in its file, such as `line 3` or `index 17`. `None` if the
+    /// history is not from a file.
     pub fn position(&self, language: Language) -> Option<String> {
         match (self.index, self.line) {
             (Some(index), _) => Some(say!(language, "index {index}", "序号 {index}")),
@@ -119,7 +122,8 @@ impl RecordedHistory {
         rows
     }
 
-    /// Explains why a value that a conflict's operation observed was not assumed as the initial value, if that is so.
+    /// Explains why a value read in the conflict cannot be the register's unknown initial value.
+    /// Returns `None` if no failed operation rules it out.
     pub fn refused_assumption(&self, conflict: &[usize], language: Language) -> Option<String> {
         let TypedHistory::Register(history) = &self.operations else { return None };
         let mut reads = conflict.iter().take(MAX_CONFLICT);

@@ -1,4 +1,5 @@
-//! Failed operations. They are not judged, but they rule out initial values and help to explain a verdict.
+//! Failed operations. They are not checked for consistency, but they rule out initial values and
+//! help to explain a verdict.
 
 use super::DataModelKind;
 use super::action::{RawAction, parse_value};

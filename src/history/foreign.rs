@@ -8,7 +8,7 @@ use std::fmt;
 /// The number of bytes at the start of a file that are searched for signs of its kind.
 const MAX_HEAD_BYTES: usize = 64 * 1024;
 
-/// The kind of a file, judged by its content.
+/// The kind of a file, as guessed from its content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum FileKind {
@@ -37,7 +37,8 @@ pub enum FileKind {
 }
 
 impl FileKind {
-    /// Guesses the kind of a file. The signs are loose, so call this only after a reader has refused the file.
+    /// Guesses the kind of a file from typical substrings. The guess is unreliable, so call this
+    /// only after parsing the file has failed.
     pub fn of(text: &str) -> Option<Self> {
         if let Some(kind) = Self::by_signature(text) {
             return Some(kind);

@@ -135,7 +135,7 @@ pub struct RecordedHistory {
     /// The index of each operation, if the file has several on one line. Otherwise empty.
     indices: Vec<u64>,
     failures: Vec<failure::FailedOperation>,
-    /// The initial values that `failures` rule out.
+    /// The initial values that the failed operations rule out.
     exclusions: InitialValueExclusions,
     time_base: TimeBase,
 }
@@ -147,7 +147,7 @@ enum TimeBase {
     Timed(u32),
     /// Event numbers in a log, from 1. Holds the line of each event.
     Lines(Vec<usize>),
-    /// Like `Lines`, if several events share a line. Holds the index of each event.
+    /// Event numbers in a log with several events on one line. Holds the `:index` of each event.
     Indices(Vec<u64>),
     /// Event numbers in a simulated run, from 0. Holds the step of each event. The clients are
     /// processes.
@@ -212,7 +212,7 @@ impl RecordedHistory {
         Ok(self)
     }
 
-    /// The number of operations.
+    /// The number of operations in the history.
     pub fn len(&self) -> usize {
         self.lines.len()
     }
@@ -229,7 +229,8 @@ impl RecordedHistory {
         with_history!(&self.operations, history => touching::check(history, |it| linearizable(it, limit)))
     }
 
-    /// Checks a proposed order of the operations and returns its flaw, if any.
+    /// Checks a proposed order of the operations, and returns the reason why it is not a valid
+    /// linearization, if any.
     pub fn flaw(&self, order: &[usize]) -> Option<OrderFlaw> {
         with_history!(&self.operations, history => find_order_flaw(history, order))
     }

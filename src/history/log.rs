@@ -106,8 +106,8 @@ fn without_colors(line: &str) -> Cow<'_, str> {
     plain.into()
 }
 
-/// Reads all events. `is_logged` says that `text` comes from [`logged_events`], where a process may
-/// have any name.
+/// Parses the event lines of a Jepsen log and adds them to `events`. `is_logged` says that `text`
+/// comes from [`extract_logged_events`], where a process may have any name.
 ///
 /// # Errors
 /// Returns an error with the line number of a malformed event.

@@ -107,7 +107,8 @@ fn first_data(text: &str) -> Option<(usize, &str)> {
     None
 }
 
-/// Names a file in which no operation was found, or returns `error` if the file is of no other known kind.
+/// Returns an error that names the kind of a file without operations, or `error` if the kind is not
+/// recognized.
 fn other_kind(text: &str, error: HistoryError) -> HistoryError {
     FileKind::of(text)
         .filter(|kind| *kind != FileKind::History)

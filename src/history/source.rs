@@ -17,7 +17,7 @@ pub struct RawHistory<'a> {
     pub entries: Vec<RawOperation<'a>>,
     /// The line of each event, if timestamps are event numbers.
     pub lines: Vec<usize>,
-    /// The index of each of those events.
+    /// The `:index` of each event, if timestamps are event numbers.
     pub indices: Vec<u64>,
     /// The number of decimal places of the timestamps.
     pub decimals: u32,
@@ -26,7 +26,7 @@ pub struct RawHistory<'a> {
 /// An operation as read from a file.
 pub struct RawOperation<'a> {
     pub line: usize,
-    /// Its `index` field, or else its position in the file, counted from 0.
+    /// The operation's `index` field, or else its position in the file, counted from 0.
     pub index: u64,
     pub client: u32,
     pub key: Option<EdnForm<'a>>,

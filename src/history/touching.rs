@@ -6,7 +6,8 @@ use super::ConsistencyVerdict;
 use bivalent_consistency::{Conflict, ConflictReason, DataModel, History};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Checks linearizability such that touching operations of one client keep their program order.
+/// Checks linearizability, keeping a client's operations in order even if one ends at the timestamp
+/// at which the next starts.
 pub fn check<O: DataModel>(
     history: &History<O>,
     linearizable: impl Fn(&History<O>) -> ConsistencyVerdict,
@@ -23,19 +24,20 @@ pub fn check<O: DataModel>(
     }
 }
 
-/// A history in which no two operations of a client touch.
+/// A history in which no operation ends at the timestamp at which its client's next one starts.
 struct Separated<O: DataModel> {
     /// The timestamp `times[i]` has become `2 * i` or `2 * i + 1`. Doubling the timestamps
     /// themselves could overflow.
     history: History<O>,
     /// The original timestamps and 0, in increasing order.
     times: Vec<u64>,
-    /// True if all other operations stay as concurrent as before, which fails if two clients have
-    /// touching operations at the same time.
+    /// True if separating left all other operations as concurrent as before. False if two clients
+    /// needed separating at the same timestamp.
     is_exact: bool,
 }
 
-/// Separates the touching operations of each client. Returns `None` if there are none.
+/// Adjusts timestamps so that each operation ends strictly before its client's next one starts.
+/// Returns `None` if nothing needs adjusting.
 fn separate_touching<O: DataModel>(history: &History<O>) -> Option<Separated<O>> {
     let mut ends: BTreeMap<u32, BTreeSet<u64>> = BTreeMap::new();
     for one in &history.operations {

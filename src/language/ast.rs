@@ -13,7 +13,8 @@ pub struct Function {
     /// The number of local variables, including the parameters, which come first.
     pub locals: usize,
     pub body: Block,
-    /// The maximum recursion depth of the interpreter within the body.
+    /// The maximum recursion depth of the interpreter while it runs this function's body, excluding
+    /// calls.
     pub height: u32,
 }
 
@@ -47,7 +48,7 @@ pub struct Expression {
     pub at: SourceLocation,
     pub kind: ExpressionKind,
     pub parts: Vec<Expression>,
-    /// The height of this tree.
+    /// The height of this expression's syntax tree.
     pub height: u32,
 }
 

@@ -37,7 +37,7 @@ impl Diagnostic {
         Self { at, messages: Box::new((fmt::format(english), fmt::format(chinese))) }
     }
 
-    /// True if both have the same message, regardless of location.
+    /// True if both diagnostics have the same message, regardless of location.
     pub(crate) fn has_same_message(&self, other: &Self) -> bool {
         self.messages.0 == other.messages.0
     }

@@ -6,7 +6,7 @@ use bivalent_wire::words::{Language, Phrase};
 /// A built-in example program, with comments in both languages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Example {
-    /// The name used in links and file names.
+    /// The name that identifies this example in URLs and file names.
     pub name: &'static str,
     pub title: Phrase,
     text: &'static str,
@@ -19,7 +19,8 @@ impl Example {
         in_language(self.text, language)
     }
 
-    /// Returns the program with one idea left out as an exercise, which a comment describes.
+    /// Returns the exercise version of the program, if any: one part is left out, and a comment
+    /// describes it.
     pub fn exercise(&self, language: Language) -> Option<String> {
         self.exercise.map(|text| in_language(text, language))
     }

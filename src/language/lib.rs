@@ -96,5 +96,5 @@ pub use process::{Message, Process, Quorum, Reaction, Stimulus};
 pub use program::{Handler, Program, ProgramProperty, TemporalOperator, compile};
 pub use value::{Items, Value};
 
-/// The language version, as written in links.
+/// The language version, as written in URLs.
 pub const VERSION: u32 = 1;

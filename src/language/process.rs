@@ -1,4 +1,4 @@
-//! A process that runs a program: stimuli in, effects out.
+//! A process that runs a user-written program: it handles events and returns effects.
 
 use crate::ast::Function;
 use crate::diagnostic::{Diagnostic, SourceLocation};
@@ -32,7 +32,7 @@ pub enum Stimulus {
     Timer(Arc<str>),
     /// A user input, with an optional number.
     Input(Arc<str>, Option<u32>),
-    /// The result of [`Effect::Choose`].
+    /// The option picked in response to [`Effect::Choose`].
     Chosen(u32),
 }
 
@@ -155,8 +155,8 @@ impl Process {
         }
     }
 
-    /// Handles a stimulus. After a runtime error, the process keeps its variables and ignores all
-    /// stimuli.
+    /// Handles an event and returns its effects. After a runtime error, the process keeps its
+    /// variables and ignores all events.
     pub fn react(&mut self, stimulus: Stimulus) -> Reaction {
         let (stimulus, choices) = match stimulus {
             Stimulus::Chosen(option) if !self.pending.is_empty() => {
@@ -246,7 +246,7 @@ pub(crate) fn consensus_value(value: &Value) -> Option<u32> {
     if let Value::Int(number) = value { u32::try_from(*number).ok() } else { None }
 }
 
-/// Returns the handler for a stimulus, and its arguments.
+/// Returns the handler for an event, and its arguments.
 fn handler<'p>(program: &'p Program, stimulus: &Stimulus) -> Option<(&'p Function, Vec<Value>)> {
     let find = |handlers: &'p [Handler], name: &str| {
         let handler = handlers.iter().find(|handler| *handler.name == *name)?;

@@ -18,13 +18,13 @@ use std::sync::Arc;
 /// A function that handles a message, a timer or an input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Handler {
-    /// `prepare` for `def on_prepare(...)`.
+    /// The name of the message, timer or input: `prepare` for `def on_prepare(...)`.
     pub name: Arc<str>,
-    /// The names of its parameters, without `sender`.
+    /// The names of the handler's parameters, without `sender`.
     pub fields: Arc<[String]>,
     /// The location of the function's definition.
     pub at: SourceLocation,
-    /// True if a function of the program also calls it directly.
+    /// True if a function of the program also calls this handler directly.
     pub is_called: bool,
     pub(crate) has_sender: bool,
     pub(crate) function: usize,
@@ -37,7 +37,7 @@ pub enum TemporalOperator {
     Never,
     /// `always_...` is true in every state.
     Always,
-    /// `eventually_...` is true at the end.
+    /// `eventually_...` is true by the end of the run.
     Eventually,
 }
 
@@ -48,7 +48,7 @@ pub struct ProgramProperty {
     pub name: Arc<str>,
     pub operator: TemporalOperator,
     pub at: SourceLocation,
-    /// The process variables that it reads, as indexes into [`Program::variables`].
+    /// The process variables that the property reads, as indexes into [`Program::variables`].
     pub reads: Vec<usize>,
     pub(crate) function: usize,
 }
@@ -309,11 +309,10 @@ impl Program {
 
     /// Evaluates a property in a global state.
     ///
-    /// `views` has the [`Process::view`] of each process. `process` is any of them, and supplies
-    /// `n` and the settings.
+    /// `views` has the [`Process::property_view`] of each process. `process` is any of them, and
+    /// supplies `n` and the settings.
     ///
     /// # Errors
-    ///
     /// Returns the runtime error of the property function, if any.
     pub fn holds(
         &self,

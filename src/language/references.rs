@@ -9,7 +9,7 @@ const COMMON: [usize; 3] = [1, 2, 4];
 
 pub struct ReferenceIndex<'a> {
     pub all: &'a [Reference],
-    /// The kinds of messages that are sent, and the timers that are set.
+    /// The kinds of messages that the program sends.
     pub sent: BTreeSet<&'a str>,
     pub timers: BTreeSet<&'a str>,
     /// For each variable, whether a function changes it.

@@ -23,7 +23,8 @@ pub enum Value {
     Dict(Arc<Items<(Value, Value)>>),
 }
 
-/// The items of a collection. Their size is cached, which makes limit checks cheap.
+/// The items of a collection, with their size cached so that memory limits can be checked in
+/// constant time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Items<T> {
     all: Vec<T>,
@@ -87,7 +88,7 @@ impl Measure for (Value, Value) {
     }
 }
 
-/// Returns the size of a string of `bytes` bytes.
+/// Returns the size that a string of `bytes` bytes counts towards the memory limit.
 pub fn text_size(bytes: usize) -> u32 {
     u32::try_from(1 + bytes / 16).unwrap_or(u32::MAX)
 }
@@ -149,8 +150,8 @@ impl Value {
         Self::Dict(Arc::new(Items::new(entries)))
     }
 
-    /// Returns an upper estimate of the bytes that the value takes in memory and as text in a view.
-    /// It is the same on every platform.
+    /// Returns an upper estimate of the bytes that the value takes, in memory and when displayed as
+    /// text. It is the same on every platform.
     pub fn bytes(&self) -> u64 {
         let Size { values, depth } = self.size();
         // Each nested collection is an allocation of its own.

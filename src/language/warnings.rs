@@ -8,7 +8,7 @@ use crate::program::{Program, TemporalOperator, temporal_operator};
 use crate::references::ReferenceIndex;
 use crate::value::Value;
 
-/// Finds properties that check nothing, in the order of the source.
+/// Warns about properties that check nothing, in source order.
 pub fn warnings(program: &Program, uses: &ReferenceIndex) -> Vec<Diagnostic> {
     let warn = |(index, function): (usize, &Function)| match temporal_operator(&function.name) {
         Some(operator) => missing_result(function, operator),

@@ -1,4 +1,5 @@
-//! The model checker: searches an open run for counterexamples.
+//! The model checker: searches for counterexamples, starting from the current state of a
+//! simulation.
 //!
 //! [`explore`] presents a protocol as a transition system, [`Driver`] runs searches on it and
 //! describes their results, and [`flp`] is the adversary of the FLP proof.

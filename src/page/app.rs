@@ -85,7 +85,7 @@ pub fn App() -> Html {
     }
 }
 
-/// The views of the open document.
+/// Renders the open document: a simulation run, an overlay network or a history of operations.
 fn document(state: &PageState) -> Html {
     let course = &state.course;
     match &state.document {
@@ -106,17 +106,17 @@ fn document(state: &PageState) -> Html {
 }
 
 fn link(state: &PageState) -> AttrValue {
-    // Until a run is open, the link that failed is the URL fragment.
+    // Until a run is open, the scenario that failed is the one in the URL fragment.
     state.link().cloned().unwrap_or_else(browser::fragment).into()
 }
 
-/// Follows history navigation and links entered in the address bar.
+/// Handles the browser's Back and Forward buttons, and URLs entered in the address bar.
 fn listen_to_navigation(session: &SessionHandle) {
     let session = session.clone();
     browser::on("popstate", move |_: Event| session.handle_navigation());
 }
 
-/// Restores all views when the user leaves full screen with the browser's own key.
+/// Restores the normal layout when the user leaves full screen with the browser's own key.
 fn listen_to_fullscreen(session: &SessionHandle) {
     let session = session.clone();
     let hear = Closure::<dyn Fn()>::new(move || {

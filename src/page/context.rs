@@ -9,7 +9,8 @@ use yew::prelude::*;
 pub struct PageContext {
     pub session: SessionHandle,
     pub language: Language,
-    /// The names of the run's values. Empty if values are shown as numbers.
+    /// The display names of the values that processes propose. Empty if values are shown as
+    /// numbers.
     pub values: Vec<String>,
 }
 

@@ -1,5 +1,6 @@
-//! The root component of an embed. It shows a run, overlay or history in a host page, with its
-//! latest event, verdicts, controls and a link to the full page.
+//! The root component of the version that other sites embed in an iframe. It shows a run, an
+//! overlay network or a history of operations, with its latest event, verdicts, controls and a link
+//! to the full page.
 //!
 //! The host page configures it through the URL, which `embed/embed.js` writes. Playback pauses
 //! while the embed is out of view.
@@ -33,9 +34,9 @@ const OPEN_FULL_VERSION: Phrase = phrase!("Open full version", "打开完整版"
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum EmbedControls {
     None,
-    /// Play, step forward, step back and the scrubber.
+    /// Play, step forward, step back and the timeline slider.
     Min,
-    /// Also first and last step, undo, redo and speed.
+    /// The controls of `Min`, plus first step, last step, undo, redo and speed.
     Full,
 }
 
@@ -77,7 +78,7 @@ impl EmbedOptions {
     }
 }
 
-/// The root component of an embed.
+/// The root component of the version that other sites embed in an iframe.
 #[component]
 pub fn Embed() -> Html {
     let current_options = use_state_eq(EmbedOptions::from_url);
@@ -169,7 +170,7 @@ pub fn Embed() -> Html {
     }
 }
 
-/// The rendered parts of an embedded run, overlay or history.
+/// The rendered parts of an embedded run, overlay network or history of operations.
 struct EmbedParts {
     bugs: Vec<SeededBug>,
     picture: Html,
@@ -330,7 +331,8 @@ fn controls(page: &PageContext, state: &PageState, view: &RunView, options: Embe
     }
 }
 
-/// The scrubber, over one thin verdict strip per property.
+/// Renders the timeline slider above one thin bar per property, which shows the property's verdict
+/// at each step.
 fn track(session: &SessionHandle, language: Language, view: &RunView) -> Html {
     let lane = |(row, lane): (usize, &PropertyStatus)| verdict_strip(row, lane, view.steps);
     html! {

@@ -141,12 +141,11 @@ pub fn step_of(language: Language, at: u32, steps: u32) -> String {
     say!(language, "step {at} of {steps}", "第 {at} 步，共 {steps} 步")
 }
 
-/// Describes the step at which a branch forks and its length.
+/// Formats the step at which an alternative branch of the run forks off, and the branch's length.
 pub fn branch_summary(language: Language, at: u32, steps: u32) -> String {
     say!(language, "from step {at}, {steps} steps so far", "自第 {at} 步起，目前共 {steps} 步")
 }
 
-/// Formats a step number.
 pub fn step(language: Language, step: u32) -> String {
     say!(language, "step {step}", "第 {step} 步")
 }
@@ -169,7 +168,7 @@ pub fn sends(language: Language, from: &str, to: &str) -> String {
     say!(language, "{from} sends a message to {to}", "{from} 向 {to} 发送消息")
 }
 
-/// Formats the length of a link.
+/// Formats the length of a scenario URL, such as "120 characters".
 pub fn length(language: Language, characters: usize) -> String {
     say!(language, "{characters} characters", "{characters} 个字符")
 }

@@ -1,4 +1,4 @@
-//! The error from opening a link or a file.
+//! The error from opening a scenario link or a file.
 
 use bivalent_engine::run::InputError;
 use bivalent_history::lab::HistoryEditorError;
@@ -6,22 +6,22 @@ use bivalent_overlay::open::OverlayError;
 use bivalent_session::{LinkError, LoadError, RunFileError, SavedTreeError};
 use bivalent_wire::words::LocalizedError;
 
-/// The reason why a link, a file or a saved session cannot be opened.
+/// The reason why a scenario link, a file or a saved session cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum OpenError {
-    /// The link cannot be read.
+    /// The scenario link cannot be parsed.
     #[error(transparent)]
     Link(#[from] LinkError),
-    /// The link contains an input that the protocol does not accept.
+    /// The scenario link contains an input that the protocol does not accept.
     #[error(transparent)]
     Input(#[from] InputError),
-    /// The saved branches are malformed.
+    /// The saved branches (alternative executions) of a run are malformed.
     #[error(transparent)]
     Kept(#[from] SavedTreeError),
     /// A file cannot be imported.
     #[error(transparent)]
     File(#[from] RunFileError),
-    /// An overlay cannot be opened.
+    /// An overlay network cannot be opened.
     #[error(transparent)]
     Overlay(#[from] OverlayError),
     /// A history of operations cannot be opened.

@@ -1,7 +1,8 @@
-//! Joins runs, overlays and histories into the product that the page and the command use.
+//! The interface that the web page and the CLI use for protocol runs, overlay networks and
+//! operation histories.
 //!
-//! [`Document`] is whichever of the three a link leads to, and [`Session`] is an open run with its
-//! model checker. The [`worker`] serves the page's commands.
+//! [`Document`] is whichever of the three a scenario link (a URL) opens, and [`Session`] is an open
+//! run with its model checker. The [`worker`] serves the page's commands.
 
 mod course;
 mod error;

@@ -1,5 +1,5 @@
-//! The document that a link opens (a run, an overlay or a history), with the operations common to
-//! all three.
+//! The document that a scenario link opens (a protocol run, an overlay network or an operation
+//! history), with the methods common to all three.
 
 use super::{
     ConditionFacts, Link, LinkError, OpenError, Session, first_link, import, open_at_link_step,
@@ -27,7 +27,8 @@ pub enum Document {
 }
 
 impl Document {
-    /// Opens a link at its own step. An empty link opens the default scenario.
+    /// Opens a scenario link at the step that it specifies. An empty string opens the default
+    /// scenario.
     ///
     /// # Errors
     /// Returns an error that says what is wrong with the link and what was expected.
@@ -44,7 +45,7 @@ impl Document {
         Ok(Self::Run(open_at_link_step(Link::of_fragment(&fragment)?)?))
     }
 
-    /// Salvages a truncated or altered link: opens the part that can be read.
+    /// Opens the readable part of a truncated or damaged scenario link.
     ///
     /// # Errors
     /// Returns the link's error if no part of it can be opened.
@@ -60,7 +61,7 @@ impl Document {
         }
     }
 
-    /// Opens the text that [`Document::keep`] returned.
+    /// Opens a document that was serialized by [`Document::keep`].
     ///
     /// # Errors
     /// Returns an error if the text is malformed.
@@ -68,7 +69,7 @@ impl Document {
         if is_link(saved) { Self::open(saved) } else { Ok(Self::Run(restore(saved)?)) }
     }
 
-    /// Opens an exported run, a link, or a recorded history of operations.
+    /// Opens an exported run, a scenario link, or a recorded history of operations.
     ///
     /// # Errors
     /// Returns an error if the text is none of these or is malformed.
@@ -86,10 +87,11 @@ impl Document {
         Self::Overlay(Box::new(overlay))
     }
 
-    /// Applies an intervention, or an edit if a history is open.
+    /// Applies a user action given as text, such as `crash.0`. If an operation history is open, the
+    /// action is an edit.
     ///
     /// # Errors
-    /// Returns the reason if it is not possible. The document is then unchanged.
+    /// Returns the reason if the action is not possible. The document is then unchanged.
     pub fn act(&mut self, act: &str, language: Language) -> Result<(), String> {
         match self {
             Self::Run(run) => run.act(act).map_err(|error| error.explain(language)),
@@ -113,7 +115,7 @@ impl Document {
         }
     }
 
-    /// Reverts the last undo group.
+    /// Undoes the user's last change to the document.
     pub fn undo(&mut self) {
         match self {
             Self::Run(run) => run.undo(),
@@ -122,7 +124,7 @@ impl Document {
         }
     }
 
-    /// Reapplies the last reverted undo group.
+    /// Reapplies the last change that was undone.
     pub fn redo(&mut self) {
         match self {
             Self::Run(run) => run.redo(),
@@ -131,8 +133,8 @@ impl Document {
         }
     }
 
-    /// Returns the clients' history of operations for the checkers, or `None` if there are no
-    /// operations.
+    /// Returns the history of client operations for the consistency checkers, or `None` if there
+    /// are no operations.
     pub fn history(&self) -> Option<lab::RecordedHistory> {
         let record = match self {
             Self::Run(run) => lab::to_recorded_history(run.history()),
@@ -142,7 +144,7 @@ impl Document {
         Some(record).filter(|record| !record.is_empty())
     }
 
-    /// Returns the current view of the document.
+    /// Returns the data that the page needs to display the document.
     pub fn look(&mut self, language: Language) -> Answer {
         match self {
             Self::Run(run) => Answer::View(Box::new(run.view(language))),
@@ -153,7 +155,7 @@ impl Document {
         }
     }
 
-    /// Returns the link that opens exactly this document.
+    /// Returns the scenario link (URL fragment) that reopens the document in its current state.
     pub fn link(&self, form: LinkEncoding) -> String {
         match self {
             Self::Run(run) => run.link().write_as(form),
@@ -171,7 +173,8 @@ impl Document {
         }
     }
 
-    /// Returns the facts against which conditions are evaluated.
+    /// Returns the snapshot of the document against which the goals of lessons and tasks are
+    /// evaluated.
     pub fn facts(&mut self, language: Language) -> ConditionFacts {
         match self {
             Self::Run(run) => ConditionFacts::of(run.as_mut()),
@@ -180,10 +183,10 @@ impl Document {
         }
     }
 
-    /// Returns the open run, for commands that apply only to runs.
+    /// Returns the open protocol run.
     ///
     /// # Errors
-    /// Returns a message if an overlay or a history is open.
+    /// Returns a message if an overlay network or an operation history is open instead.
     pub fn run(&mut self, language: Language) -> Result<&mut Session, String> {
         match self {
             Self::Run(run) => Ok(run.as_mut()),
@@ -192,8 +195,8 @@ impl Document {
     }
 }
 
-/// True if the text is a link to an overlay or a history, which are saved and shared only as links.
-/// A file that quotes such a link does not count.
+/// True if the text is a URL of an overlay network or an operation history, which are saved and
+/// shared only as URLs. A file that quotes such a URL does not count.
 fn is_link(text: &str) -> bool {
     !text.trim_start().starts_with('{')
         && !text.contains("\"bivalent-run\"")

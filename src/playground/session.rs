@@ -27,7 +27,7 @@ fn session(run: Result<Box<OpenRun>, LoadError>) -> Result<Box<Session>, OpenErr
     Ok(Box::new(Session { run: run?, assumed: SearchAssumptions::default(), exploration: None }))
 }
 
-/// Opens a link (a whole URL or its fragment) at step 0.
+/// Opens a scenario link (a whole URL or its fragment) at step 0.
 ///
 /// # Errors
 /// If the link is malformed or contains a request that the protocol does not accept.
@@ -35,23 +35,24 @@ pub fn open(text: &str) -> Result<Box<Session>, OpenError> {
     session(bivalent_session::open(text))
 }
 
-/// Opens a parsed link at step 0.
+/// Opens a parsed scenario link at step 0.
 ///
 /// # Errors
-/// If it contains a request that the protocol does not accept.
+/// If the link contains a request that the protocol does not accept.
 pub fn open_at_start(link: Link) -> Result<Box<Session>, OpenError> {
     session(bivalent_session::open_at_start(link))
 }
 
-/// Opens a parsed link at the step that its `at` field names.
+/// Opens a parsed scenario link at the step given in its `at` field.
 ///
 /// # Errors
-/// If it contains a request that the protocol does not accept.
+/// If the link contains a request that the protocol does not accept.
 pub fn open_at_link_step(link: Link) -> Result<Box<Session>, OpenError> {
     session(bivalent_session::open_at_link_step(link))
 }
 
-/// Opens the readable part of a truncated or damaged link. The view then carries a warning.
+/// Opens the readable part of a truncated or damaged scenario link. The run is then displayed with
+/// a warning.
 ///
 /// # Errors
 /// If no part can be read.
@@ -59,7 +60,7 @@ pub fn salvage(text: &str) -> Result<Box<Session>, OpenError> {
     session(bivalent_session::salvage(text))
 }
 
-/// Opens the branches that [`Session::keep`] saved.
+/// Reopens a run, with all its branches, from the text that [`Session::keep`] returned.
 ///
 /// # Errors
 /// If the text is malformed.
@@ -67,7 +68,7 @@ pub fn restore(text: &str) -> Result<Box<Session>, OpenError> {
     session(bivalent_session::restore(text))
 }
 
-/// Opens a run file written by [`json`], or a link, at its saved step.
+/// Opens a run file written by [`json`], or a scenario link, at its saved step.
 ///
 /// # Errors
 /// If the text is neither.
@@ -85,14 +86,15 @@ pub fn recent_events(session: &Session, most: u32, language: Language) -> Vec<Ev
     bivalent_session::recent_events(&session.run, most, language)
 }
 
-/// Stepping and intervening. A method that returns an error leaves the run unchanged.
+/// Methods that advance the run or inject faults. A method that returns an error leaves the run
+/// unchanged.
 impl Session {
     /// Takes up to `steps` steps and returns the number taken.
     pub fn step(&mut self, steps: u32) -> u32 {
         self.run.step(steps)
     }
 
-    /// Takes up to `steps` steps and returns true as soon as the condition holds.
+    /// Takes up to `steps` steps, stopping early and returning true if `until` becomes true.
     pub fn run_until(&mut self, until: &StopCondition, steps: u32, language: Language) -> bool {
         self.run.run_until(until, steps, language)
     }
@@ -102,23 +104,23 @@ impl Session {
         self.run.seek(step);
     }
 
-    /// Applies interventions in link syntax, such as `crash.0`, as a new branch.
+    /// Applies user actions given as text, such as `crash.0`, on a new branch of the run.
     ///
     /// # Errors
-    /// If the text is malformed or an intervention is impossible at this step.
+    /// If the text is malformed or an action is impossible at this step.
     pub fn act(&mut self, text: &str) -> Result<(), RunError> {
         // A search can hold much memory, and does not apply to the new branch.
         self.exploration = None;
         self.run.act(text)
     }
 
-    /// Applies interventions as a new branch.
+    /// Applies injected faults or other user actions on a new branch of the run.
     pub(crate) fn apply(&mut self, actions: &[Action]) -> Result<(), RunError> {
         self.exploration = None;
         self.run.apply(actions)
     }
 
-    /// Checks an intervention without applying it.
+    /// Checks whether a user action, such as `crash.0`, is possible now, without applying it.
     ///
     /// # Errors
     /// The error that [`Session::act`] would return.
@@ -134,7 +136,8 @@ impl Session {
         self.run.redeliver(message, step)
     }
 
-    /// Sends a message along `(from, to)`. In a hand-drawn run it leaves and arrives at the given steps.
+    /// Sends a message over the network link `(from, to)`. In a run that the user draws by hand,
+    /// the message leaves at step `sent` and arrives at step `arrival`.
     ///
     /// # Errors
     /// If the protocol has no such request, or the steps are impossible.
@@ -151,15 +154,16 @@ impl Session {
         self.run.set(parameter, value)
     }
 
-    /// Replaces the user's program and replays up to the current step.
+    /// Replaces the source code of the user-written protocol and replays the run up to the current
+    /// step.
     ///
     /// # Errors
-    /// If the run is of a built-in protocol, or an intervention becomes impossible.
+    /// If the run is of a built-in protocol, or a recorded user action becomes impossible.
     pub fn program(&mut self, source: &str) -> Result<(), RunError> {
         self.run.program(source)
     }
 
-    /// Undoes the last intervention or parameter change.
+    /// Undoes the last user action, such as an injected fault or a parameter change.
     pub fn undo(&mut self) {
         self.run.undo();
     }
@@ -168,7 +172,7 @@ impl Session {
         self.run.redo();
     }
 
-    /// Switches to another branch.
+    /// Switches to another branch (alternative execution) of the run.
     ///
     /// # Errors
     /// If there is no branch with this id.
@@ -176,16 +180,16 @@ impl Session {
         self.run.branch(id)
     }
 
-    /// Sets the note of the current step. An empty text removes it.
+    /// Sets the user's note on the current step. An empty text removes the note.
     ///
     /// # Errors
-    /// If the run already has as many notes as a link can carry.
+    /// If the run already has as many notes as a scenario link can carry.
     pub fn note(&mut self, text: &str) -> Result<(), RunError> {
         self.run.note(text)
     }
 }
 
-/// Inspecting.
+/// Methods that inspect the run.
 impl Session {
     /// Returns the current step.
     pub fn at(&self) -> u32 {
@@ -197,7 +201,7 @@ impl Session {
         self.run.view(language)
     }
 
-    /// Returns only the stage's part of [`Session::view`].
+    /// Returns only the part of [`Session::view`] that is needed to draw the network.
     pub(crate) fn stage_view(&mut self, language: Language) -> RunView {
         self.run.stage_view(language)
     }
@@ -212,7 +216,8 @@ impl Session {
         self.run.verdicts(language)
     }
 
-    /// Returns the first property that had this status, and the step.
+    /// Returns the name of the first property whose verdict became `status`, and the step at which
+    /// it did.
     pub fn first(&self, status: VerdictStatus) -> Option<(&'static str, u32)> {
         self.run.first(status)
     }
@@ -232,17 +237,17 @@ impl Session {
         self.run.tally()
     }
 
-    /// Returns the digest of the run up to the current step.
+    /// Returns a hash of the run up to the current step, for checking that a replay is identical.
     pub fn digest(&self) -> u64 {
         self.run.digest()
     }
 
-    /// Returns the link that replays this run to the current step.
+    /// Returns the scenario link (URL) that replays this run to the current step.
     pub fn link(&self) -> Link {
         self.run.link()
     }
 
-    /// Serializes all branches, for [`restore`].
+    /// Serializes the run with all its branches, in the format that [`restore`] reads.
     pub fn keep(&self) -> String {
         self.run.keep()
     }
@@ -252,7 +257,7 @@ impl Session {
         self.run.memory_limit(language)
     }
 
-    /// Compares two branches.
+    /// Compares two branches (alternative executions) of the run.
     ///
     /// # Errors
     /// If either id is unknown.
@@ -265,13 +270,14 @@ impl Session {
         self.run.compare(left, right, language)
     }
 
-    /// Plays this scenario and its counterpart in another protocol. Empty if it has none.
+    /// Runs this scenario and the matching scenario of another protocol, for comparison. Empty if
+    /// there is no matching scenario.
     pub fn side_by_side(&self, language: Language) -> Vec<SideBySideRun> {
         self.run.side_by_side(language)
     }
 
-    /// Continues from `step` with random schedules, and returns the number of runs that violate the
-    /// property and the number of all runs.
+    /// Reruns the simulation from `step` with several random schedules. Returns (runs that violate
+    /// `property`, total runs).
     pub fn retry(&mut self, property: &str, step: u32) -> (u32, u32) {
         self.run.retry(property, step)
     }
@@ -288,13 +294,14 @@ impl Session {
         Driver::new(&self.run, self.assumed)
     }
 
-    /// Restricts later searches of this run.
+    /// Sets the assumptions that limit which executions the model checker explores from now on.
     pub fn assume(&mut self, assumed: SearchAssumptions) {
         self.assumed = assumed;
         self.exploration = None;
     }
 
-    /// Starts or continues an exhaustive search within a fault budget, for `more` configurations.
+    /// Starts or continues an exhaustive search with at most `faults`, visiting up to `more`
+    /// further global states.
     pub fn explore(
         &mut self,
         sought: SearchTarget,
@@ -306,7 +313,7 @@ impl Session {
         driver.explore(&mut self.exploration, sought, faults, more, language)
     }
 
-    /// Runs one round of the search portfolio.
+    /// Runs one batch of a counterexample search, with the strategy and limits given in `round`.
     pub fn search(
         &self,
         sought: SearchTarget,
@@ -326,14 +333,14 @@ impl Session {
         self.driver().can_lie()
     }
 
-    /// Returns the decision that follows from silencing each process. With `advise`, also the choice
-    /// that keeps the run bivalent.
+    /// Predicts, for each process, which value is decided if that process goes silent. With
+    /// `advise`, also returns a next step that keeps both decisions reachable (bivalent).
     pub fn foresee(&self, advise: bool) -> ValenceView {
         flp::foresee(&self.run, advise)
     }
 
-    /// Fixes the order and the reductions of the next [`Session::explore`], and returns the
-    /// reductions that apply.
+    /// Sets the search order and the state-space reductions of the next [`Session::explore`], and
+    /// returns the reductions that apply.
     #[cfg(feature = "cli")]
     pub fn plan(
         &mut self,
@@ -346,13 +353,13 @@ impl Session {
         Ok(reductions)
     }
 
-    /// Describes the part of the fault budget that a search can use.
+    /// Describes which of the allowed `faults` a search can inject in this run.
     #[cfg(feature = "cli")]
     pub fn search_limits(&self, faults: FaultBudget, language: Language) -> Result<String, Phrase> {
         self.driver().search_limits(faults, language)
     }
 
-    /// Runs one short random walk, determined by the seed.
+    /// Searches for a counterexample along one short random execution, determined by `seed`.
     #[cfg(feature = "cli")]
     pub fn wander(
         &self,
@@ -369,7 +376,8 @@ impl Session {
         self.driver().share(faults)
     }
 
-    /// Plays the adversary of the FLP proof for up to `stages` stages, without changing the run.
+    /// Simulates the adversarial scheduler of the FLP impossibility proof for up to `stages` stages
+    /// of its construction, without changing the run.
     #[cfg(feature = "cli")]
     pub fn resist(
         &self,

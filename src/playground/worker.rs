@@ -1,4 +1,5 @@
-//! The worker: owns the open run, overlay or history and serves the page's requests in order.
+//! The worker: owns the open run, overlay network or operation history and serves the page's
+//! requests in order.
 //!
 //! Its responses depend only on the requests, so it is tested natively. The transport (the
 //! browser's `postMessage`) lives elsewhere.
@@ -41,7 +42,8 @@ impl Worker {
         send(Response { id, answer, news });
     }
 
-    /// Returns the language and the link of the open run, which together determine its event log.
+    /// Returns the language and the scenario link of the open run, which together determine its
+    /// event log.
     fn log_identity(&mut self) -> Option<(Language, Link)> {
         let run = self.run().ok()?.link();
         Some((self.language, run))

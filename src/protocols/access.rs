@@ -27,8 +27,8 @@ impl OptionalKey {
     }
 }
 
-/// Hashes only the key, if any, so that digests of single-register runs in existing links stay
-/// valid.
+/// Hashes only the key, if any, so that the run digests stored in existing single-register URLs
+/// stay valid.
 impl Hash for OptionalKey {
     fn hash<H: Hasher>(&self, state: &mut H) {
         if let Some(key) = self.0 {
@@ -66,7 +66,7 @@ pub const INPUTS: [InputSpec; 6] = [
     input_form("write-b", phrase!("write a new value to b", "向 b 写入新值")),
 ];
 
-/// Parses an input from a link.
+/// Parses a read or write request, such as `write-a`, from a scenario URL.
 ///
 /// # Errors
 /// Returns an error that lists the valid inputs if `text` matches none of `forms`.
@@ -81,7 +81,7 @@ pub fn parse(forms: &[InputSpec], text: &str) -> Result<Input, InputError> {
     Ok(if verb == "read" { Input::Read(of) } else { Input::Write(of) })
 }
 
-/// Describes a request to `p`.
+/// Describes a read or write request to process `p`, for the event log.
 pub fn describe_input(p: ProcessId, input: Input, language: Language) -> String {
     match input {
         Input::Read(of) => say!(language, "{p} is asked to read{of}", "要求 {p} 读取{of}"),
@@ -89,7 +89,7 @@ pub fn describe_input(p: ProcessId, input: Input, language: Language) -> String 
     }
 }
 
-/// The invocation or response of an operation.
+/// The invocation or response of a read or write operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Output(pub OptionalKey, pub ReadWriteEvent);
 
@@ -138,7 +138,8 @@ impl Workload {
         Self { operations: settings.get(operations), pause: settings.get(&Parameter::PAUSE) }
     }
 
-    /// Returns the numbers (from 0) of the operations that remain after `begun` operations.
+    /// Returns the 0-based numbers of the operations still to be issued, given that `begun` have
+    /// started.
     pub fn remaining(self, begun: u32) -> std::ops::Range<u32> {
         begun..self.operations
     }
@@ -164,12 +165,13 @@ pub fn value_to_write(cx: Context, p: ProcessId, nth: u32) -> Value {
     Value((nth - 1) * cx.processes + p.0 + 1)
 }
 
-/// Returns the colour mark of a value, or `None` for the initial value 0, which has no writer.
+/// Returns the value that determines the display colour, or `None` for the initial value 0, which
+/// is not coloured.
 pub fn mark(value: Value) -> Option<Value> {
     Some(value).filter(|value| value.0 > 0)
 }
 
-/// Returns one display entry per key of a store.
+/// Returns a row of the process's state panel for each key of the key-value store.
 pub fn entries(values: [Value; KEY_COUNT]) -> Vec<StateEntry> {
     let names = [phrase!("a", "a"), phrase!("b", "b")];
     let entries = names.into_iter().zip(values);

@@ -59,7 +59,7 @@ impl<T: Clone + Eq> BlockList<T> {
         Arc::make_mut(&mut self.last).truncate(length % BLOCK_SIZE);
     }
 
-    /// Replaces an item. Does nothing if the index is out of bounds.
+    /// Replaces the item at `index`. Does nothing if the index is out of bounds.
     pub fn set(&mut self, index: usize, item: T) {
         let block = index / BLOCK_SIZE;
         let index = index % BLOCK_SIZE;
@@ -77,7 +77,7 @@ impl<T: Clone + Eq> BlockList<T> {
         Arc::ptr_eq(&self.full, &other.full) && Arc::ptr_eq(&self.last, &other.last)
     }
 
-    /// Returns the length of the common prefix.
+    /// Returns the number of leading items that are equal in both lists.
     pub fn common_prefix_len(&self, other: &Self) -> usize {
         let blocks = self.full.iter().zip(&*other.full);
         let same =

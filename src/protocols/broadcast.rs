@@ -29,7 +29,7 @@ use std::hash::Hash;
 pub trait AtomicBroadcast: Process {
     type Entry: Copy + Debug + PartialEq + Hash + Send + Sync;
 
-    /// The name of the total order property in the protocol's paper: (name in links, title).
+    /// The protocol's own name for the total order property: (identifier in URLs, display title).
     const ORDER_PROPERTY: (&'static str, Phrase);
 
     /// Returns the highest log index executed since the server last started.
@@ -41,7 +41,7 @@ pub trait AtomicBroadcast: Process {
     /// True if stable storage has an entry at this index, or a snapshot that covers it.
     fn stores(stable: &Self::Stable, index: u32) -> bool;
 
-    /// True if a message may give its receiver an entry at this index.
+    /// True if `message` may give its receiver a log entry at `index`.
     fn carries(message: &Self::Message, index: u32) -> bool;
 
     /// True if too few servers are left for any leader to execute another entry or to answer a client.
@@ -49,10 +49,10 @@ pub trait AtomicBroadcast: Process {
     /// May assume that no message of a permanently crashed server is in flight.
     fn lacks_quorum(all: &dyn GlobalState<Self>) -> bool;
 
-    /// True if `p` may still execute this index although there is no quorum.
+    /// True if server `p` may still execute the log entry at `index` although no quorum is left.
     fn may_catch_up(all: &dyn GlobalState<Self>, p: ProcessId, index: u32) -> bool;
 
-    /// True if a message ends a client's operation.
+    /// True if `message` is the reply that completes a client's operation.
     fn is_reply(message: &Self::Message) -> bool;
 
     /// Returns the client request in an entry, if it has one.
@@ -62,12 +62,13 @@ pub trait AtomicBroadcast: Process {
 
     fn client(&self) -> &Client;
 
-    /// True if the server is a member, so that others must replicate the log to it.
+    /// True if the server belongs to the cluster configuration, so that the log must be replicated
+    /// to it.
     fn is_member(&self, _: ProcessId) -> bool {
         true
     }
 
-    /// Digest of the part of its state that the order depends on.
+    /// Returns a hash of the part of a server's state that the total order property depends on.
     fn order_digest(state: LocalState<'_, Self>) -> u128;
 }
 
@@ -100,7 +101,7 @@ fn is_stalled<P: AtomicBroadcast>(all: &dyn GlobalState<P>) -> bool {
         && all.messages().all(|(_, one)| left.contains(one.id.from) || !left.contains(one.to))
 }
 
-/// The waiting clients that can never get a reply.
+/// Returns the waiting clients that can never get a reply, each with the reason.
 fn unanswered<P: AtomicBroadcast>(
     all: &dyn GlobalState<P>,
     waiting: ProcessSet,
@@ -113,7 +114,7 @@ fn unanswered<P: AtomicBroadcast>(
     waiting.without(served).iter().map(|p| (p, NO_QUORUM)).collect()
 }
 
-/// No two servers execute different entries at one index.
+/// The invariant that no two servers execute different entries at the same log index.
 #[derive(Clone, Debug)]
 pub struct TotalOrder<E> {
     /// The first execution seen at each index, as (entry, server, step). Index 1 is at position 0.
@@ -135,7 +136,7 @@ where
 {
     const NAME: &'static str = P::ORDER_PROPERTY.0;
     const TITLE: Phrase = P::ORDER_PROPERTY.1;
-    /// The index, and the (server, step) of the two conflicting executions.
+    /// The log index, and the (server, step) of the two conflicting executions.
     type Violation = (u32, (ProcessId, u32), (ProcessId, u32));
 
     fn check(

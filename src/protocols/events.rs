@@ -9,7 +9,7 @@ use bivalent_wire::phrase;
 pub enum Input {
     /// An internal event.
     Event,
-    /// A message to this process.
+    /// Sends a message to the given process.
     Send(ProcessId),
 }
 

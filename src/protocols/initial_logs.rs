@@ -13,13 +13,14 @@ const MAX_ENTRIES: usize = 99;
 /// The maximum term or ballot of an initial entry.
 const MAX_TERM: u32 = 9999;
 
-/// Returns the terms of each log in an already validated text. 0 marks a missing entry.
+/// Returns the entry terms of each initial log in `text`, or no logs if it is malformed. 0 marks a
+/// missing entry.
 pub fn read(text: &str) -> Vec<Vec<u32>> {
     parse(text).map(|(_, logs)| logs).unwrap_or_default()
 }
 
-/// Parses logs in link syntax (`112/9.10`) or as the page displays them (`1 1 2 / 9 10`, also with
-/// commas). Returns the text in link syntax and the terms of each log.
+/// Parses initial logs in URL syntax (`112/9.10`) or as the page displays them (`1 1 2 / 9 10`,
+/// also with commas). Returns the text in URL syntax and the entry terms of each log.
 pub fn parse(text: &str) -> Result<(String, Vec<Vec<u32>>), TextError> {
     if text.split('/').count() > MAX_PROCESSES as usize {
         return Err(TextError::rule(|language| {
@@ -83,7 +84,7 @@ fn parse_terms(p: ProcessId, text: &str, is_separated: bool) -> Result<Vec<u32>,
     (1..).zip(words).map(number).collect()
 }
 
-/// Formats one log in link syntax.
+/// Formats the terms of one log in URL syntax, such as `112` or `9.10`.
 fn format_log(log: &[u32]) -> String {
     let numbers: Vec<String> = log.iter().map(u32::to_string).collect();
     match log {

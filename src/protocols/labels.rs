@@ -3,14 +3,14 @@
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-/// The option that selects no seeded bug.
+/// The label of the option that runs the protocol without an injected bug.
 pub const NO_BUG: Phrase = phrase!("none, as in the paper", "无，与论文一致");
 
-/// The group of scenarios that each omit one rule.
+/// The heading of the scenarios in which the protocol has an injected bug.
 pub const RULES: Phrase = phrase!("Injected bugs", "注入的缺陷");
 
-/// The timer that starts a client's next operation.
+/// The label of the timer that starts a client's next operation.
 pub const NEXT_OPERATION: Phrase = phrase!("next operation", "下一次操作");
 
-/// The timer that repeats a request.
+/// The label of the timer that resends a request.
 pub const RETRY: Phrase = phrase!("client retry", "客户端重试");

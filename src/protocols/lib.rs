@@ -1,8 +1,8 @@
 //! The protocols, one folder each, and their registry.
 //!
-//! To add a protocol, add a folder, a `mod` line and a line in the registry below. The gallery,
-//! links, sweeps, determinism tests and the browser smoke test all iterate over this list. Code
-//! shared by several protocols is in the files next to the folders.
+//! To add a protocol, add a folder, a `mod` line and a line in the registry below. The gallery, URL
+//! parsing, parameter sweeps, determinism tests and the browser smoke test all iterate over this
+//! list. Code shared by several protocols is in the files next to the folders.
 #![deny(clippy::float_arithmetic)]
 
 pub mod access;
@@ -94,7 +94,7 @@ registry! {
 }
 
 impl AnyProtocol {
-    /// Returns the protocol that has this name in links.
+    /// Looks up a protocol by the name used in scenario URLs, such as `raft`.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|one| one.info().name == name)
     }

@@ -41,7 +41,7 @@ pub fn analysis_view(
     }
 }
 
-/// The stages of a log entry, in order.
+/// The labels of the two states of a log entry: appended, then committed.
 const STAGES: [Phrase; 2] = [phrase!("in the log", "在日志中"), phrase!("committed", "已提交")];
 
 /// One log entry of one server, for display.
@@ -51,7 +51,7 @@ pub struct LogCell {
     pub label: String,
     pub mark: Option<Value>,
     pub is_committed: bool,
-    /// A remark on anything unusual about the entry.
+    /// A remark to display if the log entry is unusual.
     pub note: Option<Phrase>,
 }
 
@@ -65,8 +65,8 @@ pub struct LogRow<'a> {
     pub cell: Box<dyn Fn(u32) -> Option<LogCell> + 'a>,
 }
 
-/// Builds the view of the last entries of all logs. `number` is the protocol's word for an entry's
-/// number, such as "term".
+/// Builds the table that shows the last entries of all servers' logs side by side. `number` is the
+/// protocol's word for an entry's number, such as "term".
 pub fn side_by_side(number: Phrase, logs: &[LogRow<'_>], language: Language) -> ReplicatedLogView {
     let last = logs.iter().map(|log| log.length).max().unwrap_or_default();
     let held = |cell: LogCell| LogEntryView {

@@ -11,7 +11,7 @@ use bivalent_wire::words::{Language, Phrase};
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// A Lamport timestamp with the process ID as a tie-breaker: the paper's total order.
+/// A Lamport timestamp with the process ID as a tie-breaker, which makes the order total.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Timestamp {
     pub clock: u64,
@@ -28,19 +28,19 @@ impl fmt::Display for Timestamp {
 pub struct Message<B> {
     /// The per-channel sequence number, from 1.
     pub sequence: u32,
-    /// Tm in the paper.
+    /// The sender's Lamport clock at the time of sending (Tm in Lamport's paper).
     pub timestamp: u64,
     pub body: B,
 }
 
-/// The outcome of receiving a message on a FIFO channel.
+/// The result of receiving a message on a FIFO channel: delivered, buffered or duplicate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Arrival<B> {
-    /// These messages are delivered now, in this order.
+    /// The messages that can now be delivered, in order.
     Delivered(Vec<Message<B>>),
     /// An earlier message on the channel is missing, so this one is buffered.
     Buffered,
-    /// The same message has arrived before.
+    /// The message is a duplicate of one that arrived earlier.
     Duplicate,
 }
 
@@ -78,7 +78,7 @@ impl<B: Clone> Peer<B> {
         }
     }
 
-    /// The same process after a crash.
+    /// Returns the state of this process after a crash and restart, which loses everything.
     pub fn rebooted(&self) -> Self {
         Self { has_restarted: true, ..Self::new(self.sent.len() as u32) }
     }
@@ -111,7 +111,8 @@ impl<B: Clone> Peer<B> {
         if all.is_empty() { Arrival::Buffered } else { Arrival::Delivered(all) }
     }
 
-    /// Rule IR2 (b): advances the clock past the timestamp of a received message.
+    /// Advances the Lamport clock past the timestamp of a received message (rule IR2 (b) of
+    /// Lamport's paper).
     pub fn observe_timestamp(&mut self, from: ProcessId, timestamp: u64) {
         let heard = &mut self.latest_timestamps[from.0 as usize];
         *heard = timestamp.max(*heard);
@@ -185,7 +186,7 @@ pub fn senders_in_flight<P: FifoProcess>(all: &dyn GlobalState<P>) -> Vec<Proces
     coming
 }
 
-/// The messages that `p` will process from `q` if all that are in flight arrive, in order.
+/// Returns, in order, the messages from `q` that `p` will process if all in-flight messages arrive.
 fn last_messages<P: FifoProcess>(
     all: &dyn GlobalState<P>,
     p: ProcessId,

@@ -1,4 +1,5 @@
-//! The liveness property of a replicated log: every member commits its whole log, and all that others have committed.
+//! The liveness property of a replicated log: every member eventually commits its whole log, and
+//! every entry that another member has committed.
 
 use crate::broadcast::NO_QUORUM;
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
@@ -8,16 +9,15 @@ use bivalent_engine::sim::{
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 
-/// The part of a server's state that progress depends on.
+/// The part of a server's state that the liveness property `progress` reads.
 #[derive(Clone, Copy, Debug, Hash)]
 pub struct ReplicationState {
-    /// The commit index.
     pub commit_index: u32,
     /// True if the log has uncommitted entries.
     pub has_uncommitted_entries: bool,
     /// The cluster members, according to this server.
     pub members: ProcessSet,
-    /// Orders the servers by how recent their `members` are.
+    /// A sort key: the server with the highest one has the most recent `members`.
     pub recency: (u32, u32, bool),
 }
 
@@ -25,12 +25,12 @@ pub struct ReplicationState {
 pub trait LogReplica: Process {
     fn replication(state: LocalState<'_, Self>) -> ReplicationState;
 
-    /// Returns the waiting servers that can never commit both their logs and the entries up to
-    /// `target`, because no quorum is left.
+    /// Returns the servers in `waiting` that can never commit their own entries and all entries up
+    /// to index `target`, because no quorum is left.
     fn stuck(all: &dyn GlobalState<Self>, waiting: ProcessSet, target: u32) -> ProcessSet;
 }
 
-/// The monitor of the property `progress`.
+/// Returns the monitor that checks that every member eventually commits its whole log.
 pub fn monitor<P: LogReplica>() -> Box<dyn Monitor<P>> {
     Box::new(Progress::default())
 }

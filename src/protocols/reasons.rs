@@ -1,4 +1,4 @@
-//! The reasons for ignoring a message or an input that several protocols share, as clauses.
+//! Explanations, shared by several protocols, of why a process ignored a message or an input.
 
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::ProcessId;

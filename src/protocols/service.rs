@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Request {
     pub client: ProcessId,
-    /// The serial number, from 1.
+    /// The client's serial number for this request, starting at 1.
     pub number: u32,
     /// The value to write, or `None` for a read.
     pub writes: Option<Value>,
@@ -67,7 +67,8 @@ pub struct Client {
     pub begun: u32,
     /// The server that the last request was sent to.
     pub target: Option<ProcessId>,
-    /// True if that server is not the leader and could not redirect the client.
+    /// True if the server that was last contacted is not the leader and could not redirect the
+    /// client.
     pub is_refused: bool,
 }
 
@@ -77,7 +78,7 @@ impl Client {
         Self { begun: self.begun, ..Self::default() }
     }
 
-    /// Returns the display entries for the register and the client.
+    /// Returns the two rows that show the register's value and the client's current operation.
     pub fn summary(self, store: &StateMachine, language: Language) -> [StateEntry; 2] {
         let does = match self.operation {
             Some(Some(value)) => say!(language, "writes {value}", "写入 {value}"),
@@ -89,17 +90,18 @@ impl Client {
     }
 }
 
-/// An output of a server.
+/// An event that a server of a replicated log reports to the property monitors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ServerOutput {
     /// The server became leader of this term or ballot.
     BecameLeader(u32),
-    /// The server applied the entries up to this index. The value is the last command among them.
+    /// The server applied its log up to this index. The second field is the last command applied,
+    /// if any.
     Applied(u32, Option<Value>),
     /// A client invoked or completed an operation.
     Client(Output),
-    /// Marks a step that earlier versions took differently. Outputs are part of the digest, so the check digests of their
-    /// links stop matching at exactly this step.
+    /// Marks a step that earlier versions of Bivalent executed differently. Outputs are hashed into
+    /// a run's digest, so scenario URLs saved by those versions stop matching at exactly this step.
     Corrected,
 }
 
@@ -138,11 +140,11 @@ impl ServerOutput {
 /// The reason why a client ignores an input or a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ClientIgnoreReason {
-    /// There are no clients.
+    /// Clients are disabled in this scenario.
     NoClients,
-    /// The client has another operation pending.
+    /// The client is still waiting for an earlier operation to complete.
     Busy,
-    /// The reply is for an operation that is no longer pending.
+    /// The reply is for an operation that the client no longer waits for.
     StaleReply,
 }
 
@@ -267,7 +269,7 @@ pub fn describe_entry(Request { client, writes, .. }: Request, language: Languag
     }
 }
 
-/// Describes a request message.
+/// Returns the display text of a client request, such as `operation 2: write 7`.
 pub fn describe_request(Request { number, writes, .. }: Request, language: Language) -> String {
     match writes {
         Some(value) => {
@@ -277,7 +279,7 @@ pub fn describe_request(Request { number, writes, .. }: Request, language: Langu
     }
 }
 
-/// Describes a reply message.
+/// Returns the display text of a reply to a client, such as `operation 2: 7`.
 pub fn describe_reply(number: u32, value: Value, language: Language) -> String {
     say!(language, "operation {number}: {value}", "操作 {number}：{value}")
 }

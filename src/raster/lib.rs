@@ -15,7 +15,7 @@ use resvg::usvg::{Group, Node, Options, Tree};
 use std::error::Error;
 use std::sync::{Arc, LazyLock};
 
-/// The maximum number of pixels. Each takes three bytes until the file is encoded.
+/// The maximum number of pixels in an image. Each takes three bytes until the file is encoded.
 const MAX_PIXELS: f32 = 33_554_432.0;
 /// The lowest scale to which a drawing is reduced to fit `MAX_PIXELS`. Its thinnest curves are then
 /// one pixel wide.
@@ -33,7 +33,7 @@ const FONT: &[u8] = include_bytes!("font/letters.otf");
 /// The family name of the embedded font.
 const FAMILY: &str = "Noto Sans CJK SC";
 
-/// The parser options, created once because loading the font takes longer than drawing.
+/// The SVG parser's options, created once because loading the font takes longer than drawing.
 static OPTIONS: LazyLock<Options<'static>> = LazyLock::new(|| {
     let mut options = Options::default();
     let fonts = options.fontdb_mut();

@@ -1,9 +1,9 @@
-//! Estimates whether a violation was still avoidable at an earlier step.
+//! Estimates whether a property violation was still avoidable at an earlier step.
 
 use crate::OpenRun;
 use bivalent_engine::check::VerdictStatus;
 
-/// The number of alternative runs from a step, and the maximum number of steps in each.
+/// The number of random schedules tried from a step, and the maximum number of steps in each.
 const RUNS: u32 = 50;
 const MAX_STEPS_PER_RUN: u32 = 300;
 

@@ -4,7 +4,8 @@ use bivalent_engine::run::{LoggedEffect, ProtocolText};
 use bivalent_engine::sim::{Action, Event, Process};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 
-/// Event counts by kind, which show that a run exercised the protocol.
+/// The number of deliveries, losses, crashes and other events in a run. They show whether the run
+/// exercised the protocol.
 #[derive(Default)]
 pub struct EventCounts {
     delivered: u64,
@@ -19,7 +20,8 @@ pub struct EventCounts {
 }
 
 impl EventCounts {
-    /// Counts the event of a step.
+    /// Adds the event that triggered a step (a delivery, a timer or an injected fault) to the
+    /// counts.
     pub fn count_event<P: Process>(&mut self, event: &Event<P>) {
         match event {
             Event::Deliver { .. } => self.delivered += 1,
@@ -38,7 +40,7 @@ impl EventCounts {
         }
     }
 
-    /// Counts one effect of a step.
+    /// Adds one effect of a step, such as a lost message or a decision, to the counts.
     pub fn count_effect(&mut self, protocol: &AnyProtocol, happening: &LoggedEffect<AnyProcess>) {
         match happening {
             LoggedEffect::Lost { .. } => self.lost += 1,

@@ -1,4 +1,4 @@
-//! The Chinese error messages for links, files and saved sessions.
+//! The Chinese error messages for scenario URLs, files and saved sessions.
 
 use super::LoadError;
 use super::file::RunFileError;

@@ -43,9 +43,9 @@ use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-/// The value of the `format` field, which identifies these files.
+/// The value of the `format` field, which identifies a JSON file as an exported run.
 const FORMAT: &str = "bivalent-run";
-/// The version that is written, and the only one that is read.
+/// The file format version that is written, and the only one that is read.
 const VERSION: u64 = 1;
 /// The maximum file size, in bytes.
 const MAX_FILE_BYTES: usize = 32 * 1024 * 1024;
@@ -76,10 +76,10 @@ pub enum RunFileError {
     /// A field has the wrong type.
     #[error("in `scenario`, line {line}, column {column}: {what}")]
     Form { what: String, line: usize, column: usize },
-    /// The scenario is invalid.
+    /// The file's `scenario` field is invalid.
     #[error("in `scenario`: {0}")]
     Scenario(#[from] LinkError),
-    /// The file was recognized as another kind of file.
+    /// The file is in another recognized format, and is not an exported run.
     #[error("{0}")]
     OtherKind(FileKind),
 }
@@ -145,7 +145,7 @@ pub fn recent_events(session: &OpenRun, max_events: u32, language: Language) -> 
         .collect()
 }
 
-/// Opens a file written by [`json`], or a link, at the step that it specifies.
+/// Opens a file written by [`export_run_json`], or a scenario URL, at the step that it specifies.
 ///
 /// # Errors
 /// Returns an error that says what is wrong and what was expected.
@@ -176,7 +176,8 @@ pub fn import(text: &str) -> Result<Box<OpenRun>, LoadError> {
     )
 }
 
-/// Extracts a run or a link from a Markdown fence, and a run from the lines around it. Line numbers stay the same.
+/// Extracts an exported run or a scenario URL from a Markdown code fence, and an exported run from
+/// surrounding text. Line numbers are preserved for error messages.
 fn strip_wrapping(text: &str) -> Cow<'_, str> {
     let is_fence = |line: &&str| ["```", "~~~"].iter().any(|it| line.trim_start().starts_with(it));
     let is_run = |block: &str| block.contains(&format!("\"{FORMAT}\""));
@@ -198,7 +199,7 @@ fn strip_wrapping(text: &str) -> Cow<'_, str> {
     text.into()
 }
 
-/// Returns the error for a text that is neither a link nor starts like a JSON object.
+/// Returns the error for a text that is not a scenario URL and does not start like a JSON object.
 fn unrecognized_text_error(text: &str) -> LoadError {
     let error = serde_json::from_str::<serde::de::IgnoredAny>(text).err();
     error.map_or(RunFileError::NotARun, |error| not_json(&error)).into()

@@ -1,7 +1,8 @@
-//! An open run of one protocol: its branches, its views, and the links and files that it is saved as.
+//! An open simulation run of one protocol: its branches, its display data, and the URLs and files
+//! that it is saved as.
 //!
-//! This crate knows the protocols by their registry. It does not know the model checker, the overlays
-//! or its caller.
+//! This crate looks protocols up in their registry. It does not depend on the model checker, the
+//! overlay networks or its caller.
 
 mod avoidability;
 mod event_counts;
@@ -30,13 +31,13 @@ use saved::SavedTree;
 /// An error from opening a run.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LoadError {
-    /// The link cannot be parsed.
+    /// The scenario URL cannot be parsed.
     #[error(transparent)]
     Link(#[from] LinkError),
-    /// The link contains an input that the protocol does not accept.
+    /// The scenario URL contains an input that the protocol does not accept.
     #[error(transparent)]
     Input(#[from] InputError),
-    /// The saved tree of branches cannot be parsed.
+    /// The saved text of a run and its branches cannot be parsed.
     #[error(transparent)]
     Kept(#[from] SavedTreeError),
     /// A file cannot be imported.
@@ -44,31 +45,31 @@ pub enum LoadError {
     File(#[from] RunFileError),
 }
 
-/// Opens a link (a whole URL or its fragment) at its first step.
+/// Opens the run that a scenario URL, or just its fragment, describes, at the first step.
 ///
 /// # Errors
-/// Returns an error that says what is wrong with the link and what was expected.
+/// Returns an error that says what is wrong with the URL and what was expected.
 pub fn open(text: &str) -> Result<Box<OpenRun>, LoadError> {
     open_at_start(Link::read(text)?)
 }
 
-/// Returns the link of a scenario.
+/// Returns the shareable URL fragment that encodes a scenario.
 pub fn link_of(scenario: Scenario) -> String {
     Link { scenario, checks: Vec::new() }.text()
 }
 
-/// Opens a parsed link at its first step.
+/// Opens the run that a parsed scenario URL describes, at its first step.
 ///
 /// # Errors
-/// Returns an error if the link contains an input that the protocol does not accept.
+/// Returns an error if the scenario contains an input that the protocol does not accept.
 pub fn open_at_start(link: Link) -> Result<Box<OpenRun>, LoadError> {
     open_link(link, None)
 }
 
-/// Opens a parsed link at the step given by its `at` field.
+/// Opens the run that a parsed scenario URL describes, at the step given by its `at` field.
 ///
 /// # Errors
-/// Returns an error if the link contains an input that the protocol does not accept.
+/// Returns an error if the scenario contains an input that the protocol does not accept.
 pub fn open_at_link_step(link: Link) -> Result<Box<OpenRun>, LoadError> {
     let at = link.scenario.at;
     let mut session = open_at_start(link)?;
@@ -76,7 +77,8 @@ pub fn open_at_link_step(link: Link) -> Result<Box<OpenRun>, LoadError> {
     Ok(session)
 }
 
-/// Opens a parsed link. `damage` is the error that made it incomplete, if it was salvaged.
+/// Opens the run that a parsed scenario URL describes. If only part of the URL could be parsed,
+/// `damage` is the parse error.
 fn open_link(link: Link, damage: Option<LoadError>) -> Result<Box<OpenRun>, LoadError> {
     let name = link.scenario.protocol;
     let unknown = || LoadError::Link(LinkError::Protocol { name: name.to_owned() });
@@ -84,7 +86,7 @@ fn open_link(link: Link, damage: Option<LoadError>) -> Result<Box<OpenRun>, Load
     Ok(Box::new(OpenRun::new(protocol, link, damage)?))
 }
 
-/// Opens a saved tree of branches.
+/// Reopens a run, with all its branches, from the text that it was saved as.
 ///
 /// # Errors
 /// Returns an error if the text is malformed or contains an input that the protocol does not

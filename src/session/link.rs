@@ -33,16 +33,17 @@ use bivalent_wire::overlay::OVERLAY_NAMES;
 use bivalent_wire::words::{Language, clip};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
-/// The maximum number of notes in a link, and of characters in each.
+/// The maximum number of notes in a scenario URL, and of characters in each.
 pub(super) const MAX_NOTES: usize = 100;
 const MAX_NOTE_CHARS: usize = 500;
-/// The maximum number of check digests accepted in a link.
+/// The maximum number of digests that a scenario URL may carry for verifying its replay.
 const MAX_CHECKS: usize = 64;
-/// A link gets one check digest per `STEPS_PER_CHECK` steps, and at most `MAX_CHECKS_WRITTEN`.
+/// A scenario URL carries one digest for verifying its replay per `STEPS_PER_CHECK` steps, and at
+/// most `MAX_CHECKS_WRITTEN`.
 const STEPS_PER_CHECK: u32 = 16;
 const MAX_CHECKS_WRITTEN: u32 = 6;
 
-/// A parsed link: a scenario, and digests for verifying its replay.
+/// A parsed scenario URL: the scenario, and digests for verifying that it replays identically.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
     pub scenario: Scenario,
@@ -50,29 +51,31 @@ pub struct Link {
     pub checks: Vec<u16>,
 }
 
-/// Returns all names that a link may open: the protocols, the overlays and the history editor.
+/// Returns all names that a URL may open: the protocols, the overlay networks and the history
+/// editor.
 pub(super) fn known_names() -> Vec<&'static str> {
     let protocols = AnyProtocol::ALL.iter().map(|one| one.info().name);
     protocols.chain(OVERLAY_NAMES).chain([lab::NAME]).collect()
 }
 
-/// The reason why a link cannot be parsed. Each message says what is wrong and what was expected.
+/// The reason why a scenario URL cannot be parsed. Each message says what is wrong and what was
+/// expected.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LinkError {
     #[error(transparent)]
     Fragment(#[from] FragmentError),
-    /// There is no such protocol.
+    /// The URL names a protocol that does not exist.
     #[error("there is no protocol `{name}`; there are: {known}", known = known_names().join(", "))]
     Protocol {
-        /// The requested name.
+        /// The protocol name in the URL.
         name: String,
     },
-    /// The link opens an overlay, but a run of processes is needed.
+    /// The URL is for an overlay network, not for a step-by-step run of a protocol.
     #[error(
         "`{name}` is an overlay, not a run of processes, and has no steps: the page and `bivalent run` open its links, and `bivalent overlay {name}` runs it at any size"
     )]
     Overlay { name: &'static str },
-    /// The link opens a history of operations, but a run is needed.
+    /// The URL is for a history of operations, not for a step-by-step run of a protocol.
     #[error(
         "`{}` is a history of operations, not a run, and has no steps: the page and `bivalent run` open its links, and `bivalent check` checks files",
         lab::NAME
@@ -81,13 +84,13 @@ pub enum LinkError {
     /// A parameter is unknown or out of its range.
     #[error(transparent)]
     Scenario(#[from] ScenarioError),
-    /// An intervention cannot be parsed.
+    /// An injected fault or other user action in the `do` field cannot be parsed.
     #[error(transparent)]
     Act(#[from] InterventionError),
-    /// Interventions are not in the order of their steps.
+    /// The user actions in the `do` field are not in increasing step order.
     #[error("steps must increase, and step {0} in `do` does not")]
     Order(u32),
-    /// A number was expected.
+    /// A field is not a whole number in the allowed range.
     #[error("`{field}` must be a whole number between 0 and {high}, not `{text}`")]
     Number { field: &'static str, text: String, high: u32 },
     /// A field has the wrong syntax.
@@ -103,7 +106,7 @@ pub enum LinkError {
 }
 
 impl Link {
-    /// Parses a link: a whole URL or its fragment.
+    /// Parses a scenario URL, or just its fragment.
     ///
     /// # Errors
     /// Returns an error that says what is wrong and what was expected.
@@ -111,7 +114,7 @@ impl Link {
         Self::of_fragment(&LinkFragment::read(text)?)
     }
 
-    /// Parses the fields of a link's fragment.
+    /// Parses the fields of a scenario URL's fragment.
     ///
     /// # Errors
     /// Returns an error that says what is wrong and what was expected.
@@ -119,7 +122,7 @@ impl Link {
         assemble(fragment.name(), fragment.fields(), fragment.form)
     }
 
-    /// Builds the link of a protocol from (name, value) fields.
+    /// Builds a scenario link for a protocol from the (name, value) fields of a URL.
     pub(super) fn from_fields<'a>(
         protocol: &str,
         fields: impl Iterator<Item = (&'a str, &'a str)>,
@@ -127,7 +130,7 @@ impl Link {
         assemble(protocol, fields, LinkEncoding::Readable)
     }
 
-    /// Adds a note at a step, truncated to the length that a link allows.
+    /// Adds a note at a step, truncated to the length that a scenario URL allows.
     pub(super) fn note(&mut self, at: u32, text: &str) -> Result<(), LinkError> {
         let notes = &mut self.scenario.notes;
         if at > MAX_STEPS {
@@ -144,22 +147,22 @@ impl Link {
         }
     }
 
-    /// Returns the fragment in readable form, including `#`.
+    /// Returns the URL fragment in readable form, including `#`.
     pub fn write(&self) -> String {
         self.write_as(LinkEncoding::Readable)
     }
 
-    /// Returns the fragment in the given form, including `#`.
+    /// Returns the URL fragment in the given encoding, including `#`.
     pub fn write_as(&self, form: LinkEncoding) -> String {
         fragment::write(form, self.scenario.protocol, &self.fields(form))
     }
 
-    /// Returns the fragment for sharing: readable, or packed if the readable form is long.
+    /// Returns the URL fragment for sharing: readable, or packed if the readable form is long.
     pub fn text(&self) -> String {
         fragment::shareable_link(|form| self.write_as(form))
     }
 
-    /// Returns each check digest with its step.
+    /// Returns the digests for verifying the replay, each with the step at which it was taken.
     pub fn checked_steps(&self) -> impl Iterator<Item = (u32, u16)> {
         let at = u64::from(self.scenario.at);
         let count = self.checks.len() as u64;
@@ -167,7 +170,7 @@ impl Link {
         self.checks.iter().enumerate().map(move |(k, &digest)| (step(k as u64), digest))
     }
 
-    /// Returns the steps whose digests are written into a link that opens at step `at`.
+    /// Returns the steps whose digests are written into a scenario URL that opens at step `at`.
     pub fn steps_to_check(at: u32) -> impl Iterator<Item = u32> {
         let count = if at == 0 { 0 } else { (at / STEPS_PER_CHECK).clamp(1, MAX_CHECKS_WRITTEN) };
         (1..=count).map(move |k| (u64::from(at) * u64::from(k) / u64::from(count)) as u32)
@@ -204,7 +207,8 @@ impl Link {
     }
 }
 
-/// Formats an intervention for a link. `before` is the step of the previous one.
+/// Formats an injected fault or other user action for a scenario URL. `before` is the step of the
+/// previous action.
 fn write_intervention(before: u32, intervention: &Intervention, form: LinkEncoding) -> String {
     let action = intervention.action.to_string();
     let since = intervention.step.saturating_sub(before);
@@ -216,7 +220,8 @@ fn write_intervention(before: u32, intervention: &Intervention, form: LinkEncodi
     }
 }
 
-/// Parses an intervention of a link. `before` is the step of the previous one.
+/// Parses an injected fault or other user action from a scenario URL. `before` is the step of the
+/// previous action.
 pub(super) fn read_intervention(
     before: u32,
     text: &str,
@@ -251,7 +256,7 @@ fn assemble<'a>(
     Ok(link)
 }
 
-/// Returns the link of a protocol's default scenario.
+/// Returns the scenario link, with default settings, of the protocol called `name`.
 pub(super) fn default_link(name: &str) -> Result<Link, LinkError> {
     let unknown = || match OVERLAY_NAMES.into_iter().find(|it| *it == name) {
         Some(name) => LinkError::Overlay { name },
@@ -285,7 +290,7 @@ pub(super) fn set_field(
     Ok(())
 }
 
-/// Truncates a note to the length that a link allows, marking the cut with `…`.
+/// Truncates a note to the length that a scenario URL allows, marking the cut with `…`.
 pub(super) fn truncate_note(text: &str) -> String {
     match text.char_indices().nth(MAX_NOTE_CHARS - 1) {
         Some((end, last)) if text.len() > end + last.len_utf8() => format!("{}…", &text[..end]),
@@ -345,7 +350,7 @@ fn parse_step(field: &'static str, text: &str) -> Result<u32, LinkError> {
     text.parse().ok().filter(|&step| step <= high).ok_or_else(bad)
 }
 
-/// Returns the link of a built-in scenario at step 0.
+/// Returns the URL fragment that opens a built-in scenario at step 0.
 pub fn built_in_link(built_in: &BuiltInScenario, language: Language) -> String {
     let scenario = own::in_language(&built_in.scenario, language);
     built_in_link_at(&BuiltInScenario { scenario, ..built_in.clone() }, 0)

@@ -16,7 +16,8 @@ use bivalent_wire::{EventBatch, EventView, MessageMatrix, OperationView, StopCon
 /// The maximum number of events in one response.
 const MAX_EVENTS: u32 = 5000;
 
-/// The maximum number of a link's interventions that can be undone individually.
+/// The maximum number of user actions, such as injected faults, in a scenario URL that can be
+/// undone one by one.
 const MAX_UNDO_GROUPS: usize = 50;
 
 /// The configuration before a step, used to show what the step changed.
@@ -31,7 +32,7 @@ pub struct OpenRun {
     pub(crate) tree: RunTree<AnyProtocol>,
     pub(crate) target: u32,
     pub(crate) previous: Option<PreviousState>,
-    /// The error that made the link incomplete, if it was salvaged.
+    /// The parse or load error, if the scenario URL was damaged and only part of it was opened.
     pub(crate) damage: Option<LoadError>,
 }
 
@@ -71,7 +72,7 @@ impl OpenRun {
         self.previous = Some(PreviousState { branch, step: machine.step(), configuration });
     }
 
-    /// Returns the branches of the run, with the time machine of the current one.
+    /// Returns the tree of the run's branches (alternative executions).
     pub fn tree(&self) -> &RunTree<AnyProtocol> {
         &self.tree
     }
@@ -85,8 +86,8 @@ impl OpenRun {
     }
 }
 
-/// Returns the steps, up to `scenario.at`, of the interventions that are not part of the built-in
-/// scenario. At most the last `MAX_UNDO_GROUPS` are returned.
+/// Returns the step numbers, up to `scenario.at`, of the actions that the user added to the
+/// built-in scenario. At most the last `MAX_UNDO_GROUPS` are returned.
 fn undoable_steps(protocol: &AnyProtocol, scenario: &Scenario) -> Vec<u32> {
     let built_in = |name: &str| protocol.scenarios().into_iter().find(|one| one.name == name);
     let original = scenario.name.as_deref().and_then(built_in);
@@ -104,14 +105,14 @@ impl OpenRun {
         (0..steps.min(MAX_STEPS)).take_while(|_| self.advance()).count() as u32
     }
 
-    /// Takes up to `steps` steps, stopping when the condition holds. Returns true if it does.
+    /// Takes up to `steps` steps, stopping as soon as `until` is met. Returns true if it was met.
     pub fn run_until(&mut self, until: &StopCondition, steps: u32, language: Language) -> bool {
         (0..steps.min(MAX_STEPS))
             .map_while(|_| self.advance().then(|| self.is_stop_condition_met(until, language)))
             .any(|holds| holds)
     }
 
-    /// Checks whether an intervention is possible at the current step.
+    /// Checks whether the user action in `text`, such as a crash, is possible at the current step.
     ///
     /// # Errors
     /// Returns the reason if it is not.
@@ -150,7 +151,8 @@ impl OpenRun {
     /// run.
     ///
     /// # Errors
-    /// Returns an error if the run is of a built-in protocol, or an intervention is impossible.
+    /// Returns an error if the run is of a built-in protocol, or a recorded user action becomes
+    /// impossible.
     pub fn program(&mut self, source: &str) -> Result<(), RunError> {
         let step = self.at();
         self.set(own::CODE.name, &pack(source))?;
@@ -183,19 +185,20 @@ impl OpenRun {
         self.tree.machine().memory_limit(language)
     }
 
-    /// Applies an intervention, given in link syntax, at the current step.
+    /// Parses user actions, such as injected faults, in the syntax of scenario URLs and applies
+    /// them at the current step.
     ///
     /// # Errors
-    /// Returns the reason if it is not possible. The run is then unchanged.
+    /// Returns the reason if one is not possible. The run is then unchanged.
     pub fn act(&mut self, text: &str) -> Result<(), RunError> {
         let actions: Vec<Action> = text.split(';').map(str::parse).collect::<Result<_, _>>()?;
         self.apply(&actions)
     }
 
-    /// Applies interventions, one per step, as one undo entry.
+    /// Applies user actions, such as injected faults, one per step. A single undo reverts them all.
     ///
     /// # Errors
-    /// If one of them is not possible. Then nothing changes.
+    /// Returns an error if one of them is not possible. The run is then unchanged.
     pub fn apply(&mut self, actions: &[Action]) -> Result<(), RunError> {
         self.remember_previous();
         let at = self.tree.machine().step();
@@ -207,7 +210,7 @@ impl OpenRun {
         Ok(())
     }
 
-    /// Reverts the last undo group.
+    /// Reverts the user's last change to the run.
     pub fn undo(&mut self) {
         self.tree.undo();
     }
@@ -224,8 +227,8 @@ impl OpenRun {
         self.tree.switch_to(id)
     }
 
-    /// Sets the note at the current step, truncated to the length that a link allows. An empty text
-    /// removes it.
+    /// Sets the user's note at the current step, truncated to fit in a scenario URL. An empty text
+    /// removes the note.
     ///
     /// # Errors
     /// Returns an error if the run already has the maximum number of notes.
@@ -260,7 +263,8 @@ impl OpenRun {
         self.tree.machine().history()
     }
 
-    /// Returns the property that had this status first, and the step. `None` if none ever had it.
+    /// Returns the first property to reach `status`, and the step at which it did. `None` if no
+    /// property ever reached it.
     pub fn first(&self, status: VerdictStatus) -> Option<(&'static str, u32)> {
         let first = self.tree.machine().verdict_timelines().filter_map(|(name, strip)| {
             let (at, _) = strip.iter().find(|(_, found)| *found == status)?;
@@ -289,7 +293,8 @@ impl OpenRun {
         counts.named()
     }
 
-    /// Returns the link that opens exactly this run at the current step.
+    /// Returns the scenario link (the content of a shareable URL) that reopens this run at the
+    /// current step.
     pub fn link(&self) -> Link {
         let machine = self.tree.machine();
         let at = machine.step();

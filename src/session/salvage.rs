@@ -1,4 +1,4 @@
-//! Salvages links that were truncated or altered.
+//! Opens scenario URLs that were truncated or altered.
 //!
 //! The part before the damage still describes a prefix of the intended run, which is more useful
 //! than an error.
@@ -8,11 +8,11 @@ use crate::{LoadError, OpenRun, open_link};
 use bivalent_engine::run::{MAX_INTERVENTIONS, MAX_STEPS};
 use bivalent_wire::fragment::{FragmentError, LinkEncoding, LinkFragment, without_last_part};
 
-/// Opens the readable part of a link, at its own step or at the last step before the damage. The
-/// session warns about the damage.
+/// Opens the readable part of a possibly damaged scenario URL, at the step it names or at the last
+/// step before the damage. The run's view then shows a warning.
 ///
 /// # Errors
-/// Returns the link's error if no part of it can be opened.
+/// Returns the original error if no part of the URL can be opened.
 pub fn salvage(text: &str) -> Result<Box<OpenRun>, LoadError> {
     let error = match Link::read(text) {
         Ok(link) => match open_link(link.clone(), None) {
@@ -39,8 +39,8 @@ pub fn salvage(text: &str) -> Result<Box<OpenRun>, LoadError> {
     Ok(session)
 }
 
-/// Returns the link with only its first `count` interventions. If any are dropped, its step is
-/// limited to the last one kept.
+/// Returns the scenario link with only its first `count` user actions. If any are dropped, the link
+/// opens no later than the last action kept.
 fn with_prefix(link: &Link, count: usize) -> Link {
     let mut link = link.clone();
     if count < link.scenario.interventions.len() {
@@ -54,8 +54,8 @@ fn last_intervention_step(link: &Link) -> u32 {
     link.scenario.interventions.last().map_or(0, |intervention| intervention.step)
 }
 
-/// Parses the readable fields of a damaged link, and its interventions up to the first unreadable
-/// one.
+/// Parses the readable fields of a damaged scenario URL, and its user actions up to the first
+/// unreadable one.
 fn parse_damaged(text: &str) -> Option<Link> {
     let fragment = LinkFragment::mend(text)?;
     let mut link = default_link(fragment.name()).ok()?;
@@ -79,7 +79,7 @@ fn parse_damaged(text: &str) -> Option<Link> {
     Some(link)
 }
 
-/// Parses interventions up to the first invalid one.
+/// Parses the user actions in `value` into `link`, stopping at the first invalid one.
 fn read_valid_interventions(link: &mut Link, value: &str, form: LinkEncoding) {
     let acts = &mut link.scenario.interventions;
     for text in value.split(';').take(MAX_INTERVENTIONS) {

@@ -13,9 +13,9 @@
 use crate::link::{Link, LinkError};
 use bivalent_engine::run::{Branch, BranchCause, MAX_STEPS, Protocol, RunTree};
 
-/// The maximum length of the text, in bytes.
+/// The maximum length of a serialized tree of branches, in bytes.
 const MAX_LENGTH: usize = 4 * 1024 * 1024;
-/// The maximum number of branches.
+/// The maximum number of branches in a saved tree.
 const MAX_BRANCHES: usize = 500;
 
 /// The reason why a saved tree cannot be parsed.
@@ -24,11 +24,11 @@ pub enum SavedTreeError {
     /// The line with this number is malformed.
     #[error("the saved run cannot be read (line {0})")]
     Form(usize),
-    /// A branch's link cannot be parsed.
+    /// The scenario link stored for a branch cannot be parsed.
     #[error("the saved run cannot be read (line {line}): {error}")]
     Link {
         line: usize,
-        /// The error in the link.
+        /// The parse error of the scenario link.
         error: LinkError,
     },
 }
@@ -36,16 +36,16 @@ pub enum SavedTreeError {
 /// A saved tree of branches of one protocol, with the user's position in it.
 #[derive(Clone, Debug)]
 pub struct SavedTree {
-    /// The branch that was shown.
+    /// The id of the branch that the user was viewing.
     pub current: u32,
-    /// The step that was shown.
+    /// The step that the user was viewing.
     pub step: u32,
     /// The branches, parents first; there is at least one, and one is `current`.
     pub branches: Vec<Branch>,
 }
 
 impl SavedTree {
-    /// Serializes a tree.
+    /// Serializes a run's tree of branches as text.
     pub fn write<P: Protocol>(tree: &RunTree<P>) -> String {
         let current = tree.current().id;
         let step = tree.machine().step();
@@ -61,7 +61,7 @@ impl SavedTree {
         text
     }
 
-    /// Parses the output of [`SavedTree::write`].
+    /// Parses the output of [`SavedTree::serialize`].
     ///
     /// # Errors
     /// Returns an error with the number of the malformed line.

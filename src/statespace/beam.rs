@@ -14,11 +14,11 @@ use std::collections::BTreeMap;
 pub struct BeamConfig {
     /// The number of states kept at each depth.
     pub width: usize,
-    /// The maximum depth.
+    /// The maximum number of steps from the initial state.
     pub depth: usize,
-    /// The number of model evaluations after which the search goes no deeper.
+    /// The number of transitions computed by the model after which the search goes no deeper.
     pub max_evaluations: u64,
-    /// The seed of the sample.
+    /// The seed for choosing which states are kept at each depth.
     pub seed: u64,
 }
 
@@ -69,8 +69,8 @@ struct Candidate {
     monitor_state: Id,
 }
 
-/// Keeps `width` candidates, sampled evenly over the monitor states, because in most states of a
-/// depth the monitors have observed nothing yet.
+/// Keeps `width` candidates, sampled evenly over the states of the property monitors. A uniform
+/// sample would mostly keep states in which the monitors have observed nothing yet.
 fn prune(candidates: &mut Vec<Candidate>, width: usize) {
     if candidates.len() <= width {
         return;

@@ -14,7 +14,8 @@ struct Partition {
 }
 
 impl TransitionTables {
-    /// Gives equivalent states and messages the same hash, and drops dead messages.
+    /// Gives equivalent states and messages the same hash, and drops messages that can no longer
+    /// have an effect.
     pub fn merge_bisimilar(&mut self, model: &mut dyn Model, closure: &ReachableSet) {
         let classes = self.refine(closure);
         for reaction in &closure.reactions {
@@ -30,8 +31,8 @@ impl TransitionTables {
         self.find_live_messages(model, closure);
     }
 
-    /// Partition refinement. Begins with one class for each process and each link, and splits classes until nothing
-    /// changes.
+    /// Groups equivalent states and messages by partition refinement. Begins with one class for
+    /// each process and each network link, and splits classes until nothing changes.
     fn refine(&self, closure: &ReachableSet) -> Partition {
         let states = (0..self.state_count()).map(|state| self.process(state) as u64);
         let link = |message| {
@@ -80,7 +81,7 @@ impl TransitionTables {
         }
     }
 
-    /// True if an outcome has no observable effect (a stuttering step).
+    /// True if a transition result has no observable effect (a stuttering step).
     fn is_stuttering(
         &self,
         closure: &ReachableSet,
@@ -95,7 +96,8 @@ impl TransitionTables {
             && classes.states[known.after as usize] == classes.states[state as usize]
     }
 
-    /// The signature of an outcome for partition refinement.
+    /// Hashes a transition result by its next state, sent messages, fault cost and outputs, for
+    /// partition refinement.
     fn signature(&self, closure: &ReachableSet, classes: &Partition, outcome: Id) -> u64 {
         let known = self.outcome(outcome);
         let sent = self

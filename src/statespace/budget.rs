@@ -4,13 +4,13 @@
 /// a step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct FaultCounts {
-    /// Crashes with recovery.
+    /// The number of crashes, each followed by a recovery.
     pub crashes: u8,
-    /// Timeouts: timers that fire.
+    /// The number of timers that fire.
     pub timeouts: u8,
-    /// Messages that are duplicated.
+    /// The number of duplicated messages.
     pub duplicates: u8,
-    /// Byzantine faults, all by the same process.
+    /// The number of Byzantine faults, all by the same process.
     pub byzantine: u8,
 }
 
@@ -28,12 +28,12 @@ impl FaultCounts {
         })
     }
 
-    /// The maximum for each kind of fault.
+    /// Returns the larger of the two counts for each kind of fault.
     pub(crate) fn max_each(self, other: Self) -> Self {
         self.combine(other, u8::max)
     }
 
-    /// The minimum for each kind of fault.
+    /// Returns the smaller of the two counts for each kind of fault.
     pub(crate) fn min_each(self, other: Self) -> Self {
         self.combine(other, u8::min)
     }

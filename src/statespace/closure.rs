@@ -9,7 +9,8 @@ use crate::tables::{Id, Model, TransitionTables, splitmix64};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// The maximum number of monitor transitions that are evaluated.
+/// The maximum number of transitions of the property monitors that are computed before the search
+/// starts.
 const MAX_MONITOR_TRANSITIONS: usize = 100_000;
 
 /// The initial global state: local states, monitor state, messages in transit.
@@ -36,33 +37,34 @@ impl BudgetBounds {
     }
 }
 
-/// The outcomes of delivering a message in a local state, or of the process's spontaneous steps if
-/// `message` is `None`.
+/// The possible results of delivering a message in a local state, or of the process's spontaneous
+/// steps if `message` is `None`.
 pub(crate) struct Reaction {
     pub state: Id,
     pub message: Option<Id>,
     outcomes: Range<u32>,
 }
 
-/// The least fixpoint: all reactions that are reachable within the budget.
+/// An over-approximation of the local states, messages and transitions that are reachable within a
+/// fault budget.
 #[derive(Default)]
 pub struct ReachableSet {
     states: BudgetBounds,
     messages: BudgetBounds,
     pub(crate) reactions: Vec<Reaction>,
-    /// The outcomes of all reactions that are within the budget.
+    /// The ids of the step results of all `reactions`, limited to those within the fault budget.
     outcomes: Vec<Id>,
     /// For each transition, a hash of its effect on all monitor states; 0 if the monitors ignore
     /// it.
     pub(crate) observations: Vec<u64>,
-    /// For each transition, the first one that the monitors cannot distinguish from it.
+    /// For each transition, the first transition that has the same effect on the property monitors.
     pub(crate) representatives: Vec<Id>,
     /// All reachable monitor states; `None` if there are too many.
     pub(crate) monitor_states: Option<Vec<Id>>,
 }
 
 impl ReachableSet {
-    /// The outcomes of a reaction.
+    /// Returns the ids of the possible step results of `reaction`.
     pub(crate) fn outcomes(&self, reaction: &Reaction) -> &[Id] {
         let Range { start, end } = reaction.outcomes;
         &self.outcomes[start as usize..end as usize]
@@ -73,7 +75,7 @@ impl ReachableSet {
 pub(crate) struct MessageSets(Vec<Vec<u64>>);
 
 impl MessageSets {
-    /// Empty sets.
+    /// Creates an empty set of messages for each local state in `tables`.
     pub fn of(tables: &TransitionTables) -> Self {
         let words = tables.message_count().div_ceil(64) as usize;
         Self(vec![vec![0; words]; tables.state_count() as usize])
@@ -83,29 +85,30 @@ impl MessageSets {
         self.0[state as usize][message as usize / 64] |= 1 << (message % 64);
     }
 
-    /// True if the set of `state` does not contain `message`.
+    /// True if the message set of the local state `state` does not contain `message`.
     #[inline]
     pub fn lacks(&self, state: Id, message: Id) -> bool {
         let word = self.0.get(state as usize).and_then(|set| set.get(message as usize / 64));
         word.is_some_and(|word| word >> (message % 64) & 1 == 0)
     }
 
-    /// True if the set of `state` is a superset of that of `other`.
+    /// True if the message set of the local state `state` includes that of the local state `other`.
     pub fn is_superset(&self, state: Id, other: Id) -> bool {
         let all = &self.0[state as usize];
         let some = &self.0[other as usize];
         all.iter().zip(some).all(|(all, some)| some & !all == 0)
     }
 
-    /// True if the sets intersect.
+    /// True if the set of `state` in `self` and the set of `other` in `others` have a message in
+    /// common.
     pub fn intersects(&self, state: Id, others: &Self, other: Id) -> bool {
         let one = &self.0[state as usize];
         let two = &others.0[other as usize];
         one.iter().zip(two).any(|(one, two)| one & two != 0)
     }
 
-    /// Adds to each state's set the sets of its successors under the selected reactions, until a
-    /// fixpoint is reached.
+    /// Adds to each local state's set the sets of its successors under the transitions that
+    /// `is_selected` accepts, until a fixpoint is reached.
     pub fn propagate_backwards(
         &mut self,
         tables: &TransitionTables,

@@ -3,12 +3,12 @@
 use crate::exhaustive::{Explorer, StateVector};
 use crate::tables::{Model, TransitionTables};
 
-/// A state sent to the worker that owns it: its fingerprint, the move indices that lead to it, and
-/// its vector.
+/// A global state sent to the worker that owns it: its fingerprint, the path to it as indices of
+/// enabled transitions, and its state vector.
 pub type WorkItem = (u64, Vec<u32>, Vec<u32>);
 
 impl Explorer {
-    /// Returns the initial state.
+    /// Returns the initial global state as the first work item of a distributed search.
     pub fn initial_item(&self, tables: &TransitionTables) -> WorkItem {
         (
             StateVector::of(&self.start, self.processes).fingerprint(tables),
@@ -17,7 +17,7 @@ impl Explorer {
         )
     }
 
-    /// True if a property is violated in this state.
+    /// True if a property is violated in the global state of the work item.
     pub fn is_violation(&self, tables: &TransitionTables, (_, _, row): &WorkItem) -> bool {
         tables.is_violation(StateVector::of(row, self.processes).monitor_state)
     }

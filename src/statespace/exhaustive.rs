@@ -11,7 +11,7 @@ const TYPICAL_STATE_WORDS: usize = 50;
 /// The status of an exhaustive search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SearchStatus {
-    /// The frontier is not empty yet.
+    /// The search has states left to expand.
     InProgress,
     /// Every state within the fault budget was visited, and none violates a property.
     Exhausted,
@@ -19,7 +19,7 @@ pub enum SearchStatus {
     Violation(u32),
 }
 
-/// One step of a trace, as interned ids.
+/// One step of an execution found by the search, with its message and transition given as ids.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TraceStep {
     /// The delivered message, if any.
@@ -36,11 +36,11 @@ pub(crate) struct EnabledMove {
     /// The index of the delivered message among those in transit.
     pub message_index: Option<usize>,
     is_duplicate: bool,
-    /// True if earlier messages of a FIFO link are dropped.
+    /// True if this delivery overtakes earlier messages on a FIFO link, which are then lost.
     pub drops: bool,
     budget_left: u32,
     pub monitor_state: Id,
-    /// The amount that the move adds to the fingerprint.
+    /// The amount that this transition adds to the global state's fingerprint (hash).
     pub fingerprint_delta: u64,
 }
 
@@ -50,14 +50,15 @@ pub struct Explorer {
     own_first: bool,
     pub(crate) start: Vec<u32>,
     visited: VisitedSet,
-    /// For each visited state, its predecessor and the index of the move from there.
+    /// For each visited state, the index of its predecessor. `moves` holds the transition taken
+    /// from there.
     parents: Vec<u32>,
     moves: Vec<u32>,
     frontier: Frontier,
     /// Buffers for the state being expanded and for a successor.
     current: Vec<u32>,
     next: Vec<u32>,
-    /// True if moves were omitted because of `own_first`.
+    /// True if the search has skipped runs in which a process's messages to itself are delayed.
     omits_runs: bool,
     enabled: Vec<EnabledMove>,
 }
@@ -111,7 +112,8 @@ impl Explorer {
         self.frontier.depth()
     }
 
-    /// True if the search is incomplete because `own_first` has omitted runs.
+    /// True if the search is incomplete because it has skipped runs in which a process's messages
+    /// to itself are delayed.
     pub fn omits_runs(&self) -> bool {
         self.omits_runs
     }
@@ -198,7 +200,8 @@ impl Explorer {
         self.replay_moves(model, tables, &moves, self.own_first)
     }
 
-    /// Converts a sequence of move indices, starting at the initial state, into a trace.
+    /// Replays a path from the initial state and returns its trace. Each entry of `moves` is an
+    /// index into the transitions enabled at that point.
     pub fn replay_moves(
         &self,
         model: &mut dyn Model,
@@ -241,7 +244,7 @@ impl<'a> StateVector<'a> {
         tables.fingerprint(states, self.budget_left, self.monitor_state, messages)
     }
 
-    /// True if a move involves no fault.
+    /// True if the transition `one` uses no fault budget and loses no message.
     pub fn is_fault_free(&self, one: &EnabledMove) -> bool {
         one.budget_left == self.budget_left && !one.drops
     }
@@ -254,7 +257,8 @@ impl<'a> StateVector<'a> {
         })
     }
 
-    /// Lists the enabled moves. Returns true if any were omitted because of `own_first`.
+    /// Fills `enabled` with the transitions enabled in this state. With `own_first`, lists only
+    /// deliveries of a process's messages to itself if there are any, and then returns true.
     pub fn enabled_moves(
         &self,
         model: &mut dyn Model,
@@ -285,7 +289,7 @@ impl<'a> StateVector<'a> {
         false
     }
 
-    /// Adds the spontaneous moves of a process: those that consume no message.
+    /// Adds to `enabled` the transitions of a process that consume no message, such as timeouts.
     pub fn add_spontaneous_moves(
         &self,
         model: &mut dyn Model,
@@ -298,7 +302,7 @@ impl<'a> StateVector<'a> {
         }
     }
 
-    /// Adds the moves that deliver the message at this index.
+    /// Adds to `enabled` the transitions that deliver the in-transit message at `index`.
     pub fn add_deliveries(
         &self,
         model: &mut dyn Model,
@@ -331,7 +335,7 @@ impl<'a> StateVector<'a> {
         }
     }
 
-    /// Adds a move if the budget allows it.
+    /// Adds a transition to `enabled` if the remaining fault budget allows it.
     #[inline]
     pub fn add_move(
         &self,
@@ -375,14 +379,15 @@ impl<'a> StateVector<'a> {
         });
     }
 
-    /// True if the outcome is not a Byzantine fault, or no other process is Byzantine.
+    /// True if the step is not a Byzantine fault, or no other process is Byzantine.
     fn allows_byzantine(&self, tables: &TransitionTables, cached: &CachedOutcome) -> bool {
         let mut others = self.states.iter().enumerate();
         FaultCounts::unpack(cached.cost).byzantine == 0
             || !others.any(|(p, state)| p != cached.process as usize && tables.is_byzantine(*state))
     }
 
-    /// The sum of the hashes of the messages that an outcome makes dead.
+    /// Returns the sum of the hashes of the messages that can no longer affect their receivers
+    /// after a step.
     fn dead_messages_hash(
         &self,
         tables: &TransitionTables,
@@ -398,7 +403,7 @@ impl<'a> StateVector<'a> {
         all.map(|message| tables.message_hash(message)).fold(0, u64::wrapping_add)
     }
 
-    /// True if a message in transit is dead after an outcome.
+    /// True if a message in transit can no longer affect its receiver after the step `cached`.
     #[inline]
     fn becomes_dead(&self, tables: &TransitionTables, cached: &CachedOutcome, message: Id) -> bool {
         cached.kills_messages
@@ -406,7 +411,7 @@ impl<'a> StateVector<'a> {
             && tables.is_dead(cached.after, message)
     }
 
-    /// True if a message is already dead when it is sent.
+    /// True if a message sent by the step `cached` can never affect its receiver.
     fn is_dead_when_sent(
         &self,
         tables: &TransitionTables,
@@ -418,7 +423,7 @@ impl<'a> StateVector<'a> {
         tables.is_dead(if is_moved { cached.after } else { self.states[to] }, message)
     }
 
-    /// Converts a move into a step of a trace.
+    /// Converts an enabled transition into a step of a trace.
     pub fn trace_step(&self, one: &EnabledMove, tables: &TransitionTables) -> TraceStep {
         let message = one.message_index.map(|index| self.messages[index]);
         TraceStep {

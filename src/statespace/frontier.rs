@@ -2,7 +2,7 @@
 
 /// A queue (breadth first) or a stack (depth first) of state vectors.
 pub(crate) struct Frontier {
-    /// True for a stack.
+    /// True if the frontier is a stack, as in depth-first search.
     is_depth_first: bool,
     /// The states of the current depth, each prefixed by its length.
     level: Vec<u32>,
@@ -72,8 +72,8 @@ impl Frontier {
         Some(self.taken - 1)
     }
 
-    /// Adds the state with this index, which `write` appends with its length prefix. Returns the
-    /// number of words written.
+    /// Adds a state to the frontier under the number `index`; `write` appends its length-prefixed
+    /// vector. Returns the number of words written.
     pub fn push(&mut self, index: u32, write: impl FnOnce(&mut Vec<u32>)) -> usize {
         let start = self.next.len();
         write(&mut self.next);

@@ -9,14 +9,14 @@ use std::collections::BTreeMap;
 /// find.
 const RANDOM_RUNS: u64 = 200;
 
-/// The maximum length of such a run, in steps.
+/// The maximum length of a random run that looks for a deadlock or livelock, in steps.
 const MAX_RUN_LENGTH: usize = 1000;
 
-/// The result of a search for deadlocks and livelocks. The awaited event is encoded as a violation,
-/// so that runs stop at it.
+/// The result of a search for deadlocks and livelocks that prevent a goal, such as a decision.
+/// Reaching the goal is encoded as a violation, so that runs stop there.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LivenessResult {
-    /// The awaited event happens in every run.
+    /// Every run reaches the goal.
     Always,
     /// A deadlock: after these steps no transition is enabled.
     Deadlock(Vec<TraceStep>),
@@ -132,8 +132,8 @@ impl Explorer {
 }
 
 impl StateVector<'_> {
-    /// True if the cycle is fair: all its steps are deliveries, and every message that is
-    /// deliverable here is among them.
+    /// True if the cycle `trace` is fair: all its steps are deliveries, and it delivers every
+    /// message that is deliverable in this state.
     fn is_fair_cycle(
         &self,
         tables: &TransitionTables,

@@ -5,14 +5,15 @@ use crate::exhaustive::{EnabledMove, StateVector};
 use crate::tables::{Id, Model, TransitionTables};
 use std::collections::BTreeSet;
 
-/// The maximum number of checks of whether two transitions commute for the monitors.
+/// The maximum number of checks, made before the search, of whether the order of two transitions
+/// matters to the property monitors.
 const MAX_COMMUTATION_CHECKS: usize = 1_000_000;
 
 /// The dependencies between steps, computed once before the search.
 pub(crate) struct Dependencies {
     /// The messages that a process reacts to in each local state.
     handled: MessageSets,
-    /// The messages that a process may send from each local state on. Entry `p` assumes that no
+    /// The messages that a process may still send from each local state. Entry `p` assumes that no
     /// message from process `p` is received; the last entry assumes nothing.
     sent: Vec<MessageSets>,
     /// True for visible transitions: those whose order relative to another process's transition
@@ -21,7 +22,7 @@ pub(crate) struct Dependencies {
 }
 
 impl TransitionTables {
-    /// Turns partial-order reduction on.
+    /// Computes which steps depend on each other, which enables partial-order reduction.
     pub fn find_dependencies(&mut self, model: &mut dyn Model, closure: &ReachableSet) {
         let mut handled = MessageSets::of(self);
         for Reaction { state, message, .. } in &closure.reactions {
@@ -49,7 +50,8 @@ impl TransitionTables {
         self.dependencies = Some(Dependencies { handled, sent, is_visible });
     }
 
-    /// Finds the visible transitions.
+    /// Returns, for each transition, whether its order relative to other processes' transitions
+    /// matters to a property monitor.
     fn find_visible(&mut self, model: &mut dyn Model, closure: &ReachableSet) -> Vec<bool> {
         let mut is_visible: Vec<bool> =
             closure.observations.iter().map(|transition| *transition != 0).collect();

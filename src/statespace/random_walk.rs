@@ -15,17 +15,18 @@ use crate::tables::{Model, TransitionTables, splitmix64};
 /// The lengths at which a walk may restart. Short walks find shallow violations.
 const MAX_LENGTHS: [usize; 2] = [100, 400];
 
-/// One in this many steps is a spontaneous one, although messages could be delivered.
+/// The odds that a walk may use for a spontaneous step, such as a timeout, while messages could be
+/// delivered: one in this many steps.
 const SPONTANEOUS_ODDS: [usize; 2] = [8, 64];
 
-/// The mean length of a network phase in steps, unless it runs out of enabled moves.
+/// The mean number of steps for which the set of stalled network links stays the same.
 const MEAN_PHASE_LENGTH: usize = 32;
 
 /// One in this many deliveries may have a fault: a duplicate, a crash, a forgery, or a loss on a
 /// FIFO link.
 const FAULT_ODDS: usize = 8;
 
-/// The number of random moves from which a walk that prefers rare transitions takes the rarest.
+/// The number of transitions that a walk samples when it prefers the one taken least often.
 const TOURNAMENT_SIZE: usize = 4;
 
 /// The result of random walks or of a beam search.
@@ -56,16 +57,17 @@ impl SplitMixRng {
     }
 }
 
-/// The parameters that all walks of a seed share.
+/// The parameters shared by all random walks with the same seed.
 #[derive(Clone, Copy)]
 struct WalkConfig {
     max_length: usize,
     spontaneous_odds: usize,
     /// True if processes receive the messages they sent to themselves first.
     own_first: bool,
-    /// True if links have different priorities during a phase.
+    /// True if network links get random delivery priorities, which change with each
+    /// [`NetworkPhase`].
     is_ranked: bool,
-    /// True if rarely taken transitions are preferred.
+    /// True if the walk prefers the transitions that it has taken least often.
     prefers_rare: bool,
 }
 
@@ -80,7 +82,8 @@ impl WalkConfig {
         }
     }
 
-    /// The priority of a message by its link; the lowest is delivered first.
+    /// Returns the delivery priority of the network link `(from, to)`; the lowest is delivered
+    /// first.
     fn rank(self, phase: &NetworkPhase, (from, to): (u32, u32)) -> (bool, u64) {
         let link = u64::from(from) << 32 | u64::from(to);
         let speed = if self.is_ranked { splitmix64(!phase.key ^ link) } else { 0 };
@@ -88,15 +91,15 @@ impl WalkConfig {
     }
 }
 
-/// A network phase: a random set of links that deliver nothing. Each candidate is slow with
-/// probability `slow`/4.
+/// A period of a random walk during which a random set of network links deliver nothing. Each link
+/// or process, depending on `kind`, is stalled with probability `slow`/4.
 struct NetworkPhase {
     key: u64,
     slow: u64,
     kind: SlowLinkPattern,
 }
 
-/// The pattern by which the slow links are chosen.
+/// The rule for choosing the network links that deliver nothing during a [`NetworkPhase`].
 #[derive(Clone, Copy)]
 enum SlowLinkPattern {
     Independent,
@@ -131,7 +134,7 @@ impl NetworkPhase {
     }
 }
 
-/// The number of times that each outcome was taken.
+/// The number of times that the random walks have taken each transition.
 #[derive(Default)]
 struct OutcomeCounts(Vec<u32>);
 
@@ -209,7 +212,8 @@ impl Explorer {
 }
 
 impl StateVector<'_> {
-    /// Picks a random move that is enabled in this phase, if there is one.
+    /// Picks a random enabled transition that `phase` does not stall, if there is one. Returns its
+    /// index in `enabled`.
     fn pick_random(
         &self,
         model: &mut dyn Model,
@@ -247,7 +251,8 @@ impl StateVector<'_> {
         (!enabled.is_empty()).then(|| rng.below(enabled.len()))
     }
 
-    /// Picks the least taken of a few random moves that are enabled in this phase, if there is one.
+    /// Samples `TOURNAMENT_SIZE` enabled transitions that `phase` does not stall, and returns the
+    /// index of the one taken least often.
     fn pick_rare(
         &self,
         model: &mut dyn Model,
@@ -269,8 +274,7 @@ impl StateVector<'_> {
         few.min_by_key(|nth| taken.times(&enabled[*nth]))
     }
 
-    /// Lists the spontaneous moves of one process, trying the processes from a random one on until
-    /// one has any.
+    /// Adds to `enabled` the spontaneous transitions of one randomly chosen process that has any.
     fn add_any_spontaneous_moves(
         &self,
         model: &mut dyn Model,

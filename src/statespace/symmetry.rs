@@ -12,7 +12,7 @@ use crate::tables::{Id, Model, TransitionTables};
 /// The maximum number of process permutations that are tried for each state.
 const MAX_PERMUTATIONS: usize = 24;
 
-/// Marks an id whose image is not known yet.
+/// Marks an id whose image under a permutation is not known yet.
 const UNKNOWN: Id = Id::MAX;
 
 /// A permutation of the processes, with the mappings that it induces on local states, messages and
@@ -65,7 +65,7 @@ impl Permutation {
 }
 
 impl TransitionTables {
-    /// Turns symmetry reduction on.
+    /// Detects interchangeable processes, which enables symmetry reduction.
     pub fn find_symmetry(
         &mut self,
         model: &mut dyn Model,
@@ -171,7 +171,8 @@ impl AutomorphismSearch<'_> {
         rest.is_empty().then_some(())
     }
 
-    /// Extends the mapping along a reaction. Returns `None` if the reaction and its image differ.
+    /// Extends the mapping to the successor states and sent messages of `reaction`. Returns `None`
+    /// if the mapped process behaves differently.
     fn pair_reaction(&mut self, closure: &ReachableSet, reaction: &Reaction) -> Option<()> {
         let Reaction { state, message, .. } = *reaction;
         let state_twin = self.mapping.states[state as usize];

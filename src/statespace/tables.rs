@@ -12,8 +12,8 @@ pub type Id = u32;
 
 /// The system being checked, as transitions on interned ids.
 pub trait Model {
-    /// Returns the outcomes of delivering `message` to a process in `state`, or of its spontaneous
-    /// steps if `message` is `None`. Outcomes that change nothing are omitted.
+    /// Returns the possible results of delivering `message` to a process in `state`, or of its
+    /// spontaneous steps if `message` is `None`. Results that change nothing are omitted.
     fn react(
         &mut self,
         tables: &mut TransitionTables,
@@ -39,7 +39,7 @@ pub trait Model {
     ) -> Id;
 }
 
-/// One possible outcome of a local step.
+/// One possible result of a step of a process: its next state, sent messages and fault cost.
 #[derive(Clone, Debug)]
 pub struct StepOutcome {
     /// The local state after the step.
@@ -62,13 +62,13 @@ pub struct TransitionTables {
     reactions: Vec<Range<u32>>,
     outcomes: Vec<CachedOutcome>,
     sent: Vec<Id>,
-    /// The number of model evaluations so far.
+    /// The number of transitions that the model has computed so far (cache misses).
     evaluations: u64,
     /// True if links are FIFO.
     is_fifo: bool,
     /// True if FIFO links lose messages: any message may arrive, and those before it are dropped.
     is_lossy: bool,
-    /// The messages that are not dead in each local state, once that is known.
+    /// For each local state, the messages that can still have an effect; `None` until computed.
     alive: Option<MessageSets>,
     /// The dependencies between steps, for partial-order reduction.
     pub(crate) dependencies: Option<Dependencies>,
@@ -81,7 +81,8 @@ struct StateEntry {
     process: u32,
     /// True if the process is Byzantine.
     is_byzantine: bool,
-    /// The reactions by message id plus 1. Column 0 holds the spontaneous steps.
+    /// Indices into the table's `reactions`, by message id plus 1. Column 0 holds the spontaneous
+    /// steps.
     reactions: SparseRow,
 }
 
@@ -100,7 +101,7 @@ struct MonitorEntry {
     after: SparseRow,
 }
 
-/// A step outcome in its cached form.
+/// A [`StepOutcome`] as it is stored in the transition cache.
 #[derive(Clone)]
 pub(crate) struct CachedOutcome {
     pub process: u32,
@@ -110,7 +111,7 @@ pub(crate) struct CachedOutcome {
     sent: Range<u32>,
     /// The amount that the step adds to the global state's fingerprint.
     pub fingerprint_delta: u64,
-    /// True if the step can make a message dead.
+    /// True if the step can leave a message in transit unable to affect its receiver.
     pub kills_messages: bool,
 }
 
@@ -154,7 +155,8 @@ impl TransitionTables {
         self.monitor_states.len() as Id - 1
     }
 
-    /// The number of model evaluations so far. Each takes far longer than a cached transition.
+    /// Returns the number of transitions that the model has computed so far. Each takes far longer
+    /// than a cache hit.
     pub fn evaluations(&self) -> u64 {
         self.evaluations
     }
@@ -210,8 +212,8 @@ impl TransitionTables {
         &self.sent[start as usize..end as usize]
     }
 
-    /// Returns the outcome ids for a message, or for the process's spontaneous steps. Calls the
-    /// model on a cache miss.
+    /// Returns the ids of the possible results of delivering `message` in `state`, or of the
+    /// spontaneous steps if it is `None`. Calls the model on a cache miss.
     #[inline]
     pub(crate) fn react(
         &mut self,
@@ -266,7 +268,8 @@ impl TransitionTables {
         sent.iter().fold(moved, |sum, id| sum.wrapping_add(self.message_hash(*id)))
     }
 
-    /// Caches the outcomes from `first` on as a reaction.
+    /// Caches the step results from index `first` on as the response of `state` to the message of
+    /// `column`.
     fn cache_reaction(&mut self, state: Id, column: u32, first: u32) -> Range<u32> {
         let found = first..self.outcomes.len() as u32;
         self.states[state as usize].reactions.set(column, self.reactions.len() as Id);
@@ -286,12 +289,12 @@ impl TransitionTables {
         self.messages.len() as Id
     }
 
-    /// The process of a local state.
+    /// Returns the index of the process that a local state belongs to.
     pub(crate) fn process(&self, state: Id) -> usize {
         self.states[state as usize].process as usize
     }
 
-    /// Replaces the cached outcomes of a reaction.
+    /// Replaces the cached results of delivering `message` in `state`.
     pub(crate) fn replace_outcomes(&mut self, state: Id, message: Option<Id>, outcomes: &[Id]) {
         let first = self.outcomes.len() as u32;
         outcomes.iter().for_each(|it| self.outcomes.push(self.outcomes[*it as usize].clone()));
@@ -310,7 +313,7 @@ impl TransitionTables {
         });
     }
 
-    /// Sets the messages that are not dead in each local state.
+    /// Records, for each local state, the messages that can still have an effect.
     pub(crate) fn set_live_messages(&mut self, alive: MessageSets) {
         self.for_each_outcome(|tables, state, outcome| {
             let known = &mut tables.outcomes[outcome as usize];
@@ -319,7 +322,7 @@ impl TransitionTables {
         self.alive = Some(alive);
     }
 
-    /// Calls `change` for each cached outcome and the state that it starts from.
+    /// Calls `change` with each local state and each cached step result that starts from it.
     fn for_each_outcome(&mut self, mut change: impl FnMut(&mut Self, Id, Id)) {
         for state in 0..self.state_count() {
             for reaction in self.states[state as usize].reactions.values() {
@@ -333,7 +336,7 @@ impl TransitionTables {
         self.alive.is_some()
     }
 
-    /// True if a message is dead: its receiver will not react to it in this state or later.
+    /// True if the receiver of `message` will never react to it, in `state` or later.
     #[inline]
     pub(crate) fn is_dead(&self, state: Id, message: Id) -> bool {
         self.alive.as_ref().is_some_and(|alive| alive.lacks(state, message))

@@ -1,6 +1,7 @@
 //! The visited set, which stores states by fingerprint.
 
-/// The set grows one segment at a time, so that it never needs memory for a second copy of itself.
+/// The number of segments of the visited set. They grow one at a time, so that the set never needs
+/// memory for a second copy of itself.
 const SEGMENTS: usize = 256;
 const INITIAL_CAPACITY: usize = 16;
 

@@ -1,4 +1,4 @@
-//! The entry point of an embed.
+//! The entry point of the simulator when it is embedded in another web page.
 
 fn main() {
     bivalent_page::start_embed();

@@ -6,16 +6,17 @@ use crate::words::Language;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// A command for the open run, overlay or history, sent by the page, the embed's script interface
-/// or a test. Every action of the user interface has a command.
+/// A command for the open session: a protocol run, an overlay network or a history of operations.
+/// It is sent by the page, a script of an embedding page or a test. Every action of the user
+/// interface has a command.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum Command {
-    /// Opens a link (a whole URL or its fragment), replacing the open session. An empty link opens
-    /// the gallery's first scenario.
+    /// Opens a scenario URL or its fragment, replacing the open session. An empty text opens the
+    /// gallery's first scenario.
     Open { link: String },
-    /// Opens the readable part of a truncated or damaged link, replacing the open session.
+    /// Opens the readable part of a truncated or damaged scenario URL, replacing the open session.
     Mend { link: String },
     /// Takes up to `steps` steps.
     Step { steps: u32 },
@@ -26,16 +27,16 @@ pub enum Command {
         /// The step to go to.
         step: u32,
     },
-    /// Applies an intervention at the current step, written as in a link: `crash.0`, `drop.2-4`,
-    /// `ask.1.propose.7`, ... Several, separated by `;`, form one undo group. For overlays see
-    /// `src/overlay/open/act.rs`.
+    /// Applies a user action, such as an injected fault, at the current step. It is written as in a
+    /// scenario URL: `crash.0`, `drop.2-4`, `ask.1.propose.7`, ... Several, separated by `;`, are
+    /// undone together. For overlay networks see `src/overlay/open/act.rs`.
     Act {
-        /// The intervention, without a step number.
+        /// The action to apply, such as `crash.0`, without a step number.
         act: String,
     },
-    /// Undoes the last group of interventions.
+    /// Undoes the user's last action, or group of actions.
     Undo,
-    /// Redoes the last undone group of interventions.
+    /// Redoes the last undone action, or group of actions.
     Redo,
     /// Steps until a condition holds.
     Until {
@@ -53,10 +54,11 @@ pub enum Command {
         sought: SearchTarget,
         /// The fault budget.
         faults: FaultBudget,
-        /// The number of further configurations to visit before answering.
+        /// The number of further global states to visit before answering.
         more: u32,
     },
-    /// Runs one round of the search portfolio from the current step.
+    /// Runs one bounded search for a counterexample, exhaustive or randomized, from the current
+    /// step.
     Search {
         #[serde(default)]
         #[cfg_attr(test, ts(optional, as = "Option<_>"))]
@@ -67,22 +69,22 @@ pub enum Command {
     Assume { assumed: SearchAssumptions },
     /// Returns one row (from 0) of the table that compares the protocols under each failure model.
     Fail { row: u32 },
-    /// Returns the valence of the run: for each process, the value decided if it is silent from now
-    /// on.
+    /// Returns the valence of the run (which values can still be decided): for each process, the
+    /// value decided if it is silent from now on.
     Foresee {
-        /// True to look for a choice that keeps the run undecided.
+        /// True to also look for a next step that keeps the run undecided.
         advise: bool,
     },
     /// Reruns from a step under random schedules, and counts violations of a property.
     Retry {
-        /// The property's name in scripts.
+        /// The property's identifier, such as `agreement`.
         property: String,
         step: u32,
     },
     /// Moves the arrival of a message to another step. Earlier steps stay as they are, later ones are computed anew.
     Redeliver {
         message: String,
-        /// The new step of its arrival.
+        /// The step at which the message should now arrive.
         step: u32,
     },
     /// Makes one process send a message to another. In a manual run (`by_hand` in the view) it can
@@ -91,37 +93,39 @@ pub enum Command {
     Send {
         from: u32,
         to: u32,
-        /// The step that sends it. Any number beyond the last step means the end of the run.
+        /// The step that sends the message. Any number beyond the last step means the end of the
+        /// run.
         sent: u32,
-        /// The step in which it arrives, numbered after the sending step is inserted.
+        /// The step in which the message arrives, numbered after the sending step is inserted.
         arrival: u32,
     },
-    /// Checks which of these interventions are possible at the current step, and why the others are
-    /// not.
+    /// Checks which of the given user actions are possible at the current step, and why the others
+    /// are not.
     Possible {
-        /// The interventions, as `act` takes them.
+        /// The actions to check, such as `crash.0`, in the syntax of the `act` command.
         acts: Vec<String>,
     },
     /// Evaluates conditions at the current step: `agreement is violated`, `decided >= 3`, ... The
     /// grammar is documented in `docs/conditions.md`.
     Judge { conditions: Vec<String> },
-    /// Grades the open session against the task in a link.
+    /// Grades the open session against the exercise task encoded in a URL.
     Attempt {
-        /// The link that contains the task.
+        /// The URL that encodes the task.
         task: String,
     },
-    /// Lists the conditions of the task in a link, and which of them hold. Runs no search.
+    /// Lists the conditions of the exercise task encoded in a URL, and which of them hold. Does not
+    /// run the model checker.
     Checklist {
-        /// The link that contains the task.
+        /// The URL that encodes the task.
         task: String,
     },
     /// Returns the tasks that the open session would solve, to help an author write one.
     Pose {
-        /// The step after which the task begins; for an overlay, the number of interventions before
-        /// it. Null means the step before the first intervention.
+        /// The step after which the task begins; for an overlay network, the number of user actions
+        /// before it. Null means the step before the first user action.
         from: Option<u32>,
     },
-    /// Returns the outcome of continuing the run without further interventions. The open run is
+    /// Returns how the run ends if it continues without further user actions. The open run is
     /// unchanged.
     Outcome {
         /// The step to continue to; null for the end of the run.
@@ -136,14 +140,14 @@ pub enum Command {
     },
     /// Returns the message counts up to the current step.
     Matrix,
-    /// Returns the same built-in scenario played by its own protocol and by the protocol it is
-    /// paired with.
+    /// Returns the open built-in scenario as run by its own protocol and by a second protocol, for
+    /// comparison.
     SideBySide,
     /// Serializes the tree of branches, so that the caller can save it.
     Keep,
     /// Opens a saved tree of branches, replacing the open session.
     Restore {
-        /// The answer to `keep`.
+        /// The serialized tree of branches, as returned by the `keep` command.
         kept: String,
     },
     /// Switches to another branch of the tree.
@@ -154,7 +158,7 @@ pub enum Command {
     /// `loss`, ...). The exception is `event-clocks`, which only selects the timestamps shown at
     /// events.
     Set {
-        /// The parameter's name in a link.
+        /// The parameter's key in a scenario URL, such as `seed`.
         parameter: String,
         value: String,
     },
@@ -168,33 +172,33 @@ pub enum Command {
     },
     /// Returns a run's space-time diagram up to its current step, as SVG text.
     Draw {
-        /// The link of the run to draw; null for the open run.
+        /// The scenario URL of the run to draw; null for the open run.
         link: Option<String>,
-        /// The last step to draw, if `link` is given; null for the step in the link.
+        /// The last step to draw, if `link` is given; null for the step that the URL names.
         step: Option<u32>,
         /// The drawing options.
         figure: FigureOptions,
     },
-    /// Returns the link to this run at the current step.
+    /// Returns the scenario URL fragment that reopens this run at the current step.
     Link {
-        /// True for the compressed form, which is shorter after many interventions; false for the
-        /// readable form.
+        /// True for the compressed form of the URL, which is shorter after many user actions; false
+        /// for the readable form.
         packed: bool,
     },
-    /// Exports the run up to the current step, or a picture of the overlay, as a file.
+    /// Exports the run up to the current step, or a picture of the overlay network, as a file.
     Export {
         /// The format of the file.
         format: ExportFormat,
         /// The drawing options, if the file contains a diagram.
         figure: FigureOptions,
     },
-    /// Opens a [`ExportFormat::Json`] export or a link, replacing the open session.
+    /// Opens a [`ExportFormat::Json`] export or a scenario URL, replacing the open session.
     Import { text: String },
     /// Returns the protocols and their scenarios.
     List,
-    /// Returns the current view.
+    /// Returns the view of the open session without changing it.
     Look,
-    /// A command for the open overlay.
+    /// A command for the open peer-to-peer overlay network.
     Overlay(OverlayCommand),
     /// Replaces the source of a user-written protocol and replays the run up to the current step.
     /// If the source has errors, nothing changes and the answer lists the diagnostics.
@@ -236,12 +240,12 @@ impl ExportFormat {
         Self::Edn,
     ];
 
-    /// True for the image formats, which overlays support too.
+    /// True for the image formats, SVG and PNG. Overlay networks can be exported in these too.
     pub fn is_picture(self) -> bool {
         matches!(self, Self::Svg | Self::Png)
     }
 
-    /// Returns the format's name in scripts.
+    /// Returns the format's identifier, such as `svg`.
     pub fn name(self) -> &'static str {
         match self {
             Self::Json => "json",
@@ -339,8 +343,8 @@ pub struct FigureOptions {
     pub clocks: ShownClocks,
 }
 
-/// The logical clocks whose timestamps are shown at the events of a run. In a link:
-/// `lamport.vector.hidden`.
+/// The logical clocks whose timestamps are shown at the events of a run. Written in a scenario URL
+/// as `lamport.vector.hidden`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Clocks"))]
 #[serde(default)]
@@ -357,11 +361,11 @@ pub struct ShownClocks {
 }
 
 impl ShownClocks {
-    /// The link field that selects the clocks. User-written programs cannot have a setting of this
-    /// name.
+    /// The key of the scenario URL field that selects the shown clocks. User-written programs
+    /// cannot have a setting of this name.
     pub const FIELD: &'static str = "event-clocks";
 
-    /// Returns each flag with its name in links.
+    /// Returns each flag with its name in scenario URLs.
     fn flags(&mut self) -> [(&'static str, &mut bool); 4] {
         [
             ("lamport", &mut self.lamport),
@@ -427,7 +431,7 @@ pub enum StopCondition {
     Violation,
     /// A message of the given kind arrives.
     Message {
-        /// The kind, as in code: `prepare`.
+        /// The identifier of the message kind, such as `prepare`.
         kind: String,
     },
     /// A field of a process's state changes.

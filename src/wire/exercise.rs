@@ -12,7 +12,7 @@ impl ExerciseList {
         self.topics.iter().flat_map(|topic| &topic.exercises)
     }
 
-    /// Finds an exercise by its link, or by that of its earlier version.
+    /// Finds an exercise by its URL, or by the URL of its earlier version.
     pub fn with_link(&self, link: &str) -> Option<&ExerciseView> {
         self.all().find(|it| it.link == link || it.previous_link.as_deref() == Some(link))
     }
@@ -41,8 +41,8 @@ pub struct ExerciseView {
     pub minutes: u32,
     /// True for a task (reach a goal in a run), false for a question.
     pub is_task: bool,
-    /// The link that opens the exercise.
+    /// The URL that opens the exercise.
     pub link: String,
-    /// The link of its earlier version, if it was revised.
+    /// The URL of the exercise's earlier version, if it was revised.
     pub previous_link: Option<String>,
 }

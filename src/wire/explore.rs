@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// The target of a search.
+/// The kind of state that the model checker searches for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Sought"))]
 #[serde(rename_all = "snake_case")]
@@ -10,7 +10,7 @@ pub enum SearchTarget {
     /// A violation of a property that is not violated yet.
     #[default]
     Violation,
-    /// A decision for any value other than this one.
+    /// A decision for any value other than the given one.
     DecisionOtherThan(u32),
 }
 
@@ -35,25 +35,26 @@ pub struct FaultBudget {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Assumed"))]
 #[serde(default)]
 pub struct SearchAssumptions {
-    /// True if FIFO links lose no message, unless the run gives them a loss rate.
+    /// True if FIFO network links lose no message, unless the run gives them a loss rate.
     pub lossless_fifo: bool,
 }
 
 impl SearchAssumptions {
-    /// Returns the assumptions of a programming task with this fault budget. A task link encodes
-    /// message loss as a budget of two timeouts.
+    /// Returns the search assumptions for a programming task with this fault budget. In a task's
+    /// URL, a budget of two timeouts means that messages may be lost.
     pub fn of_task(faults: FaultBudget) -> Self {
         Self { lossless_fifo: faults.timeouts < 2 }
     }
 }
 
-/// The runs and properties that a round covers, besides its fault budget.
+/// The runs and properties that a search covers, besides its fault budget.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Scope"))]
 pub struct SearchScope {
     /// True if the processes run a user's program.
     pub is_program: bool,
-    /// True if that program has buttons, which only random rounds press.
+    /// True if the user's program defines buttons (client requests), which only randomized searches
+    /// press.
     pub has_buttons: bool,
     /// True if no message is lost.
     pub is_lossless: bool,
@@ -65,13 +66,13 @@ pub struct SearchScope {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Explored"))]
 pub struct ExplorationStatus {
-    /// The number of configurations visited.
+    /// The number of global states visited.
     pub configurations: u64,
     /// The depth that was reached, in steps.
     pub steps: u32,
     /// A description of the result; null while the search is running.
     pub told: Option<String>,
-    /// The trace that was found, as interventions in the syntax of `act`.
+    /// The trace that was found, as user actions in the syntax of the `act` command.
     pub way: Option<String>,
     /// True if the trace violates no property but ends in a state that cannot make progress.
     pub is_stuck: bool,
@@ -79,16 +80,16 @@ pub struct ExplorationStatus {
     pub goes_on: bool,
 }
 
-/// One round of the search portfolio. Its result depends only on the state in which the search
-/// starts.
+/// One bounded search for a counterexample, exhaustive or randomized. Its result depends only on
+/// the state in which it starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Round"))]
 #[serde(rename_all = "snake_case")]
 pub enum SearchRound {
-    /// An exhaustive search within the budget `faults` that visits at most `most` configurations.
+    /// An exhaustive search within the budget `faults` that visits at most `most` global states.
     Exhaustive { faults: FaultBudget, most: u32 },
     /// Small randomized searches, one per seed starting at `from`, until `work` units are spent.
-    /// Each has its own fault budget within `limits`. Looking up one configuration costs one unit.
+    /// Each has its own fault budget within `limits`. Looking up one global state costs one unit.
     Random { method: RandomStrategy, limits: FaultBudget, from: u64, work: u32 },
 }
 
@@ -97,22 +98,22 @@ pub enum SearchRound {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Method"))]
 #[serde(rename_all = "snake_case")]
 pub enum RandomStrategy {
-    /// Beam search: breadth first, keeping a sample of the configurations at each depth.
+    /// Beam search: breadth first, keeping a sample of the global states at each depth.
     Beam,
     /// Random walks: each step is chosen at random.
     Walks,
-    /// Random episodes: each chooses a process that starts an activity, the processes that hear
-    /// from it, and the point at which it is interrupted.
+    /// Runs built from random bursts of activity. Each burst picks a process that acts, the
+    /// processes that receive its messages, and the point at which it is interrupted.
     Episodes,
 }
 
-/// The result of a round.
+/// The result of one bounded search for a counterexample ([`SearchRound`]).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Searched"))]
 pub struct RoundResult {
-    /// The number of configurations visited.
+    /// The number of global states visited.
     pub configurations: u64,
-    /// The number of randomized searches.
+    /// The number of randomized searches that were run.
     pub samples: u32,
     /// For an exhaustive search: the largest fault budget within which no violation exists. 255
     /// marks a kind of fault that has no effect.
@@ -123,9 +124,10 @@ pub struct RoundResult {
     pub is_full: bool,
     /// The properties that were checked, as a list for display.
     pub properties: String,
-    /// A description of other findings of an exhaustive search that found no violation.
+    /// Other findings, such as a deadlock, of an exhaustive search that found no violation, as text
+    /// for display.
     pub besides: String,
-    /// The interventions that lead to a stuck state, if `besides` reports one.
+    /// The user actions that lead to a state that cannot make progress, if the search found one.
     pub stuck: Option<String>,
     pub finding: Option<Counterexample>,
     /// For a randomized search: its fault budget. 255 marks a kind of fault that cannot occur.
@@ -142,11 +144,11 @@ pub struct RoundResult {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Finding"))]
 pub struct Counterexample {
-    /// A description of the finding.
+    /// A description of the counterexample, for display.
     pub told: String,
-    /// The trace, as interventions in the syntax of `act`.
+    /// The counterexample's trace, as user actions in the syntax of the `act` command.
     pub way: String,
-    /// The number of interventions in the trace.
+    /// The number of actions in the counterexample's trace.
     pub steps: u32,
     /// An explanation of why the property is violated.
     pub why: String,

@@ -25,6 +25,6 @@ pub struct FailureCell {
     pub fate: Option<VerdictStatus>,
     /// A description of the experiment and its result.
     pub told: String,
-    /// The link to a run that shows the result.
+    /// The scenario URL of a run that shows the result.
     pub link: String,
 }

@@ -1,4 +1,5 @@
-//! The URL fragment of a link: a version, the name of a protocol or overlay, and fields.
+//! The fragment of a scenario URL (a link): a version, the name of a protocol or overlay network,
+//! and fields.
 //!
 //! ```text
 //! link      = [ anything "#" ] ( "v1/" body / "v1z/" base64url( deflate( body ) ) ) [ question ]
@@ -7,8 +8,8 @@
 //! ```
 //!
 //! The fields are interpreted by the code that opens a run (`session/link.rs`) or an overlay
-//! (`overlay/open/link.rs`). Only the page reads the question (`question.rs`). A link is untrusted
-//! input: its size is limited, it is never evaluated, and parsing never panics.
+//! network (`overlay/open/link.rs`). Only the page reads the question (`question.rs`). A link is
+//! untrusted input: its size is limited, it is never evaluated, and parsing never panics.
 
 use super::question::{unescaped, without_question};
 use crate::phrase;
@@ -17,48 +18,48 @@ use base64ct::{Base64UrlUnpadded, Encoding};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 
-/// The warning shown when only part of a link could be read. The command line reports the exact
-/// error instead.
+/// The warning shown when only part of a scenario URL could be read. The command line reports the
+/// exact error instead.
 pub const PARTIAL_LINK_WARNING: Phrase = phrase!(
     "Part of this link could not be read; a chat app may have truncated it. The rest is shown.",
     "链接有一部分无法读取，可能被聊天软件截断了。这里显示的是其余部分。"
 );
-/// The warning shown for a link that a newer version created.
+/// The warning shown for a scenario URL that a newer version of Bivalent created.
 pub const NEWER_VERSION_WARNING: Phrase = phrase!(
     "This link was made by a newer version. Only the parts that this version supports are shown.",
     "这个链接由更新的版本生成。这里显示的是当前版本能读懂的部分。"
 );
 
-/// The maximum length of a link in bytes, before and after decompression. The largest run that the
-/// other limits allow (5,000 interventions and 100 notes of 500 characters) needs less.
+/// The maximum length of a scenario URL in bytes, before and after decompression. The largest run
+/// that the other limits allow (5,000 user actions and 100 notes of 500 characters) needs less.
 const MAX_LENGTH: usize = 2 * 1024 * 1024;
-/// Links longer than this are shared in compressed form.
+/// Scenario URLs longer than this many bytes are shared in compressed form.
 const MAX_READABLE_LENGTH: usize = 2000;
 /// The maximum length of a built-in scenario's name.
 const MAX_NAME: usize = 40;
 
-/// The encoding of a link: readable or compressed.
+/// The encoding of a scenario URL: readable or compressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkEncoding {
     Readable,
     Packed,
 }
 
-/// The decompressed URL fragment of a link.
+/// The decompressed fragment (the part after `#`) of a scenario URL.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkFragment {
     pub form: LinkEncoding,
     body: String,
 }
 
-/// An error from parsing a link's fragment.
+/// An error from parsing the fragment of a scenario URL.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FragmentError {
     #[error("this is not a link: expected #v1/PROTOCOL?..., as in #v1/paxos?n=5")]
     NotALink,
     #[error("the link is too long: at most {MAX_LENGTH} characters, even when unpacked")]
     TooLong,
-    /// The link has a format version that this build does not know.
+    /// The URL has a format version that this build does not know.
     #[error(
         "this link has version `{0}`; this page reads v1: reload it, or open the link where it was made"
     )]
@@ -72,11 +73,11 @@ pub enum FragmentError {
 }
 
 impl LinkFragment {
-    /// Parses a whole URL or its fragment.
+    /// Parses a whole scenario URL or its fragment.
     ///
     /// # Errors
-    /// Returns an error if the text is not a link, is too long, has an unknown version or cannot be
-    /// decompressed.
+    /// Returns an error if the text is not a scenario URL, is too long, has an unknown version or
+    /// cannot be decompressed.
     pub fn read(text: &str) -> Result<Self, FragmentError> {
         if text.len() > MAX_LENGTH {
             return Err(FragmentError::TooLong);
@@ -94,7 +95,7 @@ impl LinkFragment {
         }
     }
 
-    /// Salvages the readable part of a truncated or damaged link.
+    /// Parses the readable part of a truncated or damaged scenario URL.
     pub fn mend(text: &str) -> Option<Self> {
         if text.len() > MAX_LENGTH {
             return None;
@@ -114,7 +115,7 @@ impl LinkFragment {
         Self { form: LinkEncoding::Readable, body: body.to_owned() }
     }
 
-    /// Returns the name of the protocol or overlay.
+    /// Returns the name of the protocol or overlay network that the URL opens.
     pub fn name(&self) -> &str {
         self.body.split('?').next().unwrap_or_default()
     }
@@ -127,7 +128,7 @@ impl LinkFragment {
     }
 }
 
-/// Builds a link, including the `#`, from a name and fields.
+/// Builds a URL fragment, including the `#`, from a protocol's name and `key=value` fields.
 pub fn write(form: LinkEncoding, name: &str, fields: &[String]) -> String {
     let body = match fields.is_empty() {
         true => name.to_owned(),
@@ -157,7 +158,8 @@ fn pack_for_url(mut body: String) -> String {
     }
 }
 
-/// Returns the link to share: the readable form, or the compressed form if that is too long.
+/// Returns the URL to share: the readable form that `write` produces, or the compressed form if the
+/// readable one is too long.
 pub fn shareable_link(write: impl Fn(LinkEncoding) -> String) -> String {
     let readable = write(LinkEncoding::Readable);
     if readable.len() <= MAX_READABLE_LENGTH { readable } else { write(LinkEncoding::Packed) }
@@ -174,7 +176,8 @@ pub fn scenario_name(text: &str) -> Result<String, FragmentError> {
     if is_name { Ok(text.to_owned()) } else { Err(FragmentError::Name) }
 }
 
-/// Removes the last field or intervention of a readable link. Truncation damages only that part.
+/// Removes the last field or user action of an uncompressed scenario URL. Truncation damages only
+/// that part.
 pub fn without_last_part(text: &str) -> &str {
     text.rfind([';', '&', '?']).map_or("", |end| &text[..end])
 }
@@ -183,7 +186,7 @@ fn after_hash(text: &str) -> &str {
     without_question(text.trim().rsplit('#').next().unwrap_or_default())
 }
 
-/// Reverses [`pack`].
+/// Decodes and decompresses the output of [`pack`].
 ///
 /// # Errors
 /// Returns an error if the text is truncated, damaged or too long.
@@ -191,8 +194,8 @@ pub fn unpack(text: &str) -> Result<String, FragmentError> {
     unpack_whole(text).or_else(|damage| unpack_restoring_underscores(text).ok_or(damage))
 }
 
-/// Decompresses a link that lost its trailing `_`. The repair is accepted only if the result ends
-/// like a field and compresses to the same text again.
+/// Decompresses a URL fragment that lost its trailing `_`. The repair is accepted only if the
+/// result ends like a field and compresses to the same text again.
 fn unpack_restoring_underscores(text: &str) -> Option<String> {
     ["_", "__", "___"].into_iter().find_map(|lost| {
         let whole = format!("{text}{lost}");
@@ -212,8 +215,8 @@ fn unpack_whole(text: &str) -> Result<String, FragmentError> {
     String::from_utf8(plain).map_err(|_| FragmentError::Damaged)
 }
 
-/// Decompresses the intact prefix of a damaged body, dropping the last intervention or field, which
-/// may be incomplete.
+/// Decompresses the intact prefix of a damaged URL fragment, dropping the last user action or
+/// field, which may be incomplete.
 fn unpack_prefix(text: &str) -> Option<String> {
     let good = |c: &char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
     let mut letters: String = text.chars().take_while(good).collect();

@@ -19,16 +19,16 @@ pub struct HistoryView {
     pub about: String,
     /// The name of the built-in history, until it is edited.
     pub scenario: Option<String>,
-    /// The link to exactly this state: the URL fragment, including `#`.
+    /// The URL fragment, including `#`, that reopens exactly this history.
     pub link: String,
     pub object: ObjectType,
     /// The initial value of each register.
     pub initial: HistoryValue,
     pub operations: Vec<OperationView>,
-    /// The names of the clients that have one.
+    /// The names of the clients, for those that are named.
     pub clients: Vec<String>,
-    /// False for imported files that are too large to draw or use other data types. Only their
-    /// verdicts are shown.
+    /// True if the history is drawn as a timeline. False for imported files that are too large or
+    /// use other data types; only their verdicts are shown.
     pub is_drawn: bool,
     /// Descriptions of the conflicting operations, if `is_drawn` is false.
     pub listed: Vec<String>,
@@ -37,7 +37,8 @@ pub struct HistoryView {
     pub zones: Vec<ZoneView>,
     /// A prefix of the linearization that the user proposes, as indexes into `operations`.
     pub proposed: Vec<u32>,
-    /// The verdicts. The last one is on the proposed order.
+    /// The consistency verdicts on the history. The last one judges the order that the user
+    /// proposes.
     pub lanes: Vec<ConsistencyVerdictView>,
     /// Verdicts on weaker consistency models, for registers.
     pub weaker: Vec<ConsistencyVerdictView>,
@@ -45,7 +46,7 @@ pub struct HistoryView {
     pub can_redo: bool,
 }
 
-/// An interval during which a value had to be current.
+/// An interval during which a register must have held a value for the history to be linearizable.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ZoneView {
@@ -70,7 +71,8 @@ pub enum ObjectType {
 impl ObjectType {
     pub const ALL: [Self; 3] = [Self::Register, Self::Queue, Self::Lock];
 
-    /// Returns the kinds of operation on this type, starting with one that modifies it.
+    /// Returns the kinds of operation on this data type, starting with one that modifies the
+    /// object.
     pub fn deeds(self) -> &'static [OperationKind] {
         match self {
             Self::Register => {
@@ -119,7 +121,7 @@ impl OperationKind {
         ('u', Self::Release),
     ];
 
-    /// Returns the letter that encodes this kind in links.
+    /// Returns the letter that encodes this kind of operation in URLs.
     pub fn letter(self) -> char {
         Self::LETTERS.iter().find(|(_, kind)| *kind == self).map_or('r', |(letter, _)| *letter)
     }
@@ -209,18 +211,19 @@ impl fmt::Display for HistoryValue {
 pub struct OperationView {
     pub client: u32,
     pub start: u32,
-    /// The time at which it returned; null if its outcome is unknown.
+    /// The time at which the operation returned; null if it is unknown whether it took effect.
     pub end: Option<u32>,
-    /// The index of its object.
+    /// The index of the object that the operation acts on.
     pub of: u32,
     pub deed: OperationKind,
-    /// The value that it wrote or returned.
+    /// The value that the operation wrote or returned.
     pub value: HistoryValue,
     /// The expected value of a compare-and-set.
     pub expected: HistoryValue,
     /// A description of the operation.
     pub told: String,
-    /// The results with which the history stays linearizable, in increasing order.
+    /// The values that the operation could return with the history staying linearizable, in
+    /// increasing order.
     pub may_return: Vec<HistoryValue>,
 }
 
@@ -278,7 +281,7 @@ pub fn object_name(object: u32) -> char {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "OrderView"))]
 pub struct ConsistencyVerdictView {
-    /// The model's name in conditions.
+    /// The identifier of the consistency model, as used in task conditions.
     pub name: String,
     pub title: String,
     pub status: VerdictStatus,

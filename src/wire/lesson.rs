@@ -13,7 +13,7 @@ pub struct LessonList {
 /// An entry of the lesson list.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct LessonEntry {
-    /// The lesson's name in links.
+    /// The lesson's identifier in URLs.
     pub id: String,
     pub title: String,
     /// A one-sentence summary.
@@ -26,7 +26,7 @@ pub struct LessonEntry {
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Lesson {
-    /// The lesson's name in links.
+    /// The lesson's identifier in URLs.
     pub id: String,
     pub title: String,
     /// A one-sentence summary.
@@ -43,19 +43,20 @@ pub struct LessonSection {
     /// The section's name within the lesson.
     pub id: String,
     pub title: String,
-    /// The run that the section opens; `None` to continue with the previous one.
+    /// The scenario URL that the section opens; `None` to continue with the previous section's run.
     pub run: Option<String>,
     /// The step to which the run plays when the reader continues.
     pub until: Option<u32>,
-    /// The interventions applied to the overlay when the reader continues, separated by `;`.
+    /// The actions, such as node failures, applied to the overlay network when the reader
+    /// continues, separated by `;`.
     pub does: Option<String>,
-    /// The overlay node that is selected when the section begins.
+    /// The node of the overlay network that is selected when the section begins.
     pub look: Option<u32>,
     /// The introductory text.
     pub text: String,
     /// A question to be answered before the run plays.
     pub prediction: Option<Prediction>,
-    /// The text shown after the run has played or the interventions were applied.
+    /// The text shown after the section's run has played or its actions were applied.
     pub then: Option<String>,
     /// A task for the reader.
     pub task: Option<LessonTask>,
@@ -89,7 +90,7 @@ pub struct LessonTask {
     pub goals: Vec<TaskGoal>,
     /// A hint, shown on request.
     pub hint: String,
-    /// A run that solves the task.
+    /// The scenario URL of a run that solves the task.
     pub solution: String,
 }
 

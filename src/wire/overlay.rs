@@ -1,33 +1,37 @@
-//! Commands and views for peer-to-peer overlays. All four overlays use the same types.
+//! Commands and views for peer-to-peer overlay networks. Pastry, One-Hop, Chord and Kademlia use
+//! the same types.
 
 use super::{ParameterView, SeededBug, VerdictStatus};
 use serde::{Deserialize, Serialize};
 
-/// The names of the overlays in links.
+/// The identifiers of the overlay networks in scenario URLs.
 pub const OVERLAY_NAMES: [&str; 4] = ["pastry", "one-hop", "chord", "kademlia"];
 
-/// A command for an open overlay. Those of `Command` work for overlays too.
+/// A command specific to an open overlay network. The general `Command`s work for overlay networks
+/// too.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum OverlayCommand {
-    /// Continues the current job for about `budget` units of work (joins, lookups or events).
+    /// Continues the current long-running job, such as building the network, for about `budget`
+    /// units of work (joins, lookups or events).
     Advance { budget: u32 },
-    /// Cancels the current job. Its effects so far remain, and its intervention in the link is
-    /// shortened to match. Building the routing tables has no partial result, so it continues.
+    /// Cancels the current long-running job. Its effects so far remain, and the scenario URL
+    /// records only the completed part. Building the routing tables has no partial result, so it
+    /// continues.
     Cancel,
     /// Returns the identifiers and positions of all nodes.
     Outline,
     /// Returns the state of one node.
     Look { node: u32 },
-    /// Compares the four overlays on networks like the open one, which stays unchanged. This is a
-    /// separate job: each `Advance`, or repeating this command, does a slice of it until the answer
-    /// reports no work left. `Cancel` does not affect it.
+    /// Compares the four routing protocols on networks like the open one, which stays unchanged.
+    /// This is a separate job: each `Advance`, or repeating this command, does a slice of it until
+    /// the answer reports no work left. `Cancel` does not affect it.
     Compare {
         /// The fraction of nodes that fail before the lookups, in thousandths.
         dead: u16,
         lookups: u32,
-        /// The mean session length under churn, in seconds; 0 for no churn.
+        /// The mean time that a node stays online under churn, in seconds; 0 for no churn.
         #[serde(default)]
         #[cfg_attr(test, ts(optional, as = "Option<_>"))]
         session: u32,
@@ -38,32 +42,32 @@ pub enum OverlayCommand {
     },
 }
 
-/// The answer to a command for an overlay.
+/// The answer to a command for an overlay network.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub enum OverlayAnswer {
-    /// The overlay's current state.
+    /// The current state of the overlay network.
     View(Box<OverlayView>),
     /// The identifiers and positions of all nodes.
     Outline(NodePositionsView),
     /// The state of one node.
     Node(Box<NodeView>),
-    /// The results and progress of a comparison of overlays.
+    /// The results and progress of a comparison of overlay networks.
     Compared {
         work: Option<JobProgressView>,
-        /// The number of nodes in each overlay.
+        /// The number of nodes in each compared network.
         nodes: u32,
-        /// The measurements so far, one entry per overlay.
+        /// The measurements so far, one entry per compared network.
         overlays: Vec<OverlayStatsView>,
     },
 }
 
-/// The current state of an overlay.
+/// The current state of a peer-to-peer overlay network.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct OverlayView {
-    /// The overlay's name in links: `pastry`, `one-hop`, `chord`, `kademlia`.
+    /// The overlay network's identifier in URLs: `pastry`, `one-hop`, `chord`, `kademlia`.
     pub name: String,
     /// The display name.
     pub title: String,
@@ -71,11 +75,11 @@ pub struct OverlayView {
     pub about: String,
     /// The seeded bugs that are enabled.
     pub broken_rules: Vec<SeededBug>,
-    /// The paper that describes it.
+    /// The paper that describes the overlay network.
     pub paper: String,
-    /// The link to exactly this state: the URL fragment, including `#`.
+    /// The URL fragment, including `#`, that reopens exactly this state.
     pub link: String,
-    /// Warnings about the link that opened the overlay, if only part of it could be read.
+    /// Warnings about the URL that opened the network, if only part of it could be read.
     pub warnings: Vec<String>,
     pub parameters: Vec<ParameterView>,
     /// The number of nodes, including those that are down.
@@ -86,9 +90,10 @@ pub struct OverlayView {
     pub up: Vec<u8>,
     /// The nodes that drop messages instead of forwarding them.
     pub droppers: Vec<u32>,
-    /// The progress of the current job, if it is a long one.
+    /// The progress of the current long-running job, such as building the network, if there is one.
     pub work: Option<JobProgressView>,
-    /// True if a comparison is also running. `advance` continues both.
+    /// True if a comparison of overlay networks is running. `advance` continues it along with the
+    /// current job.
     pub comparing: bool,
     /// Virtual time, in microseconds.
     pub now: u64,
@@ -96,28 +101,29 @@ pub struct OverlayView {
     pub events: u64,
     /// The simulator's memory for all routing tables, in bytes.
     pub bytes: u64,
-    /// True if there is an intervention to undo.
+    /// True if there is a user action to undo.
     pub can_undo: bool,
-    /// True if there is an intervention to redo.
+    /// True if there is a user action to redo.
     pub can_redo: bool,
-    /// The kinds of intervention that this overlay supports: `kill`, `move`, ...
+    /// The kinds of user action that this overlay network supports: `kill`, `move`, ...
     pub verbs: Vec<String>,
     /// The properties with their verdicts.
     pub lanes: Vec<OverlayPropertyStatus>,
     /// The last lookup that the user started.
     pub route: Option<RouteView>,
-    /// The state of that lookup, if the user forwards it hop by hop.
+    /// The state of the user's last lookup, if the user forwards it hop by hop.
     pub hand: Option<ManualLookupView>,
-    /// Statistics of all lookups since the last change.
+    /// Statistics of all lookups since the network last changed.
     pub measured: LookupStatsView,
-    /// The same statistics over virtual time, the oldest first.
+    /// Lookup statistics for successive intervals of virtual time, oldest first.
     pub samples: Vec<IntervalStatsView>,
-    /// The slices and units of the ring, in One-Hop.
+    /// In One-Hop, the parts into which the identifier ring is divided: slices, and units within
+    /// them.
     pub arcs: Vec<RingUnitView>,
-    /// The messages that disseminated the last membership event, in overlays that notify all nodes.
+    /// The messages that announced the last join or departure, in networks that notify all nodes.
     pub wave: Vec<DisseminationView>,
-    /// The fewest adjacent nodes whose simultaneous failure may break delivery, if the paper gives a bound: half of
-    /// `|L|` in Pastry.
+    /// The fewest adjacent nodes whose simultaneous failure may break delivery, if the paper gives
+    /// a bound: half the leaf set size in Pastry.
     pub breaking: Option<u32>,
 }
 
@@ -159,11 +165,11 @@ pub struct ManualLookupView {
     pub next: String,
     /// True if the lookup has ended.
     pub over: bool,
-    /// The number of hops that the overlay's own routing takes from the same start.
+    /// The number of hops that automatic routing takes from the same start node.
     pub usual: u32,
 }
 
-/// The progress of a job.
+/// The progress of a long-running job, such as building a network or running many lookups.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WorkView"))]
 pub struct JobProgressView {
@@ -183,13 +189,13 @@ pub struct JobProgressView {
 pub struct NodePositionsView {
     /// The 32 highest bits of the identifiers.
     pub ids: Vec<u32>,
-    /// The horizontal positions, in thousandths of a unit.
+    /// The nodes' horizontal positions, in thousandths of a distance unit.
     pub xs: Vec<u32>,
-    /// The vertical positions.
+    /// The nodes' vertical positions, in thousandths of a distance unit.
     pub ys: Vec<u32>,
 }
 
-/// A property of the overlay with its verdict.
+/// A correctness property of an overlay network, with its verdict.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LaneView"))]
 pub struct OverlayPropertyStatus {
@@ -200,7 +206,7 @@ pub struct OverlayPropertyStatus {
     pub status: VerdictStatus,
     /// The reason for the verdict, in one sentence.
     pub why: String,
-    /// An intervention that demonstrates the verdict: `route.3.9f2c...`.
+    /// A user action that demonstrates the verdict, such as the lookup `route.3.9f2c...`.
     pub witness: Option<String>,
 }
 
@@ -208,7 +214,7 @@ pub struct OverlayPropertyStatus {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RouteView {
-    /// The node that started it.
+    /// The node that started the lookup.
     pub from: u32,
     /// The key, in hexadecimal.
     pub key: String,
@@ -220,11 +226,11 @@ pub struct RouteView {
     pub shared: u32,
     /// The hops in order.
     pub hops: Vec<HopView>,
-    /// The node at which it ended.
+    /// The node at which the lookup ended.
     pub end: u32,
-    /// A description of how it ended.
+    /// A description of how the lookup ended.
     pub outcome: String,
-    /// True if it ended at the owner of the key.
+    /// True if the lookup ended at the node responsible for the key.
     pub right: bool,
     /// The owner of the key: the live node that is responsible for it.
     pub owner: Option<u32>,
@@ -246,16 +252,17 @@ pub struct HopView {
     pub from: u32,
     /// The receiver.
     pub to: u32,
-    /// The routing rule, as in code: `table`, `leaf-set`, `rare`, `finger`, `bucket`, ...
+    /// The identifier of the routing rule that chose this hop: `table`, `leaf-set`, `rare`,
+    /// `finger`, `bucket`, ...
     pub rule: String,
-    /// The rule and its reason, in a sentence.
+    /// A sentence that explains why this hop was chosen.
     pub why: String,
-    /// The length of the prefix that the receiver shares with the key, in digits (bits if the
-    /// overlay has no digits).
+    /// The length of the prefix that the receiver shares with the key, in digits (bits if
+    /// identifiers have no digits).
     pub shared: u32,
     /// The entry that was used in the sender's tables: (table, row, column).
     pub used: Option<(u32, u32, u32)>,
-    /// The distance, in thousandths of a unit.
+    /// The distance from sender to receiver, in thousandths of a unit.
     pub distance: u64,
 }
 
@@ -263,17 +270,17 @@ pub struct HopView {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct NodeView {
-    /// Its number.
+    /// The node's index in ring order.
     pub node: u32,
-    /// Its identifier, in hexadecimal.
+    /// The node's identifier, in hexadecimal.
     pub id: String,
-    /// Its position, in thousandths of a unit.
+    /// The node's (x, y) position, in thousandths of a distance unit.
     pub place: (u32, u32),
-    /// True if it is up.
+    /// True if the node is up.
     pub up: bool,
-    /// The display names of its roles: joined, joining, unit leader, ...
+    /// The display names of the node's roles: joined, joining, unit leader, ...
     pub roles: Vec<String>,
-    /// Its tables, as the paper draws them.
+    /// The node's routing tables, laid out as in the protocol's paper.
     pub tables: Vec<TableView>,
 }
 
@@ -281,11 +288,12 @@ pub struct NodeView {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TableView {
-    /// Its name, as in code: `leaf-set`, `routing-table`, `neighbourhood`, `fingers`, `buckets`, ...
+    /// The table's identifier: `leaf-set`, `routing-table`, `neighbourhood`, `fingers`, `buckets`,
+    /// ...
     pub name: String,
     /// The display name.
     pub title: String,
-    /// Its purpose, in a sentence.
+    /// The table's purpose, in a sentence.
     pub about: String,
     /// The column headings.
     pub columns: Vec<ColumnView>,
@@ -296,11 +304,11 @@ pub struct TableView {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ColumnView {
-    /// A word or a digit.
+    /// The text of the column heading: a word or a digit.
     pub title: String,
 }
 
-/// A row of a table.
+/// A row of a node's routing table.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TableRowView {
@@ -309,21 +317,21 @@ pub struct TableRowView {
     pub entries: Vec<EntryView>,
 }
 
-/// An entry of a table.
+/// An entry of a node's routing table.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct EntryView {
-    /// The node that it names; null if it is empty.
+    /// The node that the entry points to; null if the entry is empty.
     pub node: Option<u32>,
-    /// The prefix of the identifier that it shares with the owner of the table.
+    /// The prefix that the entry's identifier shares with that of the table's owner.
     pub shared: String,
-    /// The first digit that differs.
+    /// The first digit of the entry's identifier that differs from that of the table's owner.
     pub digit: String,
-    /// Some of the following digits.
+    /// The next few digits of the entry's identifier, after `digit`.
     pub rest: String,
-    /// True if the named node is up.
+    /// True if the node that the entry points to is up.
     pub up: bool,
-    /// True in the column of the owner's own digit, which needs no entry.
+    /// True if this cell is in the column of the table owner's own digit, and so needs no entry.
     pub own: bool,
 }
 
@@ -333,11 +341,11 @@ pub struct EntryView {
 pub struct LookupStatsView {
     /// The number of lookups.
     pub lookups: u64,
-    /// Delivered to the owner of the key.
+    /// The number of lookups delivered to the node responsible for the key.
     pub right: u64,
-    /// Delivered to another node.
+    /// The number of lookups delivered to a node that is not responsible for the key.
     pub wrong: u64,
-    /// Dropped, lost or given up.
+    /// The number of lookups that were dropped, lost or given up.
     pub failed: u64,
     /// A histogram: the number of lookups that took 0, 1, 2, ... hops.
     pub hops: Vec<u64>,
@@ -351,7 +359,7 @@ pub struct LookupStatsView {
     pub timeouts: u64,
     /// The mean number of entries in a node's tables, in thousandths, from a sample.
     pub state: u64,
-    /// Messages by kind.
+    /// The number and size of the messages sent, by kind.
     pub traffic: Vec<TrafficView>,
     /// Bandwidth of a node, by role.
     pub rates: Vec<BandwidthView>,
@@ -367,11 +375,11 @@ pub struct PaperFigureView {
     pub values: Vec<u64>,
 }
 
-/// The messages of one kind.
+/// The number and total size of the messages of one kind.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TrafficView {
-    /// The display name of the kind.
+    /// The display name of the message kind.
     pub kind: String,
     pub messages: u64,
     pub bytes: u64,
@@ -384,9 +392,9 @@ pub struct BandwidthView {
     /// The display name of the role.
     pub role: String,
     pub measured: u64,
-    /// The paper's prediction.
+    /// The bandwidth that the paper predicts, in thousandths of a byte per second.
     pub formula: u64,
-    /// The formula of that prediction.
+    /// The formula for the predicted bandwidth, as text.
     pub text: String,
 }
 
@@ -397,7 +405,8 @@ pub struct IntervalStatsView {
     /// The end of the interval, in microseconds.
     pub until: u64,
     pub lookups: u64,
-    /// Lookups that failed or were delivered to another node. In One-Hop, those whose first attempt failed.
+    /// The number of lookups that failed or reached the wrong node. In One-Hop, those whose first
+    /// attempt failed.
     pub failed: u64,
     /// The mean number of hops, in thousandths.
     pub hops: u64,
@@ -407,24 +416,25 @@ pub struct IntervalStatsView {
     pub live: u32,
 }
 
-/// A unit of a slice of One-Hop's ring.
+/// A segment of One-Hop's identifier ring. The ring is divided into slices, and each slice into
+/// such units.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ArcView"))]
 pub struct RingUnitView {
     pub slice: u32,
-    /// Its number within the slice.
+    /// The unit's index within its slice.
     pub unit: u32,
-    /// Its first node.
+    /// The first node of the unit.
     pub first: u32,
-    /// The number of its nodes, up or down.
+    /// The number of nodes in the unit, up or down.
     pub count: u32,
-    /// The unit leader.
+    /// The node that leads this unit of the ring, if any.
     pub leader: Option<u32>,
-    /// The slice leader.
+    /// The node that leads the slice containing this unit, if any.
     pub slice_leader: Option<u32>,
 }
 
-/// A message that disseminated a membership event.
+/// A message that announced a node's join or departure.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WaveView"))]
 pub struct DisseminationView {
@@ -434,15 +444,15 @@ pub struct DisseminationView {
     pub sent: u64,
     /// The arrival time, in microseconds.
     pub arrived: u64,
-    /// Its purpose, as in code: `report`, `across`, `to unit`, `keep-alive`.
+    /// The identifier of the message's purpose: `report`, `across`, `to unit`, `keep-alive`.
     pub kind: String,
 }
 
-/// Statistics of one of the overlays that are compared.
+/// Statistics of one overlay network in a comparison.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ComparedView"))]
 pub struct OverlayStatsView {
-    /// Its name in links.
+    /// The overlay network's identifier in URLs, such as `chord`.
     pub name: String,
     /// The display name.
     pub title: String,
@@ -458,16 +468,16 @@ pub struct OverlayStatsView {
     pub state: u64,
     /// The mean number of messages per lookup, in thousandths.
     pub messages: u64,
-    /// Lookups that met a dead node.
+    /// The number of lookups that tried to contact a failed node.
     pub delayed: u64,
     /// Lookups that did not find the live owner of the key.
     pub failed: u64,
     /// Maintenance traffic under churn, in thousandths of a byte per node and second.
     pub upkeep: u64,
-    /// Lookup traffic, in the same unit.
+    /// Lookup traffic, in thousandths of a byte per node and second.
     pub looking: u64,
     /// The simulator's memory for the tables without churn, in bytes.
     pub bytes: u64,
-    /// The route of the open lookup's key in this overlay.
+    /// The nodes that a lookup for the user's last key visits in this network.
     pub path: Vec<u32>,
 }

@@ -21,7 +21,7 @@ use base64ct::{Base64UrlUnpadded, Encoding};
 use percent_encoding::percent_decode_str;
 use std::borrow::Cow;
 
-/// The separator between a link and its question.
+/// The separator between a scenario URL and the question appended to it.
 const QUESTION_SEPARATOR: &str = "&ask=";
 /// The terminator of an encoded question.
 const END: &str = "\n\n";
@@ -29,19 +29,20 @@ const END: &str = "\n\n";
 pub const OPTION_COUNT_RANGE: (usize, usize) = (2, 8);
 /// The maximum length of each text of a question, in characters.
 pub const MAX_QUESTION_TEXT: usize = 300;
-/// The maximum length of a condition or a list of interventions, in bytes.
+/// The maximum length of a task's condition or a question's list of actions, in bytes.
 const MAX_CONDITION_LENGTH: usize = 500;
 /// The maximum length of an encoded question, in bytes.
 const MAX_LENGTH: usize = 64 * 1024;
 
-/// A question or task in a link. Unlike in lessons, its texts are plain text and not HTML.
+/// A question or task embedded in a scenario URL. Unlike in lessons, its texts are plain text and
+/// not HTML.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
     pub text: String,
     pub asks: QuestionKind,
     /// The label of the field in which solvers identify themselves, such as "Your student number".
     pub signed: Option<String>,
-    /// The submission, if this link is a solution.
+    /// The submitted solution, if the URL carries one.
     pub solution: Option<Submission>,
 }
 
@@ -60,7 +61,7 @@ pub struct AnswerKey {
     pub is_typed: bool,
     /// The step to which the run plays after the answer. With `None` it keeps playing.
     pub until: Option<u32>,
-    /// The interventions applied after the answer, separated by `;`.
+    /// The actions, such as faults, applied after the question is answered, separated by `;`.
     pub does: Option<String>,
 }
 
@@ -73,10 +74,10 @@ pub struct TaskSpec {
     pub hint: Option<String>,
 }
 
-/// The data that turns a run's link into a submitted solution.
+/// A student's solution to a question or task, which is appended to the URL of their run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Submission {
-    /// The link at which the question was asked.
+    /// The scenario URL at which the question was asked.
     pub start: String,
     /// The solver's name or ID; empty if none was requested.
     pub by: String,
@@ -101,7 +102,7 @@ pub struct TaskRestrictions {
     pub only_timing: bool,
     /// The maximum number of crashes.
     pub crashes: Option<u32>,
-    /// The maximum number of interventions.
+    /// The maximum number of user actions, such as injected faults.
     pub acts: Option<u32>,
     /// True if the settings may be changed.
     pub setup: bool,
@@ -133,13 +134,13 @@ pub(super) fn unescaped(link: &str) -> Cow<'_, str> {
     }
 }
 
-/// Returns the link without its question.
+/// Returns the scenario URL without the question appended to it.
 pub fn without_question(link: &str) -> &str {
     split_question(link).map_or(link, |(link, _)| link)
 }
 
-/// Splits a link from its encoded question. In a hand-written link the question may be the first
-/// field.
+/// Splits a URL into its scenario and its encoded question. In a hand-written URL the question may
+/// be the first field.
 fn split_question(link: &str) -> Option<(&str, &str)> {
     link.split_once(QUESTION_SEPARATOR).or_else(|| link.split_once("?ask="))
 }
@@ -309,7 +310,7 @@ impl Question {
         Self::new(text, QuestionKind::Task(TaskSpec { condition, ..TaskSpec::default() }))
     }
 
-    /// Parses the question in a link, if there is one.
+    /// Parses the question embedded in a scenario URL, if there is one.
     ///
     /// # Errors
     /// Returns an error if the question is malformed or truncated.
@@ -319,7 +320,8 @@ impl Question {
         question.transpose()
     }
 
-    /// Appends this question to `link`. Returns `None` if the question is incomplete or too long.
+    /// Appends this question to the scenario URL `link`. Returns `None` if the question is
+    /// incomplete or too long.
     pub fn in_link(self, link: &str) -> Option<String> {
         let Self { text, asks, signed, solution } = self.sanitize()?;
         let (mark, mut lines) = match asks {
@@ -336,15 +338,15 @@ impl Question {
             .then(|| format!("{}{QUESTION_SEPARATOR}{text}", without_question(link)))
     }
 
-    /// Builds the link to submit: the run `way`, or the given answer, as a solution of the question
-    /// in `asked`. Returns `None` if `asked` has no question.
+    /// Builds the URL that submits a solution to the question in the URL `asked`: the run `way`,
+    /// the solver's ID `by` and their `answer`. Returns `None` if `asked` has no question.
     pub fn solution(asked: &str, way: &str, by: &str, answer: &str) -> Option<String> {
         let question = Self::of_link(asked).ok()??;
         let [start, by, answer] = [without_question(asked), by, answer].map(str::to_owned);
         Self { solution: Some(Submission { start, by, answer }), ..question }.in_link(way)
     }
 
-    /// Returns the link of the question that `link` asks or solves, without a solution.
+    /// Returns the URL of the question that the URL `link` asks or solves, without a solution.
     pub fn unsolved_link(link: &str) -> Option<String> {
         let mut question = Self::of_link(link).ok()??;
         let solution = question.solution.take();

@@ -3,19 +3,20 @@
 
 use serde::{Deserialize, Serialize};
 
-/// A replicated log as each replica holds it. Every entry advances through the same stages.
+/// A replicated log as each replica holds it. Every entry advances through the same phases, such as
+/// stored and committed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "LedgerView"))]
 pub struct ReplicatedLogView {
     /// The display name of the log.
     pub title: String,
-    /// The display names of the stages, in order.
+    /// The display names of the phases that a log entry goes through, in order.
     pub stages: Vec<String>,
     /// The replicas.
     pub holders: Vec<ReplicaView>,
     /// The entries in order.
     pub rows: Vec<LogRowView>,
-    /// The index of the entry in progress.
+    /// The log index that the replicas are currently working on.
     pub focus: Option<u32>,
     /// True if the logs can diverge. They are compared by the terms of their entries.
     pub parts: bool,
@@ -27,13 +28,14 @@ pub struct ReplicatedLogView {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HolderView"))]
 pub struct ReplicaView {
-    /// The process.
+    /// The id of the replica's process.
     pub process: u32,
-    /// The display name of its role.
+    /// The display name of the replica's role, such as leader.
     pub part: String,
     /// True for the leader.
     pub leads: bool,
-    /// Its low and high water marks: it accepts entries above the first and up to the second.
+    /// The replica's low and high water marks: it accepts log indexes above the first and up to the
+    /// second.
     pub room: (u32, u32),
 }
 
@@ -57,9 +59,9 @@ pub struct LogEntryView {
     pub mark: Option<u32>,
     /// The term of the entry, if logs can diverge.
     pub term: Option<u32>,
-    /// The number of stages that the entry has passed.
+    /// The number of phases, such as stored and committed, that the entry has passed.
     pub stage: u32,
-    /// The quorums being gathered: (index of the stage, votes).
+    /// The quorums being gathered for the entry: (index of the phase, votes so far).
     pub votes: Vec<(u32, QuorumProgress)>,
     /// An optional remark for display.
     pub note: Option<String>,
@@ -70,7 +72,7 @@ pub struct LogEntryView {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "AccountView"))]
 pub struct SummaryView {
     pub title: String,
-    /// The sections.
+    /// The sections of the summary.
     pub parts: Vec<SummarySectionView>,
 }
 
@@ -103,7 +105,7 @@ pub struct QuorumProgress {
     pub have: Vec<u32>,
     /// The size of the quorum.
     pub need: u32,
-    /// The proposed value that they support.
+    /// The proposed value that the replies support.
     pub mark: Option<u32>,
 }
 
@@ -113,7 +115,7 @@ pub struct QuorumProgress {
 pub struct SideBySideRun {
     /// The protocol's display name.
     pub title: String,
-    /// The scenes. Every run of a comparison has the same number.
+    /// The run at each compared point. Every run of a comparison has the same number of points.
     pub scenes: Vec<SceneView>,
 }
 
@@ -123,7 +125,7 @@ pub struct SideBySideRun {
 pub struct SceneView {
     /// The caption.
     pub about: String,
-    /// The link to the run at this point.
+    /// The scenario URL of the run at this point.
     pub link: String,
     pub ledger: ReplicatedLogView,
 }

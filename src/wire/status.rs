@@ -13,16 +13,17 @@ use std::fmt;
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "VerdictName"))]
 #[serde(rename_all = "lowercase")]
 pub enum VerdictStatus {
-    /// Safety: not violated so far. Liveness: the awaited event has happened.
+    /// The property holds. For safety, it is not violated so far; for liveness, the required event
+    /// has happened.
     Holds,
-    /// The awaited event has not happened, but still may.
+    /// The event that a liveness property requires has not happened yet, but still may.
     #[default]
     Pending,
-    /// Violated. No continuation of the run can change that.
+    /// The property is violated. No later step can change that.
     Violated,
-    /// The awaited event cannot happen any more under the faults in force.
+    /// The event that a liveness property requires can no longer happen under the current faults.
     Impossible,
-    /// The checker ran out of its budget.
+    /// The checker reached its resource limit without a verdict.
     Unknown,
 }
 
@@ -76,11 +77,11 @@ impl VerdictStatus {
 pub enum ProcessStatus {
     #[default]
     Up,
-    /// It takes no steps, and keeps its state.
+    /// The process takes no steps, and keeps its state.
     Paused,
-    /// It crashed and may recover.
+    /// The process has crashed and may recover.
     Crashed,
-    /// It crashed and never recovers.
+    /// The process has crashed and never recovers.
     Stopped,
 }
 
@@ -126,7 +127,7 @@ pub enum FailureModel {
     Any,
     Amnesia,
     Recovery,
-    /// Any message that it sends or receives may be lost.
+    /// Any message that the process sends or receives may be lost.
     Omission,
     Stop,
     Correct,
@@ -136,7 +137,7 @@ impl FailureModel {
     pub const ALL: [Self; 6] =
         [Self::Any, Self::Amnesia, Self::Recovery, Self::Omission, Self::Stop, Self::Correct];
 
-    /// Returns the name used in links and scripts.
+    /// Returns the failure model's identifier in URLs and scripts.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Any => "any",
@@ -188,9 +189,9 @@ pub enum EventKind {
     Timer,
     /// A process resolved a nondeterministic choice of its algorithm.
     Choose,
-    /// An intervention.
+    /// A user action, such as an injected fault or a client request.
     Act,
-    /// An intervention that was not possible.
+    /// A user action that was not possible and changed nothing.
     Refused,
     /// Nothing happened.
     Idle,

@@ -11,10 +11,11 @@ pub struct TaskChecklist {
     pub goals: Vec<ChecklistItem>,
     /// The restrictions on how the goals are reached.
     pub rules: Vec<ChecklistItem>,
-    /// True if the task is solved. Always false for a program task, which needs a search.
+    /// True if the task is solved. Always false for a programming task, which only the model
+    /// checker can grade.
     pub solved: bool,
-    /// An explanation of the first violated restriction; null if there is none, and for a program
-    /// task.
+    /// An explanation of the first violated restriction; null if there is none, and for a
+    /// programming task.
     pub refused: Option<String>,
 }
 
@@ -23,9 +24,10 @@ pub struct TaskChecklist {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Check"))]
 pub struct ChecklistItem {
     pub text: String,
-    /// `holds` if it is met, `pending` if it is not met yet, `violated` for a violated restriction.
+    /// The state of the condition: `holds` if it is met, `pending` if it is not met yet, `violated`
+    /// for a violated restriction.
     pub status: VerdictStatus,
-    /// The current value of the quantity that it constrains, if any.
+    /// The current value of the quantity that the condition constrains, if any.
     pub current: Option<u32>,
 }
 
@@ -35,13 +37,13 @@ pub struct ChecklistItem {
 pub struct TaskAttempt {
     /// True if the goal is reached and no restriction is violated.
     pub solved: bool,
-    /// For a task that counts: (current number, required number).
+    /// For a task whose goal is a count, such as `decided >= 3`: (current number, required number).
     pub progress: Option<(u32, u32)>,
     /// A description of the violated restriction; null if there is none.
     pub refused: Option<String>,
-    /// The number of interventions since the task began.
+    /// The number of user actions since the task began.
     pub acts: u32,
-    /// Those interventions by kind: (display name, count).
+    /// The user's actions since the task began, by kind: (display name, count).
     pub means: Vec<(String, u32)>,
     /// For a program that solves its task: the bounds of the search that found no counterexample.
     #[serde(default)]
@@ -62,17 +64,18 @@ pub struct SearchBounds {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Posed"))]
 pub struct TaskSuggestions {
-    /// The link at which the task begins.
+    /// The scenario URL at which the task begins.
     pub start: String,
-    /// The number of steps before the task begins; for an overlay, the number of interventions.
+    /// The number of steps before the task begins; for an overlay network, the number of user
+    /// actions.
     pub from: u32,
     /// The possible starting points: (value of `from`, description).
     pub begins: Vec<(u32, String)>,
-    /// The number of interventions in the solution.
+    /// The number of user actions in the author's solution.
     pub acts: u32,
-    /// The number of crashes among them.
+    /// The number of crashes in the author's solution.
     pub crashes: u32,
-    /// True if the interventions change only the timing.
+    /// True if the author's solution changes only the timing of events.
     pub only_timing: bool,
     /// The conditions that hold now and could serve as goals.
     pub aims: Vec<GoalCandidate>,
@@ -85,13 +88,13 @@ pub struct GoalCandidate {
     pub condition: String,
     /// A description of the condition.
     pub title: String,
-    /// True if it already holds when the task begins.
+    /// True if the condition already holds when the task begins.
     pub at_start: bool,
-    /// True if it also becomes true without any intervention.
+    /// True if the condition also becomes true without any user action.
     pub by_itself: bool,
 }
 
-/// The outcome of continuing a run without further interventions.
+/// The decisions and verdicts that a run reaches if it continues without further user actions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Outcome"))]
 pub struct RunOutcomeView {

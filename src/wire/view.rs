@@ -50,13 +50,13 @@ pub enum Answer {
         view: Box<RunView>,
         met: bool,
     },
-    /// For each intervention, why it is not possible; null if it is.
+    /// For each user action that was checked, why it is not possible; null if it is.
     Possible(Vec<Option<String>>),
     /// The progress of a search, or its result.
     Explored(ExplorationStatus),
-    /// The result of one round of a search.
+    /// The result of one bounded search for a counterexample.
     Searched(Box<RoundResult>),
-    /// The valence of the run.
+    /// The valence of the run: which values can still be decided.
     Outlook(ValenceView),
     /// The number of reruns, and of those that violated the property.
     Retried { violated: u32, runs: u32 },
@@ -66,17 +66,17 @@ pub enum Answer {
     Comparison(Box<BranchComparison>),
     /// Message counts by sender and receiver.
     Matrix(MessageMatrix),
-    /// The same scenario under two protocols; empty if the run has no counterpart.
+    /// The same scenario under two protocols; empty if no second protocol has this scenario.
     SideBySide(Vec<super::SideBySideRun>),
     /// The serialized tree of branches, to be saved.
     Kept(String),
     /// A run's space-time diagram, as SVG text.
     Drawing(String),
-    /// The run's link in the requested form: the URL fragment, including `#`.
+    /// The URL fragment, including `#`, that reopens the run, in the requested encoding.
     Link(String),
     /// The run as a file.
     File(ExportedFile),
-    /// The state of each condition.
+    /// The result of each evaluated condition.
     Judged(Vec<ConditionResult>),
     /// The result of grading a task.
     Attempted(TaskAttempt),
@@ -84,9 +84,9 @@ pub enum Answer {
     Checklist(TaskChecklist),
     /// The tasks that the open session would solve.
     Posed(Box<TaskSuggestions>),
-    /// The outcome of continuing without further interventions.
+    /// The result of continuing the run without further user actions.
     Outcome(RunOutcomeView),
-    /// The answer of an overlay: its view, if it was opened or changed.
+    /// The answer to a command for an overlay network: its view, if it was opened or changed.
     Overlay(OverlayAnswer),
     /// The open history of operations.
     Lab(Box<HistoryView>),
@@ -139,9 +139,9 @@ impl FileContent {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Judgement"))]
 pub struct ConditionResult {
-    /// True if it holds.
+    /// True if the condition holds.
     pub met: bool,
-    /// For a condition that counts: (current number, required number).
+    /// For a condition on a count, such as `decided >= 3`: (current number, required number).
     pub progress: Option<(u32, u32)>,
 }
 
@@ -149,7 +149,7 @@ pub struct ConditionResult {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "View"))]
 pub struct RunView {
-    /// The protocol's name in links.
+    /// The protocol's identifier in URLs.
     pub protocol: String,
     /// The name of the lesson about this protocol.
     pub lesson: Option<String>,
@@ -167,17 +167,18 @@ pub struct RunView {
     pub program: Option<ProgramView>,
     /// The step that is shown.
     pub step: u32,
-    /// The known length of this branch. The run may go on.
+    /// The number of steps simulated so far on this branch. The run may go on.
     pub steps: u32,
-    /// The step that the link asked for.
+    /// The step at which the scenario URL asked to open the run.
     pub target: u32,
     /// Virtual time at this step, in microseconds.
     pub now: u64,
     /// The next step, if there is one.
     pub coming: Option<NextStep>,
-    /// True if pending events happen in the order of their due times. In an asynchronous schedule any may be next.
+    /// True if events happen in the order of their due times. In an asynchronous schedule any
+    /// waiting event may be next.
     pub timed: bool,
-    /// True if nothing more happens without an intervention.
+    /// True if nothing more happens without a user action.
     pub quiescent: bool,
     /// A digest of everything up to this step, 16 hexadecimal digits.
     pub digest: String,
@@ -189,50 +190,53 @@ pub struct RunView {
     pub messages: Vec<MessageView>,
     /// The number of messages in transit, including unlisted ones.
     pub under_way: u32,
-    /// The links that the protocol uses, (from, to); empty if each process sends to all others.
+    /// The network links that the protocol uses, as (from, to); empty if each process sends to all
+    /// others.
     pub topology: Vec<(u32, u32)>,
-    /// The links that are cut, (from, to).
+    /// The network links that are cut, as (from, to).
     pub cuts: Vec<(u32, u32)>,
-    /// The default quality of a link.
+    /// The default fault rates and extra delay of a network link.
     pub quality: LinkQualityView,
-    /// The links that have a quality of their own.
+    /// The network links that have their own fault rates or delay.
     pub links: Vec<NetworkLinkView>,
     /// True for a manual run: nothing happens by itself, so the user can draw messages anywhere in
     /// it.
     pub by_hand: bool,
     /// The clocks whose timestamps are shown at events.
     pub clocks: ShownClocks,
-    /// The minimum latency of a link, in microseconds.
+    /// The minimum latency of a network link, in microseconds.
     pub base: u64,
     /// The latency per unit of distance, in microseconds.
     pub per_unit: u64,
     /// The maximum random latency, in milliseconds.
     pub jitter: u32,
-    /// True if links are FIFO.
+    /// True if network links deliver messages in the order sent.
     pub fifo: bool,
     /// A one-sentence description of this step.
     pub happened: String,
     /// The branches in the order in which they were made.
     pub branches: Vec<BranchView>,
-    /// True if there is an intervention to undo.
+    /// True if there is a user action to undo.
     pub can_undo: bool,
-    /// True if there is an intervention to redo.
+    /// True if there is a user action to redo.
     pub can_redo: bool,
-    /// The link to exactly this run and step: the URL fragment, including `#`.
+    /// The URL fragment, including `#`, that reopens exactly this run and step.
     pub link: String,
-    /// Warnings, such as an intervention that did not apply or a link from another version.
+    /// Warnings for the user, such as an action that could not be applied or a URL from another
+    /// version.
     pub warnings: Vec<String>,
-    /// The notes that the link carries.
+    /// The user's notes on steps, which are stored in the scenario URL.
     pub notes: Vec<StepNote>,
     /// The parameters of the scenario.
     pub parameters: Vec<ParameterView>,
     /// The requests that a process accepts.
     pub inputs: Vec<InputView>,
-    /// The timing model as in a link: `timed`, `async`, `gst.300`.
+    /// The timing model, as written in a scenario URL: `timed`, `async`, `gst.300`.
     pub schedule: String,
     /// A description of the timing model.
     pub schedule_title: String,
-    /// The crash semantics (which state a crash erases), as in a link: `stable.lost.kept.lost`.
+    /// The crash semantics (which state a crash erases), as written in a scenario URL:
+    /// `stable.lost.kept.lost`.
     pub crashes: String,
     /// A description of the crash semantics.
     pub crashes_title: String,
@@ -240,8 +244,8 @@ pub struct RunView {
     pub kinds: Vec<(String, String)>,
     /// The names of proposed values, by number; empty if they are shown as numbers.
     pub values: Vec<String>,
-    /// The Byzantine behaviours that a process can be given: (name in links, display name). Empty
-    /// if the protocol has no Byzantine faults.
+    /// The Byzantine behaviours that a process can be given: (identifier, display name). Empty if
+    /// the protocol has no Byzantine faults.
     pub conducts: Vec<(String, String)>,
     /// The number of Byzantine processes tolerated, if the protocol has such faults.
     pub tolerated: Option<u32>,
@@ -249,7 +253,7 @@ pub struct RunView {
     pub ledger: Option<ReplicatedLogView>,
     /// A summary of the protocol's progress, if it provides one.
     pub account: Option<SummaryView>,
-    /// A time series, if a property bounds one.
+    /// A quantity plotted over time, if one of the properties sets a bound on it.
     pub curve: Option<TimeSeriesView>,
 }
 
@@ -278,17 +282,17 @@ impl RunView {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Coming"))]
 pub struct NextStep {
-    /// Virtual time, in microseconds.
+    /// The virtual time of the next step, in microseconds.
     pub time: u64,
     /// The message that will be delivered, or lost at its receiver.
     pub message: Option<String>,
     /// The timer that will fire.
     pub timer: Option<String>,
-    /// The process at which it will happen.
+    /// The process at which the next step will happen.
     pub process: Option<u32>,
-    /// False if it changes nothing, like a message that is ignored.
+    /// False if the next step changes nothing, like the delivery of a message that is ignored.
     pub matters: bool,
-    /// True if it violates a property that holds so far.
+    /// True if the next step violates a property that holds so far.
     pub violates: bool,
 }
 
@@ -326,7 +330,7 @@ pub fn title_with_bugs(title: &str, broken_rules: &[SeededBug]) -> String {
     std::iter::once(title).chain(rules).collect::<Vec<_>>().join(" · ")
 }
 
-/// The configured quality of a network link. Probabilities are in thousandths.
+/// The fault rates and extra delay of a network link. Probabilities are in thousandths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "QualityView"))]
 pub struct LinkQualityView {
@@ -334,9 +338,9 @@ pub struct LinkQualityView {
     pub loss: u16,
     /// The probability that a message arrives twice.
     pub duplicate: u16,
-    /// The probability that later messages overtake one.
+    /// The probability that a message is delayed so that later ones overtake it.
     pub reorder: u16,
-    /// The latency added to that of the distance, in milliseconds.
+    /// The latency added on top of the distance-based latency, in milliseconds.
     pub slow: u32,
 }
 
@@ -364,58 +368,60 @@ pub struct PropertyStatus {
     pub verdict_title: String,
     /// The reason for the verdict, in one sentence.
     pub why: String,
-    /// The evidence: steps that prove the verdict.
+    /// The numbers of the steps that are evidence for the verdict.
     pub witness: Vec<u32>,
-    /// The changes of the verdict: (first step, verdict).
+    /// The verdict's history in the run: (step at which it changed, new verdict).
     pub strip: Vec<(u32, VerdictStatus)>,
-    /// A link that opens the checked history of operations in the history editor.
+    /// A URL that opens the checked history of operations in the history editor.
     pub history: Option<String>,
 }
 
-/// A process.
+/// The state of one process at a step, as the page displays it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ProcessView {
-    /// Its number.
+    /// The process's number, from 0.
     pub id: u32,
-    /// Its name.
+    /// The process's display name, such as `p0`.
     pub name: String,
     pub status: ProcessStatus,
-    /// The display name of its status.
+    /// The display name of the process's status.
     pub status_title: String,
-    /// Its horizontal position, 0 to 1000.
+    /// The process's horizontal position in the drawing, 0 to 1000.
     pub x: i32,
-    /// Its vertical position, 0 to 1000.
+    /// The process's vertical position in the drawing, 0 to 1000.
     pub y: i32,
-    /// The reading of its clock, in microseconds.
+    /// The reading of the process's local clock, in microseconds.
     pub clock: u64,
-    /// The offset of that clock, in microseconds.
+    /// The offset of the process's clock from virtual time, in microseconds.
     pub clock_offset: i64,
-    /// The drift of that clock, in parts per million.
+    /// The drift of the process's clock, in parts per million.
     pub clock_drift: i32,
-    /// The most important values of its state.
+    /// The most important values of the process's state.
     pub glance: Vec<StateField>,
-    /// Its volatile state.
+    /// The process's volatile state, which a crash erases.
     pub state: Vec<StateField>,
-    /// Its stable state.
+    /// The process's state in stable storage.
     pub stable: Vec<StateField>,
-    /// Its pending timers.
+    /// The timers that the process has set and that have not fired yet.
     pub timers: Vec<TimerView>,
-    /// Descriptions of the possible outcomes of its next random choice; empty if it makes none.
+    /// Descriptions of the options of the process's next random choice; empty if it makes none.
     pub choices: Vec<String>,
-    /// The quorum that it is gathering.
+    /// The process's progress towards the quorum that it is waiting for, if any.
     pub gathering: Option<QuorumProgress>,
-    /// The value that it decided.
+    /// The value that the process decided, if any.
     pub decided: Option<u32>,
-    /// If it will crash during its next event: the number of effects that happen before the crash.
+    /// If the process will crash during its next event: the number of effects, such as sends, that
+    /// happen before the crash.
     pub doomed: Option<u32>,
-    /// Its failure model.
+    /// The ways in which the process is allowed to fail.
     pub fails: FailureModel,
-    /// True if it is or was Byzantine. No property covers it.
+    /// True if the process is or was Byzantine. The properties make no guarantee about such a
+    /// process.
     pub traitor: bool,
-    /// Its current Byzantine behaviour: (name in links, display name).
+    /// The process's current Byzantine behaviour: (identifier, display name).
     pub conduct: Option<(String, String)>,
-    /// The messages that it can replay, the oldest first.
+    /// The messages that the process can replay if it is Byzantine, oldest first.
     pub seen: Vec<ReplayableMessage>,
 }
 
@@ -429,9 +435,9 @@ pub struct ReplayableMessage {
     pub from: u32,
     /// The receiver.
     pub to: u32,
-    /// The display name of its kind.
+    /// The display name of the message's kind.
     pub title: String,
-    /// A description of its content.
+    /// A description of the message's content.
     pub text: String,
 }
 
@@ -439,15 +445,17 @@ pub struct ReplayableMessage {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Part"))]
 pub struct ForgeableField {
-    /// Its name in links.
+    /// The field's identifier in URLs.
     pub name: String,
     /// The display name.
     pub title: String,
-    /// Its current value, if that is a number.
+    /// The field's current value, if that is a number.
     pub value: Option<u32>,
-    /// The values that it can take, by number; empty if it takes any number.
+    /// The display names of the values that the field can take, by number; empty if it takes any
+    /// number.
     pub options: Vec<String>,
-    /// The signer, if that is not the sender. Then it cannot be forged.
+    /// The process that signed the field, if that is not the sender. The field then cannot be
+    /// forged.
     pub sealed: Option<u32>,
 }
 
@@ -459,23 +467,23 @@ pub struct StateField {
     pub name: String,
     /// The current value.
     pub value: String,
-    /// The proposed value in it, which determines its colour and shape.
+    /// The proposed value that the field holds, if any, which determines its colour and shape.
     pub mark: Option<u32>,
-    /// True if this step changed it.
+    /// True if the current step changed the value.
     pub changed: bool,
-    /// Its value before this step, if that changed it.
+    /// The value before the current step, if that step changed it.
     pub was: Option<String>,
 }
 
-/// A pending timer.
+/// A timer that is set and has not fired yet.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TimerView {
     /// The timer ID: `2-4`.
     pub id: String,
-    /// A description of its purpose.
+    /// A description of the timer's purpose.
     pub title: String,
-    /// The time at which it fires, in microseconds.
+    /// The virtual time at which the timer fires, in microseconds.
     pub due: u64,
 }
 
@@ -489,25 +497,25 @@ pub struct MessageView {
     pub from: u32,
     /// The receiver.
     pub to: u32,
-    /// Its kind, as in code: `prepare`.
+    /// The identifier of the message's kind: `prepare`.
     pub kind: String,
-    /// The display name of its kind.
+    /// The display name of the message's kind.
     pub title: String,
-    /// A description of its content.
+    /// A description of the message's content.
     pub text: String,
-    /// The proposed value that it carries.
+    /// The proposed value that the message carries, if any.
     pub mark: Option<u32>,
     /// The send time, in microseconds.
     pub sent: u64,
     /// The arrival time, in microseconds.
     pub due: u64,
-    /// True if an intervention holds it back.
+    /// True if the user is holding the message back.
     pub held: bool,
-    /// The step that sent it.
+    /// The step that sent the message.
     pub sent_step: u32,
-    /// True if a Byzantine process forged it or sent it outside the protocol.
+    /// True if a Byzantine process forged the message or sent it outside the protocol.
     pub forged: bool,
-    /// The fields that can be forged, if its sender is Byzantine.
+    /// The message's fields that can be forged, if its sender is Byzantine.
     pub parts: Vec<ForgeableField>,
 }
 
@@ -527,12 +535,12 @@ pub struct EventBatch {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct EventView {
-    /// The step.
+    /// The number of the step in which the event happened.
     pub step: u32,
     /// Virtual time, in microseconds.
     pub time: u64,
     pub kind: EventKind,
-    /// The process at which it happened.
+    /// The process at which the event happened.
     pub process: Option<u32>,
     /// A one-sentence description.
     pub text: String,
@@ -546,18 +554,20 @@ pub struct EventView {
     pub proposed: Option<u32>,
     /// The reason why the process ignored the event, if it did.
     pub ignored: Option<String>,
-    /// Its direct predecessors in the happened-before order: the last step of the same process, and the one that sent
-    /// the message.
+    /// The steps that directly precede the event in the happened-before order: the last step of the
+    /// same process, and the one that sent the message.
     pub causes: Vec<u32>,
-    /// Its Lamport time.
+    /// The event's Lamport timestamp.
     pub lamport: u32,
-    /// Its timestamp, if the protocol has logical clocks.
+    /// The event's timestamp, if the protocol has its own logical clocks.
     pub clock: Option<u64>,
-    /// The reading of its process's clock, in microseconds, if that is not the virtual time.
+    /// The reading of the process's local clock at the event, in microseconds, if it differs from
+    /// virtual time.
     pub reading: Option<u64>,
     /// The change of the process's status, if there was one.
     pub turn: Option<StatusChange>,
-    /// The processes that were partitioned from all others; empty if all links were healed.
+    /// The processes that this event partitioned from all others; empty if it healed all network
+    /// links.
     pub cut_off: Option<Vec<u32>>,
     /// The processes that became Byzantine.
     pub turned: Vec<u32>,
@@ -573,17 +583,17 @@ pub struct EventMessage {
     pub from: u32,
     /// The receiver.
     pub to: u32,
-    /// Its kind, as in code.
+    /// The identifier of the message's kind: `prepare`.
     pub kind: String,
-    /// A description of its content.
+    /// A description of the message's content.
     pub text: String,
-    /// The proposed value that it carries.
+    /// The proposed value that the message carries, if any.
     pub mark: Option<u32>,
-    /// The step that sent it.
+    /// The step that sent the message.
     pub sent_step: u32,
-    /// The reason why it was lost at this end, if it was.
+    /// The reason why the message was lost in this event, if it was.
     pub lost: Option<String>,
-    /// True if a Byzantine process forged it or sent it outside the protocol.
+    /// True if a Byzantine process forged the message or sent it outside the protocol.
     pub forged: bool,
 }
 
@@ -591,7 +601,7 @@ pub struct EventMessage {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Comparison"))]
 pub struct BranchComparison {
-    /// The last step that they have in common; null if they begin differently.
+    /// The last step that the two branches have in common; null if they begin differently.
     pub same_until: Option<u32>,
     /// The first branch.
     pub left: ComparedBranch,
@@ -606,15 +616,15 @@ pub struct ComparedBranch {
     pub branch: BranchView,
     /// The first event that differs, in a sentence; null if the branch ends before.
     pub parts_with: Option<String>,
-    /// The step at which it is compared.
+    /// The step at which the branch is compared.
     pub step: u32,
-    /// Virtual time at that step, in microseconds.
+    /// The virtual time at the compared step, in microseconds.
     pub time: u64,
     /// The number of messages sent.
     pub messages: u64,
-    /// The properties with their verdicts at that step.
+    /// The properties with their verdicts at the compared step.
     pub lanes: Vec<PropertyStatus>,
-    /// The decisions up to that step: (process, value).
+    /// The decisions up to the compared step: (process, value).
     pub decided: Vec<(u32, u32)>,
 }
 
@@ -622,7 +632,7 @@ pub struct ComparedBranch {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Matrix"))]
 pub struct MessageMatrix {
-    /// The step.
+    /// The last step whose messages are counted.
     pub step: u32,
     /// The kinds of message: (name in code, display name).
     pub kinds: Vec<(String, String)>,
@@ -638,7 +648,7 @@ pub struct MessageMatrix {
 pub struct MessageComplexityView {
     /// For each kind of message: (index in `kinds`, formula, value of the formula in this run).
     pub prices: Vec<(u32, String, u32)>,
-    /// The formula of the total.
+    /// The formula for the total number of messages per request.
     pub formula: String,
     /// The number of requests up to this step.
     pub requests: u32,
@@ -652,15 +662,15 @@ pub struct MessageMatrixCell {
     pub from: u32,
     /// The receiver.
     pub to: u32,
-    /// An index in `kinds`.
+    /// The kind of message, as an index into the matrix's `kinds`.
     pub kind: u32,
-    /// The number sent, excluding duplicates made by the network.
+    /// The number of messages sent, excluding duplicates made by the network.
     pub sent: u32,
-    /// The number delivered, including duplicates.
+    /// The number of messages delivered, including duplicates.
     pub delivered: u32,
-    /// The number lost, including duplicates.
+    /// The number of messages lost, including duplicates.
     pub lost: u32,
-    /// The total size of their contents, in bytes.
+    /// The total size of the sent messages' contents, in bytes.
     pub bytes: u64,
 }
 
@@ -668,15 +678,15 @@ pub struct MessageMatrixCell {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct BranchView {
-    /// Its number.
+    /// The branch's number.
     pub id: u32,
-    /// The branch that it forked from.
+    /// The branch that this one forked from.
     pub parent: Option<u32>,
-    /// The step at which it forked.
+    /// The step at which the branch forked from its parent.
     pub at: u32,
-    /// A description of its interventions.
+    /// A description of the user actions that created the branch.
     pub title: String,
-    /// Its known length.
+    /// The number of steps simulated so far on the branch.
     pub steps: u32,
     /// True for the branch that is shown.
     pub current: bool,
@@ -690,7 +700,7 @@ pub struct CounterpartRun {
     pub protocol: String,
     /// The run's display name.
     pub title: String,
-    /// Its link.
+    /// The run's scenario URL.
     pub link: String,
 }
 
@@ -698,7 +708,7 @@ pub struct CounterpartRun {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Note"))]
 pub struct StepNote {
-    /// The step.
+    /// The step that the note is attached to.
     pub step: u32,
     /// The text as its author typed it, never markup.
     pub text: String,
@@ -751,9 +761,9 @@ impl ParameterGroup {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ProgramView {
     pub source: String,
-    /// The errors that prevent it from running.
+    /// The errors that prevent the program from running.
     pub mistakes: Vec<DiagnosticView>,
-    /// Probable errors that do not prevent it from running.
+    /// Probable errors that do not prevent the program from running.
     #[serde(default)]
     pub warnings: Vec<DiagnosticView>,
     /// The first and last line (from 1) that the last step executed.
@@ -776,28 +786,28 @@ pub struct DiagnosticView {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ParameterView {
-    /// Its name in links.
+    /// The parameter's key in scenario URLs.
     pub name: String,
     /// The display name.
     pub title: String,
-    /// A description of its effect.
+    /// A description of the parameter's effect.
     pub help: String,
     pub group: ParameterGroup,
-    /// Its value as in a link.
+    /// The parameter's current value, as written in a scenario URL.
     pub value: String,
-    /// Its default value.
+    /// The parameter's default value.
     pub usual: String,
-    /// The allowed values: (name in links, display name). Empty for a number.
+    /// The allowed values: (value in URLs, display name). Empty for a numeric parameter.
     pub options: Vec<(String, String)>,
-    /// True for a switch: `options` has its two values, off first.
+    /// True for an on/off parameter; `options` then has its two values, off first.
     pub flag: bool,
-    /// The minimum, for a number.
+    /// The minimum value of a numeric parameter.
     pub low: u64,
-    /// The maximum, for a number.
+    /// The maximum value of a numeric parameter.
     pub high: u64,
     /// True if the number is in thousandths. It is displayed and typed as a percentage.
     pub per_mille: bool,
-    /// True for a text.
+    /// True if the parameter's value is free text.
     pub text: bool,
 }
 
@@ -824,15 +834,15 @@ impl ParameterView {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct InputView {
-    /// Its verb in links: `propose`.
+    /// The request's identifier in scenario URLs: `propose`.
     pub name: String,
     /// The display name.
     pub title: String,
-    /// The label of its argument, if it takes one.
+    /// The label of the request's argument, if it takes one.
     pub number: Option<String>,
-    /// The maximum of its argument.
+    /// The maximum value of the request's argument.
     pub high: u32,
-    /// True if its argument is a process.
+    /// True if the request's argument is a process.
     pub is_process: bool,
 }
 
@@ -851,11 +861,11 @@ pub struct Gallery {
     pub start: Vec<(String, String)>,
     /// The protocols.
     pub protocols: Vec<ProtocolView>,
-    /// The overlays, which are opened by links as runs are.
+    /// The peer-to-peer overlay networks and their scenarios.
     pub overlays: Vec<ProtocolView>,
-    /// Histories of operations, which are opened by links as well.
+    /// The built-in histories of operations, listed like the scenarios of a protocol.
     pub histories: ProtocolView,
-    /// Search terms.
+    /// The topics by which the gallery can be searched.
     pub subjects: Vec<SearchTopic>,
 }
 
@@ -863,18 +873,18 @@ pub struct Gallery {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Subject"))]
 pub struct SearchTopic {
-    /// Its names and abbreviations in both languages, in lower case.
+    /// The topic's names and abbreviations in both languages, in lower case.
     pub names: Vec<String>,
-    /// The runs that illustrate it: protocol names, or `protocol/scenario`.
+    /// The runs that illustrate the topic: protocol names, or `protocol/scenario`.
     pub runs: Vec<String>,
-    /// The lessons about it, by name.
+    /// The names of the lessons about the topic.
     pub lessons: Vec<String>,
     /// If the gallery does not cover the topic: a note that says so and names the closest match.
     pub missing: Option<String>,
 }
 
 impl Gallery {
-    /// Returns all entries: protocols, histories and overlays.
+    /// Returns all entries of the gallery: protocols, histories and overlay networks.
     pub fn all(&self) -> impl Iterator<Item = &ProtocolView> {
         self.protocols.iter().chain([&self.histories]).chain(&self.overlays)
     }
@@ -884,43 +894,43 @@ impl Gallery {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ProtocolView {
-    /// Its name in links.
+    /// The protocol's identifier in URLs.
     pub name: String,
     /// The display name.
     pub title: String,
-    /// Its purpose, in a sentence.
+    /// The protocol's purpose, in a sentence.
     pub about: String,
-    /// The paper that it follows.
+    /// The paper that the implementation follows.
     pub paper: String,
-    /// Its scenarios.
+    /// The protocol's built-in scenarios.
     pub scenarios: Vec<ScenarioView>,
-    /// Its papers' entries in the timeline of the field.
+    /// The protocol's papers, as entries in the timeline of distributed computing.
     pub milestones: Vec<MilestoneView>,
-    /// The link to an exercise: the protocol as a user-written program with one idea left out.
+    /// The URL of an exercise: the protocol as a user-written program with one idea left out.
     pub exercise: Option<String>,
 }
 
-/// A paper in the timeline of the field.
+/// A paper in the timeline of distributed computing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MilestoneView {
     pub year: u32,
     /// The paper's question or result, in one sentence.
     pub idea: String,
-    /// Its authors and its title.
+    /// The paper's authors and title.
     pub paper: String,
-    /// The lesson or run that illustrates it.
+    /// The lesson or run that illustrates the paper.
     pub play: MilestoneTarget,
 }
 
-/// The lesson or link that a milestone opens.
+/// The lesson or scenario that illustrates a paper in the timeline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Play"))]
 #[serde(rename_all = "camelCase")]
 pub enum MilestoneTarget {
-    /// The lesson of this name.
+    /// A lesson, given by its name.
     Lesson(String),
-    /// The run, overlay or history of this link.
+    /// A run, overlay network or history, given by its URL.
     Link(String),
 }
 
@@ -928,21 +938,21 @@ pub enum MilestoneTarget {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ScenarioView {
-    /// Its name in scripts.
+    /// The scenario's identifier.
     pub name: String,
     /// The display name.
     pub title: String,
     /// A one-sentence description.
     pub about: String,
-    /// The idea that it illustrates.
+    /// The idea that the scenario illustrates.
     pub idea: String,
-    /// The link to its first step: the URL fragment, including `#`.
+    /// The URL fragment, including `#`, that opens the scenario at its first step.
     pub link: String,
     /// The step at which the expected verdicts hold.
     pub until: u32,
-    /// The verdicts expected at that step.
+    /// The verdicts expected at step `until`.
     pub expect: Vec<ExpectedVerdict>,
-    /// The seeded bugs that are enabled: (parameter, value), as in a link.
+    /// The seeded bugs that are enabled: (parameter, value), as written in a scenario URL.
     pub broken: Vec<(String, String)>,
 }
 

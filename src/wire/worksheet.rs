@@ -1,4 +1,4 @@
-//! Worksheets: an ordered list of questions and tasks in one link.
+//! Worksheets: an ordered list of questions and tasks in one URL.
 //!
 //! ```text
 //! worksheet = "#v1/sheet?of=" packed( title *( NL link ) )  ; each link is a question or a solution
@@ -17,12 +17,12 @@ const MAX_TITLE_LENGTH: usize = 100;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Worksheet {
     pub title: String,
-    /// The links of the tasks, including `#`.
+    /// The URL fragments of the tasks, including `#`.
     pub tasks: Vec<String>,
 }
 
 impl Worksheet {
-    /// Parses a worksheet link. Returns `None` for other links.
+    /// Parses a worksheet URL. Returns `None` for other URLs.
     ///
     /// # Errors
     /// Returns an error if the worksheet is malformed or truncated.
@@ -37,8 +37,8 @@ impl Worksheet {
         Self { title, tasks: lines.collect() }.validated().map(Some).ok_or(QuestionError)
     }
 
-    /// Returns the worksheet's link, or `None` if it has no tasks, too many, or a link without a
-    /// question.
+    /// Returns the worksheet's URL fragment, or `None` if it has no tasks, too many, or a task URL
+    /// without a question.
     pub fn link(self) -> Option<String> {
         let Self { title, tasks } = self.validated()?;
         let mut text = [title].into_iter().chain(tasks).collect::<Vec<_>>().join("\n");
@@ -58,7 +58,8 @@ impl Worksheet {
         }
     }
 
-    /// Reads the names of built-in exercises from a URL that has such a query and no fragment.
+    /// Parses the names of built-in exercises from a URL with an `?exercise=a,b` query and no
+    /// fragment.
     pub fn names_in_address(address: &str) -> Option<Vec<String>> {
         let address = address.trim().trim_end_matches('#');
         let (_, query) = address.split_once('?').filter(|_| !address.contains('#'))?;

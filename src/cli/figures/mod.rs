@@ -80,7 +80,7 @@ fn decimal(value: i64) -> String {
     format!("{sign}{whole}.{part:04}")
 }
 
-/// Like `decimal`, but without trailing zeros.
+/// Formats a value given in ten-thousandths as a decimal without trailing zeros.
 fn short_decimal(value: i64) -> String {
     let text = decimal(value);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()

@@ -6,13 +6,14 @@ use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
 
-/// The maximum number of equal solutions that a row of the table names.
+/// The maximum number of identical solutions that one row of the printed table refers to.
 const MAX_NAMED: usize = 8;
 
-/// The maximum length of `sameAs` in JSON, which would otherwise grow with the square of a group.
+/// The maximum length of the `sameAs` list in JSON. Without it, the output grows quadratically with
+/// the number of identical solutions.
 const MAX_LISTED: usize = 100;
 
-/// Groups identical solutions, and flags links that several students submitted.
+/// Groups identical solutions, and adds a remark where several students submitted the same URL.
 pub fn flag_duplicates(marks: &mut [GradedSubmission], language: Language) {
     let mut solutions: BTreeMap<(Option<usize>, &str), Vec<usize>> = BTreeMap::new();
     for (nth, mark) in marks.iter().enumerate().filter(|(_, mark)| !mark.way.is_empty()) {

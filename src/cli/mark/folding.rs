@@ -1,4 +1,4 @@
-//! Folds text, so that names and column titles match however they are typed.
+//! Normalizes text, so that names and column titles match however they are typed.
 
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;

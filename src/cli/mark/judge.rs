@@ -1,4 +1,4 @@
-//! Grades one submitted link against its task.
+//! Grades one solution, submitted as a URL, against its task.
 
 use bivalent_playground::task::{LinkInterventions, grade};
 use bivalent_playground::{Document, Link};
@@ -11,9 +11,11 @@ use serde::Serialize;
 use sha2::{Digest, Sha256};
 use std::sync::Arc;
 
-/// The longest run that is graded, in steps. It bounds the time that hostile links can take.
+/// The longest run that is graded, in steps. It bounds the time that a malicious submission can
+/// take.
 const MAX_GRADED_STEPS: u32 = 20_000;
-/// The work limit for an overlay link, in batches of 100,000 steps.
+/// The work limit for grading a solution that simulates an overlay network, in batches of 100,000
+/// steps.
 const MAX_OVERLAY_BATCHES: u32 = 50;
 
 const TRUNCATED: Phrase = phrase!(
@@ -35,13 +37,13 @@ const TOO_LONG: Phrase = phrase!(
 const NOT_MET: Phrase =
     phrase!("The run ends before the task is solved.", "运行结束时任务尚未完成。");
 
-/// The outcome of grading a link.
+/// The result of grading a submitted solution.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Grade {
     Solved,
     NotSolved,
-    /// The link is not a solution, or cannot be read.
+    /// The submitted URL is not a solution, or cannot be parsed.
     Unread,
 }
 
@@ -55,16 +57,16 @@ impl Grade {
     }
 }
 
-/// The grade of a link, with details.
+/// The grade of a submitted solution URL, with the details shown in the report.
 #[derive(Clone, Debug)]
 pub struct GradedLink {
     pub result: Grade,
-    /// The task that the link answers, and the task's starting link.
+    /// The task that the solution answers, and the URL of the task's starting scenario.
     pub task: Option<(Question, String)>,
     pub steps: u32,
     pub interventions: u32,
     pub means: Vec<(String, u32)>,
-    /// The given answer, as text.
+    /// The student's answer to a question, as text.
     pub answer: String,
     /// A canonical form of the solution, which is equal for identical solutions.
     pub canonical_form: Arc<str>,
@@ -90,8 +92,8 @@ impl GradedLink {
     }
 }
 
-/// Returns a link's signature and a hash of the rest of it. Links with the same hash get the same
-/// grade.
+/// Returns the name with which a solution URL is signed, and a hash of the rest of the URL. URLs
+/// with the same hash get the same grade.
 pub fn identify(link: &str) -> (String, [u8; 32]) {
     let mut question = Question::of_link(link);
     let solution = question.as_mut().ok().and_then(|it| it.as_mut()?.solution.as_mut());
@@ -99,7 +101,7 @@ pub fn identify(link: &str) -> (String, [u8; 32]) {
     (signed, Sha256::digest(format!("{question:?} {}", without_question(link))).into())
 }
 
-/// Grades a link.
+/// Grades a solution URL against the task that it contains.
 pub fn grade_link(link: &str, language: Language) -> GradedLink {
     let unread = |why: Phrase| GradedLink::unreadable(why.say(language).to_owned());
     let question = match Question::of_link(link) {
@@ -162,12 +164,12 @@ pub fn grade_link(link: &str, language: Language) -> GradedLink {
     judged
 }
 
-/// Returns a link's program without its comments.
+/// Returns the source of the user-defined protocol in a scenario URL, without comments.
 fn program(link: &str) -> Option<String> {
     own::without_comments(Link::read(link).ok()?.scenario.settings.text(&own::CODE))
 }
 
-/// Opens a link. The error is an empty string if the run is too long.
+/// Opens a solution URL for grading. The error is an empty string if the run is too long.
 fn open(link: &str) -> std::result::Result<Document, String> {
     if Link::read(link).is_ok_and(|link| link.scenario.at > MAX_GRADED_STEPS) {
         return Err(String::new());
@@ -184,7 +186,8 @@ fn open(link: &str) -> std::result::Result<Document, String> {
     Ok(opened)
 }
 
-/// Describes a signature that belongs to the student in another `line`, or to no student.
+/// Returns a remark for a solution signed with the name of the student in another `line` of the
+/// table, or with an unknown name if `line` is `None`.
 pub fn describe_foreign_signature(line: Option<&str>, signed: &str, language: Language) -> String {
     match line {
         Some(line) => say!(

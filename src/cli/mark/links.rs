@@ -1,4 +1,5 @@
-//! Finds links in a cell, and undoes what mail scanners, forms and editors did to them.
+//! Finds Bivalent URLs in a table cell, and undoes the rewriting by mail scanners, forms and
+//! editors.
 
 use base64ct::{Base64UrlUnpadded, Encoding};
 use bivalent_playground::exercises::sheet_of_address;
@@ -9,32 +10,32 @@ use percent_encoding::percent_decode_str;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// The maximum number of encodings that are undone, one inside the other.
+/// The maximum number of nested encodings that are removed from a URL.
 const MAX_LAYERS: usize = 8;
 
 /// Markup and invisible characters that editors insert so that a long word can wrap.
 const BREAKS: [&str; 8] =
     ["<wbr>", "<wbr/>", "<wbr />", "\u{ad}", "\u{200b}", "\u{200c}", "\u{2060}", "\u{feff}"];
 
-/// The kind of content in a link.
+/// The kind of content in a submitted URL.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkKind {
-    /// A solution, or a worksheet with at least one.
+    /// A solution, or a worksheet with at least one solution.
     Solution,
     /// A task or a worksheet without a solution.
     Task,
-    /// A damaged link, or a run without a task.
+    /// A damaged URL, or a run without a task.
     Other,
 }
 
-/// A link found in text, starting at its `#`.
+/// A Bivalent URL found in text, from its `#` onwards.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FoundLink {
     pub link: Arc<str>,
     pub kind: LinkKind,
 }
 
-/// Returns the distinct links in `text`.
+/// Returns the distinct Bivalent URLs in `text`.
 pub fn find(text: &str) -> Vec<FoundLink> {
     if !text.contains("v1") {
         return text.split_whitespace().find_map(built_in_sheet).into_iter().collect();
@@ -50,13 +51,14 @@ pub fn find(text: &str) -> Vec<FoundLink> {
     if joined.iter().any(is_intact) { joined } else { found }
 }
 
-/// Expands an address with `?exercise=a,b`. A word with a table's separator in it is several cells, not an address.
+/// Expands a URL with `?exercise=a,b` into a worksheet of those built-in exercises. A word that
+/// contains a column separator is several cells, not a URL.
 fn built_in_sheet(word: &str) -> Option<FoundLink> {
     let link = sheet_of_address(word, Language::English).filter(|_| !word.contains([';', '|']))?;
     Some(FoundLink { link: link.into(), kind: LinkKind::Task })
 }
 
-/// True if `text` contains a solution link.
+/// True if `text` contains the URL of a solution.
 pub fn has_solution(text: &str) -> bool {
     find(text).iter().any(|found| found.kind == LinkKind::Solution)
 }
@@ -80,7 +82,8 @@ fn find_in_words(text: &str) -> Vec<FoundLink> {
     all.into_iter().filter(|found| !is_label(found) && seen.insert(found.link.clone())).collect()
 }
 
-/// Decodes only until a link is intact, because a link may contain percent-encoded text of its own.
+/// Finds the URLs in one word. Decoding stops once a URL is valid, because it may contain
+/// percent-encoded text of its own.
 fn find_in_word(word: &str) -> Vec<FoundLink> {
     let layers = std::iter::successors(Some(word.to_owned()), |text| decode_layer(text));
     let mut damaged = Vec::new();
@@ -107,7 +110,8 @@ fn tokens(text: &str) -> Vec<FoundLink> {
     text.split("#v1").skip(1).filter_map(token).collect()
 }
 
-/// Removes what follows the question or the worksheet, such as the parameters of a redirect.
+/// Removes any text after the question or worksheet field of a URL, such as the parameters of a
+/// redirect.
 fn without_trailer(link: &str) -> &str {
     let payload = |field: &&str| Some(link.find(field)? + field.len());
     let Some(start) = ["&ask=", "?ask=", "/sheet?of="].iter().find_map(payload) else {
@@ -164,8 +168,9 @@ fn proofpoint_v2(text: &str) -> Option<String> {
     Some(percent_decode_str(&address).decode_utf8_lossy().into_owned())
 }
 
-/// Proofpoint URL Defense, version 3: `__ADDRESS__;MAX_PREVIEW_COLUMNS!`, where each `*` in the address stands for the next of
-/// the base64-encoded characters, and `**` with a base64 digit for that many plus two.
+/// Decodes Proofpoint URL Defense, version 3: `__ADDRESS__;CHARACTERS!`, where each `*` in the
+/// address stands for the next of the base64-encoded characters, and `**` with a base64 digit for
+/// that many plus two.
 fn proofpoint_v3(text: &str) -> Option<String> {
     const DIGITS: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     let (address, rest) = text.split_once("/v3/__")?.1.rsplit_once("__;")?;

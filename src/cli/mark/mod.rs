@@ -63,7 +63,7 @@ struct GradedSubmission {
     line: usize,
     name: String,
     signed: String,
-    /// The number of its task, from 1.
+    /// The number of the task that this submission answers, from 1.
     task: Option<usize>,
     result: Grade,
     steps: u32,
@@ -80,8 +80,7 @@ struct GradedSubmission {
     id: String,
     #[serde(skip)]
     way: Arc<str>,
-    /// Display text: this submission's location, and in `same` the locations of identical
-    /// solutions.
+    /// The submission's line number for display, with the file name if there are several files.
     #[serde(skip)]
     place: String,
     #[serde(skip)]
@@ -89,7 +88,8 @@ struct GradedSubmission {
 }
 
 impl GradedSubmission {
-    /// The name in the table, or else the signature.
+    /// Returns the student's name from the table, or else the name with which the solution was
+    /// signed.
     fn student(&self) -> &str {
         if self.name.is_empty() { &self.signed } else { &self.name }
     }
@@ -222,7 +222,7 @@ fn bytes(file: &Path) -> io::Result<Vec<u8>> {
     }
 }
 
-/// Returns a key that identifies a task by its question and its starting link.
+/// Returns a key that identifies a task by its question and the URL of its starting scenario.
 fn task_key(question: &Question, start: &str) -> String {
     // A built-in exercise is the same task in both languages and in its earlier versions.
     if let Some(name) = exercises::name_of(question, start) {
@@ -380,7 +380,7 @@ const NO_LINK: Phrase = phrase!(
     "有文字，但其中没有解答的链接；链接中应含有 #v1/。"
 );
 
-/// Returns the links of a worksheet's tasks, or the link itself if it is not a worksheet.
+/// Returns the URL of each task in a worksheet, or `link` itself if it is not a worksheet.
 fn task_links(link: &Arc<str>) -> Vec<Arc<str>> {
     match Worksheet::of_link(link) {
         Ok(Some(sheet)) => sheet.tasks.into_iter().map(Arc::from).collect(),

@@ -1,20 +1,20 @@
-//! Matches the signature on a solution to a row of the class roster.
+//! Matches the name with which a solution is signed to a row of the class roster.
 
 use super::folding::fold;
 use super::table::Entry;
 use std::collections::BTreeMap;
 
-/// The row that a signature belongs to.
+/// The student whose name a solution is signed with.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Signer {
-    /// The row of the solution; also if there is no signature.
+    /// The student who submitted the solution. Also used for unsigned solutions.
     Own,
     /// The signature is the full name or number of the student in the row with this index.
     Other(usize),
     Unknown,
 }
 
-/// The rows of all files.
+/// The students listed in all input files, indexed by name and student number.
 pub struct Roster<'a> {
     entries: Vec<&'a Entry>,
     /// Maps each full name or student number to its first row.
@@ -34,7 +34,8 @@ impl<'a> Roster<'a> {
         Self { entries, rows }
     }
 
-    /// The signer of a solution in `row`. Case, accents, separators and the order of words do not matter.
+    /// Identifies the student named by `signed`, the signature of the solution in `row`. Case,
+    /// accents, separators and word order do not matter.
     pub fn signer(&self, row: usize, signed: &str) -> Signer {
         let own = self.entries[row];
         let signed = words(signed);
@@ -72,8 +73,9 @@ fn is_han(c: char) -> bool {
     matches!(c, '\u{3400}'..='\u{9fff}' | '\u{20000}'..='\u{3ffff}')
 }
 
-/// Splits a folded text into words, numbers and single Han characters. A number is written `<21006>`, without leading
-/// zeros, which spreadsheets drop; the brackets keep it from matching a part of another number.
+/// Normalizes text and splits it into words, numbers and single Han characters. A number is written
+/// `<21006>`, without leading zeros, which spreadsheets drop; the brackets keep it from matching a
+/// part of another number.
 fn words(text: &str) -> Vec<String> {
     let chars: Vec<char> = fold(text).chars().collect();
     let class = |c: char| (c.is_alphanumeric(), c.is_ascii_digit());

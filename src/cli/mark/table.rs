@@ -1,4 +1,4 @@
-//! Parses files of submissions: one link per line, or a table exported by a learning platform.
+//! Parses files of submissions: one URL per line, or a table exported by a learning platform.
 
 use super::folding::fold;
 use super::links::{self, FoundLink, LinkKind};
@@ -10,10 +10,10 @@ use std::sync::Arc;
 /// The candidate column separators. With `None`, each line is a row of one cell.
 const SEPARATORS: [Option<u8>; 5] = [None, Some(b','), Some(b';'), Some(b'\t'), Some(b'|')];
 
-/// The number of rows with links from which the separator is chosen.
+/// The number of rows with URLs that are sampled to choose the column separator.
 const SAMPLE: usize = 100;
 
-/// One student's row.
+/// One student's row in a table of submissions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entry {
     /// The line of the file, from 1.
@@ -22,19 +22,19 @@ pub struct Entry {
     pub name: String,
     /// The student's number, user name and email address.
     pub ids: Vec<String>,
-    /// The text of all cells without links.
+    /// The text of all cells that contain no URL.
     pub other_cells: Vec<String>,
-    /// The submitted links.
+    /// The URLs that the student submitted.
     pub links: Vec<Arc<str>>,
-    /// True if the cell for the solution has text, but no link.
+    /// True if the cell for the solution has text, but no URL.
     pub has_text: bool,
 }
 
-/// The parsed contents of a file.
+/// A parsed file of submissions.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Table {
     pub entries: Vec<Entry>,
-    /// True if it has columns besides the links.
+    /// True if the table has text columns besides the submitted URLs.
     pub has_names: bool,
 }
 
@@ -62,12 +62,12 @@ impl Cell {
         !self.text.is_empty() || !self.links.is_empty()
     }
 
-    /// True if the cell has a task's link along with other text.
+    /// True if the cell has a task's URL along with other text.
     fn is_question(&self) -> bool {
         self.has(LinkKind::Task) && self.text.contains(char::is_whitespace)
     }
 
-    /// Returns the cell's text without links.
+    /// Returns the cell's text without URLs.
     fn title(&self) -> String {
         let words = self.text.split_whitespace().filter(|word| !word.contains("#v1"));
         words.collect::<Vec<_>>().join(" ")
@@ -79,7 +79,7 @@ struct Row {
     cells: Vec<Cell>,
 }
 
-/// The number of cells of each kind in a column.
+/// The numbers of cells in a column that hold solutions, any URLs, or plain text.
 #[derive(Clone, Copy, Default)]
 struct ColumnCounts {
     solutions: usize,
@@ -102,7 +102,8 @@ fn answer_column(counts: &[ColumnCounts]) -> usize {
     (0..counts.len()).rev().max_by_key(|it| (counts[*it].solutions, counts[*it].links)).unwrap_or(0)
 }
 
-/// Reads a text file. `column` is the title or number of the column with the names.
+/// Parses a text file of submissions. `column` is the title or number of the column with the
+/// students' names.
 ///
 /// # Errors
 /// Returns the list of column titles if `column` does not exist.
@@ -132,10 +133,10 @@ pub fn read(bytes: Vec<u8>, column: Option<&str>) -> Result<Table, String> {
     of_lines(lines(&text, separator), column)
 }
 
-/// Reads the rows of a text file or a worksheet.
+/// Builds a table of submissions from the rows of a text file or spreadsheet.
 ///
 /// # Errors
-/// As [`read`].
+/// Returns the list of column titles if `column`, the column of names, does not exist.
 pub fn of_lines(lines: impl Iterator<Item = Line>, column: Option<&str>) -> Result<Table, String> {
     let row = |(line, cells): Line| Row { line, cells: cells.into_iter().map(Cell::new).collect() };
     let is_fence = |cells: &[String]| {
@@ -265,7 +266,7 @@ impl Columns {
     }
 }
 
-/// Returns the non-empty rows.
+/// Splits text into rows of cells at `separator`, skipping empty rows.
 fn lines(text: &str, separator: Option<u8>) -> Box<dyn Iterator<Item = Line> + '_> {
     let tidy = |cell: &str| cell.trim().to_owned();
     let Some(separator) = separator else {

@@ -5,9 +5,10 @@ use super::folding::fold;
 /// The role of a column, inferred from its title.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ColumnRole {
-    /// Exactly "Name" in some language: the whole name, or the part that no other column has.
+    /// A column titled just "Name", in any language. It holds the full name, or the part that no
+    /// other column has.
     Name,
-    /// Explicitly the student's name.
+    /// A column whose title says that it holds the student's full name.
     FullName,
     /// A name that may be the student's.
     OtherName,
@@ -18,7 +19,7 @@ pub enum ColumnRole {
     Id,
     UserName,
     Time,
-    /// The lecturer's own answer.
+    /// The model answer provided by the lecturer.
     RightAnswer,
     Unknown,
 }
@@ -65,7 +66,7 @@ const EMAIL: &[&str] = &["mail", "邮箱", "邮件"];
 const TIME: &[&str] = &["timestamp", "zeitstempel", "时间", "日期"];
 const RIGHT_ANSWER: &[&str] =
     &["rightanswer", "correctanswer", "richtigeantwort", "正确答案", "标准答案", "参考答案"];
-/// Other people whose names a table may have.
+/// Words in column titles that refer to someone other than the student.
 const OTHER_PEOPLE: &[&str] = &[
     "teacher",
     "tutor",

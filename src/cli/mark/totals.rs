@@ -40,7 +40,8 @@ impl Total {
     }
 }
 
-/// The totals in the order of the rows. Rows with the same name and id are one student, and a task counts once.
+/// Counts the solved tasks of each student, in row order. Rows with the same name and id are one
+/// student, and a task counts once.
 pub fn totals(marks: &[GradedSubmission], of: usize) -> Vec<Total> {
     let mut totals = Vec::new();
     let mut indexes = BTreeMap::new();

@@ -9,11 +9,12 @@ use std::collections::BTreeMap;
 use std::io::{self, Cursor, Read};
 use zip::ZipArchive;
 
-/// The maximum number of cells, including the empty ones to the left of a filled one.
+/// The maximum number of cells read from a workbook, including the empty ones to the left of a
+/// filled one.
 const MAX_CELLS: u64 = 4_000_000;
 
 const ZIP: &[u8] = b"PK\x03\x04";
-/// The container of `.xls` files and of encrypted workbooks.
+/// The magic number of `.xls` files and of encrypted workbooks.
 const COMPOUND_FILE: &[u8] = b"\xd0\xcf\x11\xe0";
 
 const XLS: Phrase = phrase!(
@@ -85,7 +86,7 @@ impl WorkbookError {
 /// A worksheet: its name and its non-empty rows.
 pub type Sheet = (String, Vec<Line>);
 
-/// The visible sheets of a workbook; `None` if the file is not binary.
+/// Reads the visible sheets of an Excel workbook. Returns `None` if the file is not binary.
 pub fn read(bytes: &[u8]) -> Result<Option<Vec<Sheet>>, WorkbookError> {
     if bytes.starts_with(COMPOUND_FILE) {
         let stream: Vec<u8> =
@@ -151,7 +152,8 @@ impl Budget {
     }
 }
 
-/// Reads cell by cell: the library's ranges are dense, so one cell in a far corner would take gigabytes.
+/// Reads the non-empty rows of a sheet, cell by cell: the library's ranges are dense, so one cell
+/// in a far corner would take gigabytes.
 fn lines(
     workbook: &mut Xlsx<Cursor<&[u8]>>,
     sheet: &str,

@@ -1,4 +1,4 @@
-//! `overlay compare`: runs all four overlays on the same population of nodes.
+//! `overlay compare`: runs Pastry, One-Hop, Chord and Kademlia on the same set of nodes.
 
 use super::super::{CommandResult, OutputFormat, Report, text};
 use super::{decimal, run_with_progress, seconds};
@@ -34,7 +34,7 @@ pub struct Arguments {
     format: OutputFormat,
 }
 
-/// Runs the comparison and reports its measurements.
+/// Runs the same workload on all four overlay networks and reports their measurements.
 pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
     let &Arguments { nodes, dead, lookups, session, time, seed, .. } = arguments;
     let churn = session.map(|session| Coming { session, time });
@@ -67,7 +67,7 @@ fn as_json(summary: &Summary) -> Value {
     })
 }
 
-/// Formats one measurement of an overlay.
+/// A function that formats one measurement of an overlay network.
 type Measure = fn(&Summary) -> String;
 
 fn percent(part: u64, summary: &Summary) -> String {

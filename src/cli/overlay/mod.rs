@@ -1,7 +1,7 @@
-//! `overlay`: simulates an overlay network of any size, without the page.
+//! `overlay`: simulates an overlay network of any size, without the web page.
 //!
-//! Each overlay reports named measurements, as text or JSON. Elapsed time goes to standard error,
-//! so that standard output is the same on every machine.
+//! Each simulation reports named measurements, as text or JSON. Elapsed time goes to standard
+//! error, so that standard output is the same on every machine.
 
 mod chord;
 mod compare;
@@ -39,7 +39,7 @@ enum Overlay {
     Compare(compare::Arguments),
 }
 
-/// Simulates an overlay and reports its measurements.
+/// Simulates the chosen overlay network and reports its measurements.
 pub fn overlay(arguments: &Arguments, language: Language) -> CommandResult {
     match &arguments.overlay {
         Overlay::Pastry(arguments) => pastry::run(arguments, language),
@@ -61,7 +61,7 @@ impl Measurements {
         self.rows.push((key, name, value.into()));
     }
 
-    /// Adds a value that is given in thousandths.
+    /// Adds a measurement whose value is given in thousandths.
     fn add_thousandths(&mut self, key: &'static str, name: Phrase, value: u64) {
         self.add(key, name, decimal(value, 3));
     }

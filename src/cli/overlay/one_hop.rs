@@ -213,7 +213,7 @@ fn bandwidth(measurements: &mut Measurements, system: &OneHop, role: Role, rate:
     }
 }
 
-/// Formats the dissemination of an event, one line per message.
+/// Formats how a join or failure notification spread through the network, one line per message.
 fn format_event_path(system: &OneHop, event: u32, language: Language) -> String {
     if event >= system.history().len() {
         let count = system.history().len();

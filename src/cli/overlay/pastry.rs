@@ -156,7 +156,8 @@ fn run_job(what: &str, job: &mut impl Job, pastry: &mut Pastry, slice: u64) -> f
     run_with_progress(what, |budget| job.advance(pastry, budget.div_ceil(slice)))
 }
 
-/// Builds the tables of all nodes, ideally or by joins. Returns the elapsed seconds.
+/// Builds the routing tables of all nodes, directly from global knowledge or with the join
+/// protocol. Returns the elapsed seconds.
 fn build_tables(pastry: &mut Pastry, arguments: &Arguments) -> f64 {
     if arguments.join != JoinMethod::Ideal {
         let mut joins = Joins::of_everybody(pastry, arguments.at_once);

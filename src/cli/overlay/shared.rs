@@ -36,7 +36,7 @@ pub struct SharedArguments {
     pub format: OutputFormat,
 }
 
-/// The measurements of an overlay without churn.
+/// The measurements of an overlay network without churn.
 pub struct StaticResult {
     /// Lookup statistics.
     pub lookups: Findings,
@@ -48,12 +48,13 @@ pub struct StaticResult {
 }
 
 impl SharedArguments {
-    /// Returns the node ids.
+    /// Returns the node ids, generated from the seed.
     pub fn ids(&self) -> Vec<Id> {
         Population::draw(self.nodes, self.seed).ids().to_vec()
     }
 
-    /// Builds the tables, fails some nodes and runs the lookups.
+    /// Builds the routing tables, fails the requested share of nodes and runs the lookups, without
+    /// churn.
     pub fn run_static(&self, overlay: &mut dyn AtRest) -> StaticResult {
         let nodes = self.nodes;
         let build_seconds = run_with_progress(overlay.name(), |budget| overlay.build(budget));
@@ -87,8 +88,8 @@ impl SharedArguments {
         StaticResult { lookups, nodes, dead, timeouts, build_seconds, lookup_seconds }
     }
 
-    /// Runs the overlay under churn. Returns the measurements common to all overlays, and the
-    /// elapsed seconds.
+    /// Simulates an overlay network under churn. Returns the measurements common to Chord and
+    /// Kademlia, and the elapsed seconds.
     pub fn run_with_churn(&self, overlay: &mut dyn Living) -> (Measurements, f64) {
         let took = run_with_progress(overlay.name(), |budget| overlay.run_until(self.time, budget));
         let found = overlay.findings();
@@ -133,7 +134,8 @@ impl StaticResult {
         measurements
     }
 
-    /// Adds timeouts, failed lookups and table sizes.
+    /// Adds the numbers of timeouts and failed lookups, and the routing table sizes, to
+    /// `measurements`.
     pub fn add_costs(&self, measurements: &mut Measurements, overlay: &dyn AtRest) {
         measurements.add(
             "timeouts",

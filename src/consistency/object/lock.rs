@@ -20,7 +20,7 @@ pub struct Lock;
 impl DataModel for Lock {
     type Action = LockAction;
 
-    /// True if it is held.
+    /// True if the lock is held.
     type State = bool;
 
     fn initial_state(&self) -> bool {
@@ -48,7 +48,7 @@ pub struct OwnedLock;
 impl DataModel for OwnedLock {
     type Action = LockAction;
 
-    /// The client that holds it.
+    /// The client that holds the lock, if any.
     type State = Option<u32>;
 
     const HAS_OWNER: bool = true;

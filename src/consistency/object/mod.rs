@@ -41,8 +41,8 @@ pub trait DataModel: Clone {
     fn apply(&self, state: &Self::State, client: u32, action: &Self::Action)
     -> Option<Self::State>;
 
-    /// Returns the states other than that from `apply` to which an action with an unknown result
-    /// may lead.
+    /// Returns the states, other than the one from `apply`, that an action with an unknown result
+    /// may lead to.
     fn alternative_states(
         &self,
         _state: &Self::State,
@@ -66,8 +66,8 @@ pub trait DataModel: Clone {
     /// Returns the action with its result unknown.
     fn without_result(action: &Self::Action) -> Self::Action;
 
-    /// True if the action never changes the object, apart from what is known of its initial state.
-    /// This speeds up searches.
+    /// True if the action never modifies the object. It may still reveal an unknown initial state.
+    /// Searches use this as a shortcut.
     fn is_read(_action: &Self::Action) -> bool {
         false
     }
@@ -76,19 +76,19 @@ pub trait DataModel: Clone {
     /// model can use them to merge states that no result distinguishes, which speeds up the search.
     fn prepare(&mut self, _certain: &[&Self::Action], _possible: &[&Self::Action]) {}
 
-    /// Returns the cost, in budget units, of comparing an action with all results passed to
-    /// `prepare`: in `state`, or with `None` for `matters`.
+    /// Returns the work to charge to the search budget for applying `action` in `state`, or for
+    /// calling `affects_results` if `state` is `None`.
     fn cost(&self, _state: Option<&Self::State>, _action: &Self::Action) -> usize {
         0
     }
 
-    /// Returns the model with a guessed initial state, if that is unknown and a guess shortens the
-    /// search a lot.
+    /// Returns a copy of the model with a likely initial state to try first, if the real one is
+    /// unknown.
     fn guess_initial(_history: &History<Self>, _all: &[u32]) -> Option<Self> {
         None
     }
 
-    /// True if an action can affect the results passed to `prepare`.
+    /// True if `action` can affect any of the recorded results that were passed to `prepare`.
     fn matters(&self, _action: &Self::Action) -> bool {
         true
     }
@@ -108,8 +108,8 @@ pub trait DataModel: Clone {
         1
     }
 
-    /// Checks the operations on one object without search, if possible. Returns a linearization or
-    /// a conflict.
+    /// Checks linearizability of the operations on one object without search, if the model can.
+    /// Returns a linearization, or operations that contradict each other.
     fn fast_check(
         _history: &History<Self>,
         _all: &[u32],
@@ -117,7 +117,8 @@ pub trait DataModel: Clone {
         None
     }
 
-    /// Returns a simple explanation of a minimal conflict, if there is one.
+    /// Returns a simple reason why the operations in `conflict` cannot be linearized, if there is
+    /// one.
     fn reason(_history: &History<Self>, _all: &[u32], _conflict: &[u32]) -> Option<ConflictReason> {
         None
     }

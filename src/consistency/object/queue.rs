@@ -7,7 +7,7 @@ use crate::{History, queues};
 /// An operation on a queue.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum QueueAction {
-    /// Adds a value at the end.
+    /// Adds a value at the back of the queue.
     Enqueue(Value),
     /// Removes the first value: `Some(None)` if the queue was empty, `None` if the result is
     /// unknown.
@@ -29,7 +29,7 @@ pub struct Queue {
     /// The values that dequeues return, sorted, each with its number of completed enqueues and
     /// dequeues.
     named: Vec<(Value, usize)>,
-    /// The number of completed enqueues of other values.
+    /// The number of completed enqueues of values that no dequeue returns.
     unnamed: usize,
     /// The number of completed dequeues with an unknown result.
     unknown: usize,

@@ -104,9 +104,10 @@ pub struct Register {
     observed: Vec<Value>,
     /// The total length of these values, in bytes.
     length: usize,
-    /// True if a compare-and-set failed. Any value other than the expected one explains that.
+    /// True if the history has a failed compare-and-set, which any value other than the expected
+    /// one can explain.
     has_failed_cas: bool,
-    /// True if the history has additions. Then any number can become an observed one.
+    /// True if the history has additions, which can turn any number into one that was read.
     has_sums: bool,
 }
 
@@ -127,11 +128,11 @@ pub enum RegisterState {
 /// The constraints on an unknown initial value, and the modifications applied to it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct SymbolicValue {
-    /// True if a number was added to it.
+    /// True if a number was added to the initial value.
     is_number: bool,
-    /// The text appended to it.
+    /// The text appended to the initial value.
     suffix: String,
-    /// Values that it is known not to have now, sorted.
+    /// The values that the register is known not to hold now, sorted.
     excluded: Vec<Value>,
     /// Texts that the initial value did not contain.
     lacks: Arc<[Arc<str>]>,
@@ -212,7 +213,7 @@ impl Register {
         }
     }
 
-    /// Registers that may start with any value that `exclusions` allows.
+    /// Creates a register that may start with any value that `exclusions` allows.
     pub(crate) fn excluding(exclusions: InitialValueExclusions) -> Self {
         Self { exclusions: Some(Arc::new(exclusions)), ..Self::unknown() }
     }
@@ -244,8 +245,8 @@ impl Register {
         }
     }
 
-    /// True if `end` occurs in an observed text, so that a text ending in it can still become an
-    /// observed one.
+    /// True if `end` is a substring of some text that was read, so that appending it can lead to
+    /// such a text.
     fn is_part(&self, end: &str) -> bool {
         let has = |value: &Value| matches!(value, Value::Text(text) if text.contains(end));
         self.observed.iter().any(has)
@@ -337,7 +338,8 @@ impl DataModel for Register {
         }
     }
 
-    /// If the initial value is unknown, a compare-and-set of unknown outcome may also have failed.
+    /// If the initial value is unknown, a compare-and-set with an unknown result may also have
+    /// failed.
     fn alternative_states(
         &self,
         state: &RegisterState,
@@ -414,7 +416,7 @@ impl DataModel for Register {
         }
     }
 
-    /// Guesses the empty text, with which most appended texts start.
+    /// Guesses that a register with appends starts as the empty text, as most do.
     fn guess_initial(history: &History<Self>, all: &[u32]) -> Option<Self> {
         let is_append = |index: &u32| {
             matches!(history.operations[*index as usize].action, RegisterAction::Append { .. })
@@ -504,7 +506,7 @@ struct InitialValueInference {
     end: String,
     /// The initial values that the results suggest.
     candidates: Vec<Value>,
-    /// True if the last candidate was certainly observed.
+    /// True if a read or a successful compare-and-set confirmed the last of the `candidates`.
     is_seen: bool,
     is_over: bool,
 }

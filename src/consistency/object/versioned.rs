@@ -22,20 +22,21 @@ pub enum VersionedAction {
 /// The result of a conditional put.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PutResult {
-    /// It took effect.
+    /// The put took effect.
     Done,
     /// The version did not match.
     Refused,
-    /// It returned, but may or may not have taken effect (`ErrMaybe`).
+    /// The put returned, but may or may not have taken effect (`ErrMaybe`).
     Maybe,
 }
 
 /// A versioned key-value entry that does not exist initially.
 #[derive(Clone, Debug, Default)]
 pub struct VersionedEntry {
-    /// The versions that results depend on.
+    /// The version numbers that the recorded operations mention, sorted.
     named: Vec<u64>,
-    /// True if a put was refused. Any other version explains that.
+    /// True if some put may have been refused, which any version other than the expected one can
+    /// explain.
     has_refusal: bool,
 }
 
@@ -66,7 +67,7 @@ impl DataModel for VersionedEntry {
         }
     }
 
-    /// A relaxed put may have any result, so it can succeed in any version.
+    /// A put whose recorded result is ignored can succeed in any version.
     fn apply_relaxed(
         &self,
         state: &Self::State,

@@ -195,7 +195,8 @@ fn conflicts_report_their_reason() {
     );
 }
 
-/// Two clients append to one text in turn, and it is read at the end.
+/// Builds a history in which two clients take turns making `count` appends, followed by one read
+/// that lacks append number `lost`.
 fn appended(count: u64, lost: Option<u64>) -> History<Register> {
     let part = |nth: u64| format!("{nth}.");
     let text: String = (0..count).filter(|nth| Some(*nth) != lost).map(part).collect();
@@ -222,7 +223,7 @@ fn long_append_history_is_checked_within_small_budget() {
     assert_eq!(conflict.reason, ConflictReason::MissingAppend { read: 20_000, append: 12_345 });
 }
 
-/// Too many writes overlap for a search to try all orders.
+/// The history has too many overlapping writes for a search to try all orders.
 #[test]
 fn fully_concurrent_writes_are_linearizable_for_any_final_read() {
     let all = 30_000;

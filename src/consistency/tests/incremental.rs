@@ -10,7 +10,7 @@ use crate::{
 /// response.
 struct Store {
     contents: [i64; 2],
-    /// One result in `errs` is wrong, and one response in `loses` is lost.
+    /// One result in `errs` is wrong, on average. Likewise, one response in `loses` is lost.
     errs: u64,
     loses: u64,
 }
@@ -44,7 +44,7 @@ impl Store {
     }
 }
 
-/// A client's pending operation, with its result once the store has executed it.
+/// A client's operation in progress: its index, and its result once the store has executed it.
 type Call = Option<(usize, Option<RegisterAction>)>;
 
 /// Simulates four clients of a store, and passes each event to `observe` with the history so far.

@@ -32,8 +32,8 @@ impl TestRng {
     }
 }
 
-/// Generates up to six operations of up to three sequential clients. One outcome in eight is
-/// unknown.
+/// Generates a history of up to six operations by up to three sequential clients. One operation in
+/// eight never returns.
 pub fn history<O: ReferenceModel>(
     rng: &mut TestRng,
     object: O,
@@ -157,7 +157,8 @@ where
     matches!(verdict, ConsistencyVerdict::Yes { .. })
 }
 
-/// Checks `count` random histories. Both verdicts must be frequent, or the test would prove little.
+/// Compares the checkers with brute force on `count` random histories. Each of "linearizable" and
+/// "not linearizable" must occur in more than a tenth of them.
 fn compare<O: ReferenceModel + std::fmt::Debug>(
     count: u64,
     object: &O,

@@ -7,16 +7,16 @@ use crate::shape::{Point, Primitive, jagged};
 use crate::style::VALUE_COLOUR_COUNT;
 use std::fmt::Write;
 
-/// Up to this many tracks are drawn at full opacity. More are drawn fainter, so that the messages
-/// stay visible.
+/// Up to this many tracks (lines along which messages travel) are drawn at full opacity. More are
+/// drawn fainter, so that the messages stay visible.
 const MAX_OPAQUE_TRACKS: f64 = 80.0;
 
 /// The number of paths that [`batch_paths`] returns: one per colour, and one for messages without a
 /// value.
 const PATHS: usize = VALUE_COLOUR_COUNT as usize + 1;
 
-/// Draws the tracks and all messages at the given positions. For animation, [`batch_paths`] recomputes
-/// the paths' `d` attributes.
+/// Draws all messages at the given positions, and the lines along which they travel, as a few SVG
+/// paths. For animation, [`batch_paths`] recomputes the paths' `d` attributes.
 pub fn message_batch(picture: &StageLayout, positions: &[Point]) -> SvgElement {
     let mut tracks = String::new();
     for ChannelLayout { line: track, .. } in &picture.channels {
@@ -30,8 +30,8 @@ pub fn message_batch(picture: &StageLayout, positions: &[Point]) -> SvgElement {
         .with_children(points.map(|(nth, points)| path("points", points).class(&colour(nth))))
 }
 
-/// Draws one track in the style of a batch, for drawings in which tracks appear and disappear
-/// separately.
+/// Draws one channel's line in the simplified style of [`draw_message_batch`], so that it can
+/// appear and disappear on its own.
 pub fn single_track(picture: &StageLayout, channel: &ChannelLayout) -> SvgElement {
     path("ways", line(channel.line.from, channel.line.to)).with("opacity", track_opacity(picture))
 }
@@ -60,7 +60,7 @@ pub fn batch_paths(picture: &StageLayout, positions: &[Point]) -> [String; PATHS
     paths
 }
 
-/// Draws one message in the style of a batch, centred on the origin.
+/// Draws one message in the simplified style of [`draw_message_batch`], centred on the origin.
 pub fn single_marker(
     picture: &StageLayout,
     channel: &ChannelLayout,

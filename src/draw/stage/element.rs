@@ -129,7 +129,7 @@ pub fn badge(names: &[String], value: u32, at: Point, radius: f64, double: bool)
     badge_with_text(value, &badge_text(names, value), at, radius, double)
 }
 
-/// Draws a value's full name on a pill as high as a badge of `radius`. `half` is half its width.
+/// Draws a value's full name in a rounded rectangle of width `2 * half` and height `2 * radius`.
 pub fn name_pill(value: u32, name: &str, at: Point, half: f64, radius: f64) -> SvgElement {
     let shape = SvgElement::new("rect", "badge-shape")
         .with("x", tenths(at.0 - half))
@@ -142,7 +142,7 @@ pub fn name_pill(value: u32, name: &str, at: Point, half: f64, radius: f64) -> S
         .with_children([shape, text_element("", (at.0, at.1 + radius * 0.4), name)])
 }
 
-/// Draws a badge with a value's colour and shape but another text.
+/// Draws a badge in the colour and shape of `value`, labelled with `letters`.
 pub fn badge_with_text(
     value: u32,
     letters: &str,

@@ -1,5 +1,5 @@
-//! Geometry of the stage: conversion between the run's coordinates and pixels, and helpers for
-//! lines and polygons.
+//! Geometry of the network drawing: conversion between the run's coordinates and pixels, and
+//! helpers for lines and polygons.
 
 use crate::ring::unit_circle_point;
 use crate::shape::{Point, length};
@@ -9,14 +9,16 @@ use bivalent_wire::ProcessView;
 /// The side length of the square in which processes are positioned.
 const WORLD_SIZE: i32 = 1000;
 
-/// The offset of each direction's track from the centre line of a link.
+/// The distance, in pixels, between a network link's centre line and the line on which each
+/// direction's messages travel.
 const TRACK_OFFSET: f64 = 6.0;
 
 /// The minimum distance between the centres of two processes, in radii, so that they do not
 /// overlap.
 const MIN_SEPARATION: f64 = 3.6;
 
-/// The search for a free position: (number of rings around the point, points per ring).
+/// The extent of the search for a free position for a process: (number of rings around the point,
+/// points per ring).
 const RINGS: (u32, u32) = (60, 24);
 
 /// The minimum height at which a narrow panel shows labels at the processes.
@@ -25,14 +27,15 @@ const MIN_LABELLED_HEIGHT: f64 = 300.0;
 /// Below this height, a narrow panel has space only for the processes.
 const LOW_PANEL_HEIGHT: f64 = 190.0;
 
-/// (panel width, total label lines): in a narrower panel, more lines than this would overlap the
-/// messages.
+/// The limits (panel width, total label lines) of a crowded panel: if it is narrower and has more
+/// lines, labels would overlap the messages.
 const CRAMPED: (f64, usize) = (560.0, 9);
 
 /// With more label lines than this in total, presentation mode shows only one per process.
 const MAX_LABEL_LINES: usize = 12;
 
-/// With more processes than this, a low panel also shows only one line each, to avoid overlaps.
+/// With more processes than this, a short panel shows only one label line per process, to avoid
+/// overlaps.
 const MAX_DETAILED_PROCESSES: usize = 5;
 
 /// The mapping from process coordinates to a panel. Both axes have the same scale, because distance
@@ -52,7 +55,8 @@ pub struct StageViewport {
     pub has_side_space: bool,
     /// True if there is space for any labels at the processes.
     pub has_labels: bool,
-    /// True if each process shows only its most important line, to be legible from a distance.
+    /// True if each process shows only its most important label line, to be legible from a
+    /// distance.
     pub brief: bool,
 }
 
@@ -65,7 +69,7 @@ impl StageViewport {
         Self::with(panel, processes, is_full && has_many_labels(processes))
     }
 
-    /// Like `new`, for presentation mode: fewer labels, drawn larger.
+    /// Creates a viewport for presentation mode, with fewer and larger labels.
     pub fn for_presentation(panel: (f64, f64), processes: &[ProcessView]) -> Self {
         Self::with(panel, processes, has_many_labels(processes))
     }
@@ -104,8 +108,8 @@ impl StageViewport {
         Self { width, height, zoom, scale, left, top, radius, has_side_space, has_labels, brief }
     }
 
-    /// True if only some of many messages are drawn in full: in presentation mode, or if no labels
-    /// fit.
+    /// True if there is room to draw only a few messages in full: the labels are shortened or do
+    /// not fit.
     pub fn is_tight(&self) -> bool {
         self.brief || !self.has_labels
     }
@@ -115,7 +119,7 @@ impl StageViewport {
         (self.left + f64::from(x) * self.scale, self.top + f64::from(y) * self.scale)
     }
 
-    /// Converts pixels to process coordinates, clamped to the square.
+    /// Converts pixels to process coordinates, clamped to `0..=WORLD_SIZE`.
     pub fn to_world(&self, (x, y): Point) -> (i32, i32) {
         let place = |value: f64| ((value / self.scale).round() as i32).clamp(0, WORLD_SIZE);
         (place(x - self.left), place(y - self.top))
@@ -215,7 +219,7 @@ impl Track {
         (x - dy / length * aside, y + dx / length * aside)
     }
 
-    /// Returns the path of an arrowhead at the end.
+    /// Returns the SVG path of an arrowhead at the receiver's end of the track.
     pub fn head(&self, size: f64) -> String {
         arrowhead(self.from, self.to, size)
     }
@@ -237,7 +241,8 @@ pub fn arrowhead(from: Point, to: Point, size: f64) -> String {
     )
 }
 
-/// Returns the path of a bar across the end of a line, which marks a loss or a cut link.
+/// Returns the SVG path of a bar across the end of a line, which marks a lost message or a cut
+/// network link.
 pub fn bar(from: Point, to: Point, size: f64) -> String {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
     let length = length((dx, dy)).max(0.1);

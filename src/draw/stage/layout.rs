@@ -1,8 +1,9 @@
-//! Positions of everything on the stage at a point of playback. It has no browser dependencies.
+//! Positions of the processes and messages in the network drawing at a point of playback. It has no
+//! browser dependencies.
 //!
-//! A message leaves its sender, waits in the first half of its track, and travels the rest while
-//! the step that delivers it is played. When playback is too fast to follow single steps, messages
-//! flow instead: each moves steadily, timed to arrive at its step.
+//! A message leaves its sender, waits in the first half of its track (its line to the receiver),
+//! and travels the rest while the step that delivers it is played. When playback is too fast to
+//! follow single steps, each message instead moves steadily, timed to arrive at its step.
 
 use super::geometry::{Rect, StageViewport, Track};
 use crate::shape::{Point, length};
@@ -10,34 +11,35 @@ use bivalent_wire::{IdentityRc, MessageView, ProcessView, RunView};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// Up to this many messages are separate, focusable elements. More are drawn as a batch.
+/// Up to this many messages are separate, focusable elements. More are merged into a few SVG paths.
 const MAX_SEPARATE_MESSAGES: usize = 40;
 
-/// From this many messages on, they are drawn smaller.
+/// The number of messages in transit from which their markers are drawn smaller.
 const SMALL_MARKER_THRESHOLD: usize = 150;
 
-/// With more messages than this and little space, only the active ones are drawn in full.
+/// With more messages than this and little space, most are drawn without symbol and label.
 const MAX_FULL_MESSAGES: usize = 6;
 
-/// The area that a message needs to be drawn in full, in square pixels.
+/// The area that a message needs for its symbol and label, in square pixels.
 const AREA_PER_MESSAGE: f64 = 18_000.0;
 
-/// Half the length of the track of a message that a process sends to itself.
+/// Half the length, in pixels, of the line for a message that a process sends to itself.
 const SELF_TRACK_HALF_LENGTH: f64 = 16.0;
 
-/// Up to this many processes, idle links are drawn too.
+/// Up to this many processes, network links without messages are drawn too.
 const MAX_MESH_PROCESSES: usize = 7;
 
-/// This many messages travelling together are drawn as one token with a count.
+/// The minimum number of messages travelling together that are drawn as one marker with a count.
 const MIN_STACK_SIZE: usize = 4;
 
-/// The fractions of its track at which a message may wait, in order of preference.
+/// The positions at which a message may wait, as fractions of the way to its receiver, in order of
+/// preference.
 const REST_POSITIONS: [f64; 6] = [0.5, 0.38, 0.26, 0.44, 0.32, 0.2];
 
 /// The fraction of a step in which a new message moves to its waiting position.
 const DEPARTURE_DURATION: f64 = 0.5;
 
-/// The playback state that animates the stage.
+/// The playback state that animates the network drawing.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct StageMotion {
     /// The playback position: a step number plus the fraction of the next step that has been
@@ -58,12 +60,12 @@ pub struct PreviousFrame {
     pub layout: Option<Rc<StageLayout>>,
     /// The playback position.
     pub playhead: f64,
-    /// The positions of the messages, in the order of the view's list.
+    /// The positions of the messages, in the order of `RunView::messages`.
     pub positions: Vec<Point>,
 }
 
-/// For each message of the previous frame, by ID: its position and its waiting position, as
-/// fractions of its track.
+/// For each message of the previous frame, by ID: its current and its waiting position, as
+/// fractions of the way to its receiver.
 type PreviousPositions<'a> = BTreeMap<&'a str, (f64, f64)>;
 
 impl PreviousFrame {
@@ -85,12 +87,13 @@ impl PreviousFrame {
     }
 }
 
-/// A message's linear movement between two playback positions, in fractions of its track.
+/// A message's linear movement between two playback positions, in fractions of the way to its
+/// receiver.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Trajectory {
-    /// (playback position, fraction of the track) at the start.
+    /// The playback position and the fraction of the way travelled when the movement starts.
     start: (f64, f64),
-    /// (playback position, fraction of the track) at the end.
+    /// The playback position and the fraction of the way travelled when the movement ends.
     end: (f64, f64),
 }
 
@@ -108,14 +111,14 @@ impl Trajectory {
 /// The marker of a message in transit, or of a stack of messages.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageToken {
-    /// The message's index in the view's list.
+    /// The message's index in `RunView::messages`.
     pub message_index: usize,
-    /// The number of messages that this token represents; 0 if it is hidden in another token's
+    /// The number of messages that this marker represents; 0 if it is hidden in another marker's
     /// stack.
     pub count: usize,
-    /// The index, within its channel, of the token that represents it.
+    /// The index, within the channel, of the marker that is drawn for this message.
     representative: usize,
-    /// Its waiting position, as a fraction of its track.
+    /// The message's waiting position, as a fraction of the way to its receiver.
     rest: f64,
     trajectory: Trajectory,
 }
@@ -123,11 +126,11 @@ pub struct MessageToken {
 /// The messages in transit from one process to another.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ChannelLayout {
-    /// The track between the two process circles.
+    /// The line from the sender's circle to the receiver's.
     pub line: Track,
-    /// The shorter track along which the tokens' centres move.
+    /// The shorter line along which the centres of the message markers move.
     track: Track,
-    /// The tokens in order of arrival.
+    /// The message markers in order of arrival.
     pub tokens: Vec<MessageToken>,
 }
 
@@ -193,7 +196,7 @@ impl StageLayout {
     }
 
     /// True if a message is drawn with its symbol and label. When space is scarce, that applies
-    /// only to messages that were just sent, arrive next, are held or are forged.
+    /// only to messages that were just sent, arrive next, are blocked or are forged.
     pub fn is_drawn_in_full(&self, message: &MessageView) -> bool {
         let RunView { messages, coming, step, .. } = &*self.view;
         let next = coming.as_ref().and_then(|coming| coming.message.as_ref());
@@ -204,7 +207,7 @@ impl StageLayout {
             || message.forged
     }
 
-    /// True if every link is drawn.
+    /// True if there are few enough processes to draw every network link.
     pub fn is_mesh(&self) -> bool {
         self.points.len() <= MAX_MESH_PROCESSES
     }
@@ -214,8 +217,8 @@ impl StageLayout {
         self.points.get(id as usize).copied()
     }
 
-    /// Returns the track from one process to another. A process's track to itself is above it,
-    /// within the panel.
+    /// Returns the line along which messages travel from one process to another. For messages to
+    /// itself, the line is above the process.
     pub fn track(&self, from: u32, to: u32) -> Option<Track> {
         if from == to {
             let (x, y) = self.at(from)?;
@@ -228,8 +231,8 @@ impl StageLayout {
         Some(Track::new(self.at(from)?, self.at(to)?, self.viewport.radius))
     }
 
-    /// Returns the positions of the messages at a playback position, in the order of the view's
-    /// list.
+    /// Returns the positions of the messages at a playback position, in the order of
+    /// `RunView::messages`.
     pub fn message_positions(&self, playhead: f64) -> Vec<Point> {
         let mut positions = vec![(0.0, 0.0); self.view.messages.len()];
         for channel in &self.channels {
@@ -257,7 +260,7 @@ impl StageLayout {
         }
     }
 
-    /// Positions a channel's tokens. A token that overlaps an earlier one moves sideways.
+    /// Positions a channel's message markers. A marker that overlaps an earlier one moves sideways.
     fn position_tokens(&self, channel: &ChannelLayout, playhead: f64, positions: &mut [Point]) {
         let length = channel.track.length().max(1.0);
         let apart = 2.0 * self.radius + 2.0;
@@ -317,8 +320,8 @@ impl StageLayout {
         Some(channel)
     }
 
-    /// Returns each message's waiting position as a fraction of its track: its previous one,
-    /// otherwise a free one, or an arbitrary one if the stage is crowded.
+    /// Returns each message's waiting position as a fraction of the way to its receiver: the
+    /// previous one, otherwise a free one, or an arbitrary one if there are too many messages.
     fn rest_positions(&self, known: &PreviousPositions<'_>) -> Vec<f64> {
         let messages = &self.view.messages;
         let mut rests: Vec<Option<f64>> =
@@ -396,7 +399,7 @@ impl StageLayout {
         messages.iter().map(turn).collect()
     }
 
-    /// Merges tokens that stay together until the next event into stacks.
+    /// Merges message markers that stay together until the next event into stacks.
     fn stack(&self, channel: &mut ChannelLayout) {
         let moments = [self.start(), f64::from(self.view.step + 1)];
         let near = 2.0 * self.radius / channel.track.length().max(1.0);
@@ -450,7 +453,7 @@ pub fn partition_groups(view: &RunView) -> Vec<Vec<u32>> {
     if groups.len() > 1 { groups } else { Vec::new() }
 }
 
-/// True if there is not enough space to draw this many messages in full.
+/// True if the panel is too small to draw `messages` messages with symbols and labels.
 fn is_scarce(frame: &StageViewport, messages: usize) -> bool {
     messages > MAX_FULL_MESSAGES
         && (frame.is_tight() || frame.width * frame.height < AREA_PER_MESSAGE * messages as f64)

@@ -1,4 +1,4 @@
-//! Draws the network links with their quality and cuts, and the regions of a partition.
+//! Draws the network links, showing which are lossy, slow or cut, and the regions of a partition.
 
 use super::StageScene;
 use super::element::{SvgElement, group, path, text_element};
@@ -22,7 +22,7 @@ const LINK_HINT: Phrase = phrase!(
 const CUT: Phrase = phrase!("cut", "已切断");
 const WORKS: Phrase = phrase!("works", "正常");
 
-/// Links with a quality of their own are labelled only if there are at most this many.
+/// Network links with non-default loss or delay are labelled only if there are at most this many.
 const MAX_LABELLED_LINKS: usize = 12;
 
 /// A topology with at most this many links per process is drawn for any number of processes.
@@ -34,22 +34,24 @@ const MAX_NAMED_MEMBERS: usize = 6;
 /// The font size of link labels.
 const LABEL_SIZE: f64 = 11.0;
 
-/// The candidate positions of a link's label, as fractions of its track, in order of preference.
+/// The candidate positions of a network link's label, as fractions of its length, in order of
+/// preference.
 const LABEL_POSITIONS: [f64; 5] = [0.3, 0.4, 0.22, 0.5, 0.6];
 
-/// The font size of a region's name.
+/// The font size of the label of a partition's region.
 const NAME_SIZE: f64 = 12.0;
 
-/// In a panel lower than this, a region's name is drawn only where no message passes.
+/// In a panel shorter than this, a partition's region is labelled only where no message passes.
 const TALL_PANEL_HEIGHT: f64 = 300.0;
 
-/// The padding of a region around its processes. It encloses their votes but not their labels.
+/// The padding of a partition's region around its processes. It encloses their quorum rings but not
+/// their labels.
 const MARGIN: f64 = 15.0;
 
 /// The distance to which messages extend sideways from a link.
 const MESSAGE_CLEARANCE: f64 = 18.0;
 
-/// The height of the stage's buttons, including their padding.
+/// The height of the buttons below the network drawing, including their padding.
 const TOOLBAR_HEIGHT: f64 = 52.0;
 
 /// One direction of a link.
@@ -61,7 +63,7 @@ struct DirectedLink {
     used: bool,
     cut: bool,
     quality: LinkQualityView,
-    /// True if its quality differs from the default.
+    /// True if the network link's loss, duplication, reordering or delay differs from the default.
     has_own_quality: bool,
 }
 
@@ -74,7 +76,7 @@ struct LinkPainter<'a> {
     labels: Vec<LinkLabel>,
 }
 
-/// Draws all links and the regions of a partition. This is the bottom layer of the stage.
+/// Draws all network links and the regions of a partition, as the bottom layer of the drawing.
 pub fn links(scene: &StageScene<'_>) -> SvgElement {
     let StageScene { picture, language, highlights } = *scene;
     let view = &*picture.view;
@@ -104,7 +106,8 @@ pub fn links(scene: &StageScene<'_>) -> SvgElement {
 }
 
 impl LinkPainter<'_> {
-    /// Draws both directions of a link: one line if they are alike, otherwise two tracks.
+    /// Draws both directions of a network link: one line if both have default settings, otherwise
+    /// one line each.
     fn pair(&self, there: DirectedLink, back: DirectedLink, entry: bool) -> Option<SvgElement> {
         let picture = self.scene.picture;
         let from = picture.at(there.from)?;
@@ -197,8 +200,8 @@ fn directed_link(direction: DirectedLink, way: &Track) -> SvgElement {
         .with_children(cut)
 }
 
-/// Returns the links to draw: all faulty ones, and all that the protocol uses if there are few
-/// processes or the topology is sparse.
+/// Returns the network links to draw: all faulty ones, and all that the protocol uses if there are
+/// few processes or the topology is sparse.
 pub fn visible_links(view: &RunView, mesh: bool, groups: &[Vec<u32>]) -> Vec<(u32, u32)> {
     let count = view.processes.len() as u32;
     let is_sparse = view.topology.len() <= MAX_SPARSE_DEGREE * view.processes.len();
@@ -255,8 +258,8 @@ impl LinkLabel {
     }
 }
 
-/// Lays out labels for the links with a quality of their own, if there are few. Each goes near its
-/// sender, avoiding the areas in `taken` if possible.
+/// Lays out labels for the network links with non-default loss or delay, if there are few. Each
+/// goes near its sender, avoiding the areas in `taken` if possible.
 fn labels(
     (view, language): (&RunView, Language),
     (frame, points): (&StageViewport, &[Point]),
@@ -286,7 +289,7 @@ fn labels(
     }
 }
 
-/// Describes a link's quality briefly: `10% lost, +20 ms`.
+/// Describes a network link's loss, duplication, reordering and delay: `10% lost, +20 ms`.
 pub fn describe_quality(language: Language, quality: &LinkQualityView) -> String {
     let LinkQualityView { loss, duplicate, reorder, slow } = *quality;
     let mut words = Vec::new();

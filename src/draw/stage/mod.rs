@@ -31,22 +31,24 @@ pub use tokens::{LabelSides, choose_label_sides, small_token, token, tracks};
 use bivalent_wire::words::Language;
 use std::collections::BTreeSet;
 
-/// The highlights on the stage: selection, hover, evidence and a partition in progress.
+/// The parts of the network drawing that are highlighted, such as the selection and the process
+/// under the pointer.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StageHighlights {
     pub selected: Option<Selection>,
     /// The process at which the event under the pointer happened.
     pub hovered: Option<u32>,
-    /// The processes whose steps are evidence for the highlighted verdict.
+    /// The processes whose steps show why the highlighted property holds or is violated.
     pub witnesses: BTreeSet<u32>,
     /// While the user draws a partition line: the processes that it cuts off.
     pub cut_off: Option<Vec<u32>>,
-    /// The link that is in the keyboard's tab order.
+    /// The network link that is in the keyboard's tab order.
     pub focused_link: Option<(u32, u32)>,
 }
 
 impl StageHighlights {
-    /// Returns the flags of one process: (selected, hovered, witness, cut off).
+    /// Returns whether a process is (selected, hovered, in `witnesses`, cut off by the partition
+    /// being drawn).
     fn of_process(&self, id: u32) -> (bool, bool, bool, Option<bool>) {
         let is_off = self.cut_off.as_ref().map(|off| off.contains(&id));
         let is_chosen = self.selected == Some(Selection::Process(id));
@@ -54,7 +56,7 @@ impl StageHighlights {
     }
 }
 
-/// The input for drawing the stage.
+/// The input for drawing the network: its layout, the language and the highlights.
 #[derive(Clone, Copy)]
 pub struct StageScene<'a> {
     pub picture: &'a StageLayout,

@@ -20,8 +20,7 @@ const MENU_HINT: Phrase = phrase!(
     "回车键打开菜单；方向键移动它；? 键列出全部按键。"
 );
 
-/// Up to this many processes have labels (the second limit applies if labels must go below). With
-/// more, only the hovered process has one.
+/// Up to this many processes have labels beside them. With more, only the hovered process has one.
 const MAX_LABELLED: usize = 9;
 const MAX_LABELLED_BELOW: usize = 5;
 
@@ -479,8 +478,9 @@ fn shortened(mut field: StateField, available: f64) -> StateField {
     field
 }
 
-/// Returns the x coordinates of a line's text and badge, and its alignment if that differs from the
-/// other lines. The badge is next to the process, or before the text if the label is below.
+/// Returns the x coordinates of a label line's text and value badge, and the line's alignment if
+/// that differs from the other lines. The badge is next to the process, or before the text if the
+/// label is below.
 fn with_badge(placement: &LabelPlacement, field: &StateField) -> (f64, f64, Option<&'static str>) {
     if field.mark.is_none() {
         return (placement.x, placement.x, None);

@@ -1,5 +1,5 @@
-//! The stage's scale bar (distance as latency), the latencies of a dragged process, and the legend
-//! of link styles.
+//! The network drawing's scale bar (distance as latency), the latencies of a dragged process, and
+//! the legend of link styles.
 
 use super::StageScene;
 use super::element::{SvgElement, group, path, text_element};
@@ -15,7 +15,7 @@ const LOSSY: Phrase = phrase!("lossy", "会丢消息");
 const SLOW: Phrase = phrase!("slow", "慢");
 const CUT: Phrase = phrase!("cut", "已切断");
 
-/// The durations that the scale bar may show, in milliseconds, and its minimum length in pixels.
+/// The durations that the scale bar may show, in milliseconds.
 const SPANS: [u64; 4] = [10, 20, 50, 100];
 const MIN_BAR_LENGTH: f64 = 32.0;
 
@@ -47,7 +47,7 @@ fn bar(picture: &StageLayout) -> Option<(u64, f64)> {
     spans.into_iter().find(|(_, length)| *length >= MIN_BAR_LENGTH)
 }
 
-/// Draws a legend of the link styles that occur on the stage.
+/// Draws a legend of the network link styles in use: lossy, slow or cut.
 pub fn legend(scene: &StageScene<'_>) -> SvgElement {
     let (picture, view) = (scene.picture, &scene.picture.view);
     let qualities = || view.links.iter().map(|link| &link.quality).chain([&view.quality]);

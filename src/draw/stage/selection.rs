@@ -16,17 +16,17 @@ pub enum Selection {
 }
 
 impl Selection {
-    /// Creates the link between two processes, given in either order.
+    /// Selects the network link between two processes, given in either order.
     pub fn link(a: u32, b: u32) -> Self {
         Self::Link(a.min(b), a.max(b))
     }
 
-    /// Returns the CSS selector of its focusable element.
+    /// Returns the CSS selector of the selected item's focusable element.
     pub fn focus_selector(&self) -> String {
         self.selector() + " [role=button]"
     }
 
-    /// Returns the CSS selector of its element on the stage.
+    /// Returns the CSS selector of the selected item's element in the drawing.
     pub fn selector(&self) -> String {
         match self {
             Self::Process(id) => format!("[data-process=\"{id}\"]"),
@@ -37,7 +37,8 @@ impl Selection {
         }
     }
 
-    /// True if it has a menu of interventions. Past events have none.
+    /// True if the selected item has a menu of actions, such as crashing or dropping it. Past
+    /// events have none.
     pub fn has_menu(&self) -> bool {
         !matches!(self, Self::Event(_))
     }

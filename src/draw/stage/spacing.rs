@@ -13,13 +13,14 @@ const MARGIN: f64 = 5.0;
 /// The farthest a message moves perpendicular to its link, in pixels.
 const MAX_SIDESTEP: u32 = 40;
 
-/// The fallback search for a free point: the number of rings, their spacing, and the points on each.
+/// The extent of the fallback search for a free message position: (number of rings, their spacing,
+/// points per ring).
 const RINGS: (u32, f64, u32) = (30, 6.0, 24);
 
 impl StageLayout {
     /// Moves each message that could not be clicked to the nearest free point.
     ///
-    /// Older messages keep their position. On a crowded stage there is no space for that, so
+    /// Older messages keep their position. With too many messages there is no space for that, so
     /// [`Self::message_at`] picks the message nearest to the pointer.
     pub(super) fn spread(&self, positions: &mut [Point]) {
         let mut tokens: Vec<(&Track, &MessageToken)> = Vec::with_capacity(positions.len());

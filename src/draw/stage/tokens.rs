@@ -33,7 +33,7 @@ const PRESENTATION_RADIUS: f64 = 11.0;
 /// The maximum number of characters of a message's content that are drawn.
 const MAX_CONTENT_CHARS: usize = 16;
 
-/// The side of its token on which a message's label is drawn.
+/// The side of a message's marker on which its label is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LabelSide {
     Right,
@@ -108,7 +108,8 @@ pub fn token(
     token_group(scene, message, at).with_children([title(description), reach, around])
 }
 
-/// Draws a message in the style of a batch, for drawings in which each message moves separately.
+/// Draws a message as a bare marker without symbol or label, as a separate element that can move on
+/// its own.
 pub fn small_token(
     scene: &StageScene<'_>,
     channel: &ChannelLayout,
@@ -220,8 +221,8 @@ fn label_element(lines: &[String], message: &MessageView, side: Option<LabelSide
     group("said").class(class).class_if(side.is_none(), "on-demand").with_children(lines)
 }
 
-/// Returns the distance from a token's centre to its label. A held message needs more, for its
-/// brackets.
+/// Returns the distance from a message marker's centre to its label. A blocked message needs more,
+/// for the brackets around it.
 fn label_offset(message: &MessageView) -> f64 {
     if message.held { 20.0 } else { 15.0 }
 }
@@ -242,7 +243,7 @@ fn lines(language: Language, frame: &StageViewport, message: &MessageView) -> Ve
     lines.into_iter().filter(|line| !line.is_empty()).collect()
 }
 
-/// Returns the area of a message's label on one side, relative to the centre of its token.
+/// Returns the area of a message's label on one side, relative to the centre of its marker.
 fn label_bounds(lines: &[String], message: &MessageView, side: LabelSide) -> Rect {
     let wide = lines.iter().map(|line| text_width(line, FONT_SIZE)).fold(0.0, f64::max);
     let high = lines.len() as f64 * LINE_HEIGHT;

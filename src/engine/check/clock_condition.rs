@@ -27,16 +27,17 @@ pub struct StampedEvent {
     pub clock: u64,
 }
 
-/// The problem trait of protocols that implement a logical clock.
+/// The interface through which monitors check protocols that implement a logical clock.
 pub trait LogicalClock: Process {
-    /// The timestamp in an output.
+    /// Returns the timestamped event that an output reports, if any.
     fn stamp(output: &Self::Output) -> Option<StampedEvent>;
 
     /// The reading of the process's clock.
     fn clock(&self) -> u64;
 }
 
-/// The minimum number of stored vectors at which unused ones are removed.
+/// The minimum number of stored vector clocks at which those of delivered or lost messages are
+/// removed.
 const MIN_COMPACT_SIZE: usize = 64;
 
 /// A component of a vector clock.
@@ -44,9 +45,9 @@ const MIN_COMPACT_SIZE: usize = 64;
 struct VectorEntry {
     /// The number of the process's events in the causal past.
     events: u32,
-    /// The timestamp of the last of them.
+    /// The timestamp of the process's last event in the causal past.
     clock: u64,
-    /// The step of the last of them.
+    /// The step of the process's last event in the causal past.
     step: u32,
 }
 
@@ -71,7 +72,8 @@ pub struct ClockCondition {
     /// The process at which a message arrived in this step, and the message's vector clock. They are merged only once
     /// the process reacts: it may be down, or crash in the middle of the step.
     arrived: Option<(ProcessId, Arc<[VectorEntry]>)>,
-    /// The number of vectors at which those of undeliverable messages are collected.
+    /// The size of `carried` at which the vector clocks of messages no longer in transit are
+    /// removed.
     compact_at: usize,
     pairs: u64,
     violation: Option<ClockViolation>,

@@ -6,7 +6,8 @@ use bivalent_wire::VerdictStatus;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 
-/// An event of the memory model: a deposit, a flipped bit, a repair, a message.
+/// An event of a replicated bank balance: a deposit, a flipped bit, a repair, or a state copied
+/// from another process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum BalanceEvent {
     Deposited {
@@ -34,12 +35,13 @@ pub enum BalanceReading {
         deposits: u32,
         balance: u8,
     },
-    /// Detectably corrupted.
+    /// The stored balance is detectably corrupted.
     Unreadable,
     Nothing,
 }
 
-/// The problem trait of a replicated balance that only deposits may change.
+/// The interface through which monitors check a replicated bank balance that only deposits may
+/// change.
 pub trait ReplicatedBalance: Process {
     /// The initial balance.
     const START: u8;
@@ -65,12 +67,13 @@ enum FaultStage {
 struct WrongBalance {
     step: u32,
     process: ProcessId,
-    /// `None` if it is detectably corrupted.
+    /// The balance that the process has; `None` if it is detectably corrupted.
     actual: Option<u8>,
     expected: u8,
 }
 
-/// The monitor of one stage. All three keep the same state.
+/// The monitor that detects one of fault (a flipped bit), error (a wrong balance) and failure (a
+/// wrong balance passed on).
 #[derive(Clone, Debug)]
 pub struct DependabilityMonitor {
     stage: FaultStage,
@@ -85,7 +88,7 @@ pub struct DependabilityMonitor {
     failure: Option<(ProcessId, WrongBalance)>,
 }
 
-/// The monitors of the three stages, from cause to effect.
+/// Creates the monitors that detect a fault, an error and a failure, in that order.
 pub fn dependability_monitors<P: ReplicatedBalance>() -> Vec<Box<dyn Monitor<P>>> {
     let monitor = |stage| -> Box<dyn Monitor<P>> {
         Box::new(DependabilityMonitor {

@@ -19,11 +19,13 @@ const NEVER_VIOLATED: Phrase = phrase!("It has held at every step.", "到目前�
 /// A function that extracts a fact from the state of a process.
 type Fact<P, F> = fn(LocalState<'_, P>) -> F;
 
-/// A function that explains, for each waiting process that can never reach the goal, why not.
+/// A function that explains, for each waiting process that can never satisfy a liveness property,
+/// why not.
 type ObstaclesOf<P> = fn(&dyn GlobalState<P>, ProcessSet) -> Vec<(ProcessId, Phrase)>;
 
-/// Creates the monitor of an invariant. Its last argument returns the processes whose facts
-/// together violate it, or an empty set while it holds.
+/// Creates the monitor of an invariant over one value per process, which `fact` extracts.
+/// `violation` returns the processes whose values together violate the invariant, or an empty set
+/// while it holds.
 pub fn always<P: Process, F: Clone + Default + Hash + Send + Sync + 'static>(
     name: &'static str,
     title: Phrase,
@@ -33,7 +35,8 @@ pub fn always<P: Process, F: Clone + Default + Hash + Send + Sync + 'static>(
     Box::new(Always { name, title, fact, violators: violation, facts: Vec::new(), violation: None })
 }
 
-/// Mutual exclusion: returns the processes whose fact is true, if there is more than one.
+/// Checks mutual exclusion, given one flag per process: returns the processes whose flag is set, if
+/// there is more than one.
 pub fn at_most_one(facts: &[bool]) -> ProcessSet {
     let such = (0..).zip(facts).filter(|(_, predicate)| **predicate).map(|(p, _)| ProcessId(p));
     let such: ProcessSet = such.collect();
@@ -110,7 +113,7 @@ impl<P: Process, F: Clone + Default + Hash + Send + Sync + 'static> Monitor<P> f
 pub trait Invariant<P: Process>: Clone + Default + Send + Sync + 'static {
     const NAME: &'static str;
     const TITLE: Phrase;
-    /// A violation.
+    /// The details of a violation.
     type Violation: Clone + Send + Sync;
 
     /// Checks the state of a process after a step.
@@ -121,7 +124,7 @@ pub trait Invariant<P: Process>: Clone + Default + Send + Sync + 'static {
         state: LocalState<'_, P>,
     ) -> Option<Self::Violation>;
 
-    /// Describes a violation. Returns the text and the steps that are its evidence.
+    /// Describes a violation. Returns the text and the steps that show the violation.
     fn describe(violation: &Self::Violation, language: Language) -> (String, Vec<u32>);
 
     /// Returns a digest of the part of a process's state that the invariant depends on.
@@ -129,7 +132,7 @@ pub trait Invariant<P: Process>: Clone + Default + Send + Sync + 'static {
         digest_of(&state)
     }
 
-    /// Returns a digest of its own state, as far as that can affect later verdicts.
+    /// Returns a digest of the invariant's own state, as far as that can affect later verdicts.
     fn fingerprint(&self) -> u128;
 }
 
@@ -210,8 +213,8 @@ pub fn eventually<P: Process>(
     })
 }
 
-/// Like [`eventually`], for a recurring goal: the property is pending whenever the predicate is
-/// false at some process.
+/// Creates the monitor of a recurring liveness property. Unlike with [`eventually_monitor`], it
+/// becomes unsatisfied again whenever the predicate is false at some process.
 pub fn always_eventually<P: Process>(
     name: &'static str,
     title: Phrase,
@@ -223,8 +226,8 @@ pub fn always_eventually<P: Process>(
     Box::new(Eventually { name, title, predicate, obstacles, waiting, done: None })
 }
 
-/// Like [`always_eventually`], but finds the obstacles of all waiting processes at once, because
-/// that requires a scan of all messages.
+/// Like [`always_eventually_monitor`], but `obstacles` explains in one call, and so in one scan of
+/// the messages, which waiting processes can never satisfy the predicate.
 pub fn always_eventually_together<P: Process>(
     name: &'static str,
     title: Phrase,
@@ -236,7 +239,8 @@ pub fn always_eventually_together<P: Process>(
     Box::new(Eventually { name, title, predicate, obstacles, waiting, done: None })
 }
 
-/// A function that explains why processes can never reach the goal, per process or for all at once.
+/// A function that explains why processes can never satisfy a liveness property, per process or for
+/// all at once.
 enum Obstacles<P: Process> {
     Each(fn(&dyn GlobalState<P>, ProcessId) -> Option<Phrase>),
     Together(ObstaclesOf<P>),

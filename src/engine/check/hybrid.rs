@@ -19,7 +19,8 @@ use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The monitors of corollary 1, and of corollaries 2 to 4.
+/// Creates the two monitors of hybrid logical clocks: that a timestamp's lead over the physical
+/// clock is bounded, and that its counter is.
 pub fn hybrid_monitors<P: Process>() -> [Box<dyn Monitor<P>>; 2] {
     [StampComponent::Reading, StampComponent::Counter].map(|part| -> Box<dyn Monitor<P>> {
         Box::new(BoundMonitor { part, clocks: HybridClocks::default(), worst: None })
@@ -41,7 +42,8 @@ struct StampedCause {
 #[derive(Clone, Default)]
 struct Clock {
     last: Arc<StampedCause>,
-    /// The tick of its last event, and how many events it had in it.
+    /// The physical clock tick of the process's last event, and the number of its events in that
+    /// tick.
     tick: (u64, u64),
 }
 
@@ -49,14 +51,14 @@ struct Clock {
 #[derive(Clone, Default)]
 struct HybridClocks {
     all: Vec<Clock>,
-    /// The event that sent each message, by sender and send number. Duplicates share the
-    /// original's.
+    /// The event that sent each message, by sender and send number. A duplicate uses the entry of
+    /// its original.
     sendings: BTreeMap<(ProcessId, u32), Arc<StampedCause>>,
-    /// The current step's process, received message and sent messages.
+    /// The process at which the current step happens.
     process: Option<ProcessId>,
     arrived: Option<Arc<StampedCause>>,
     sent: Vec<MessageId>,
-    /// The paper's ε, k and d.
+    /// The largest difference between physical clocks so far, in ticks (ε in Kulkarni et al. 2014).
     max_skew: u64,
     max_events_per_tick: u64,
     min_gap: Option<u64>,

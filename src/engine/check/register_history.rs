@@ -10,11 +10,12 @@ use bivalent_wire::{HistoryValue, OperationKind, OperationView, VerdictStatus};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
-/// The budget of the checker, in stored numbers: a base, and an increment for each operation.
+/// The initial memory budget of the consistency checker, in stored numbers. Each operation adds
+/// `BUDGET_PER_OPERATION`.
 const BASE_BUDGET: usize = 1_000_000;
 const BUDGET_PER_OPERATION: usize = 100;
 
-/// Returns the script name and display name of the consistency model with this constraint.
+/// Returns the name in scripts and the display name of the consistency model that `order` defines.
 pub fn model_names(order: OrderConstraint) -> (&'static str, Phrase) {
     match order {
         OrderConstraint::RealTime => ("linearizable", phrase!("linearizability", "线性一致性")),
@@ -132,7 +133,7 @@ impl RegisterHistory {
         (step(start), end.map_or_else(|| self.steps.last().copied().unwrap_or_default(), step))
     }
 
-    /// The evidence: the steps at which the conflicting operations began and ended.
+    /// Returns the steps at which the conflicting operations began and ended.
     fn witness(&self) -> Vec<u32> {
         let Some(history::ConsistencyVerdict::No(conflict)) = &self.failure else {
             return Vec::new();

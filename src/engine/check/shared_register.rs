@@ -44,11 +44,11 @@ impl From<ReadWriteEvent> for RegisterEvent {
 
 /// A protocol whose clients read and write one register, or one per key. Registers start at 0.
 pub trait RegisterProtocol: Process {
-    /// True if the model checker looks for inconsistent responses. False if a stricter monitor
-    /// covers that.
+    /// True if the model checker checks the consistency of this protocol's responses. False if a
+    /// stricter monitor covers that.
     const IS_SEARCHED: bool = true;
 
-    /// The register and the event in an output.
+    /// Returns the register and the invocation or response that an output reports, if any.
     fn event(output: &Self::Output) -> Option<(StoreKey, RegisterEvent)>;
 
     /// Returns a possible cause of an inconsistency up to `step`, with the steps that are its
@@ -62,26 +62,27 @@ pub trait RegisterProtocol: Process {
     }
 }
 
-/// The problem trait of shared registers in which every operation must return.
+/// The interface through which monitors check that every operation on a shared register returns.
 pub trait SharedRegister: RegisterProtocol {
     /// True if a process has operations left. A permanently crashed process has none.
     fn is_busy(state: LocalState<'_, Self>) -> bool;
 
-    /// True if a process will start an operation by itself even though none is left, because a
-    /// requested operation replaced its last one.
+    /// True if a process will start one more operation by itself although its workload is used up,
+    /// because a user's request replaced its last operation.
     fn is_due(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool;
 
     /// True if a process with operations left can never finish, regardless of further requests.
     fn can_never_finish(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool;
 
-    /// Explains why it cannot finish.
+    /// Explains why process `p` can never finish its operations.
     fn obstacle(
         configuration: &dyn GlobalState<Self>,
         p: ProcessId,
         language: Language,
     ) -> ProgressObstacle;
 
-    /// The wait-for chain of a process that is up and has a pending operation.
+    /// Returns the messages that a running process's unfinished operation waits for, directly or
+    /// through other processes.
     fn wait_chain(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Vec<MessageWait>;
 }
 
@@ -108,7 +109,7 @@ pub fn consistency_monitors<P: RegisterProtocol>() -> [Box<dyn Monitor<P>>; 2] {
 struct ConsistencyMonitor {
     history: RegisterHistory,
     byzantine: ProcessSet,
-    /// A Byzantine client. If there is one, the history is unknown.
+    /// The first Byzantine client. If there is one, the history cannot be checked.
     byzantine_client: Option<ProcessId>,
 }
 
@@ -198,8 +199,8 @@ struct RegisterTermination {
 }
 
 impl RegisterTermination {
-    /// The processes that cannot finish their pending operation. Those that may crash and recover can still abandon
-    /// it.
+    /// Returns the processes that cannot finish their current operation. Those that may crash and
+    /// recover can still abandon it.
     fn stuck<P: SharedRegister>(&self, engine: &dyn GlobalState<P>) -> ProcessSet {
         self.busy.iter().filter(|p| P::can_never_finish(engine, *p)).collect()
     }
@@ -209,7 +210,8 @@ impl RegisterTermination {
         self.stuck(engine).iter().filter(stays).collect()
     }
 
-    /// Explains why these processes can never finish, with the evidence.
+    /// Explains which processes can never finish and why. Also returns the steps of the crashes
+    /// that cause this.
     fn impossible<P: SharedRegister>(
         &self,
         engine: &dyn GlobalState<P>,
@@ -227,7 +229,8 @@ impl RegisterTermination {
         (say!(language, "{text}.", "{text}。"), steps)
     }
 
-    /// The wait-for chains of all pending operations.
+    /// Returns, for each unfinished operation, the messages that it waits for, directly or through
+    /// other processes.
     fn waits<P: SharedRegister>(
         &self,
         engine: &dyn GlobalState<P>,

@@ -10,27 +10,29 @@ use bivalent_wire::{OperationView, TimeSeriesView, VerdictStatus};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PropertyVerdict {
     pub status: VerdictStatus,
-    /// The reason, in a sentence.
+    /// The reason for the status, in a sentence.
     pub why: String,
     /// The evidence: steps that prove the status, in increasing order.
     pub witness: Vec<u32>,
 }
 
-/// A prediction in a verdict's explanation, as data, so that tests can check it against runs.
+/// A prediction that a monitor makes when it explains a property's status, as data, so that tests
+/// can check it against runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VerdictClaim {
-    /// Messages to `who` from `need` of these processes can still arrive, and let it make progress.
+    /// Process `who` can make progress once it receives a message of this `kind` from `need` of the
+    /// processes in `from`, which is still possible.
     Awaits { who: ProcessId, kind: Phrase, need: u32, from: ProcessSet },
-    /// `who` makes progress without help.
+    /// Process `who` retries by itself and needs no user action to make progress.
     Retries { who: ProcessId },
-    /// `who` makes no progress without an intervention.
+    /// Process `who` makes no progress unless the user acts.
     Stuck { who: ProcessId },
-    /// No other value will be decided unless a process loses its stable storage.
+    /// No value other than `value` will be decided unless a process loses its stable storage.
     ValueLocked { value: Value },
 }
 
 impl PropertyVerdict {
-    /// Adds a cause with its evidence.
+    /// Appends a cause to the explanation, and adds the steps that show it.
     pub(super) fn with_cause(self, (cause, steps): (String, Vec<u32>), language: Language) -> Self {
         let Self { status, why, witness } = self;
         let why = say!(language, "{why} {cause}.", "{why}{cause}。");
@@ -41,7 +43,8 @@ impl PropertyVerdict {
     }
 }
 
-/// Names the processes that had lost their stable storage before a step, with the evidence. `None` if none had.
+/// Describes which processes in `who` had lost their stable storage by step `before`, and returns
+/// the steps of those losses. `None` if none had.
 pub(super) fn lost_disks<P: Process>(
     engine: &dyn GlobalState<P>,
     who: ProcessSet,
@@ -124,7 +127,8 @@ pub trait Monitor<P: Process>: Send + Sync {
         None
     }
 
-    /// Returns the waiting processes, if each process reaches the goal separately. Empty otherwise.
+    /// Returns the processes that do not yet satisfy a liveness property, if each satisfies it
+    /// separately. Empty otherwise.
     fn waiting(&self) -> ProcessSet {
         ProcessSet::default()
     }
@@ -148,23 +152,23 @@ pub trait Monitor<P: Process>: Send + Sync {
     /// The status, with its reason and evidence.
     fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict;
 
-    /// True if this property depends on the algorithm's rules, so that a seeded bug can be the
-    /// cause of a violation.
+    /// True if this property depends on the algorithm's rules, so that a deliberately enabled bug
+    /// can cause a violation.
     fn depends_on_algorithm(&self) -> bool {
         true
     }
 
-    /// Returns the predictions in its verdict's explanation.
+    /// Returns the predictions that the verdict's explanation makes, for tests to check.
     fn claims(&self, _engine: &dyn GlobalState<P>) -> Vec<VerdictClaim> {
         Vec::new()
     }
 
-    /// Returns the history of operations that it checks, if any. Times are steps.
+    /// Returns the history of client operations that the monitor checks, if any. Times are steps.
     fn history(&self) -> Vec<OperationView> {
         Vec::new()
     }
 
-    /// Returns the time series that it checks, if any.
+    /// Returns the time series that the monitor checks, if any.
     fn time_series(&self, _: Language) -> Option<TimeSeriesView> {
         None
     }
@@ -172,7 +176,7 @@ pub trait Monitor<P: Process>: Send + Sync {
     /// Returns a digest of the monitor's state, as far as that can affect later verdicts.
     fn fingerprint(&self) -> u128;
 
-    /// A copy for a snapshot.
+    /// Clones the monitor for a snapshot.
     fn clone_box(&self) -> Box<dyn Monitor<P>>;
 }
 

@@ -13,19 +13,19 @@ pub struct MessageWait {
     pub who: ProcessId,
     /// The kind of message: `prepare`, with its measure word in Chinese.
     pub kind: Phrase,
-    /// The number of senders that suffices.
+    /// The number of senders whose messages are needed.
     pub need: u32,
     /// The processes whose message may still arrive.
     pub from: ProcessSet,
     /// The processes whose message is in transit.
     pub sent: ProcessSet,
-    /// The processes that send one only on request.
+    /// The processes that send the message only on request.
     pub idle: ProcessSet,
-    /// The processes that have sent theirs, and repeat it only on request.
+    /// The processes that have already sent the message, and resend it only on request.
     pub spent: ProcessSet,
-    /// The view, if it matters.
+    /// The view (the term of a primary) in which the process waits, if it matters.
     pub view: Option<u32>,
-    /// The sequence number, if it matters.
+    /// The sequence number that the messages are for, if it matters.
     pub sequence: Option<SequenceNumber>,
 }
 
@@ -98,14 +98,15 @@ pub(super) fn can_help<P: Process>(
     }
 }
 
-/// True if all messages in transit from one process to another are held.
+/// True if there are messages in transit from `from` to `to`, and the user has blocked all of them.
 fn is_held<P: Process>(engine: &dyn GlobalState<P>, from: ProcessId, to: ProcessId) -> bool {
     let messages = engine.messages();
     let mut between = messages.filter(|(_, it)| it.id.from == from && it.to == to).peekable();
     between.peek().is_some() && between.all(|(key, _)| engine.delivery(key).held)
 }
 
-/// Appends the faults that block a wait to a sentence.
+/// Appends to `sentence` the faults, such as crashes and cut links, that keep the awaited messages
+/// from reaching `p`.
 pub(super) fn with_blockers<P: Process>(
     engine: &dyn GlobalState<P>,
     sentence: String,

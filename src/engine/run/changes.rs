@@ -4,10 +4,10 @@ use bivalent_wire::ParameterView;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 
-/// The maximum number of changes listed.
+/// The maximum number of changes listed in the description of a changed built-in scenario.
 const MAX_LISTED: usize = 3;
 
-/// Returns the title and description of a scenario with these changes.
+/// Returns the title and description of a built-in scenario that the user has changed.
 pub fn title_with_changes(
     original: Phrase,
     changes: &[String],

@@ -1,4 +1,4 @@
-//! Fault injection: random faults derived from the seed, for sweeps.
+//! Fault injection: random faults derived from the seed, for runs over many seeds.
 
 use crate::sim::{Action, KeyedRng, LinkQuality, ProcessId, ProcessSet, Recovery, RngStream};
 use bivalent_wire::intervention::Intervention;

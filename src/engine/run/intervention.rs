@@ -1,4 +1,4 @@
-//! Interventions in words.
+//! Descriptions of injected faults and other user actions.
 
 use super::presentation::ProtocolText;
 use crate::sim::{
@@ -40,7 +40,8 @@ pub fn describe_crashes(semantics: CrashSemantics, language: Language) -> String
     )
 }
 
-/// Describes an intervention. `named` supplies the display names of messages.
+/// Describes an injected fault or other user action. `named` supplies the display names of
+/// messages.
 pub fn describe_action<P: ProtocolText>(
     protocol: &P,
     action: &Action<<P::Process as Process>::Input>,

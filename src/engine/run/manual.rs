@@ -20,7 +20,7 @@ enum ManualEvent {
     Arrival(MessageId),
 }
 
-/// The events of a manual run, from step 1.
+/// The events of a run that the user draws by hand in the space-time diagram, from step 1.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ManualRun(Vec<ManualEvent>);
 
@@ -83,7 +83,7 @@ impl ManualRun {
         sent: u32,
         arrival: u32,
     ) {
-        // A placeholder number that no message has. `actions` renumbers all messages.
+        // A placeholder number that no message has. `into_actions` renumbers all messages.
         let new = MessageId { from, nth: u32::MAX, copy: 0 };
         let sent = self.insertion_index(sent, 0);
         self.0.insert(sent, ManualEvent::Request(request, vec![new]));
@@ -100,7 +100,7 @@ impl ManualRun {
         self.0.insert(index, ManualEvent::Arrival(message));
     }
 
-    /// Returns the interventions that produce this run, one per step. Messages are renumbered in
+    /// Returns the user actions that produce this run, one per step. Messages are renumbered in
     /// their new send order.
     pub(super) fn actions(self) -> Vec<Action<String>> {
         let mut counts: BTreeMap<ProcessId, u32> = BTreeMap::new();

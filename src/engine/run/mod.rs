@@ -1,4 +1,5 @@
-//! Runs: a scenario with its interventions, which can be replayed, inspected and branched.
+//! Runs: a scenario with its interventions (injected faults and other user actions), which can be
+//! replayed, inspected and branched.
 //!
 //! A run is data: a [`Scenario`] with its [`Intervention`]s determines it completely. The log,
 //! snapshots, verdicts and branches are derived from it and can be discarded. This module is

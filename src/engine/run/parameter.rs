@@ -17,11 +17,11 @@ pub enum ParameterKind {
     },
     /// A number of processes; larger numbers mean all of them.
     Processes,
-    /// A fraction, written in thousandths in links and displayed as a percentage.
+    /// A fraction, written in thousandths in URLs and displayed as a percentage.
     Fraction,
-    /// An enumeration: (name in links, display name).
+    /// An enumeration: (name in URLs, display name).
     Choice(&'static [(&'static str, Phrase)]),
-    /// The correct algorithm, followed by its variants with a seeded bug. Each display name
+    /// The correct algorithm, followed by its variants with a deliberate bug. Each display name
     /// describes the bug, so that it can explain a run on its own.
     Variant(&'static [(&'static str, Phrase)]),
     Flag,
@@ -29,13 +29,13 @@ pub enum ParameterKind {
     Text(TextSyntax),
 }
 
-/// The syntax of a text parameter. It may use only characters that a link can hold.
+/// The syntax of a text parameter. Its values may use only characters that a scenario URL can hold.
 #[derive(Clone, Copy, Debug)]
 pub struct TextSyntax {
     /// A short description of the syntax with an example, such as
     /// `terms of each log, such as 112/11`.
     pub expected: Phrase,
-    /// Validates a text that is not empty, and returns it as it is written in links.
+    /// Validates a non-empty text, and returns it as it is written in URLs.
     pub parse: fn(&str) -> Result<String, TextError>,
     /// If the text is a program: returns the parameters that it declares. A program has its own
     /// editor and is not listed with the other parameters.
@@ -66,11 +66,11 @@ impl PartialEq for TextSyntax {
 
 impl Eq for TextSyntax {}
 
-/// An option of an enumeration: (value, name in links, display name).
+/// An option of an enumeration: (value, name in URLs, display name).
 pub type EnumOption<T> = (T, &'static str, Phrase);
 
-/// Returns the names and display names of options, for [`Parameter::choice`] and
-/// [`Parameter::variant`].
+/// Returns the names and display names of options, for [`Parameter::new_choice`] and
+/// [`Parameter::new_variant`].
 pub const fn option_names<T: Copy, const N: usize>(
     options: [EnumOption<T>; N],
 ) -> [(&'static str, Phrase); N] {
@@ -83,7 +83,7 @@ pub const fn option_names<T: Copy, const N: usize>(
     named
 }
 
-/// The two values of a [`ParameterKind::Flag`]: (name in links, display name).
+/// The two values of a [`ParameterKind::Flag`]: (name in URLs, display name).
 pub const FLAG_OPTIONS: &[(&str, Phrase)] =
     &[("off", phrase!("off", "关")), ("on", phrase!("on", "开"))];
 
@@ -111,16 +111,16 @@ impl ParameterKind {
 /// A parameter of a protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Parameter {
-    /// Its name in links.
+    /// The parameter's name in URLs.
     pub name: &'static str,
     /// The display name.
     pub title: Phrase,
     pub help: Phrase,
-    /// The group that it is shown in.
+    /// The group of settings in which the parameter is shown.
     pub group: ParameterGroup,
-    /// Its type.
+    /// The parameter's type and allowed values.
     pub kind: ParameterKind,
-    /// Its default: a number, or the index of an option; 1 is on.
+    /// The default value: a number, the index of an option, or 1 for a flag that is on.
     pub default: u32,
 }
 
@@ -139,16 +139,16 @@ pub enum SettingError {
     /// Not one of the allowed names.
     #[error("`{name}` must be one of {options}, not `{text}`")]
     NotAnOption { name: String, text: String, options: String },
-    /// The text does not have the syntax of its [`ParameterKind::FString`] parameter.
+    /// The value of a [`ParameterKind::Text`] parameter does not have the required syntax.
     #[error("`{name}` must be {expected}, not `{text}`", expected = .expected.say(Language::English))]
     InvalidSyntax { name: String, text: String, expected: Phrase },
-    /// The text of a [`ParameterKind::FString`] parameter violates a constraint.
+    /// The value of a [`ParameterKind::Text`] parameter violates a constraint.
     #[error("`{name}`: {en}")]
     BreaksRule { name: &'static str, en: String, zh: String },
 }
 
 impl SettingError {
-    /// Adds parameters to the list of known ones.
+    /// For an unknown parameter, adds `others` to the valid names that the error lists.
     pub fn with_known(self, others: &[&'static str]) -> Self {
         match self {
             Self::Unknown { name, known } => {
@@ -160,7 +160,7 @@ impl SettingError {
 }
 
 impl Parameter {
-    /// A number in a range.
+    /// Creates a parameter whose value is a number in an inclusive range.
     pub const fn number(
         name: &'static str,
         title: Phrase,
@@ -171,17 +171,17 @@ impl Parameter {
         Self::new(name, title, help, ParameterKind::Number { low, high }, default)
     }
 
-    /// A number of processes, from none to all.
+    /// Creates a parameter whose value is a number of processes, from none to all.
     pub const fn processes(name: &'static str, title: Phrase, help: Phrase, default: u32) -> Self {
         Self::new(name, title, help, ParameterKind::Processes, default)
     }
 
-    /// A fraction, in thousandths.
+    /// Creates a parameter whose value is a fraction, in thousandths.
     pub const fn fraction(name: &'static str, title: Phrase, help: Phrase, default: u32) -> Self {
         Self::new(name, title, help, ParameterKind::Fraction, default)
     }
 
-    /// An enumeration whose first option is the default.
+    /// Creates a parameter whose value is one of `options`. The first is the default.
     pub const fn choice(
         name: &'static str,
         title: Phrase,
@@ -191,8 +191,8 @@ impl Parameter {
         Self::new(name, title, help, ParameterKind::Choice(options), 0)
     }
 
-    /// A choice between the correct algorithm, which is the default, and variants with a seeded
-    /// bug.
+    /// Creates a parameter that selects the correct algorithm, which is the default, or a variant
+    /// with a deliberate bug.
     pub const fn variant(
         name: &'static str,
         title: Phrase,
@@ -203,18 +203,19 @@ impl Parameter {
             .in_group(ParameterGroup::Basics)
     }
 
-    /// The standard `bug` parameter: the algorithm as published, or with one seeded bug.
+    /// Creates the standard `bug` parameter, which selects the algorithm as published or with one
+    /// deliberate bug.
     pub const fn seeded_bug(options: &'static [(&'static str, Phrase)]) -> Self {
         let help = phrase!("The bug to inject into the algorithm.", "向算法注入哪个缺陷。");
         Self::variant("bug", phrase!("injected bug", "缺陷"), help, options)
     }
 
-    /// A text, empty by default.
+    /// Creates a parameter whose value is a text, empty by default.
     pub const fn text(name: &'static str, title: Phrase, help: Phrase, form: TextSyntax) -> Self {
         Self::new(name, title, help, ParameterKind::Text(form), 0)
     }
 
-    /// A switch that is off by default.
+    /// Creates an on/off parameter that is off by default.
     pub const fn flag(name: &'static str, title: Phrase, help: Phrase) -> Self {
         Self::new(name, title, help, ParameterKind::Flag, 0)
     }
@@ -229,7 +230,7 @@ impl Parameter {
         Self { name, title, help, group: ParameterGroup::Algorithm, kind, default }
     }
 
-    /// The number of operations in the workload of each process.
+    /// Creates the parameter for the number of operations that each process starts by itself.
     pub const fn operations(default: u32) -> Self {
         let title = phrase!("operations", "操作数");
         let help = phrase!(
@@ -239,7 +240,7 @@ impl Parameter {
         Self::number("operations", title, help, (0, 20), default).in_group(ParameterGroup::Basics)
     }
 
-    /// The pause between two operations of the workload.
+    /// The parameter for the pause between two operations that a process starts by itself.
     pub const PAUSE: Self = Self::number(
         "pause",
         phrase!("pause (ms)", "停顿（毫秒）"),
@@ -317,7 +318,7 @@ impl Parameter {
         }
     }
 
-    /// Formats a value as in a link.
+    /// Formats a value of the parameter as it is written in URLs.
     pub fn format(&self, value: u32) -> String {
         match self.kind {
             ParameterKind::Number { .. } | ParameterKind::Processes | ParameterKind::Fraction => {
@@ -335,7 +336,7 @@ impl Parameter {
 /// The default seed.
 pub const DEFAULT_SEED: u64 = 1;
 
-/// Returns the view of the `seed` parameter of a run or an overlay.
+/// Returns the display data of the `seed` parameter of a run or an overlay network.
 pub fn seed_view(value: u64, language: Language) -> ParameterView {
     ParameterView {
         name: "seed".to_owned(),
@@ -351,7 +352,7 @@ pub fn seed_view(value: u64, language: Language) -> ParameterView {
     }
 }
 
-/// Localizes the options of an enumeration: (name in links, display name).
+/// Localizes the options of an enumeration: (name in URLs, display name).
 pub fn option_views(all: &[(&str, Phrase)], language: Language) -> Vec<(String, String)> {
     let option =
         |(name, title): &(&str, Phrase)| ((*name).to_owned(), title.say(language).to_owned());
@@ -363,7 +364,7 @@ pub fn option_views(all: &[(&str, Phrase)], language: Language) -> Vec<(String, 
 pub struct ProtocolSettings {
     parameters: &'static [Parameter],
     values: BTreeMap<&'static str, u32>,
-    /// The values of [`ParameterKind::FString`].
+    /// The values of the [`ParameterKind::Text`] parameters.
     texts: BTreeMap<&'static str, Arc<str>>,
     /// The parameters that the user's program declares.
     program_parameters: &'static [Parameter],
@@ -385,7 +386,7 @@ impl ProtocolSettings {
         self.values.get(parameter.name).copied().unwrap_or_else(default)
     }
 
-    /// The value of a [`ParameterKind::FString`].
+    /// Returns the value of a [`ParameterKind::Text`] parameter.
     pub fn text(&self, parameter: &Parameter) -> &str {
         self.texts.get(parameter.name).map_or("", |text| text)
     }
@@ -443,12 +444,12 @@ impl ProtocolSettings {
         Ok(())
     }
 
-    /// All parameters with their values, as in a link.
+    /// Returns all parameters with their values as written in URLs.
     pub fn all(&self) -> impl Iterator<Item = (&'static Parameter, String)> {
         self.parameters().map(|p| (p, self.formatted(p)))
     }
 
-    /// Returns the parameters that enable a seeded bug, each with the bug's description.
+    /// Returns the parameters that enable a deliberate bug, each with the bug's description.
     pub fn enabled_bugs(&self) -> impl Iterator<Item = (&'static Parameter, Phrase)> {
         self.parameters().filter_map(|p| {
             let value = self.get(p);
@@ -458,12 +459,12 @@ impl ProtocolSettings {
         })
     }
 
-    /// True if a seeded bug is enabled.
+    /// True if a deliberate bug is enabled.
     pub fn has_bug(&self) -> bool {
         self.enabled_bugs().next().is_some()
     }
 
-    /// Returns the settings that enable a seeded bug: (name, value), as in a link.
+    /// Returns the settings that enable a deliberate bug, as (name, value) pairs of a URL.
     pub fn bug_settings(&self) -> Vec<(String, String)> {
         self.enabled_bugs().map(|(p, _)| (p.name.to_owned(), p.format(self.get(p)))).collect()
     }
@@ -483,7 +484,8 @@ impl ProtocolSettings {
         self.parameters().filter(move |one| !is_program(one)).map(view)
     }
 
-    /// Returns the enabled seeded bugs, with the values that disable them.
+    /// Describes the deliberate bugs that are enabled, each with the parameter value that disables
+    /// it.
     pub fn seeded_bugs(&self, language: Language) -> Vec<SeededBug> {
         let rule = |(parameter, wrong): (&Parameter, Phrase)| {
             let wrong = wrong.say(language);
@@ -496,19 +498,19 @@ impl ProtocolSettings {
         self.enabled_bugs().map(rule).collect()
     }
 
-    /// The default of a parameter, as in a link.
+    /// Returns the default of a parameter, as written in URLs.
     pub fn default_value(&self, name: &str) -> Option<String> {
         self.parameter(name).map(|parameter| parameter.format(parameter.default))
     }
 
-    /// The parameters that differ from their defaults: (name, value), as in a link.
+    /// Returns the parameters that differ from their defaults, as (name, value) pairs of a URL.
     pub fn changed(&self) -> impl Iterator<Item = (&'static str, String)> {
         let is_changed = |name| self.values.contains_key(name) || self.texts.contains_key(name);
         let changed = self.parameters().filter(move |p| is_changed(p.name));
         changed.map(|p| (p.name, self.formatted(p)))
     }
 
-    /// The value of a parameter, as in a link.
+    /// Returns the value of a parameter, as written in URLs.
     fn formatted(&self, parameter: &Parameter) -> String {
         match parameter.kind {
             ParameterKind::Text(_) => self.text(parameter).to_owned(),

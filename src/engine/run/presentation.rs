@@ -14,7 +14,7 @@ pub struct StateEntry {
     pub name: Phrase,
     /// The current value.
     pub value: String,
-    /// The proposed value in it, which determines its colour and shape.
+    /// The proposed value that the entry contains, which determines its colour and shape.
     pub proposed_value: Option<Value>,
 }
 
@@ -24,7 +24,7 @@ impl StateEntry {
         Self { name, value: value.to_string(), proposed_value: None }
     }
 
-    /// Sets the proposed value that it shows.
+    /// Sets the proposed value that the entry shows.
     pub fn with_proposed_value(self, proposed_value: Option<Value>) -> Self {
         Self { proposed_value, ..self }
     }
@@ -54,7 +54,7 @@ pub struct ProcessSummary {
     pub highlights: Vec<StateEntry>,
     pub state: Vec<StateEntry>,
     pub stable: Vec<StateEntry>,
-    /// Its progress towards a quorum.
+    /// The process's progress towards a quorum.
     pub quorum: Option<QuorumProgress>,
     pub decided: Option<Value>,
 }
@@ -62,7 +62,7 @@ pub struct ProcessSummary {
 /// The expected number of messages of one kind per request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageCount {
-    /// The index in the protocol's list of kinds.
+    /// The index of the message kind in the protocol's list of kinds.
     pub kind: usize,
     /// The count as a formula in the number of processes: `(n-1)²`.
     pub formula: &'static str,
@@ -135,7 +135,7 @@ pub trait ProtocolText: Protocol {
         language: Language,
     ) -> Option<String>;
 
-    /// The value in an output: (decided, proposed).
+    /// Returns the values that an output reports, as (decided, proposed).
     fn values(
         &self,
         _output: &<Self::Process as Process>::Output,
@@ -193,7 +193,8 @@ pub trait ProtocolText: Protocol {
         None
     }
 
-    /// True if an output begins a request to which the message complexity applies.
+    /// True if an output begins a request whose messages are counted and compared with
+    /// `message_complexity`.
     fn starts_request(&self, _output: &<Self::Process as Process>::Output) -> bool {
         false
     }
@@ -203,17 +204,18 @@ pub trait ProtocolText: Protocol {
         None
     }
 
-    /// Returns the display name of a Byzantine behaviour, given its name in links.
+    /// Returns the display name of a Byzantine behaviour, given its name in URLs.
     fn behaviour_title(&self, _name: &str) -> Option<Phrase> {
         None
     }
 
-    /// Returns the display name of a forgeable message field, given its name in links.
+    /// Returns the display name of a forgeable message field, given its name in URLs.
     fn field_title(&self, _name: &str) -> Option<Phrase> {
         None
     }
 
-    /// Returns the values that such a field can take, by number; empty if it takes any number.
+    /// Returns the names of the values that a forgeable message field can take, by number; empty if
+    /// it takes any number.
     fn field_options(&self, _name: &str) -> &'static [Phrase] {
         &[]
     }
@@ -223,7 +225,8 @@ pub trait ProtocolText: Protocol {
         Vec::new()
     }
 
-    /// True if an output marks a step that earlier versions of the protocol took differently.
+    /// True if an output marks a step that earlier versions of this implementation took
+    /// differently, so that old scenario URLs may replay differently.
     fn marks_correction(&self, _output: &<Self::Process as Process>::Output) -> bool {
         false
     }

@@ -8,38 +8,38 @@ use bivalent_wire::intervention::Intervention;
 use bivalent_wire::words::Phrase;
 use std::collections::BTreeMap;
 
-/// The metadata of a protocol, for galleries, menus and links.
+/// The metadata of a protocol, for galleries, menus and URLs.
 #[derive(Clone, Copy, Debug)]
 pub struct ProtocolInfo {
-    /// Its name in links.
+    /// The protocol's name in URLs.
     pub name: &'static str,
     pub title: Phrase,
-    /// Its purpose, in a sentence.
+    /// The protocol's purpose, in a sentence.
     pub summary: Phrase,
-    /// The paper that it follows.
+    /// The paper that the implementation follows.
     pub paper: &'static str,
-    /// The parameters of its scenarios.
+    /// The protocol's own parameters.
     pub parameters: &'static [Parameter],
-    /// The requests that its processes accept.
+    /// The requests that the protocol's processes accept.
     pub inputs: &'static [InputSpec],
-    /// The kinds of its messages: (name in code, display name).
+    /// The kinds of the protocol's messages: (name in code, display name).
     pub kinds: &'static [(&'static str, Phrase)],
     /// True if clients get responses from a store, instead of a decision.
     pub is_store: bool,
-    /// The lesson about it: a folder of `www/lessons/`.
+    /// The lesson about the protocol: a folder of `www/lessons/`.
     pub lesson: Option<&'static str>,
-    /// Its entry in the timeline of the field, if it has one.
+    /// The protocol's entry in the historical timeline of distributed computing, if it has one.
     pub milestone: Option<Milestone>,
 }
 
-/// The entry of a protocol's paper in the timeline of the field.
+/// The entry of a protocol's paper in the historical timeline of distributed computing.
 #[derive(Clone, Copy, Debug)]
 pub struct Milestone {
     pub year: u32,
     /// The paper's question or result, in one sentence.
     pub idea: Phrase,
-    /// The run that illustrates it, as the part of a link after the protocol's name; `None` if its
-    /// lesson does.
+    /// The run that illustrates the paper, as the part of a scenario URL after the protocol's name;
+    /// `None` if the protocol's lesson illustrates it.
     pub run: Option<&'static str>,
 }
 
@@ -55,7 +55,7 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     /// Creates process `p` of `n`.
     fn process(&self, p: ProcessId, n: u32, settings: &ProtocolSettings) -> Self::Process;
 
-    /// The requests that its processes accept with these settings.
+    /// Returns the requests that the processes accept with the given settings.
     fn inputs(&self, _: &ProtocolSettings) -> &'static [InputSpec] {
         self.info().inputs
     }
@@ -80,17 +80,18 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         None
     }
 
-    /// True if one process ever sends to another. By default each sends to all.
+    /// True if process `from` ever sends to process `to`. By default every process sends to all.
     fn sends(&self, _from: ProcessId, _to: ProcessId, _n: u32) -> bool {
         true
     }
 
-    /// Returns the kinds of its messages with these settings: (name in code, display name).
+    /// Returns the kinds of messages that the protocol uses with the given settings: (name in code,
+    /// display name).
     fn kinds(&self, _: &ProtocolSettings) -> &'static [(&'static str, Phrase)] {
         self.info().kinds
     }
 
-    /// The monitors of its properties.
+    /// Creates the monitors that check the protocol's properties.
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<Self::Process>>>;
 
     /// Parses a request to a process: `propose.7`.
@@ -103,16 +104,16 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         Err(InputError::NoNumber(verb))
     }
 
-    /// Returns its built-in scenarios, with and without seeded bugs.
+    /// Returns the protocol's built-in scenarios, with and without deliberate bugs.
     fn scenarios(&self) -> Vec<BuiltInScenario>;
 
-    /// Its scenario with default settings.
+    /// Returns the protocol's scenario with default settings.
     fn default_scenario(&self) -> Scenario {
         Scenario::new(self.info().name, self.info().parameters)
     }
 
-    /// Builds a scenario from settings and interventions written as in a link. Its verdicts are
-    /// checked at step `at`.
+    /// Builds a scenario from settings and user actions written as in a scenario URL. Its
+    /// properties are checked at step `at`.
     fn scripted_scenario(&self, set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
         let mut scenario = self.default_scenario();
         for (name, value) in set {
@@ -140,10 +141,10 @@ pub trait Protocol: Clone + Send + Sync + 'static {
 /// The syntax of a request that a process accepts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct InputSpec {
-    /// Its verb in links.
+    /// The request's verb in URLs.
     pub name: &'static str,
     pub title: Phrase,
-    /// The label of its argument, if it takes one.
+    /// The label of the request's argument, if it takes one.
     pub number: Option<Phrase>,
     /// The maximum of the argument.
     pub high: u32,
@@ -196,30 +197,31 @@ pub enum InputError {
 /// A built-in scenario with its expected verdicts.
 #[derive(Clone, Debug)]
 pub struct BuiltInScenario {
-    /// Its name in links and scripts.
+    /// The scenario's name in URLs and scripts.
     pub name: &'static str,
     /// The display name.
     pub title: Phrase,
     /// A description of the scenario.
     pub about: Phrase,
-    /// The idea that it illustrates.
+    /// The idea that the scenario illustrates.
     pub idea: Phrase,
     /// The scenario; `at` is the step at which the verdicts are expected.
     pub scenario: Scenario,
     /// The expected verdicts, by property.
     pub expect: Vec<(&'static str, VerdictStatus)>,
-    /// The control experiment: the same run without the cause that the title names. All its
+    /// The control experiment: this scenario without the fault or bug that its title names. All its
     /// properties hold in the end, except progress at a process that stays partitioned.
     pub control: Option<Scenario>,
-    /// The same scenario under another protocol: (protocol, scenario).
+    /// The equivalent scenario under another protocol: (protocol name, scenario name).
     pub counterpart: Option<(&'static str, &'static str)>,
-    /// The steps at which the two are compared, each with a caption. If empty, they are compared at
-    /// the end.
+    /// The steps at which this scenario and its `counterpart` are compared, each with a caption. If
+    /// empty, they are compared after their last steps.
     pub scenes: &'static [(u32, Phrase)],
 }
 
 impl BuiltInScenario {
-    /// Creates a scenario without a control.
+    /// Creates a built-in scenario that has no control experiment and no counterpart under another
+    /// protocol.
     pub fn new(
         name: &'static str,
         title: Phrase,
@@ -241,8 +243,8 @@ impl BuiltInScenario {
         }
     }
 
-    /// Returns a constructor of scenarios that takes the expected statuses of the first `N` of
-    /// these properties. The others are expected to hold.
+    /// Returns a function that builds a scenario from the expected statuses of the first `N` of
+    /// `properties`. The other properties are expected to hold.
     pub fn with_properties<const N: usize>(
         properties: &'static [&'static str],
     ) -> impl Fn(&'static str, Phrase, Phrase, Phrase, Scenario, [VerdictStatus; N]) -> Self {

@@ -13,21 +13,23 @@ use std::collections::BTreeMap;
 /// The maximum number of processes.
 pub const MAX_PROCESSES: u32 = 100;
 
-/// The maximum number of interventions, chosen to fit in a link.
+/// The maximum number of injected faults and other user actions in a scenario, chosen to fit in a
+/// URL.
 pub const MAX_INTERVENTIONS: usize = 5000;
 
-/// The complete input of a run: protocol, parameters, processes, network, seed and interventions.
+/// The complete input of a run: protocol, parameters, processes, network, seed, and injected faults
+/// and other user actions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenario {
     pub protocol: &'static str,
-    /// The built-in scenario that it started from, for its title.
+    /// The name of the built-in scenario that this one started from, for its title.
     pub name: Option<String>,
     /// The number of processes.
     pub processes: u32,
     /// The seed of all random choices.
     pub seed: u64,
     pub settings: ProtocolSettings,
-    /// The initial quality of all links.
+    /// The initial rates of loss, duplication and reordering on all network links.
     pub quality: LinkQuality,
     /// The maximum random latency, in milliseconds.
     pub jitter: u32,
@@ -39,7 +41,7 @@ pub struct Scenario {
     pub crashes: CrashSemantics,
     /// The number of random faults to inject.
     pub storm: u32,
-    /// The interventions by step, at most one per step.
+    /// The injected faults and other user actions, ordered by step, at most one per step.
     pub interventions: Vec<Intervention>,
     pub notes: BTreeMap<u32, String>,
     /// The clocks whose timestamps are shown at events.
@@ -77,7 +79,7 @@ const MAX_JITTER: u32 = 10_000;
 /// The maximum number of injected faults.
 const MAX_RANDOM_FAULTS: u32 = 1000;
 
-/// The parameters that all protocols share, in the order of links.
+/// The parameters that all protocols share, in the order in which URLs list them.
 pub(super) const COMMON_PARAMETERS: [&str; 11] = [
     "n",
     "seed",
@@ -114,7 +116,7 @@ impl Scenario {
         }
     }
 
-    /// Sets a parameter of the scenario or of the protocol from its text in a link.
+    /// Sets a parameter of the scenario or of the protocol from its text in a URL.
     ///
     /// # Errors
     ///
@@ -150,7 +152,7 @@ impl Scenario {
         Ok(())
     }
 
-    /// The parameters that differ from their defaults, as in a link.
+    /// Returns the parameters that differ from their defaults, as (name, value) pairs of a URL.
     pub fn changed(&self) -> Vec<(&'static str, String)> {
         let plain = Self { settings: self.settings.clone(), ..Self::new(self.protocol, &[]) };
         let common = COMMON_PARAMETERS.iter().map(|name| (*name, self.common(name)));
@@ -158,7 +160,7 @@ impl Scenario {
         common.chain(self.settings.changed()).collect()
     }
 
-    /// The value of a shared parameter, as in a link.
+    /// Returns the value of a parameter that all protocols share, as written in URLs.
     pub fn common(&self, name: &str) -> String {
         match name {
             "n" => self.processes.to_string(),
@@ -176,7 +178,7 @@ impl Scenario {
         }
     }
 
-    /// Adds an intervention. Replaces one at the same step.
+    /// Adds an injected fault or other user action at `step`, replacing any that is there.
     pub fn intervene(&mut self, step: u32, action: Action<String>) {
         let one = Intervention { step, action };
         match self.interventions.binary_search_by_key(&step, |i| i.step) {
@@ -206,7 +208,7 @@ impl Scenario {
         next.into_iter().flatten().map(|intervention| intervention.step).min()
     }
 
-    /// The initial environment of the processes.
+    /// Returns the engine's initial settings for this scenario.
     pub fn surroundings(&self) -> EngineSettings {
         EngineSettings {
             seed: self.seed,

@@ -32,7 +32,7 @@ const FIRST_STRIDE: u32 = 16;
 type ActionOf<P> = Action<<<P as Protocol>::Process as Process>::Input>;
 type Monitors<P> = Vec<Box<dyn Monitor<<P as Protocol>::Process>>>;
 
-/// A difference between the check digests in a link and the replayed run.
+/// A difference between the digests stored in a scenario URL and those of the replayed run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DigestMismatch {
     /// The last step whose digest agrees.
@@ -41,10 +41,10 @@ pub struct DigestMismatch {
     pub differs_at: u32,
 }
 
-/// The planned interventions, by step.
+/// The injected faults and other user actions that a run will apply, by step.
 struct InterventionPlan<P: Process> {
     interventions: BTreeMap<u32, Action<P::Input>>,
-    /// Faults from fault injection. An intervention at the same step goes first.
+    /// Randomly generated faults. A user action at the same step takes precedence.
     injected_faults: BTreeMap<u32, Action<P::Input>>,
 }
 
@@ -73,7 +73,7 @@ fn parse_inputs<P: Protocol>(
 /// A property with its verdict over a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MonitoredProperty<'a> {
-    /// Its name in scripts.
+    /// The property's name in scripts.
     pub name: &'static str,
     /// The display name.
     pub title: Phrase,
@@ -81,24 +81,24 @@ pub struct MonitoredProperty<'a> {
     pub verdict: PropertyVerdict,
     /// The changes of the verdict: (first step, status).
     pub timeline: &'a [(u32, VerdictStatus)],
-    /// The history of operations that it checks, if any.
+    /// The history of client operations that the property is checked on, if any.
     pub history: Vec<OperationView>,
 }
 
 /// A preview of the next step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StepPreview {
-    /// Its virtual time.
+    /// The virtual time of the next step.
     pub time: Time,
     /// The message that will be delivered, or lost at its receiver.
     pub message: Option<MessageId>,
     /// The timer that will fire.
     pub timer: Option<TimerId>,
-    /// The process at which it will happen.
+    /// The process at which the next step will happen.
     pub process: Option<ProcessId>,
-    /// False if it changes nothing, like a message that is ignored.
+    /// False if the step changes nothing, as when a message is ignored.
     pub has_effect: bool,
-    /// True if it violates a property that holds so far.
+    /// True if the step violates a property that holds so far.
     pub violates: bool,
 }
 
@@ -132,7 +132,7 @@ impl<P: Protocol> RunState<P> {
         }
     }
 
-    /// The same state, continued under an asynchronous schedule with another seed.
+    /// Returns a copy that continues under an asynchronous schedule with another seed.
     pub fn with_random_schedule(&self, seed: u64) -> Self {
         Self { engine: self.engine.with_random_schedule(seed), ..self.clone() }
     }
@@ -154,7 +154,7 @@ impl<P: Protocol> RunState<P> {
         moved
     }
 
-    /// Takes an intervention as the next step.
+    /// Applies an injected fault or other user action as the next step.
     pub fn intervene(&mut self, action: ActionOf<P>) {
         let step = self.engine.steps() + 1;
         let mut listener = MonitorObserver { monitors: &mut self.monitors, step, next_number: 0 };
@@ -199,10 +199,11 @@ pub struct TimeMachine<P: Protocol> {
     stride: u32,
     checks: BTreeMap<u32, u16>,
     mismatch: Option<DigestMismatch>,
-    /// Descriptions of the seeded bugs that are enabled.
+    /// Descriptions of the deliberate bugs that are enabled.
     bugs: Vec<Phrase>,
     kinds: &'static [(&'static str, Phrase)],
-    /// The state at the end of the last replayed page, from which the next one continues.
+    /// The state after the last replayed page of the event log, from which the replay of the next
+    /// page continues.
     replay_cursor: RefCell<Option<Engine<P::Process>>>,
 }
 
@@ -261,13 +262,13 @@ impl<P: Protocol> TimeMachine<P> {
         })
     }
 
-    /// Adds check digests to compare the run with.
+    /// Adds expected digests, as (step, digest), to compare the run with.
     pub fn add_check_digests(&mut self, checks: impl IntoIterator<Item = (u32, u16)>) {
         self.checks.extend(checks);
     }
 
-    /// The first known mismatch with the check digests. A run that ends before a step with a digest differs there,
-    /// too.
+    /// Returns the first known difference between the run and its expected digests. A run that ends
+    /// before a step with an expected digest differs at that step.
     pub fn mismatch(&self) -> Option<DigestMismatch> {
         let last = self.events.last();
         let missing = || {
@@ -303,7 +304,7 @@ impl<P: Protocol> TimeMachine<P> {
         LogReader::new(&self.events, self)
     }
 
-    /// Returns the clock of a process at a step: the initial one, unless an intervention set it.
+    /// Returns the clock of a process at a step: the initial one, unless a user action set it.
     pub(super) fn clock(&self, p: ProcessId, step: u32) -> LocalClock {
         let set =
             self.plan.interventions.range(..=step).rev().find_map(|(_, action)| match action {
@@ -434,8 +435,8 @@ impl<P: Protocol> TimeMachine<P> {
         self.step()
     }
 
-    /// Discards the steps after the current one, and plans `action` as the next step. Injected
-    /// faults stay, because they belong to the scenario.
+    /// Discards the steps after the current one, and plans `action` as the next step. Randomly
+    /// generated faults stay, because they belong to the scenario.
     pub(super) fn diverge(&mut self, action: ActionOf<P>) {
         let step = self.step();
         // The last page will be appended to, so it must be in memory.
@@ -468,7 +469,8 @@ impl<P: Protocol> TimeMachine<P> {
         take_step(&mut self.now.engine, &self.plan, &mut recorder)
     }
 
-    /// Replays the steps of a page of the log that begins with `start`.
+    /// Rebuilds the page of the event log that begins at step `start`, by replaying from a
+    /// snapshot.
     pub(super) fn replay_page(&self, start: u32) -> LogPage<P::Process> {
         let before = self.snapshots.range(..start).next_back();
         let Some((&at, snapshot)) = before else {
@@ -528,7 +530,8 @@ impl<P: Protocol> TimeMachine<P> {
     }
 }
 
-/// Takes one step: the planned intervention if there is one, otherwise the next scheduled event.
+/// Takes one step: the planned user action or fault if there is one, otherwise the next scheduled
+/// event.
 fn take_step<P: Process>(
     engine: &mut Engine<P>,
     plan: &InterventionPlan<P>,

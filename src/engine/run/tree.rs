@@ -15,13 +15,13 @@ const MAX_BRANCHES: usize = 500;
 /// An error from an operation on a run.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RunError {
-    /// Not an intervention.
+    /// The text is not a valid injected fault or other user action.
     #[error(transparent)]
     Text(#[from] InterventionError),
-    /// Not a request that a process accepts.
+    /// The text is not a request that a process accepts.
     #[error(transparent)]
     Input(#[from] InputError),
-    /// Not possible at this step.
+    /// The action is not possible at this step.
     #[error(transparent)]
     Refused(#[from] InterventionRefusal),
     /// An invalid scenario.
@@ -41,7 +41,7 @@ pub enum RunError {
     #[error("links are FIFO here, and the message would be reordered with another")]
     Overtakes {
         message: MessageId,
-        /// Another message of the same link.
+        /// The message on the same network link with which it would change order.
         other: MessageId,
     },
     /// The run has its maximum length.
@@ -50,7 +50,7 @@ pub enum RunError {
     /// The run has reached a memory limit.
     #[error("the run has reached its memory limit; go back to intervene")]
     MemoryLimit,
-    /// The run has the maximum number of interventions.
+    /// The run already has the maximum number of injected faults and other user actions.
     #[error("a run has at most {MAX_INTERVENTIONS} interventions; go back to intervene")]
     TooMuch,
     #[error("a run has at most {0} notes; remove one")]
@@ -60,17 +60,17 @@ pub enum RunError {
     NoSuchBranch(u32),
 }
 
-/// The change by which a branch forked from its parent. As text it is the intervention, or `n=4`
-/// for a parameter.
+/// The change by which a branch forked from its parent. As text it is the user action, or `n=4` for
+/// a parameter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BranchCause {
-    /// The first branch has none.
+    /// The first branch, which has no parent.
     None,
-    /// An intervention, as in a link.
+    /// An injected fault or other user action, as written in URLs.
     Intervention(String),
-    /// Another value of a parameter, from the start.
+    /// A changed parameter, which restarts the run from step 0.
     Set {
-        /// The parameter's name in a link.
+        /// The parameter's name in URLs.
         parameter: String,
         value: String,
     },
@@ -98,23 +98,23 @@ impl BranchCause {
     }
 }
 
-/// A branch of the tree.
+/// A branch of a [`RunTree`]: one run, and where it forked from its parent.
 #[derive(Clone, Debug)]
 pub struct Branch {
-    /// Its number, which is never reused.
+    /// The branch's ID, which is never reused.
     pub id: u32,
-    /// Its parent, if it has one.
+    /// The ID of the parent branch, if there is one.
     pub parent: Option<u32>,
-    /// The step at which it forked from its parent.
+    /// The step at which the branch forked from its parent.
     pub at: u32,
-    /// The change that created it.
+    /// The change that created the branch.
     pub cause: BranchCause,
-    /// Its scenario, interventions included.
+    /// The branch's scenario, including its user actions.
     pub scenario: Scenario,
-    /// The number of its steps that have been computed.
+    /// The number of the branch's steps that have been computed.
     pub known_steps: u32,
-    /// The check digests from the link that was opened, for the steps that the branch shares with
-    /// that link.
+    /// The expected (step, digest) pairs from the URL that was opened, for the steps that the
+    /// branch shares with that URL's run.
     pub checks: Vec<(u32, u16)>,
 }
 
@@ -171,7 +171,7 @@ impl<P: Protocol> RunTree<P> {
         Self::with_undo_history(protocol, scenario, checks, &[])
     }
 
-    /// Like `new`, with an undo history: the interventions at the given steps can be undone.
+    /// Creates a tree in which the scenario's user actions at `undo_steps` can be undone.
     ///
     /// # Errors
     ///
@@ -240,8 +240,8 @@ impl<P: Protocol> RunTree<P> {
         &self.branches
     }
 
-    /// Returns the branches that a user would count: those with steps that no child shares. The
-    /// others only mark where an intervention was made at the end of a run.
+    /// Returns the branches that are distinct runs: those with steps that no child shares. The
+    /// others only mark where the user acted at the last step of a run.
     pub fn distinct_branches(&self) -> impl Iterator<Item = &Branch> {
         self.branches.iter().filter(|branch| {
             let children = self.branches.iter().filter(|b| b.parent == Some(branch.id));
@@ -265,28 +265,28 @@ impl<P: Protocol> RunTree<P> {
         if branch.id == self.current { self.machine.log().last() } else { branch.known_steps }
     }
 
-    /// Parses an intervention for this protocol.
+    /// Parses an injected fault or other user action for this protocol.
     pub fn parse_action(&self, text: &str) -> Option<Action<<P::Process as Process>::Input>> {
         text.parse::<Action>().ok()?.try_map(|input| self.protocol().parse_input(&input)).ok()
     }
 
-    /// Checks that an intervention is possible at this step.
+    /// Checks that an injected fault or other user action is possible at the current step.
     ///
     /// # Errors
     ///
-    /// If it is not possible, with the reason.
+    /// Returns the reason if it is not possible.
     pub fn check_intervention(&self, action: &Action) -> Result<(), RunError> {
         let typed = action.clone().try_map(|input| self.protocol().parse_input(&input))?;
         self.machine.engine().check_action(&typed)?;
         Ok(())
     }
 
-    /// Makes one or several interventions, one per step. Each starts a branch, and the old one is
-    /// kept. Together they are one undo entry.
+    /// Applies injected faults or other user actions, one per step. Each starts a new branch, and
+    /// all are undone together.
     ///
     /// # Errors
     ///
-    /// If one of them is not possible. Then nothing changes.
+    /// Returns an error and changes nothing if one of them is not possible.
     pub fn intervene(&mut self, actions: &[Action]) -> Result<(), RunError> {
         self.undo_group(|tree| actions.iter().try_for_each(|action| tree.branch_with(action)))
     }
@@ -333,8 +333,8 @@ impl<P: Protocol> RunTree<P> {
         self.undo_group(|tree| tree.move_arrival(message, arrival, step))
     }
 
-    /// True for a manual run: no event happens by itself, so [`RunTree::send`] can insert a message
-    /// anywhere.
+    /// True for a run that the user draws by hand: no event happens by itself, so
+    /// [`RunTree::send_message`] can insert a message anywhere.
     pub fn is_manual(&self) -> bool {
         ManualRun::of(&self.machine, &self.current().scenario, self.machine.step()).is_some()
     }
@@ -433,9 +433,9 @@ impl<P: Protocol> RunTree<P> {
         Ok(())
     }
 
-    /// Restarts the run in a new branch with another value of a parameter. Interventions that
-    /// become impossible are removed. The displayed clocks are an exception: they change in all
-    /// branches.
+    /// Restarts the run in a new branch with another value of a parameter. User actions that become
+    /// impossible are removed. The choice of displayed clocks is an exception: it changes in all
+    /// branches, without a restart.
     ///
     /// # Errors
     ///
@@ -471,7 +471,7 @@ impl<P: Protocol> RunTree<P> {
         Ok(())
     }
 
-    /// Starts a branch with an intervention at the current step.
+    /// Starts a branch with a user action at the current step.
     fn branch_with(&mut self, action: &Action) -> Result<(), RunError> {
         self.check_intervention(action)?;
         let at = self.machine.step();
@@ -556,7 +556,7 @@ impl<P: Protocol> RunTree<P> {
         !self.redo.is_empty()
     }
 
-    /// Undoes the last undo group. Its branch stays in the tree.
+    /// Undoes the last change. The branch that it created stays in the tree.
     pub fn undo(&mut self) {
         if let Some(before) = self.undo.pop() {
             let now = self.return_to(before);
@@ -564,7 +564,7 @@ impl<P: Protocol> RunTree<P> {
         }
     }
 
-    /// Redoes the last undone group.
+    /// Redoes the last undone change.
     pub fn redo(&mut self) {
         if let Some(before) = self.redo.pop() {
             let now = self.return_to(before);
@@ -635,7 +635,7 @@ fn next_in_chain(line: &[Branch]) -> (u32, Option<u32>) {
     (id, id.checked_sub(1))
 }
 
-/// The part of a scenario and of its check digests up to `step`.
+/// Returns a scenario and its expected digests, both cut off after `step`.
 fn truncated(scenario: &Scenario, checks: &[(u32, u16)], step: u32) -> (Scenario, Vec<(u32, u16)>) {
     let mut scenario = scenario.clone();
     scenario.interventions.retain(|done| done.step <= step);
@@ -662,7 +662,7 @@ fn undo_history(branches: &[Branch], current: u32) -> Vec<UndoEntry> {
     undo
 }
 
-/// Removes the interventions that are refused when their step comes.
+/// Removes the scenario's user actions that are impossible when their step comes.
 fn without_refused<P: Protocol>(
     protocol: &P,
     mut scenario: Scenario,

@@ -17,7 +17,7 @@ pub struct ByzantineState<M> {
     /// The current behaviour, as an index into its protocol's list; `None` if it follows the
     /// protocol again.
     pub behaviour: Option<u8>,
-    /// The last messages that it sent or received since it became Byzantine.
+    /// The last messages that the process sent or received since it became Byzantine.
     seen: VecDeque<Envelope<M>>,
 }
 
@@ -26,7 +26,7 @@ impl<M: Clone> ByzantineState<M> {
         Self { behaviour, seen: VecDeque::new() }
     }
 
-    /// Records a message that it sent or received.
+    /// Records a message that the Byzantine process sent or received, for later replay.
     pub(super) fn remember(&mut self, id: MessageId, to: ProcessId, message: &M) {
         if self.seen.len() == MAX_RECORDED_MESSAGES {
             self.seen.pop_front();
@@ -39,13 +39,13 @@ impl<M: Clone> ByzantineState<M> {
         self.seen.iter().rev().find(|e| e.id == id).map(|e| &e.message)
     }
 
-    /// The messages that it can replay, the oldest first.
+    /// Returns the messages that the Byzantine process can replay, the oldest first.
     pub fn seen(&self) -> impl Iterator<Item = &Envelope<M>> {
         self.seen.iter()
     }
 }
 
-/// As in a configuration, message IDs are not compared.
+/// Compares behaviour and recorded messages, ignoring message IDs.
 impl<M: PartialEq> PartialEq for ByzantineState<M> {
     fn eq(&self, other: &Self) -> bool {
         let contents = |byzantine: &Self| byzantine.seen.len();
@@ -69,19 +69,20 @@ impl<M: Hash> Hash for ByzantineState<M> {
 pub enum ForgeError {
     /// The message has no such field.
     NoSuchField,
-    /// Another process signed it.
+    /// Another process signed the field.
     SignedBy(ProcessId),
-    /// The number does not denote a value that the sender knows.
+    /// The requested number does not denote a value that the sender knows.
     Unknown,
 }
 
 /// A field of a message that a Byzantine sender may try to forge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct MessageField {
-    /// Its name in links.
+    /// The field's name in scenario URLs.
     pub name: &'static str,
-    /// Its current value, if that is a number.
+    /// The field's current value, if that is a number.
     pub value: Option<u32>,
-    /// The signer, if that is not the sender. Then it cannot be forged.
+    /// The process that signed the field, if that is not the sender. Then the field cannot be
+    /// forged.
     pub signer: Option<ProcessId>,
 }

@@ -42,7 +42,7 @@ impl<M> MessageBuffer<M> {
         Some(taken)
     }
 
-    /// The message with this key.
+    /// Returns the message that `insert` stored under `key`.
     pub fn get(&self, key: u32) -> Option<&Envelope<M>> {
         self.slots.get(key as usize)?.as_ref()
     }
@@ -57,7 +57,7 @@ impl<M> MessageBuffer<M> {
         self.iter().find(|(_, e)| e.id == id).map(|(key, _)| key)
     }
 
-    /// Returns an exclusive upper bound of the keys.
+    /// Returns a number greater than every key in the buffer.
     pub fn key_bound(&self) -> u32 {
         self.slots.len() as u32
     }
@@ -80,8 +80,8 @@ impl<M> MessageBuffer<M> {
 #[derive(Clone, Debug)]
 pub struct Configuration<P: Process> {
     states: Vec<Arc<ProcessState<P>>>,
-    /// The processes whose state may have changed since the last `take_touched`. It is not
-    /// compared.
+    /// The processes whose state may have changed since the last `take_touched`. Equality ignores
+    /// this field.
     touched: ProcessSet,
     /// The messages in transit.
     pub buffer: MessageBuffer<P::Message>,
@@ -106,7 +106,7 @@ impl<P: Process> Configuration<P> {
         (0..self.processes()).map(ProcessId)
     }
 
-    /// Returns the names of the Byzantine behaviours that its processes support.
+    /// Returns the names of the Byzantine behaviours that the processes support.
     pub fn behaviours(&self) -> &'static [&'static str] {
         self.states.first().map_or(&[], |slot| slot.process.behaviours())
     }
@@ -170,8 +170,8 @@ impl<P: Process> Configuration<P> {
         self.state_mut(p).recover(cx, memory, fx);
     }
 
-    /// Makes `p` Byzantine, or with `None` lets it follow its protocol again. It still counts as
-    /// faulty then.
+    /// Gives `p` a Byzantine behaviour, or with `None` lets it follow its protocol again. Either
+    /// way it counts as faulty.
     pub(super) fn set_behaviour(
         &mut self,
         p: ProcessId,
@@ -183,7 +183,8 @@ impl<P: Process> Configuration<P> {
         self.state_mut(p).set_behaviour(cx, behaviour, accomplices, fx);
     }
 
-    /// Returns the first Byzantine process that can replay this message, and the message.
+    /// Returns the first Byzantine process that has recorded the message `id` for replay, and the
+    /// message.
     pub(super) fn find_replayable(&self, id: MessageId) -> Option<(ProcessId, &P::Message)> {
         self.ids().find_map(|p| Some((p, self.state_of(p).byzantine.as_ref()?.recall(id)?)))
     }

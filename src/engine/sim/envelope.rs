@@ -9,8 +9,8 @@ pub struct Envelope<M> {
     pub id: MessageId,
     pub to: ProcessId,
     pub message: M,
-    /// True if a Byzantine process forged it or sent it outside the protocol. Processes cannot
-    /// observe this, so it is not compared either.
+    /// True if a Byzantine process forged the message or sent it outside the protocol. Processes
+    /// cannot observe this, so comparisons ignore it.
     pub forged: bool,
 }
 

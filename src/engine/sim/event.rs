@@ -6,7 +6,7 @@ use super::process::Process;
 use super::refusal::InterventionRefusal;
 use super::{MessageId, ProcessId, Time, TimerId};
 
-/// The event of a step. Rare and large ones are boxed, since logs have many events.
+/// The event that a simulation step executes. Large variants are boxed to keep the event log small.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Event<P: Process> {
     /// All processes started: step 0.
@@ -14,22 +14,22 @@ pub enum Event<P: Process> {
     Deliver {
         id: MessageId,
         to: ProcessId,
-        /// The number of the effect that sent it.
+        /// The index of the effect that sent the message.
         origin: u32,
     },
     Fire {
         id: TimerId,
         timer: P::Timer,
-        /// The number of the effect that set it.
+        /// The index of the effect that set the timer.
         origin: u32,
     },
     /// The outcome of a random choice.
     Choose { process: ProcessId, option: u32 },
-    /// An intervention by the user, an adversary or a counterexample.
+    /// An injected fault or other action by the user, an adversary or a counterexample.
     Intervention(Box<Action<P::Input>>),
-    /// Nothing was pending: the run waits for an intervention.
+    /// No message or timer was pending, so the run waits for a user action.
     Idle,
-    /// An intervention that was not possible. Nothing happened.
+    /// A user action that was not possible, with the reason. It had no effect.
     Refused(Box<(Action<P::Input>, InterventionRefusal)>),
 }
 
@@ -64,37 +64,37 @@ pub enum ObservedEffect<'a, P: Process> {
         id: MessageId,
         to: ProcessId,
         message: &'a P::Message,
-        /// Its scheduled arrival time.
+        /// The message's scheduled arrival time.
         due: Time,
-        /// True if a Byzantine process forged it or sent it outside the protocol.
+        /// True if a Byzantine process forged the message or sent it outside the protocol.
         forged: bool,
-        /// The number of the effect that sent the original, for a duplicate or a forgery.
+        /// For a duplicate or a forgery, the index of the effect that sent the original message.
         original: Option<u32>,
     },
     /// A message was lost.
     Lost {
         id: MessageId,
-        /// Its receiver.
+        /// The receiver of the lost message.
         to: ProcessId,
         message: &'a P::Message,
         why: LossReason,
-        /// The number of the effect that sent it; `None` if it was lost while being sent.
+        /// The index of the effect that sent the message; `None` if it was lost while being sent.
         origin: Option<u32>,
     },
     /// A timer was set.
     TimerSet {
         id: TimerId,
         timer: P::Timer,
-        /// Its scheduled firing time.
+        /// The timer's scheduled firing time.
         due: Time,
     },
-    /// The timer of this kind was cancelled.
+    /// A process cancelled a timer.
     TimerCancelled(ProcessId, P::Timer),
     /// Stable storage was written.
     Persisted(ProcessId, &'a P::Stable),
     /// A process produced an output.
     Output(ProcessId, &'a P::Output),
-    /// A process requested a random choice among this number of options.
+    /// A process requested a random choice; the number is the count of options.
     Choosing(ProcessId, u32),
     /// A process ignored the event.
     Ignored(ProcessId, &'a P::Reason),

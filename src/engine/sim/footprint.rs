@@ -16,19 +16,19 @@ const EFFECT_BYTES: u64 = 72;
 /// The size of a message in flight or a pending timer, without its payload.
 const PENDING_BYTES: u64 = 128;
 
-/// The copies of the current state that exist besides snapshots: itself, the previous step, and the preview of the
-/// next.
+/// The number of copies of the current state besides snapshots: the state itself, the previous
+/// step's, and the preview of the next.
 const WORKING_COPIES: u64 = 3;
 
-/// The copies of the longest replicated log that monitors keep.
+/// The number of copies of the longest replicated log that the property monitors keep.
 const MONITORED_LOGS: u64 = 3;
 
 /// The estimated size of a process's state, in bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct StateSize {
-    /// A replicated log, which snapshots share.
+    /// The size of the replicated log, which snapshots share.
     pub log: u64,
-    /// Variables, of which each snapshot may have its own copy.
+    /// The size of the variables, of which each snapshot may have its own copy.
     pub variables: u64,
 }
 
@@ -69,7 +69,7 @@ impl MemoryFootprint {
         }
     }
 
-    /// Counts a change of a process's state.
+    /// Updates the estimate after a process's state changed size from `before` to `after`.
     pub fn resize(&mut self, before: StateSize, after: StateSize) {
         self.logs += after.log.saturating_sub(before.log);
         self.longest_log = self.longest_log.max(after.log);
@@ -81,7 +81,8 @@ impl MemoryFootprint {
         self.variables + PENDING_BYTES * pending as u64
     }
 
-    /// Returns the main consumer if the memory budget is exceeded with `in_flight` messages.
+    /// Returns what uses the most memory if the run, with `in_flight` messages in transit, exceeds
+    /// its budget.
     pub fn exceeded(&self, in_flight: usize) -> Option<MemoryOverrun> {
         let effects = self.effects + WORKING_COPIES * PENDING_BYTES * in_flight as u64;
         let state = self.logs + MONITORED_LOGS * self.longest_log + self.variables;

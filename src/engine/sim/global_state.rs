@@ -15,9 +15,9 @@ pub struct LocalState<'a, P: Process> {
     pub process: &'a P,
     pub stable: &'a P::Stable,
     pub status: ProcessStatus,
-    /// True if it is or was Byzantine.
+    /// True if the process is or was Byzantine.
     pub is_byzantine: bool,
-    /// Its current Byzantine behaviour, as an index into its protocol's list.
+    /// The process's current Byzantine behaviour, as an index into its protocol's list.
     pub behaviour: Option<u8>,
 }
 
@@ -62,19 +62,20 @@ pub trait GlobalState<P: Process> {
     /// True if this timer is pending.
     fn is_timer_set(&self, p: ProcessId, timer: P::Timer) -> bool;
 
-    /// The message in transit with this key.
+    /// Returns the message in transit with the given key in the message buffer.
     fn message(&self, key: u32) -> Option<Envelope<&P::Message>>;
 
-    /// Returns an exclusive upper bound of the message keys.
+    /// Returns a number greater than every key in the message buffer.
     fn key_bound(&self) -> u32;
 
     fn environment(&self) -> &SimEnvironment;
 
-    /// True if nothing more happens without an intervention.
+    /// True if nothing more happens unless the user acts: no message, timer or random choice is
+    /// enabled.
     fn is_quiescent(&self) -> bool;
 
-    /// Returns the processes that may still recover without their stable storage. An intervention
-    /// can make any recoverable process do so, unless its failure model excludes amnesia.
+    /// Returns the processes that may still recover without their stable storage. The user can make
+    /// any recoverable process do so, unless its failure model excludes amnesia.
     fn may_lose_storage(&self) -> ProcessSet {
         let can = |p: &ProcessId| {
             let comes_back = match self.state_of(*p).status {
@@ -92,7 +93,8 @@ pub trait GlobalState<P: Process> {
         !self.may_lose_storage().is_empty()
     }
 
-    /// Returns the links (from, to) on which messages are lost, held, or take longer than `span`.
+    /// Returns the network links (from, to) on which messages are lost, blocked, or take longer
+    /// than `span`.
     fn untimely_links(&self, span: Time) -> BTreeSet<(ProcessId, ProcessId)> {
         let around = self.environment();
         let network = around.network();
@@ -131,7 +133,7 @@ impl<'a, P: Process> dyn GlobalState<P> + 'a {
         (p.0 < self.processes()).then(|| self.state_of(p))
     }
 
-    /// All messages in transit by key.
+    /// Returns all messages in transit with their keys in the message buffer.
     pub fn messages(&self) -> impl Iterator<Item = (u32, Envelope<&P::Message>)> {
         (0..self.key_bound()).filter_map(|key| Some((key, self.message(key)?)))
     }

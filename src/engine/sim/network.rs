@@ -17,28 +17,28 @@ pub enum LossReason {
     Link,
     /// The link is cut.
     Cut,
-    /// An intervention dropped it.
+    /// The user or an adversary dropped the message.
     Dropped,
-    /// The receiver was down when it arrived.
+    /// The receiver was down when the message arrived.
     ReceiverDown,
-    /// Its sender crashed, and the crash semantics drop messages in transit.
+    /// The sender crashed, and crashes are configured to drop its messages in transit.
     SenderCrashed,
-    /// A forged message replaced it.
+    /// A forged message replaced the original.
     Forged,
 }
 
 /// The network's decision about a message when it is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum SendOutcome {
-    /// It will arrive at this time.
+    /// The message will arrive at this time.
     Arrives(Time),
-    /// It will arrive at both of these times.
+    /// The message is duplicated and will arrive at both times.
     ArrivesTwice(Time, Time),
-    /// It will not arrive.
+    /// The message will not arrive.
     Lost(LossReason),
 }
 
-/// Latencies, qualities and cuts of all links.
+/// The latencies, loss rates and cuts of all network links.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Network {
     /// The minimum latency of a link.
@@ -49,11 +49,11 @@ pub struct Network {
     pub jitter: Time,
     /// True if links are FIFO.
     pub fifo: bool,
-    /// The default link quality.
+    /// The default rates of loss, duplication and reordering.
     pub quality: LinkQuality,
-    /// The qualities of single links, (from, to).
+    /// The rates of loss, duplication and reordering of individual network links, by (from, to).
     pub links: BTreeMap<(ProcessId, ProcessId), LinkQuality>,
-    /// The default extra latency, added to that of the distance.
+    /// The default extra latency, added to the latency that results from distance.
     pub extra_latency: Time,
     /// The extra latency of individual links, (from, to).
     pub link_extra_latency: BTreeMap<(ProcessId, ProcessId), Time>,
@@ -87,7 +87,8 @@ impl Network {
         !self.cuts.is_empty() && self.cuts.contains(&(from, to))
     }
 
-    /// The quality of the link from `from` to `to`.
+    /// Returns the rates of loss, duplication and reordering on the network link from `from` to
+    /// `to`.
     pub fn quality(&self, from: ProcessId, to: ProcessId) -> LinkQuality {
         if self.links.is_empty() {
             return self.quality;

@@ -14,7 +14,7 @@ impl ProcessSet {
     /// The maximum size of a set.
     pub const CAPACITY: u32 = u128::BITS;
 
-    /// All processes below `n`.
+    /// Creates the set of the processes with IDs `0..n`.
     pub fn first(n: u32) -> Self {
         Self(if n >= Self::CAPACITY { u128::MAX } else { (1 << n) - 1 })
     }
@@ -86,9 +86,9 @@ pub struct Context {
     pub me: ProcessId,
     /// The number of processes, including itself.
     pub processes: u32,
-    /// The reading of its own clock. It is 0 in searches, which have no time.
+    /// The reading of the process's local clock. It is 0 during model checking, which has no time.
     pub clock: Time,
-    /// Keeps other modules from creating one.
+    /// Keeps other modules from creating a `Context`.
     _key: Key,
 }
 
@@ -111,12 +111,12 @@ impl Context {
         Self::new(me, processes)
     }
 
-    /// All processes, itself included.
+    /// Returns the IDs of all processes, including this one.
     pub fn everyone(&self) -> impl Iterator<Item = ProcessId> + use<> {
         (0..self.processes).map(ProcessId)
     }
 
-    /// All processes but itself.
+    /// Returns the IDs of all other processes.
     pub fn others(&self) -> impl Iterator<Item = ProcessId> + use<> {
         let me = self.me;
         self.everyone().filter(move |&p| p != me)
@@ -138,7 +138,7 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
     type Stable: Clone + Debug + Default + PartialEq + Eq + Hash + Send + Sync;
     /// The requests that users and workloads make to a process.
     type Input: Clone + Debug + PartialEq + Eq + Hash + Send + Sync;
-    /// The outputs that monitors observe.
+    /// The outputs, such as decisions, that the property monitors observe.
     type Output: Clone + Debug + PartialEq + Eq + Hash + Send + Sync;
     /// The reasons for which a process ignores an event or rejects a request.
     type Reason: Clone + Debug + PartialEq + Eq + Hash + Send + Sync;
@@ -178,7 +178,8 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
         None
     }
 
-    /// The estimated size of its state, for the memory budget of a run. Needed only if a step can add much to it.
+    /// Returns the estimated size of the process's state, for the memory budget of a run. Override
+    /// it if one step can add much state.
     fn size(&self) -> StateSize {
         StateSize::default()
     }
@@ -190,7 +191,7 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
     fn chosen(&mut self, _cx: Context, _option: u32, _fx: &mut Effects<Self>) {}
 
     /// Called if the process crashes in the middle of a step that would have led to the state
-    /// `after`. Numbers that were assigned in that step must stay used.
+    /// `after`. The process must not reuse identifiers that it assigned in that step.
     fn interrupted(&mut self, _after: &Self) {}
 
     /// Returns the state after a reboot, which keeps only the identity and settings.
@@ -205,9 +206,9 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
     /// Recovers from a crash, given the contents of stable storage.
     fn recover(&mut self, cx: Context, stable: &Self::Stable, fx: &mut Effects<Self>);
 
-    /// Returns the names (as in links) of the Byzantine behaviours; empty if the protocol has no
-    /// Byzantine faults. With the first one, the process follows its protocol and the user forges
-    /// its messages.
+    /// Returns the names of the Byzantine behaviours, as written in scenario URLs; empty if the
+    /// protocol has no Byzantine faults. With the first one, the process follows its protocol and
+    /// the user forges its messages.
     fn behaviours(&self) -> &'static [&'static str] {
         &[]
     }
@@ -256,7 +257,7 @@ pub enum Effect<P: Process> {
         /// The receiver, which may be the process itself.
         to: ProcessId,
         message: P::Message,
-        /// True if a Byzantine process forged it or sends it outside the protocol.
+        /// True if a Byzantine process forged the message or sends it outside the protocol.
         forged: bool,
     },
     /// Sets a timer, replacing a pending one of the same kind.
@@ -274,9 +275,9 @@ pub enum Effect<P: Process> {
     Output(P::Output),
     /// Requests a random choice among `0..options`.
     Choose(u32),
-    /// The process ignored the event, for this reason.
+    /// The process ignored the event; the payload says why.
     Ignored(P::Reason),
-    /// The process rejected a request, for this reason.
+    /// The process rejected a request; the payload says why.
     Rejected(P::Reason),
 }
 
@@ -284,7 +285,8 @@ pub enum Effect<P: Process> {
 #[derive(Clone, Debug)]
 pub struct Effects<P: Process> {
     pub(super) list: Vec<Effect<P>>,
-    /// The sources of the effects, by index. Empty unless the process runs a user's program.
+    /// The program statement that caused each effect, by index. Empty unless the process runs a
+    /// user's program.
     pub(super) sources: Vec<Option<EffectSource>>,
 }
 

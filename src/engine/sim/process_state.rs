@@ -1,4 +1,4 @@
-//! The local state of a process, and its event handling without an environment.
+//! The local state of a process, and how it handles an event outside the simulator.
 
 use super::byzantine::ByzantineState;
 use super::process::{Context, Effect, Effects, Process, ProcessSet};
@@ -15,10 +15,10 @@ pub struct PendingTimer<T> {
     pub timer: T,
     /// The timer number, from 1.
     pub nth: u32,
-    /// Its firing time, in a timed schedule.
+    /// The time at which the timer fires, if the run uses simulated time.
     pub due: Time,
     pub(super) ticket: u64,
-    /// The number of the effect that set it.
+    /// The number of the `SetTimer` effect that set this timer.
     pub origin: u32,
 }
 
@@ -42,11 +42,11 @@ pub struct ProcessState<P: Process> {
     pub stable: P::Stable,
     /// Up, paused or crashed.
     pub status: ProcessStatus,
-    /// Its pending timers, ordered by kind.
+    /// The pending timers of the process, ordered by kind.
     pub timers: Vec<PendingTimer<P::Timer>>,
-    /// Its pending random choices, each given by its number of options.
+    /// The random choices that the process is waiting for, each stored as its number of options.
     pub choices: Vec<u32>,
-    /// Its Byzantine behaviour and recorded messages, if it is or was Byzantine.
+    /// The Byzantine behaviour and recorded messages of the process, if it is or was Byzantine.
     pub byzantine: Option<ByzantineState<P::Message>>,
 }
 
@@ -55,11 +55,12 @@ pub struct ProcessState<P: Process> {
 pub enum LocalEvent<P: Process> {
     Receive(ProcessId, P::Message),
     Fire(P::Timer),
-    /// The result of its pending random choice.
+    /// The option picked for the process's pending random choice.
     Choose(u32),
     /// Recovery from a crash, with or without stable storage.
     Recover(RecoveredState),
-    /// It becomes Byzantine, without accomplices. Holds an index into [`Process::behaviours`].
+    /// The process becomes Byzantine and colludes with no other. Holds an index into
+    /// [`Process::behaviours`].
     BecomeByzantine(u8),
     /// A request from the user.
     Request(P::Input),
@@ -77,13 +78,13 @@ impl<P: Process> ProcessState<P> {
         }
     }
 
-    /// Returns its current Byzantine behaviour, as an index into [`Process::behaviours`].
+    /// Returns the process's current Byzantine behaviour, as an index into [`Process::behaviours`].
     pub fn behaviour(&self) -> Option<u8> {
         self.byzantine.as_ref().and_then(|byzantine| byzantine.behaviour)
     }
 
-    /// Handles an event without an engine, as the model checker does. The volatile state changes at
-    /// once; the caller must perform the returned effects.
+    /// Handles an event outside the simulator, as the model checker does. The volatile state
+    /// changes at once; the caller must perform the returned effects.
     pub fn react(&mut self, cx: Context, stimulus: &LocalEvent<P>) -> Vec<Effect<P>> {
         let mut fx = Effects::default();
         match stimulus {
@@ -107,7 +108,8 @@ impl<P: Process> ProcessState<P> {
         fx.list
     }
 
-    /// Performs the local part of an effect. Timers get neither numbers nor due times here.
+    /// Applies the part of an effect that changes this process: timers, stable storage and random
+    /// choices. Timers get neither numbers nor due times here.
     pub fn perform(&mut self, effect: &Effect<P>) {
         match effect {
             Effect::SetTimer { timer, .. } => {

@@ -1,9 +1,9 @@
-//! Reasons why an intervention is not possible.
+//! Reasons why an injected fault or other user action is not possible.
 
 use super::FailureModel;
 use super::{MessageId, ProcessId, TimerId};
 
-/// The reason why an intervention is not possible at the current step.
+/// The reason why an injected fault or other user action is not possible at the current step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, thiserror::Error)]
 pub enum InterventionRefusal {
     /// The process does not exist.
@@ -35,19 +35,19 @@ pub enum InterventionRefusal {
     /// The process is not paused.
     #[error("{0} is not paused")]
     NotPaused(ProcessId),
-    /// The message is held already.
+    /// The message is already held back from delivery.
     #[error("the message is already held")]
     Held(MessageId),
-    /// The message is not held.
+    /// The message is not held back from delivery.
     #[error("the message is not held")]
     NotHeld(MessageId),
-    /// The link is cut already.
+    /// The network link is already cut.
     #[error("the link from {0} to {1} is already cut")]
     AlreadyCut(ProcessId, ProcessId),
-    /// The link is not cut.
+    /// The network link is not cut.
     #[error("the link from {0} to {1} is not cut")]
     NotCut(ProcessId, ProcessId),
-    /// A process is always linked to itself.
+    /// A process cannot be disconnected from itself.
     #[error("{0} cannot be partitioned from itself")]
     SelfLink(ProcessId),
     /// The message has the maximum number of duplicates.
@@ -70,10 +70,10 @@ pub enum InterventionRefusal {
         /// The signer of the field.
         signer: ProcessId,
     },
-    /// The number does not denote a value that the sender knows.
+    /// The forged field would get a value that the sender does not know.
     #[error("the sender knows no value with this number")]
     UnknownValue(MessageId),
-    /// No Byzantine process remembers the message.
+    /// No Byzantine process has recorded the message, so none can replay it.
     #[error("no Byzantine process has recorded the message")]
     NotRemembered(MessageId),
     /// On a FIFO link, the second message has to arrive before the first.

@@ -1,7 +1,7 @@
 //! Deterministic random numbers: PCG32, keyed by their purpose.
 
-/// The purpose of a random number. Each purpose has a stream of its own, so that a new draw in the network never
-/// shifts the workload.
+/// The purpose of a random number. Each purpose has its own stream, so that an extra draw for the
+/// network does not change the workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum RngStream {
     /// The latency, loss and duplication of a message, keyed by its sender and send number.

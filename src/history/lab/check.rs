@@ -1,4 +1,4 @@
-//! Runs the consistency checkers on a drawn history.
+//! Runs the consistency checkers on the history in the editor.
 
 use super::DrawnHistory;
 use crate::{ConsistencyModel, ConsistencyVerdict, OrderFlaw, RecordedHistory, TypedHistory};
@@ -14,7 +14,8 @@ use bivalent_wire::{
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
 
-/// The maximum number of states searched for a verdict, so that the page keeps up with a drag.
+/// The maximum number of states searched for a verdict, so that the page stays responsive while an
+/// operation is dragged.
 const MAX_STATES: usize = 200_000;
 /// The maximum number of operations for which the possible results of each read are computed.
 const MAX_OPERATIONS_FOR_HINTS: usize = 24;
@@ -157,8 +158,8 @@ impl DrawnHistory {
         ConsistencyVerdictView { name, title, status, why, order: self.order.clone(), conflict }
     }
 
-    /// Returns the results with which this operation would leave the history linearizable. Empty if
-    /// that is unknown.
+    /// Returns the results with which the operation at `index` would leave the history
+    /// linearizable. Empty if that is unknown.
     pub fn may_return(&self, index: usize) -> Vec<HistoryValue> {
         let asked = &self.operations[index];
         let is_known = asked.end.is_some() && self.operations.len() <= MAX_OPERATIONS_FOR_HINTS;

@@ -10,7 +10,7 @@ use bivalent_wire::{
 };
 
 pub struct BuiltInHistory {
-    /// The name used in links.
+    /// The name that identifies this history in URLs.
     pub name: &'static str,
     pub title: Phrase,
     pub about: Phrase,

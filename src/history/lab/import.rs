@@ -87,19 +87,20 @@ impl ImportedHistory {
         !self.drawn.is_empty()
     }
 
-    /// The names of the clients that are drawn.
+    /// Returns the names of the clients whose operations the editor draws.
     pub fn clients(&self) -> Vec<String> {
         let clients: BTreeSet<u32> =
             self.drawn.iter().map(|index| self.record.client_number(*index)).collect();
         clients.into_iter().map(|client| self.record.client_name(client)).collect()
     }
 
-    /// Describes the `nth` drawn operation.
+    /// Describes the `nth` of the imported operations that the editor draws.
     pub fn describe(&self, nth: usize, language: Language) -> Option<String> {
         self.drawn.get(nth).map(|index| self.record.told(*index, language))
     }
 
-    /// Describes the conflicting operations, if none are drawn.
+    /// Describes the operations that violate linearizability. Empty if the editor draws any part of
+    /// the history.
     pub fn conflict_descriptions(&self, language: Language) -> Vec<String> {
         let ConsistencyVerdict::No(conflict) = &self.verdicts[0] else { return Vec::new() };
         if self.is_drawn() {
@@ -364,7 +365,7 @@ impl ValueMapping {
     }
 }
 
-/// Returns the value as an item if it can be drawn unchanged.
+/// Converts a value for the editor if it can be drawn unchanged.
 fn small(value: &Value) -> Option<HistoryValue> {
     let text = match value {
         Value::Number(number) => number.to_string(),

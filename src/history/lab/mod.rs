@@ -34,7 +34,7 @@ use bivalent_wire::{phrase, say};
 use gallery::{BuiltInHistory, built_in};
 use import::ImportedHistory;
 
-/// The name that identifies a history in links.
+/// The name that identifies the history editor in URLs, as in `#v1/history`.
 pub const NAME: &str = "history";
 
 const MAX_OPERATIONS: usize = 60;
@@ -53,7 +53,7 @@ pub struct HistoryEditor {
     current: DrawnHistory,
     undo_stack: Vec<DrawnHistory>,
     redo_stack: Vec<DrawnHistory>,
-    /// The error that caused part of the link to be left out, if it was salvaged.
+    /// The error that caused part of a malformed URL to be ignored, if any.
     salvage_error: Option<HistoryEditorError>,
     /// The imported file, as long as the history has not been edited.
     imported: Option<ImportedHistory>,
@@ -208,10 +208,10 @@ impl DrawnHistory {
 }
 
 impl HistoryEditor {
-    /// Opens the history of a link, or the first built-in one if the link has none.
+    /// Opens the history encoded in a URL fragment, or the first built-in history if there is none.
     ///
     /// # Errors
-    /// Returns an error if the link is malformed or the history is invalid.
+    /// Returns an error if the fragment is malformed or the history is invalid.
     pub fn of_fragment(fragment: &LinkFragment) -> Result<Self, HistoryEditorError> {
         let mut name = None;
         let mut operations = None;
@@ -247,7 +247,7 @@ impl HistoryEditor {
         Ok(Self::of(DrawnHistory { name, operations, initial, order }.validated()?))
     }
 
-    /// Salvages a damaged link: opens the operations that can be read.
+    /// Opens a possibly malformed URL fragment, keeping the operations that can be parsed.
     ///
     /// # Errors
     /// Returns an error if there are too many operations or they mix object types.
@@ -289,7 +289,7 @@ impl HistoryEditor {
         }
     }
 
-    /// Applies an edit, written as in the grammar of this module.
+    /// Applies an edit such as `add.1.w5.10-25`. The module's documentation gives the grammar.
     ///
     /// # Errors
     /// Returns an error if the edit is malformed or makes the history invalid. The history is then
@@ -359,7 +359,7 @@ impl HistoryEditor {
         }
     }
 
-    /// Returns the link that opens exactly this history.
+    /// Returns the URL fragment that reopens this history in the editor.
     pub fn link(&self, form: LinkEncoding) -> String {
         let DrawnHistory { name, operations, initial, order } = &self.current;
         let name = name.as_ref().map(|name| format!("name={name}"));
@@ -459,8 +459,8 @@ pub fn to_recorded_history(operations: Vec<OperationView>) -> RecordedHistory {
     DrawnHistory::of(operations, DEFAULT_INITIAL).record()
 }
 
-/// Returns a link that opens these operations in the editor, or `None` if the editor cannot
-/// represent them.
+/// Returns a URL fragment that opens the given operations in the history editor, or `None` if the
+/// editor cannot represent them.
 pub fn link_of(operations: Vec<OperationView>) -> Option<String> {
     let fits = |one: &OperationView| OperationView::read(&one.text()).is_some();
     if operations.is_empty() || !operations.iter().all(fits) {

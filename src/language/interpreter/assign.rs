@@ -212,7 +212,7 @@ fn modify_at<R>(
     }
 }
 
-/// `container[key] = value`
+/// Executes `container[key] = value`.
 fn put(container: &mut Value, key: &Value, value: Value, at: SourceLocation) -> EvalResult<()> {
     match container {
         Value::Dict(entries) => {
@@ -285,7 +285,7 @@ fn list_index(length: usize, key: &Value, at: SourceLocation) -> EvalResult<usiz
     .into())
 }
 
-/// `value[key]`
+/// Evaluates the subscript `value[key]`.
 pub(super) fn item(value: &Value, key: &Value, at: SourceLocation) -> EvalResult<Value> {
     match value {
         Value::List(items) | Value::Tuple(items) => {

@@ -153,7 +153,7 @@ impl Interpreter<'_> {
         self.emit(Effect::SetTimer { name: text(&all[0]), from, to }, at)
     }
 
-    /// `send(to, "kind", fields...)`
+    /// Executes `send(to, "kind", fields...)`.
     pub(super) fn send(
         &mut self,
         kind: &Arc<str>,

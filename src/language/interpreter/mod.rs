@@ -66,9 +66,9 @@ pub enum Effect {
     Decide(u32),
     /// Delivers a broadcast message to the application.
     Deliver(Value),
-    /// A logical-clock timestamp for this event.
+    /// A logical-clock timestamp for the event being handled.
     Stamp(u32),
-    /// The process ignored the stimulus, for the given reason.
+    /// The process ignored the event, for the given reason.
     Ignore(Arc<str>),
     Log(Arc<str>),
     /// Requests a random choice among the given number of options.
@@ -177,7 +177,8 @@ impl<'a> Interpreter<'a> {
         }
     }
 
-    /// Adds this interpreter's operation count to [`operations`].
+    /// Adds this interpreter's operation count to the thread's total,
+    /// [`operation_count`](crate::operation_count).
     pub fn count_operations(&self) {
         OPERATIONS.set(OPERATIONS.get() + u64::from(MAX_OPERATIONS - self.operations_left));
     }
@@ -336,8 +337,8 @@ impl<'a> Interpreter<'a> {
         all.iter().map(|one| self.evaluate(one)).collect()
     }
 
-    /// Evaluates an expression. The common cases are here, and the rest in
-    /// [`Self::evaluate_compound`].
+    /// Evaluates an expression. Handles constants, variables and binary operators itself, and
+    /// passes the rest to [`Self::evaluate_compound`].
     pub fn evaluate(&mut self, it: &Expression) -> EvalResult<Value> {
         self.spend(1, it.at)?;
         match &it.kind {

@@ -94,7 +94,7 @@ impl Interpreter<'_> {
         Ok(value)
     }
 
-    /// `[0] * n`
+    /// Evaluates a list repetition such as `[0] * n`.
     fn repeat(
         &mut self,
         items: &Items<Value>,
@@ -108,7 +108,7 @@ impl Interpreter<'_> {
         Ok(Value::list(items.iter().cloned().cycle().take(length).collect()))
     }
 
-    /// `log[from:to]`
+    /// Evaluates a slice such as `log[from:to]`.
     pub(super) fn slice(&mut self, parts: &[Expression], at: SourceLocation) -> EvalResult<Value> {
         let value = self.evaluate(&parts[0])?;
         let from = self.evaluate(&parts[1])?;

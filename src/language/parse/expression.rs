@@ -587,7 +587,7 @@ impl<'a> Parser<'a> {
         self.node(at, ExpressionKind::Builtin(builtin), parts)
     }
 
-    /// `send(to, "kind", fields...)`
+    /// Parses `send(to, "kind", fields...)`.
     fn send(&mut self, at: SourceLocation) -> ParseResult<Expression> {
         let mut parts = self.comma_separated(")")?;
         let Some(ExpressionKind::Constant(Value::Text(kind))) = parts.get(1).map(|part| &part.kind)

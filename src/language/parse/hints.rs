@@ -193,7 +193,7 @@ pub fn is_reserved(word: &str) -> bool {
     RESERVED.contains(&word)
 }
 
-/// True if there is advice for this word.
+/// True if `word` is an unsupported keyword or name for which the compiler suggests an alternative.
 pub fn has_advice(word: &str) -> bool {
     advice(&UNSUPPORTED_NAMES, word).or_else(|| advice(&UNSUPPORTED_STATEMENTS, word)).is_some()
 }

@@ -46,7 +46,7 @@ pub struct Variable {
     pub name: String,
     pub at: SourceLocation,
     pub storage: Storage,
-    /// True if any function mutates it.
+    /// True if any function mutates this variable.
     pub is_mutated: bool,
     /// The function that computes the initial value.
     pub(crate) initializer: Function,
@@ -374,7 +374,8 @@ impl<'a> Parser<'a> {
         self.skip_line(start);
     }
 
-    /// Skips to the end of a line with an error, and poisons its identifiers.
+    /// Skips to the end of a line with an error, and marks its identifiers so that they cause no
+    /// further errors.
     fn skip_line(&mut self, start: usize) {
         while !self.is_at_end() && self.token() != Token::Newline {
             self.next += 1;

@@ -31,7 +31,7 @@ fn size(value: &Value) -> u32 {
     }
 }
 
-/// Returns one stimulus for each of the program's handlers, and a random choice.
+/// Returns one event for each of the program's handlers, and the result of a random choice.
 fn stimuli(program: &Program, value: &Value) -> Vec<Stimulus> {
     let mut all = vec![Stimulus::Start, Stimulus::Chosen(1)];
     for handler in &program.messages {
@@ -43,8 +43,7 @@ fn stimuli(program: &Program, value: &Value) -> Vec<Stimulus> {
     all
 }
 
-/// Compiles a program and, if it is valid, feeds a process every stimulus with three different
-/// values.
+/// Compiles a program and, if it is valid, feeds a process every event with three different values.
 fn assert_survives(source: &str) {
     let program = match compile(source) {
         Ok(program) => program,

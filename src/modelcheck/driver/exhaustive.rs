@@ -19,13 +19,15 @@ use bivalent_wire::{FaultBudget, SearchTarget};
 /// The search order, reductions and memory limit of an exhaustive search.
 #[derive(Clone, Copy)]
 pub(super) enum Strategy {
-    /// A standalone search of unknown size. It first skips the runs in which a process's messages to itself
-    /// are slow. Once it has grown large, it restarts depth first with the bisimulation reduction.
+    /// A search without a limit on states. It first skips the runs in which a process's messages to
+    /// itself are delayed. Once it has grown large, it restarts depth first with the bisimulation
+    /// reduction.
     Adaptive,
-    /// A standalone search with the user's choice of order and reductions.
+    /// A search with the user's choice of order and state-space reductions.
     #[cfg(feature = "cli")]
     Planned(SearchStrategy),
-    /// A round of the portfolio: breadth first, and reduced from the start if that is cheap for its size.
+    /// A breadth-first search of at most `max_states` states. It uses the bisimulation reduction if
+    /// computing that takes at most `max_states` calls of the protocol.
     Round { max_states: usize },
 }
 
@@ -40,11 +42,11 @@ pub(super) struct Snapshot {
 pub(super) enum Outcome {
     Running,
     Found {
-        /// The shortest so far.
+        /// The shortest counterexample found so far.
         counterexample: CounterexampleTrace,
         /// A lower bound on the steps of any counterexample, if one is proven.
         min_steps: Option<u32>,
-        /// False if advancing further may find a shorter one.
+        /// False if further search may find a shorter counterexample.
         is_final: bool,
     },
     /// Every reachable state was visited without reaching the target.
@@ -60,7 +62,7 @@ pub struct ExhaustiveSearch {
     current: ModelChecker<AnyProtocol>,
     /// The states visited before the last restart.
     earlier_states: usize,
-    /// The remaining entries of [`REDUCTION_ATTEMPTS`].
+    /// The entries of [`REDUCTION_ATTEMPTS`] that have not been tried yet.
     reduction_attempts: &'static [(usize, usize)],
     /// The shortest counterexample so far, while the search looks for a shorter one.
     shortest: Option<CounterexampleTrace>,
@@ -97,7 +99,7 @@ impl ExhaustiveSearch {
         FaultBudget { crashes, timeouts, duplicates, lies: byzantine }
     }
 
-    /// Visits about `more` states.
+    /// Continues the search for about `more` states.
     pub(super) fn advance(&mut self, driver: &Driver, more: usize) -> Result<Snapshot, Phrase> {
         let progress = self.current.advance(more);
         // Read before a restart resets them.
@@ -209,7 +211,7 @@ impl ExhaustiveSearch {
     }
 }
 
-/// Creates a standalone search. Unlike a round, it presses the buttons of a user's program.
+/// Creates a search that also tries the inputs (buttons) of a user-written program.
 fn standalone(
     driver: &Driver,
     query: Query,
@@ -253,10 +255,11 @@ fn round(
 
 #[cfg(feature = "cluster")]
 impl Driver<'_> {
-    /// Creates an exhaustive search that several workers share.
+    /// Creates an exhaustive search that is distributed over several workers.
     ///
     /// # Errors
-    /// No search can start here, or the protocol has too many local states to enumerate beforehand.
+    /// Returns an error if no search can start from the current step, or if the protocol has too
+    /// many local states to enumerate beforehand.
     pub fn share(
         &self,
         faults: FaultBudget,

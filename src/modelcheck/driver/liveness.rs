@@ -6,10 +6,10 @@ use crate::explore::{CounterexampleTrace, LivenessResult, ModelChecker, Reductio
 use bivalent_wire::SearchTarget;
 use bivalent_wire::widening::tuning::{LIVENESS_CALLS_PER_STATE, MAX_LIVENESS_BYTES};
 
-/// The verdict on the pending liveness properties.
+/// The verdict on the liveness properties that are not yet satisfied.
 pub(super) enum Liveness {
     Unknown,
-    /// No run satisfies them, so safety may hold only vacuously.
+    /// No run satisfies the liveness properties, so safety may hold only vacuously.
     Unreachable,
     Deadlock(CounterexampleTrace),
     Livelock {
@@ -18,14 +18,15 @@ pub(super) enum Liveness {
     },
     /// A deadlock or livelock was found, but the simulator does not reproduce it.
     ReplayFailed,
-    /// Every run that delivers all messages satisfies them, with up to `crashes` permanent crashes.
+    /// Every run that delivers all messages satisfies the liveness properties, with up to `crashes`
+    /// permanent crashes.
     Holds {
         crashes: u8,
     },
 }
 
 impl Liveness {
-    /// The interventions that lead to the deadlock or livelock.
+    /// Returns the steps that lead to the deadlock or livelock, as replayable text.
     pub fn trace(&self) -> Option<String> {
         match self {
             Self::Deadlock(trace) | Self::Livelock { trace, .. } => {
@@ -72,7 +73,8 @@ impl Driver<'_> {
         }
     }
 
-    /// True if a search of `max_states` states proves that no run satisfies a pending liveness property.
+    /// True if a search of `max_states` states proves that no run satisfies a liveness property
+    /// that is still unsatisfied.
     fn is_progress_unreachable(&self, query: Query, max_presses: u8, max_states: usize) -> bool {
         let Some(search) = ModelChecker::for_liveness_goal(self.start(), query.budget(), false)
         else {

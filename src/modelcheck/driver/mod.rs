@@ -1,15 +1,16 @@
 //! Runs searches from the current step of an open run, and describes their results.
 //!
-//! A search is either *standalone* ([`Driver::explore`]: one fault budget, resumed until it ends) or a
-//! *round* of the portfolio ([`Driver::search`]). [`bivalent_wire::widening`] schedules the rounds, and
-//! its `tuning` module holds the budgets of both.
+//! A search is either *standalone* ([`Driver::advance_exhaustive`]: one fault budget, resumed until
+//! it ends) or a *search round* ([`Driver::run_search_round`]: one of a sequence of bounded
+//! searches with growing budgets). [`bivalent_wire::widening`] schedules the rounds, and its
+//! `tuning` module holds the budgets of both.
 //!
 //! | file | contents |
 //! |---|---|
 //! | `query` | the start, target and fault budget of a search |
 //! | `scope` | the assumptions of a search, and what it leaves out |
 //! | `exhaustive` | the resumable exhaustive search |
-//! | `random` | beam search, random walks and episodes |
+//! | `random` | beam search, random walks and guided random runs |
 //! | `liveness` | the check for deadlocks and livelocks after an exhaustive search |
 //! | `report` | results as text |
 //! | `errors` | why a search cannot start or continue |
@@ -40,7 +41,7 @@ use bivalent_wire::{
 use exhaustive::{Outcome, Strategy};
 use query::Query;
 
-/// The starting point of searches: an open run and the assumptions that restrict them.
+/// Runs model-checking searches from the current step of an open run, under the given assumptions.
 #[derive(Clone, Copy)]
 pub struct Driver<'a> {
     run: &'a OpenRun,
@@ -57,11 +58,13 @@ impl<'a> Driver<'a> {
         self.run.tree().machine().state()
     }
 
-    /// Visits about `more` states of a standalone exhaustive search. Resumes `paused` if it answers the
-    /// same query, and leaves the search there unless it has ended.
+    /// Visits about `more` states of an exhaustive search with a fixed fault budget. Resumes
+    /// `paused` if it has the same target and budget, and stores the search there unless it has
+    /// ended.
     ///
     /// # Errors
-    /// No search can start here, or its counterexample does not replay.
+    /// Returns an error if no search can start from the current step, or if a counterexample does
+    /// not replay.
     pub fn explore(
         &self,
         paused: &mut Option<ExhaustiveSearch>,
@@ -101,10 +104,12 @@ impl<'a> Driver<'a> {
         Ok(explored)
     }
 
-    /// Runs one round of the portfolio.
+    /// Runs one bounded search, exhaustive or random, out of a sequence of searches with growing
+    /// budgets.
     ///
     /// # Errors
-    /// No search can start here, or its counterexample does not replay.
+    /// Returns an error if no search can start from the current step, or if a counterexample does
+    /// not replay.
     pub fn search(
         &self,
         sought: SearchTarget,
@@ -162,10 +167,11 @@ impl<'a> Driver<'a> {
         Ok(searched)
     }
 
-    /// Starts a standalone search that follows `plan`. Also returns the reductions that could be applied.
+    /// Starts an exhaustive search with the search order and state-space reductions in `plan`. Also
+    /// returns the reductions that could be applied.
     ///
     /// # Errors
-    /// No search can start here.
+    /// Returns an error if no search can start from the current step.
     #[cfg(feature = "cli")]
     pub fn plan(
         &self,

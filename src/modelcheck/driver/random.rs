@@ -20,7 +20,8 @@ use bivalent_wire::{ExplorationStatus, widening::tuning::MAX_STANDALONE_WALK_STE
 use bivalent_wire::{FaultBudget, RandomStrategy, RoundResult, SearchTarget};
 use std::collections::BTreeSet;
 
-/// The coverage guides that a sample of episodes draws from. Repeats are weights.
+/// The novelty measures from which an episode search (see `explore::episodes`) draws one at random.
+/// An entry that is repeated is more likely.
 const GUIDANCE_CHOICES: &[Guidance] = {
     use Guidance::{FeatureCoverage, FieldDifferences, None};
     &[
@@ -36,7 +37,8 @@ const GUIDANCE_CHOICES: &[Guidance] = {
 };
 
 impl Driver<'_> {
-    /// Runs samples with consecutive seeds until `max_work` is spent or enough counterexamples are found.
+    /// Runs short random searches with consecutive seeds until `max_work` is spent or enough
+    /// counterexamples are found.
     pub(super) fn random_round(
         &self,
         query: Query,
@@ -73,7 +75,7 @@ impl Driver<'_> {
         Ok(searched)
     }
 
-    /// Runs one sample with part of the query's fault budget.
+    /// Runs one short random search with a random part of the query's fault budget.
     fn random_search(
         &self,
         query: Query,
@@ -144,10 +146,10 @@ impl Driver<'_> {
         FaultBudget { crashes, lies, ..query.faults }
     }
 
-    /// Describes the part of the fault budget that a search from here can use.
+    /// Describes the part of the fault budget that a search from the current step can use.
     ///
     /// # Errors
-    /// No search can start here.
+    /// Returns an error if no search can start from the current step.
     #[cfg(feature = "cli")]
     pub fn search_limits(&self, faults: FaultBudget, language: Language) -> Result<String, Phrase> {
         let query = self.query(SearchTarget::Violation, faults);
@@ -157,7 +159,8 @@ impl Driver<'_> {
     /// Runs random walks with the whole fault budget. The seed determines the result.
     ///
     /// # Errors
-    /// No search can start here, or its counterexample does not replay.
+    /// Returns an error if no search can start from the current step, or if a counterexample does
+    /// not replay.
     #[cfg(feature = "cli")]
     pub fn wander(
         &self,

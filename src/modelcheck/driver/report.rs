@@ -1,4 +1,5 @@
-//! The results of a search as text. [`bivalent_wire::widening`] adds the summary of a whole portfolio.
+//! The results of a search as text. [`bivalent_wire::widening`] adds the summary of a whole
+//! sequence of searches.
 
 use super::Driver;
 use super::errors::REPLAY_FAILED;
@@ -14,11 +15,12 @@ use bivalent_wire::widening::{describe_unchecked, describe_unreached, scope_note
 use bivalent_wire::words::{Language, group_digits, list};
 use bivalent_wire::{Counterexample, SearchTarget, phrase, say};
 
-/// The faults of a counterexample that are described one by one.
+/// The maximum number of a counterexample's faults that are described individually.
 const MAX_DESCRIBED_FAULTS: usize = 3;
 
 impl Driver<'_> {
-    /// Names the properties that are already violated here, with the reasons. A search ignores them.
+    /// Describes the properties that are already violated at the current step, and why. A search
+    /// ignores them.
     pub fn already_violated(&self, language: Language) -> Option<String> {
         let run_state = self.start();
         let step = self.run.at();
@@ -37,7 +39,7 @@ impl Driver<'_> {
         (!violated.is_empty()).then(|| sentences.collect::<Vec<_>>().join(language.gap()))
     }
 
-    /// Describes the result of a standalone search; `None` while there is none.
+    /// Describes the result of an exhaustive search; `None` while it is still running.
     pub(super) fn describe_progress(
         &self,
         search: &ExhaustiveSearch,
@@ -138,7 +140,8 @@ impl Driver<'_> {
         clauses.map(|it| say!(language, ", {it}", "，{it}")).collect()
     }
 
-    /// Names the runs, properties and handlers that a search left out. Each sentence starts with a gap.
+    /// Names the runs, properties and handlers that a search left out. Each sentence starts with
+    /// the language's sentence separator.
     fn describe_omissions(&self, search: &ModelChecker<AnyProtocol>, language: Language) -> String {
         let scope = self.scope(language);
         let handlers = self.unreached_handlers(&search.reached_handlers());
@@ -295,7 +298,8 @@ fn describe_counterexample(
     text + &bound
 }
 
-/// Describes the faults, requests and timeouts in the steps `first..=last`. Of many, it picks the most unusual.
+/// Describes the faults, requests and timeouts in the steps `first..=last`. If there are too many,
+/// it prefers faults to requests, and requests to timeouts.
 fn describe_faults(run: &OpenRun, first: u32, last: u32, language: Language) -> Vec<String> {
     let log = run.tree().machine().log();
     // Faults rank first, then requests, then timeouts and random choices.

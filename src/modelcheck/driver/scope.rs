@@ -1,4 +1,4 @@
-//! The scope of a search from here: its assumptions, and what it leaves out.
+//! The scope of a search from the current step: its assumptions, and what it leaves out.
 
 use super::Driver;
 use crate::explore::ModelChecker;
@@ -19,7 +19,7 @@ impl Driver<'_> {
         self.program().map(|code| own::warnings(code, language)).unwrap_or_default()
     }
 
-    /// The packed source of the user's program, if the run has one.
+    /// The source of the user's program as encoded in the URL, if the run has one.
     pub(super) fn program(&self) -> Option<&str> {
         let scenario = &self.run.tree().current().scenario;
         own::is_program(scenario).then(|| scenario.settings.text(&own::CODE))
@@ -30,7 +30,8 @@ impl Driver<'_> {
         self.run.protocol().inputs(&self.run.tree().current().scenario.settings)
     }
 
-    /// The buttons of a user's program.
+    /// The inputs of a user-written program, which the page shows as buttons. Empty for built-in
+    /// protocols.
     pub(super) fn buttons(&self) -> &'static [InputSpec] {
         if self.program().is_some() { self.inputs() } else { &[] }
     }
@@ -62,7 +63,8 @@ impl Driver<'_> {
         }
     }
 
-    /// The names of the program's handlers that do not begin in one of the `reached` lines.
+    /// The names of the program's handlers that never ran. `reached` holds the first line of each
+    /// handler that did.
     pub(super) fn unreached_handlers(&self, reached: &BTreeSet<u32>) -> Vec<String> {
         let handlers = self.program().map(own::handlers).unwrap_or_default().into_iter();
         handlers.filter(|(line, _)| !reached.contains(line)).map(|(_, name)| name).collect()

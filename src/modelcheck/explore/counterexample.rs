@@ -1,4 +1,5 @@
-//! Converts the moves found by a search into interventions that an ordinary run can replay.
+//! Converts the moves found by a search into actions (deliveries, timeouts and faults) that an
+//! ordinary run can replay.
 
 use super::forgery::Forgery;
 use super::moves::{Move, MoveKind};
@@ -12,14 +13,14 @@ use std::ops::Range;
 type MoveOf<P> = Move<<P as Protocol>::Process>;
 type Message<P> = <<P as Protocol>::Process as Process>::Message;
 
-/// A run together with the interventions applied to it so far.
+/// A run together with the actions applied to it so far.
 struct Replay<P: Protocol> {
     run: RunState<P>,
     trace: Vec<Intervention>,
 }
 
-/// Replays a trace in an ordinary run and removes the interventions that the violation does not
-/// need. Returns `None` if the run diverges from the trace.
+/// Replays a trace in an ordinary run and removes the actions that the violation does not need.
+/// Returns `None` if the run diverges from the trace.
 pub(super) fn replay<P: Protocol>(
     start: &RunState<P>,
     target: TargetKind,
@@ -74,8 +75,8 @@ fn apply_moves<P: Protocol>(start: &RunState<P>, steps: &[MoveOf<P>]) -> Option<
     Some(replay)
 }
 
-/// Replays the counterexample without the interventions in `part`. Returns `None` unless it still
-/// reaches the target.
+/// Replays the counterexample without the actions in `part`. Returns `None` unless it still reaches
+/// the target.
 fn replay_without<P: Protocol>(
     start: &RunState<P>,
     target: TargetKind,

@@ -22,14 +22,15 @@ pub(super) struct Environment {
     pub may_be_byzantine: ProcessSet,
     /// The number of Byzantine behaviours that the protocol defines.
     pub behaviour_count: u8,
-    /// The links that are cut.
+    /// The network links that are cut.
     cuts: BTreeSet<(ProcessId, ProcessId)>,
-    /// True if links are FIFO.
+    /// True if network links are FIFO.
     pub fifo: bool,
     /// True if links are FIFO and lossy: any message may be delivered, which drops those ahead of
     /// it.
     pub is_lossy_fifo: bool,
-    /// The value of [`own::operations`] at which the search gives up.
+    /// The number of interpreter operations, counted over the whole thread, at which the search of
+    /// a user-written program gives up.
     pub max_operations: u64,
     /// The first line numbers of the handlers of a user's program that have been executed.
     reached_handlers: Arc<Mutex<BTreeSet<u32>>>,
@@ -101,7 +102,7 @@ impl Environment {
         self.crashes.iter().all(|crash| crash.outbound == CrashRetention::Kept)
     }
 
-    /// Runs a process's handler for a stimulus, applies the effects to its state and returns them.
+    /// Runs a process's handler for an event, applies the effects to its state and returns them.
     pub fn step<P: Process>(
         &self,
         p: ProcessId,
@@ -130,9 +131,9 @@ impl Environment {
         self.step(p, slot, &LocalEvent::Recover(memory))
     }
 
-    /// Returns the outcomes of crashing in the middle of a step, just before each write to stable
-    /// storage. Any other crash is equivalent to one before or after the step, with some messages
-    /// delayed.
+    /// Returns the possible results of a crash in the middle of a step, just before each write to
+    /// stable storage. Any other crash is equivalent to one before or after the step, with some
+    /// messages delayed.
     pub fn mid_step_crashes<P: Process>(
         &self,
         p: ProcessId,
@@ -163,7 +164,7 @@ impl Environment {
 pub(super) struct MidStepCrash<P: Process> {
     /// The number of effects performed before the crash.
     pub effects_done: u32,
-    /// The state of the process after recovery. `effects` lists everything it did up to then.
+    /// The state of the process after recovery.
     pub state: ProcessState<P>,
     pub effects: Vec<Effect<P>>,
 }

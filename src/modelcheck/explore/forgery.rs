@@ -3,7 +3,7 @@
 use bivalent_engine::sim::{Effect, MessageField, Process, ProcessId};
 use std::collections::BTreeSet;
 
-/// A field value that exceeds every limit.
+/// A forged field value that is larger than any term, ballot or index that a search reaches.
 const HUGE_VALUE: u32 = 1000;
 
 /// A change to one field of a message that a Byzantine process has sent.

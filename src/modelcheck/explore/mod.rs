@@ -91,9 +91,9 @@ pub struct SearchStrategy {
 enum TargetKind {
     /// A violation of a property that holds at the start.
     Violation,
-    /// The event that a liveness property awaits.
+    /// The event that satisfies a liveness property, such as a decision.
     LivenessGoal,
-    /// A deadlock or livelock before that event.
+    /// A deadlock or livelock while a liveness property is still unsatisfied.
     Nontermination,
 }
 
@@ -117,7 +117,8 @@ impl TargetKind {
 /// A replayable trace that reaches the target of a search, usually a property violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CounterexampleTrace {
-    /// The interventions, counted from the start of the search.
+    /// The actions (deliveries, timeouts and faults) that lead from the start of the search to its
+    /// target.
     pub trace: Vec<Intervention>,
     /// The identifier and the display name of the violated property.
     pub property: (&'static str, Phrase),
@@ -128,7 +129,7 @@ pub struct CounterexampleTrace {
 /// The result of a random search.
 pub struct RandomSearchResult {
     pub steps: u64,
-    /// A machine-independent measure of the time taken.
+    /// The CPU cost of the search, in units that are the same on every machine.
     pub work: u64,
     /// `None` if the target was not reached; `Some(None)` if it was, but the trace does not replay
     /// in an ordinary run.
@@ -136,7 +137,7 @@ pub struct RandomSearchResult {
 }
 
 impl CounterexampleTrace {
-    /// Returns the interventions as the text of one undo group.
+    /// Returns the trace's actions as text that a run can apply, and undo, all at once.
     pub fn interventions_text(&self) -> String {
         let actions: Vec<_> = self.trace.iter().map(|one| one.action.clone()).collect();
         format_actions(&actions)
@@ -187,8 +188,8 @@ impl<P: Protocol> ModelChecker<P> {
         Self::with_target(start, budget, TargetKind::Violation, false, Some(seed))
     }
 
-    /// Restricts the search to a random sample of the possible forgeries. The full set would crowd
-    /// out every other fault in a random search.
+    /// Sets the random seed, and restricts the search to a random sample of the possible message
+    /// forgeries. The full set would crowd out every other fault in a random search.
     pub fn with_seed(mut self, seed: u64) -> Self {
         self.model.seed = Some(seed);
         self
@@ -218,15 +219,15 @@ impl<P: Protocol> ModelChecker<P> {
         self
     }
 
-    /// Assumes that FIFO links lose no message.
+    /// Makes the search assume that FIFO network links lose no message.
     pub fn lossless(mut self) -> Self {
         self.model.environment.is_lossy_fifo = false;
         self.tables.set_lossy(false);
         self
     }
 
-    /// Lets the search press the buttons of a user's program at any time, up to `max_presses` times at each process.
-    /// Episodes have their own limit.
+    /// Lets the search trigger the inputs (buttons) of a user-written program at any time, up to
+    /// `max_presses` times at each process. [`Self::search_episodes`] has its own limit.
     pub fn with_button_presses(mut self, buttons: &[InputSpec], max_presses: u8) -> Self {
         let n = self.start.engine().configuration().processes();
         self.model.requests = ClientRequests::buttons(self.start.protocol(), buttons, n);
@@ -259,7 +260,7 @@ impl<P: Protocol> ModelChecker<P> {
 
     /// Searches for deadlocks and livelocks among the runs from `start` in which every message is
     /// delivered, visiting at most `max_states` states. Up to `crashes` processes may crash
-    /// permanently. Returns `None` if no liveness property is pending.
+    /// permanently. Returns `None` if no liveness property is still unsatisfied.
     pub fn check_termination(
         start: &RunState<P>,
         crashes: u8,
@@ -318,8 +319,8 @@ impl<P: Protocol> ModelChecker<P> {
         })
     }
 
-    /// Restarts the search with these reductions. Does nothing if computing them would take more
-    /// than `max_calls` calls of the protocol.
+    /// Restarts the search with the given state-space reductions. Does nothing if computing them
+    /// would take more than `max_calls` calls of the protocol.
     pub fn reduce(&mut self, reductions: Reductions, max_calls: usize) {
         let model = &mut self.model;
         let tables = &mut self.tables;
@@ -361,7 +362,7 @@ impl<P: Protocol> ModelChecker<P> {
         self.is_depth_first
     }
 
-    /// The reductions in use.
+    /// The state-space reductions in use.
     pub fn reductions(&self) -> Reductions {
         self.reductions
     }
@@ -378,8 +379,8 @@ impl<P: Protocol> ModelChecker<P> {
         self.explorer.random_walk(&mut self.model, &mut self.tables, seed, steps)
     }
 
-    /// Runs rollouts of a few random episodes each until one reaches the target or the step limit.
-    /// Deterministic for the seed of the search.
+    /// Generates random runs, each made of a few episodes (an action and the messages it causes),
+    /// until one reaches the target or the step limit. Deterministic for the seed of the search.
     pub fn search_episodes(&self, episodes: EpisodeConfig) -> RandomSearchResult {
         let seed = self.model.seed.unwrap_or_default();
         let played = episodes.search(self.rollout(), &self.model.requests, seed);
@@ -391,8 +392,8 @@ impl<P: Protocol> ModelChecker<P> {
         }
     }
 
-    /// Converts the result of random walks or of a beam search: computes its work and replays its
-    /// trace.
+    /// Converts the result of random walks or of a beam search: estimates its CPU cost and replays
+    /// its trace.
     pub fn finish_random_search(
         &self,
         WalkResult { steps, trace }: WalkResult,
@@ -422,8 +423,8 @@ impl<P: Protocol> ModelChecker<P> {
         self.explorer.visited()
     }
 
-    /// True if the search has omitted runs, because of `own_first` or because processes are
-    /// grouped.
+    /// True if the search has skipped possible runs, because it delivers self-addressed messages
+    /// first or groups processes. It then cannot prove a property.
     pub fn omits_runs(&self) -> bool {
         self.explorer.omits_runs() || self.model.groups.omits_runs()
     }
@@ -433,7 +434,7 @@ impl<P: Protocol> ModelChecker<P> {
         !self.is_depth_first && !self.reductions.order && !self.omits_runs()
     }
 
-    /// The depth of the current frontier.
+    /// The number of steps from the start to the states that the search is now expanding.
     pub fn depth(&self) -> u32 {
         self.explorer.depth()
     }

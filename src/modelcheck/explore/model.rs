@@ -100,7 +100,7 @@ impl<P: Process> Transition<P> {
         Self { process, kind, crashed_after: None, forgery: None, outputs: Vec::new(), after: 0 }
     }
 
-    /// True if it makes the process Byzantine.
+    /// True if this transition makes the process Byzantine.
     fn is_byzantine(&self) -> bool {
         self.forgery.is_some() || matches!(self.kind, TransitionKind::BecomeByzantine(_))
     }
@@ -186,7 +186,8 @@ impl<P: Process> ProtocolModel<P> {
         }
     }
 
-    /// The largest budget that an exhaustive search within `budget` has covered.
+    /// Returns the largest fault budget that an exhaustive search within `budget` has covered, with
+    /// `u8::MAX` for faults that have no effect.
     pub fn covered(&self, budget: FaultCounts) -> FaultCounts {
         FaultCounts {
             // A permanent crash is equivalent to delaying messages forever.
@@ -324,8 +325,8 @@ impl<P: Process> ProtocolModel<P> {
         })
     }
 
-    /// Returns all outcomes of a stimulus: the process completes the step, crashes in the middle of
-    /// it, or forges a message.
+    /// Returns all possible results of an event: the process completes the step, crashes in the
+    /// middle of it, or forges a message.
     fn outcomes(
         &mut self,
         tables: &mut TransitionTables,
@@ -373,8 +374,8 @@ impl<P: Process> ProtocolModel<P> {
         all
     }
 
-    /// Returns the outcomes in which the process forges one message of the step, for one receiver
-    /// or for all.
+    /// Returns the results of a step in which the process forges one message, for one receiver or
+    /// for all.
     fn forgery_outcomes(
         &mut self,
         tables: &mut TransitionTables,
@@ -429,14 +430,15 @@ impl<P: Process> ProtocolModel<P> {
         all
     }
 
-    /// True if the Byzantine fault is in the sample.
+    /// True if the seed selects this Byzantine fault for the search. Without a seed, all are
+    /// selected.
     fn is_sampled(&self, forgery: &impl Hash) -> bool {
         self.seed.is_none_or(|seed| {
             (digest_of(&(seed, forgery)) as u64).is_multiple_of(FORGERY_SAMPLING_RATE)
         })
     }
 
-    /// The outcomes of crashes in the middle of a step.
+    /// Returns the possible results of a crash in the middle of a step.
     fn crash_outcomes(
         &mut self,
         tables: &mut TransitionTables,

@@ -34,7 +34,8 @@ impl<M: Clone> LinkMessage<M> {
 pub(super) struct Move<P: Process> {
     pub process: ProcessId,
     pub kind: MoveKind<P>,
-    /// `Some(n)` if the process crashed after `n` effects of the move and then recovered.
+    /// `Some(n)` if the process crashed in the middle of this move, after `n` of its effects (such
+    /// as sends), and then recovered.
     pub crashed_after: Option<u32>,
 }
 
@@ -53,11 +54,11 @@ pub(super) enum MoveKind<P: Process> {
     Stop,
     Recover,
     Resume,
-    /// The process becomes Byzantine, with the protocol's behaviour of this index.
+    /// The process becomes Byzantine. The number is an index into the protocol's list of Byzantine
+    /// behaviours.
     BecomeByzantine(u8),
-    /// A client request.
     ClientRequest(Request<P>),
-    /// The process forges messages that it has sent.
+    /// A Byzantine process alters messages that it has sent and that are still in transit.
     Forge(Rc<Forgery<P::Message>>),
 }
 

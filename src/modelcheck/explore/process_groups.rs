@@ -7,8 +7,8 @@
 
 use bivalent_engine::sim::{ProcessId, ProcessSet, digest_of};
 
-/// The assignment of each process to a group, identified by its head. By default each process is
-/// its own group.
+/// A division of the processes into groups, each with one head and its followers. By default each
+/// process is alone in its group.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ProcessGroups {
     heads: Vec<ProcessId>,
@@ -34,7 +34,7 @@ impl ProcessGroups {
         Self { heads, passive: order.into_iter().skip(active).collect() }
     }
 
-    /// True if the grouping omits any run.
+    /// True if the grouping restricts the search, so that some possible runs are never explored.
     pub fn omits_runs(&self) -> bool {
         !self.passive.is_empty()
     }

@@ -4,18 +4,18 @@ use bivalent_engine::run::{InputSpec, Protocol};
 use bivalent_engine::sim::{Process, ProcessId, digest_of};
 use std::sync::Arc;
 
-/// The number of request kinds drawn for a sample. More would crowd out the other moves in most
-/// searches.
+/// The number of kinds of client request that one random search draws. More would crowd out the
+/// other moves.
 const SAMPLED_KINDS: usize = 2;
 
-/// A client request, as text for links and as parsed input for the process.
+/// A client request, both as text (for scenario URLs) and as parsed input for the process.
 pub(super) type Request<P> = Arc<(String, <P as Process>::Input)>;
 
 /// The requests that a search may make. By default there are none.
 pub(super) struct ClientRequests<P: Process> {
     /// The requests, indexed by process, kind of request and argument.
     kinds: Vec<Vec<Vec<Request<P>>>>,
-    /// True if they are the buttons of a user's program.
+    /// True if the requests are the buttons that a user-written program declares.
     pub are_buttons: bool,
 }
 
@@ -43,7 +43,7 @@ impl<P: Process> ClientRequests<P> {
         }
     }
 
-    /// Keeps only a random sample of the kinds, the same for each process.
+    /// Keeps only a random sample of the kinds of request, the same sample for each process.
     pub fn sampled(self, seed: u64) -> Self {
         Self { kinds: self.kinds.into_iter().map(|kinds| sample(kinds, seed)).collect(), ..self }
     }

@@ -13,14 +13,16 @@ use bivalent_wire::widening::tuning::MAX_REQUESTS_PER_PROCESS;
 use std::hash::Hash;
 use std::rc::Rc;
 
-/// A message counts as large if it hashes to more words than this.
+/// A message counts as large if hashing it consumes more machine words than this.
 const LARGE_MESSAGE_WORDS: u64 = 1_000;
-/// The number of words beyond `LARGE_MESSAGE_WORDS` that cost as much time as one step.
+/// The cost of a large message: each this many words beyond `LARGE_MESSAGE_WORDS` count as one
+/// search step.
 const WORDS_PER_STEP: u64 = 50;
 
 pub type SharedMessage<P> = Rc<LinkMessage<<P as Process>::Message>>;
 
-/// A lightweight run. Clones share unchanged process states (copy-on-write).
+/// A simulated run without time or event log, in which a search tries moves. Clones share unchanged
+/// process states.
 #[derive(Clone)]
 pub struct Rollout<'a, P: Process> {
     pub environment: &'a Environment,
@@ -30,10 +32,10 @@ pub struct Rollout<'a, P: Process> {
     request_counts: Vec<u8>,
     /// The messages in transit, oldest first.
     pub in_transit: Vec<SharedMessage<P>>,
-    /// The remaining fault budget.
+    /// The number of faults of each kind that the search may still inject.
     pub remaining_budget: FaultCounts,
     pub trace: Vec<Move<P>>,
-    /// True once a monitor has reached the search target.
+    /// True once a property monitor has reported what the search looks for, such as a violation.
     pub reached_target: bool,
     /// True once a timing assumption on which safety depends was broken. Later violations do not
     /// count.
@@ -111,7 +113,7 @@ impl<'a, P: Process> Rollout<'a, P> {
         }
     }
 
-    /// Returns the state and the effects that a stimulus would produce, without applying it.
+    /// Returns the state and the effects that an event at `p` would produce, without applying it.
     pub fn preview(
         &self,
         p: ProcessId,
@@ -122,7 +124,7 @@ impl<'a, P: Process> Rollout<'a, P> {
         (slot, effects)
     }
 
-    /// True if the process would not simply ignore the stimulus.
+    /// True if process `p` would not simply ignore the event.
     pub fn reacts_to(&self, p: ProcessId, stimulus: &LocalEvent<P>) -> bool {
         let (slot, effects) = self.preview(p, stimulus);
         match effects.iter().any(|effect| matches!(effect, Effect::Ignored(_))) {
@@ -131,8 +133,8 @@ impl<'a, P: Process> Rollout<'a, P> {
         }
     }
 
-    /// Returns the next message to deliver on the way to this one: the head of its link if links
-    /// are FIFO, otherwise the message itself. `None` if it is not in transit.
+    /// Returns the message that must be delivered next for `envelope` to arrive: the oldest on its
+    /// network link if links are FIFO, otherwise `envelope` itself. `None` if it is not in transit.
     pub fn next_on_link(&self, envelope: &SharedMessage<P>) -> Option<SharedMessage<P>> {
         let before = &self.in_transit[..self.index_of(envelope)?];
         let is_on_link = |it: &&SharedMessage<P>| (it.from, it.to) == (envelope.from, envelope.to);
@@ -140,7 +142,8 @@ impl<'a, P: Process> Rollout<'a, P> {
         Some(Rc::clone(first.unwrap_or(envelope)))
     }
 
-    /// Returns the messages ahead of this one on its FIFO link. Delivering it now drops them.
+    /// Returns the messages ahead of `envelope` on its FIFO network link. Delivering `envelope` now
+    /// drops them.
     pub fn ahead_of(&self, envelope: &SharedMessage<P>) -> Vec<SharedMessage<P>> {
         let end =
             self.environment.fifo.then(|| self.index_of(envelope)).flatten().unwrap_or_default();
@@ -304,8 +307,8 @@ impl<'a, P: Process> Rollout<'a, P> {
         })
     }
 
-    /// Retroactively duplicates the message received in move `nth`. Only later does it show which
-    /// duplicate matters.
+    /// Retroactively duplicates the message received in move `nth`, because the search learns only
+    /// later which duplicate matters.
     pub fn duplicate(&mut self, nth: usize) {
         if let MoveKind::Receive { envelope, is_duplicate } = &mut self.trace[nth].kind {
             *is_duplicate = true;

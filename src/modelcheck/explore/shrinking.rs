@@ -12,7 +12,7 @@ use bivalent_engine::sim::{Process, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::widening::tuning::MAX_SHRINK_MOVES;
 use std::rc::Rc;
 
-/// Returns the shortest trace to the search target that it can build from these moves.
+/// Removes as many moves from `trace` as it can while the trace still reaches the search target.
 pub(super) fn shrink<P: Process>(start: &Rollout<'_, P>, trace: Vec<Move<P>>) -> Vec<Move<P>> {
     let mut best = Shrinker { trace, tried: 0 };
     let mut before = usize::MAX;
@@ -97,7 +97,8 @@ impl<P: Process> Shrinker<P> {
     }
 }
 
-/// Applies the closest enabled match of this move, if any. Returns its cost in steps.
+/// Applies the enabled move that is most similar to `one`, if any. Returns its cost in search
+/// steps.
 fn apply_similar<P: Process>(rollout: &mut Rollout<'_, P>, one: &Move<P>) -> Option<u64> {
     let p = one.process;
     rollout.remaining_budget.checked_sub(rollout.cost(p, &one.kind))?;

@@ -1,4 +1,4 @@
-//! The valence of an open run: which values can still be decided.
+//! Estimates the valence of the current state of a simulation: which values can still be decided.
 
 use super::{pause_only, run_to_critical_step, suggest_silent_process};
 use bivalent_engine::run::{Protocol, format_actions};
@@ -10,8 +10,8 @@ use bivalent_wire::{ContinuationView, ValenceView};
 /// compute at every step.
 const MAX_PROCESSES: u32 = 9;
 
-/// The number of further critical steps that the suggestion for keeping a run undecided looks
-/// ahead.
+/// The number of further critical steps (steps that fix the decision) examined when suggesting how
+/// to keep a run undecided.
 const LOOKAHEAD: u32 = 1;
 
 pub(super) fn has_decided(run: &OpenRun) -> bool {

@@ -27,7 +27,7 @@ impl<P: Process> Clone for DecidingRun<P> {
     }
 }
 
-/// The status of the adversary's game against a protocol.
+/// The result so far of the FLP adversary's attempt to keep a protocol from deciding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GameStatus {
     /// No process has decided, and both values are still possible.
@@ -41,16 +41,17 @@ pub enum GameStatus {
     Univalent(Value),
 }
 
-/// The record of the adversary's moves.
+/// The actions that the FLP adversary has taken, with statistics about their fairness.
 #[derive(Clone, Debug)]
 pub struct GameRecord<I> {
-    /// The number of completed stages. Each delivers the oldest pending event.
+    /// The number of completed stages of the FLP construction. Each stage delivers the oldest
+    /// undelivered event.
     pub stages: u32,
     /// All actions taken, in order.
     pub trace: Vec<Action<I>>,
     /// The number of steps of each process.
     pub steps: Vec<u32>,
-    /// The longest time that an event stayed pending, counted in actions.
+    /// The longest time that an enabled event had to wait, counted in actions.
     pub longest_wait: u32,
     moves: Vec<AbstractMove>,
 }
@@ -66,7 +67,8 @@ struct AbstractMove {
     value: Option<Value>,
 }
 
-/// A sequence of `length` moves that occurs `times` times in a row at the end of the game.
+/// A sequence of `length` moves that the FLP adversary repeated `times` times in a row as its last
+/// moves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MoveCycle {
     pub length: usize,
@@ -84,7 +86,8 @@ impl<I> GameRecord<I> {
         }
     }
 
-    /// Returns the shortest cycle that repeats at least three times at the end of the game.
+    /// Returns the shortest sequence of moves that repeats at least three times at the end of the
+    /// record.
     pub fn final_cycle(&self) -> Option<MoveCycle> {
         let moves = &self.moves;
         let repeated = |length: usize| {
@@ -106,7 +109,7 @@ pub struct FlpAdversary<P: ProtocolText> {
     pub game: GameRecord<<P::Process as Process>::Input>,
 }
 
-/// An enabled event: when it became pending, the process at which it occurs, and its sender.
+/// An enabled event: when it became enabled, the process at which it occurs, and its sender.
 struct PendingEvent<P: Process> {
     since: u32,
     at: ProcessId,
@@ -236,8 +239,8 @@ impl<P: ProtocolText> FlpAdversary<P> {
         }
     }
 
-    /// Plays one stage: moves to a configuration in which the oldest pending event preserves
-    /// bivalence, then delivers it.
+    /// Plays one stage of the FLP construction: moves to a configuration in which the oldest
+    /// undelivered event preserves bivalence, then delivers that event.
     pub fn play_stage(&mut self) -> GameStatus {
         let all = pending_events(&self.engine);
         let Some(oldest) = all.into_iter().min_by_key(|one| one.since) else {

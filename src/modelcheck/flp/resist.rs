@@ -1,4 +1,4 @@
-//! Plays the FLP adversary against an open run, and describes the result.
+//! Plays the FLP adversary from the current state of a simulation, and describes the result.
 
 use super::foresee::has_decided;
 use super::{FlpAdversary, GameRecord, GameStatus, MoveCycle, Valence};
@@ -9,7 +9,7 @@ use bivalent_wire::AdversaryResult;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 
-/// The maximum number of the adversary's actions that are written into a link.
+/// The maximum number of the adversary's actions that are written into a scenario URL.
 const MAX_LINK_ACTIONS: usize = 300;
 
 const DECIDED: Phrase = phrase!(
@@ -75,8 +75,8 @@ pub fn resist(run: &OpenRun, stages: u32, language: Language) -> Result<Adversar
     Ok(AdversaryResult { stages, steps, longest_wait, told: text, way: trace })
 }
 
-/// Describes the game's result for a store. It decides nothing, so the FLP theorem does not apply
-/// to it.
+/// Describes the FLP adversary's result against a storage protocol. Such a protocol decides
+/// nothing, so the FLP theorem does not apply to it.
 fn describe_store_result(status: GameStatus, stages: u32, language: Language) -> String {
     match status {
         GameStatus::Bivalent => say!(

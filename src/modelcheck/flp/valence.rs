@@ -16,16 +16,16 @@ const MAX_STEPS_TO_DECISION: u32 = 400;
 /// The maximum number of steps that `run_to_critical_step` takes.
 const MAX_STEPS_TO_CRITICAL: u32 = 100;
 
-/// The first value decided if `silent` is paused from now on and there are no other interventions.
-/// `value` is `None` if no process decides within `MAX_STEPS_TO_DECISION` steps.
+/// The predicted decision: the first value decided if `silent` is paused from now on and no other
+/// fault occurs. `value` is `None` if no process decides within `MAX_STEPS_TO_DECISION` steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Continuation {
     pub silent: SilentProcess,
     pub value: Option<Value>,
 }
 
-/// The estimated valence of a configuration: one continuation for each choice of the silent
-/// process.
+/// The estimated valence of a configuration (the values that can still be decided): one predicted
+/// decision for each choice of a process to pause.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Valence(pub Vec<Continuation>);
 
@@ -71,7 +71,8 @@ fn first_decision<P: ProtocolText>(
 }
 
 /// Advances `run` until just before the critical step, which makes a bivalent configuration
-/// univalent. Also stops if no continuation decides. Returns true if no process has decided.
+/// univalent. Also stops if no choice of a paused process leads to a decision. Returns true if no
+/// process has decided.
 pub fn run_to_critical_step<P: ProtocolText>(protocol: &P, run: &mut Engine<P::Process>) -> bool {
     let mut observer = DecisionObserver::new(protocol, 0);
     let mut was_bivalent = false;
@@ -97,8 +98,8 @@ pub fn run_to_critical_step<P: ProtocolText>(protocol: &P, run: &mut Engine<P::P
     true
 }
 
-/// Returns the process to pause next so that no process decides through this critical step and
-/// `more` further ones, or `None` if no choice achieves that.
+/// Returns the process to pause so that no process decides during the next `1 + more` critical
+/// steps (steps that would fix the decision), or `None` if no choice achieves that.
 pub fn suggest_silent_process<P: ProtocolText>(
     protocol: &P,
     engine: &Engine<P::Process>,

@@ -10,9 +10,9 @@ const KEY_STEP_PERCENT: i32 = 1;
 
 #[derive(PartialEq, Properties)]
 pub struct DividerProps {
-    /// The name under which the position is saved and exposed to CSS as `--split-NAME`.
+    /// The name under which the divider's position is saved and exposed to CSS as `--split-NAME`.
     pub name: &'static str,
-    /// The accessible name.
+    /// The divider's label for screen readers.
     pub label: AttrValue,
     /// True for a vertical divider, between left and right.
     pub upright: bool,

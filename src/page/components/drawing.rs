@@ -28,7 +28,7 @@ pub fn drawing(element: &SvgElement) -> Html {
     VNode::from(tag)
 }
 
-/// Formats a length rounded to tenths, as in all drawings.
+/// Formats an SVG length, rounded to one decimal place.
 pub fn tenths(number: f64) -> String {
     stage::tenths(number).to_string()
 }

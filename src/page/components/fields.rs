@@ -1,4 +1,4 @@
-//! Labelled values.
+//! A table of the names and values of state variables.
 
 use super::mark::ValueBadge;
 use crate::context::use_page;

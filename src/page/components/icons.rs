@@ -22,19 +22,19 @@ pub fn done() -> Html {
     stroked_icon("M3.5 10.5l4.5 4.5 8.5-10")
 }
 
-/// A padlock, for signed content.
+/// A padlock icon, for signed content.
 pub fn padlock() -> Html {
     stroked_icon("M5 9h10v8H5zM7 9V6a3 3 0 0 1 6 0v3M10 12v2")
 }
 
-/// The jagged outline of a Byzantine process.
+/// The icon of a Byzantine process: a jagged outline.
 pub fn byzantine() -> Html {
     stroked_icon(
         "M10 1l2.2 2.4 3.1-.7.6 3.1 2.7 1.2L17 10l1.6 2.9-2.7 1.2-.6 3.1-3.1-.7L10 19l-2.2-2.5-3.1.7-.6-3.1-2.7-1.2L3 10 1.400 7.100l2.700-1.300.6-3.100 3.100.7z",
     )
 }
 
-/// A client process.
+/// The icon of a client process.
 pub fn client() -> Html {
     stroked_icon("M4 4h12v12H4z")
 }
@@ -43,7 +43,7 @@ pub fn leader() -> Html {
     stroked_icon("M10 3a7 7 0 1 0 0 14a7 7 0 0 0 0-14M10 6a4 4 0 1 0 0 8a4 4 0 0 0 0-8")
 }
 
-/// A quorum whose replies are still being collected.
+/// The icon of a quorum whose replies are still being collected.
 pub fn quorum() -> Html {
     stroked_icon("M11 3a7 7 0 0 1 6 6M17 11a7 7 0 0 1-6 6M9 17a7 7 0 0 1-6-6")
 }
@@ -52,7 +52,7 @@ pub fn timer() -> Html {
     stroked_icon("M10 3a7 7 0 1 0 0 14a7 7 0 0 0 0-14M10 6v4h3")
 }
 
-/// A held message, between brackets.
+/// The icon of a message that the user has held back from delivery.
 pub fn held() -> Html {
     stroked_icon("M6 4H3v12h3M14 4h3v12h-3M10 7a3 3 0 1 0 0 6a3 3 0 0 0 0-6")
 }
@@ -93,19 +93,19 @@ pub fn branches() -> Html {
     stroked_icon("M5 3v14M5 13c0-4 10-3 10-8M12.5 7L15 4.5 17.5 7")
 }
 
-/// The "Run until" command.
+/// The icon of the "Run until" command.
 pub fn until() -> Html {
     stroked_icon("M3 5v10l7-5zM15.5 4v12M12.5 4h6")
 }
 
-/// The search for a counterexample.
+/// The icon of the search for a counterexample.
 pub fn explore() -> Html {
     stroked_icon(
         "M8.5 3a5.5 5.5 0 1 0 0 11a5.5 5.5 0 1 0 0-11M12.5 12.5L17 17M6.5 6.5l4 4M10.5 6.5l-4 4",
     )
 }
 
-/// A note on a step.
+/// The icon of a note attached to a step of a run.
 pub fn note() -> Html {
     stroked_icon("M4 3h12v14H4zM7 7h6M7 10h6M7 13h3")
 }
@@ -114,7 +114,7 @@ pub fn maximize() -> Html {
     stroked_icon("M4 8V4h4M16 8V4h-4M4 12v4h4M16 12v4h-4")
 }
 
-/// Restores a maximized view.
+/// The icon of the button that restores a maximized view.
 pub fn restore() -> Html {
     stroked_icon("M8 4v4H4M12 4v4h4M8 16v-4H4M12 16v-4h4")
 }
@@ -151,7 +151,7 @@ pub fn network() -> Html {
     stroked_icon("M10 3v6M10 9l-5 6M10 9l5 6M8.5 3h3M3.5 15.5h3M13.5 15.5h3")
 }
 
-/// A cut link or a network partition.
+/// The icon of a cut network link or a network partition.
 pub fn cut() -> Html {
     stroked_icon("M4 16L16 4M3 6h4M4 3v2M13 17h4M16 13v2")
 }

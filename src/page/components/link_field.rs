@@ -1,4 +1,4 @@
-//! A link with buttons to copy and share it.
+//! A field that shows a URL, with buttons to copy and share it.
 
 use super::copy_field::CopyField;
 use crate::context::use_page;

@@ -1,4 +1,4 @@
-//! Multiple-choice answers and task goals, for lessons and for questions in links.
+//! Multiple-choice answers and task goals, for lessons and for questions in shared URLs.
 
 use super::icons;
 use crate::context::use_page;
@@ -14,7 +14,7 @@ const MET: Phrase = phrase!("Done!", "做到了！");
 
 #[derive(PartialEq, Properties)]
 pub struct AnswerChoicesProps {
-    /// Each option, and whether it is correct.
+    /// Each answer option, and whether it is correct.
     pub answers: Vec<(Html, bool)>,
     /// The index of the chosen option.
     pub chosen: Option<usize>,
@@ -49,8 +49,8 @@ pub fn AnswerChoices(props: &AnswerChoicesProps) -> Html {
     html! { <>{ for props.answers.iter().enumerate().map(answer) }</> }
 }
 
-/// Evaluates `conditions` on the open document whenever `link`, its link, changes. `None` suspends
-/// the evaluation.
+/// Evaluates `conditions` on the open document whenever the document's URL, `link`, changes. `None`
+/// suspends the evaluation.
 #[hook]
 pub fn use_condition_results(
     conditions: Vec<String>,

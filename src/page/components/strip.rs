@@ -1,13 +1,14 @@
-//! A thin strip that shows a property's verdict over the steps of a run.
+//! A thin horizontal bar that shows a property's verdict at each step of a run.
 
 use super::drawing::tenths;
 use bivalent_wire::{PropertyStatus, VerdictStatus};
 use yew::prelude::*;
 
-/// The height of a strip, including the gap to the next one.
+/// The height of one property's verdict bar, including the gap to the next bar.
 pub const HEIGHT: f64 = 6.0;
 
-/// Renders a property's strip in row `row`, with `steps` steps scaled to a width of 1000.
+/// Renders the bar that shows a property's verdict at each step, in row `row`. `steps` steps are
+/// scaled to a width of 1000.
 pub fn verdict_strip(row: usize, lane: &PropertyStatus, steps: u32) -> Html {
     let scale = 1000.0 / f64::from(steps.max(1));
     let ends = lane.strip.iter().skip(1).map(|(step, _)| *step).chain([steps]);
@@ -37,8 +38,8 @@ pub struct VerdictStripProps {
     pub steps: u32,
 }
 
-/// One property's strip as a standalone SVG. It is decorative: the verdict is shown as text beside
-/// it.
+/// A standalone SVG bar that shows one property's verdict at each step. It is decorative: the
+/// verdict is shown as text beside it.
 #[component]
 pub fn VerdictStrip(props: &VerdictStripProps) -> Html {
     html! {

@@ -6,7 +6,7 @@ use yew::prelude::*;
 /// The ids of the checked processes.
 pub type CheckedProcesses = BTreeSet<u32>;
 
-/// A checkbox that toggles `process` in the set.
+/// Renders a checkbox that adds `process` to the set `ticked` or removes it.
 pub fn process_checkbox(
     ticked: &UseStateHandle<CheckedProcesses>,
     process: u32,

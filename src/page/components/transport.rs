@@ -1,4 +1,5 @@
-//! Playback controls shared by the page and embeds: play button, speed selector and scrubber.
+//! Playback controls shared by the page and embeds: play button, speed selector and timeline
+//! slider.
 
 use super::button::IconButton;
 use super::icons;
@@ -54,7 +55,7 @@ pub fn speed_select(session: &SessionHandle, language: Language, speed: usize) -
     }
 }
 
-/// The slider that seeks to any step.
+/// Renders the slider that jumps to any step of the run.
 pub fn scrubber(session: &SessionHandle, language: Language, view: &RunView) -> Html {
     let session = session.clone();
     let oninput = Callback::from(move |event: InputEvent| {

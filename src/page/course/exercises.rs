@@ -32,7 +32,7 @@ const ON_PAPER: Phrase = phrase!("On paper", "打印");
 const MOVE_UP: Phrase = phrase!("Move up", "上移");
 const REMOVE: Phrase = phrase!("Remove", "移除");
 
-/// All exercises by topic, and the worksheet draft.
+/// Lists all exercises by topic, and shows the worksheet that the user is composing from them.
 #[component]
 pub fn ExerciseIndex() -> Html {
     let page = &use_page();
@@ -135,7 +135,8 @@ struct WorksheetEditorProps {
     onchange: Callback<WorksheetDraft>,
 }
 
-/// The worksheet draft: its title, its tasks in order, its link and its print view.
+/// Edits the worksheet being composed: its title and the order of its tasks. Also shows its URL and
+/// print view.
 #[component]
 fn WorksheetEditor(props: &WorksheetEditorProps) -> Html {
     let page = &use_page();
@@ -193,7 +194,7 @@ fn WorksheetEditor(props: &WorksheetEditorProps) -> Html {
     }
 }
 
-/// Returns the text of a link's question.
+/// Returns the text of the question encoded in a scenario URL.
 fn question_text(link: &str) -> String {
     Question::of_link(link).ok().flatten().map(|question| question.text).unwrap_or_default()
 }
@@ -235,6 +236,6 @@ fn toggle_label(language: Language, is_on: bool, count: usize) -> String {
 
 #[derive(PartialEq, Properties)]
 pub struct AddToWorksheetProps {
-    /// The link of the task.
+    /// The scenario URL that encodes the task.
     pub link: String,
 }

@@ -1,5 +1,5 @@
-//! The lesson panel. Each beat (page) of a lesson has a text and may have a prediction, an
-//! explanation and a task.
+//! The lesson panel. Each section ("beat") of a lesson has a text and may have a prediction
+//! question, an explanation and a task.
 
 use crate::components::{
     AnswerChoices, HomeLink, IconButton, done_label, goal, icons, success_status,
@@ -42,14 +42,15 @@ const SHOW: Phrase = phrase!("Show a solution", "看一种做法");
 const TO_END: Phrase = phrase!("Skip to the end of the run", "直接看运行的结尾");
 const PROGRESS: Phrase = phrase!("Parts of the lesson", "课程进度");
 
-/// The state of the run, overlay or history beside the lesson, as far as the lesson needs it.
+/// The state of the document shown beside a lesson: a run, an overlay network or a history of
+/// operations.
 #[derive(Clone, PartialEq)]
 pub struct LessonSubject {
-    /// The link of its current state.
+    /// The URL that encodes the document's current state.
     link: AttrValue,
-    /// The current step, if it is a run.
+    /// The current step, if the document is a run.
     step: Option<u32>,
-    /// False while an overlay is still computing.
+    /// False while an overlay network is still being simulated.
     is_idle: bool,
 }
 
@@ -66,8 +67,8 @@ impl LessonSubject {
         Self { link: view.link.clone().into(), step: None, is_idle: true }
     }
 
-    /// Returns true if the run has reached the beat's last step, or the beat's interventions have
-    /// completed.
+    /// Returns true if the run has reached the lesson section's last step, or the section's
+    /// scripted actions have completed.
     fn has_reached(&self, beat: &LessonSection) -> bool {
         match (self.step, &beat.does) {
             (Some(step), _) => beat.until.is_some_and(|until| step >= until),
@@ -78,21 +79,21 @@ impl LessonSubject {
     }
 }
 
-/// Returns true if the beat plays the run or applies interventions.
+/// Returns true if the lesson section plays the run or applies scripted actions.
 fn advances_subject(beat: &LessonSection) -> bool {
     beat.until.is_some() || beat.does.is_some()
 }
 
 #[derive(PartialEq, Properties)]
 pub struct LessonPanelProps {
-    /// The open lesson and its current beat.
+    /// The open lesson and its current section.
     pub reading: OpenLesson,
-    /// The run, overlay or history beside the lesson.
+    /// The run, overlay network or history of operations shown beside the lesson.
     pub beside: LessonSubject,
 }
 
-/// The current beat, with a footer that navigates to other beats and, after the last, to the lesson
-/// list.
+/// Shows the current section of a lesson, with a footer that navigates to other sections and, after
+/// the last, to the lesson list.
 #[component]
 pub fn LessonPanel(props: &LessonPanelProps) -> Html {
     let page = &use_page();
@@ -159,9 +160,9 @@ fn head(
 struct BeatProps {
     lesson: IdentityRc<Lesson>,
     place: usize,
-    /// The index of the option chosen for the beat's question.
+    /// The index of the option chosen for the lesson section's question.
     answer: Option<usize>,
-    /// The ids of the completed beats.
+    /// The ids of the completed lesson sections.
     done: BTreeSet<String>,
     beside: LessonSubject,
     onfinish: Callback<()>,
@@ -172,7 +173,7 @@ impl BeatProps {
         &self.lesson.beats[self.place]
     }
 
-    /// Returns true if the run has reached the end of the beat.
+    /// Returns true if the run has reached the end of the lesson section.
     fn has_run(&self, progress: BeatProgress) -> bool {
         progress.arrived || !advances_subject(self.beat())
     }
@@ -186,23 +187,23 @@ impl BeatProps {
         }
     }
 
-    /// Returns true once the user may intervene in the run.
+    /// Returns true once the user may inject faults or otherwise change the run.
     fn is_interactive(&self, progress: BeatProgress) -> bool {
         self.shows_explanation(progress) && self.has_run(progress)
     }
 
-    /// Returns true if the beat is completed.
+    /// Returns true if the lesson section's explanation is shown and its task, if any, is solved.
     fn is_completed(&self, progress: BeatProgress) -> bool {
         self.shows_explanation(progress) && (self.beat().task.is_none() || progress.solved)
     }
 }
 
-/// The user's progress within a beat.
+/// The user's progress within one section of a lesson.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct BeatProgress {
     /// True once the user has started the run.
     started: bool,
-    /// True once the run has reached the end of the beat.
+    /// True once the run has reached the end of the lesson section.
     arrived: bool,
     /// True if the hint was requested.
     hint: bool,
@@ -210,11 +211,11 @@ struct BeatProgress {
     solved: bool,
 }
 
-/// The selectors of the scrolling container and of the chosen answer in it.
+/// The CSS selectors of the lesson's scrolling container and of the chosen answer in it.
 const BEAT_SELECTOR: &str = ".lesson-beat";
 const CHOSEN_SELECTOR: &str = ".answer[aria-pressed=true]";
 
-/// The content of one beat, revealed section by section as the user progresses.
+/// The content of one lesson section, revealed part by part as the user progresses.
 #[component]
 fn BeatText(props: &BeatProps) -> Html {
     let page = &use_page();
@@ -320,7 +321,7 @@ fn linked_step(pressed: &Element) -> Option<u32> {
     link.get_attribute("data-to")?.parse().ok()
 }
 
-/// The context for rendering a beat's sections.
+/// The context for rendering the parts of a lesson section.
 struct BeatSections<'a> {
     page: &'a PageContext,
     props: &'a BeatProps,
@@ -333,7 +334,8 @@ impl BeatSections<'_> {
         self.page.language
     }
 
-    /// Returns a callback that sets the progress and, if `runs` is true, plays the beat.
+    /// Returns a callback that sets the progress and, if `runs` is true, plays the lesson section's
+    /// run.
     fn press(&self, progress: BeatProgress, runs: bool) -> Callback<()> {
         let handle = self.progress.clone();
         let session = self.page.session.clone();
@@ -379,7 +381,8 @@ impl BeatSections<'_> {
         }
     }
 
-    /// The button that starts the run, or skips to the beat's end while it plays.
+    /// Renders the button that starts the run or, while it plays, skips to the end of the lesson
+    /// section.
     fn run(&self) -> Html {
         let progress = **self.progress;
         let language = self.language();
@@ -441,7 +444,8 @@ impl BeatSections<'_> {
         }
     }
 
-    /// The footer that navigates to other beats and, after the last, to the lesson list.
+    /// Renders the footer that navigates to other lesson sections and, after the last, to the
+    /// lesson list.
     fn footer(&self) -> Html {
         let language = self.language();
         let props = self.props;
@@ -552,7 +556,7 @@ impl BeatSections<'_> {
         }
     }
 
-    /// The buttons that restart the beat and that leave the lesson.
+    /// Renders the buttons that restart the lesson section and that leave the lesson.
     fn exit_buttons(&self) -> Html {
         let language = self.language();
         let props = self.props;

@@ -24,20 +24,21 @@ const TOO_LONG: Phrase = phrase!(
     "The link of this exercise is too long for a QR code. Ask your teacher for the sheet's link.",
     "这道题的链接太长，放不进二维码。请向老师索取这份练习的链接。"
 );
-/// The printed side of one module of a QR code, in millimetres. Phones need about 0.4.
+/// The printed width of one module (black or white square) of a QR code, in millimetres. Phones
+/// need about 0.4.
 const MODULE_MM: f64 = 0.5;
-/// The blank margin that the QR standard requires, in modules.
+/// The blank margin that the standard requires around a QR code, in modules (squares).
 const QUIET_ZONE: i32 = 4;
 /// The maximum length of a worksheet URL that gets a QR code. The code is then at most 45 mm wide.
 const MAX_SHEET_ADDRESS: usize = 640;
-/// The prefix of history links.
+/// The prefix of URL fragments that encode a history of operations.
 const HISTORY_PREFIX: &str = "#v1/history";
 const ANSWER: Phrase = phrase!("Answer:", "答案：");
 
 #[derive(PartialEq, Properties)]
 pub struct PrintableWorksheetProps {
     pub title: String,
-    /// The links of the tasks.
+    /// The scenario URLs of the worksheet's tasks.
     pub tasks: Vec<String>,
     /// The URL of the whole worksheet.
     pub address: String,

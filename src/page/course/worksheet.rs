@@ -1,4 +1,5 @@
-//! The navigation of a worksheet: its tasks, their completion and the link to submit.
+//! The navigation of a worksheet: its tasks, which of them are solved, and the URL that the student
+//! hands in.
 
 use crate::components::{Collapsible, CopyField};
 use crate::context::use_page;

@@ -1,4 +1,5 @@
-//! The scenario that exposes a seeded bug, and the button that opens it.
+//! Finds the scenario that exposes a deliberately introduced (seeded) bug, and renders the button
+//! that opens it.
 
 use super::scenarios;
 use crate::context::PageContext;

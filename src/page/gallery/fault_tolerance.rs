@@ -66,7 +66,7 @@ pub struct FailureTableProps {
     pub theme: Theme,
 }
 
-/// The failure table, which grows as rows are computed.
+/// The table of which protocol tolerates which fault. It grows as rows are computed.
 #[component]
 pub fn FailureTable(props: &FailureTableProps) -> Html {
     let page = &use_page();
@@ -94,7 +94,7 @@ pub fn FailureTable(props: &FailureTableProps) -> Html {
     }
 }
 
-/// A button that opens the failure table.
+/// Renders a button that opens the table of which protocol tolerates which fault.
 pub fn entry(page: &PageContext) -> Html {
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| {

@@ -4,7 +4,8 @@ use bivalent_wire::{Gallery, LessonEntry, ProtocolView, ScenarioView, SearchTopi
 
 #[derive(Debug, Default, PartialEq)]
 pub struct GalleryMatches<'a> {
-    /// A notice that the gallery lacks the subject and that the results are only related to it.
+    /// A notice that the gallery does not cover the searched topic, so that the results are only
+    /// related to it.
     pub missing: Option<&'a str>,
     pub lessons: Vec<&'a LessonEntry>,
     /// The matching scenarios, grouped by protocol.
@@ -12,7 +13,7 @@ pub struct GalleryMatches<'a> {
 }
 
 /// Returns the lessons and scenarios whose text contains every word of `query`, and those listed
-/// for a subject of that name. Returns `None` if the query is blank.
+/// under a topic that `query` names. Returns `None` if the query is blank.
 pub fn find<'a>(
     gallery: &'a Gallery,
     lessons: &'a [LessonEntry],

@@ -19,7 +19,7 @@ pub fn use_lessons(language: Language) -> Option<Option<LessonList>> {
     (*loaded).clone()
 }
 
-/// A button that opens a lesson and shows the progress in it.
+/// Renders a button that opens a lesson and shows how much of it the user has completed.
 pub fn lesson_entry(page: &PageContext, lesson: &LessonEntry) -> Html {
     let language = page.language;
     let LessonProgress { last_beat, done, .. } = LessonProgress::load(&lesson.id);

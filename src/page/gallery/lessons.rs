@@ -27,7 +27,8 @@ const ABOUT: Phrase = phrase!(
 
 #[derive(PartialEq, Properties)]
 pub struct LessonIndexProps {
-    /// The gallery, whose papers the tour lists. `None` until it is loaded.
+    /// The catalogue of protocols, whose papers are listed below the lessons. `None` until it is
+    /// loaded.
     pub gallery: Option<IdentityRc<Gallery>>,
 }
 

@@ -17,7 +17,7 @@ pub struct PaperListProps {
     pub gallery: IdentityRc<Gallery>,
 }
 
-/// The papers by year. Each opens a lesson or a run.
+/// Lists the papers behind the protocols by year. Each entry opens a lesson or a run.
 #[component]
 pub fn PaperList(props: &PaperListProps) -> Html {
     let page = &use_page();

@@ -1,5 +1,5 @@
-//! The bars of the history editor. They can be dragged whole or by either end, moved by keys and
-//! clicked into an order.
+//! The bars that represent operations in the history editor. The user can drag a bar or either end,
+//! move it with keys, or click bars to propose an order.
 
 use super::form::short_label;
 use crate::components::ValueBadge;
@@ -15,7 +15,7 @@ use yew::prelude::*;
 /// The width of the resize handle at each end of a bar, in pixels.
 const HANDLE_WIDTH: f64 = 12.0;
 
-/// The part of a bar that is dragged.
+/// The part of an operation's bar that is dragged.
 #[derive(Clone, Copy, PartialEq)]
 pub enum BarPart {
     Start,
@@ -23,7 +23,7 @@ pub enum BarPart {
     End,
 }
 
-/// The state of a bar drag.
+/// The state kept while the user drags an operation's bar.
 pub struct BarDrag {
     index: usize,
     part: BarPart,
@@ -48,9 +48,9 @@ pub struct BarContext<'a> {
     pub axis_end: &'a AxisEnd,
     pub drag: &'a Rc<RefCell<Option<BarDrag>>>,
     pub set_selected: &'a UseStateSetter<Option<usize>>,
-    /// The consistency check whose order or conflict is displayed.
+    /// The consistency verdict whose valid order or conflicting operations are marked on the bars.
     pub check: Option<&'a ConsistencyVerdictView>,
-    /// The order that the user is proposing, if in that mode.
+    /// The order of operations that the user is proposing, if any.
     pub proposed: Option<&'a Vec<u32>>,
     /// True if there are several objects, so that each bar must name its object.
     pub has_objects: bool,
@@ -96,8 +96,8 @@ impl BarContext<'_> {
         }
     }
 
-    /// Selects an operation. While an order is proposed, appends the operation to it, or removes it
-    /// and all later ones.
+    /// Returns the click handler that selects an operation. While the user proposes an order, it
+    /// instead appends the operation to that order, or removes it and all later ones.
     fn onclick(&self, place: usize) -> Callback<MouseEvent> {
         let Some(proposed) = self.proposed else {
             let chosen = self.set_selected.clone();

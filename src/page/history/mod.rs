@@ -46,7 +46,7 @@ const ANSWERS: Phrase = phrase!(
 const CONFLICT_LEGEND: Phrase =
     phrase!("The marked operations contradict each other.", "标出的操作互相矛盾。");
 
-/// The name of the check for the order that the user proposes.
+/// The name of the consistency check that tests the order of operations proposed by the user.
 const PROPOSED: &str = "proposed";
 
 #[derive(PartialEq, Properties)]
@@ -57,7 +57,7 @@ pub struct HistoryEditorProps {
     pub waits: bool,
 }
 
-/// The editable history and its verdicts.
+/// An editor for a history of client operations, with its verdict under each consistency model.
 #[component]
 pub fn HistoryEditor(props: &HistoryEditorProps) -> Html {
     let page = &use_page();
@@ -131,7 +131,8 @@ pub fn HistoryEditor(props: &HistoryEditorProps) -> Html {
     }
 }
 
-/// Positions the bars after each render. Returns their container and the end of the time axis.
+/// Positions the operations' bars after each render. Returns their container and the end of the
+/// time axis.
 #[hook]
 fn use_time_axis(view: &IdentityRc<HistoryView>) -> (NodeRef, AxisEnd) {
     let latest = use_state_eq(|| None::<u32>);
@@ -145,8 +146,8 @@ fn use_time_axis(view: &IdentityRc<HistoryView>) -> (NodeRef, AxisEnd) {
     (room, latest)
 }
 
-/// Returns the verdict whose explanation is drawn on the bars: that of the user's own order while
-/// one is proposed, else the one named `asked`, else the first violation, else the first.
+/// Returns the verdict whose explanation is drawn on the operations. In order of preference: that
+/// of the order the user proposes, the one named `asked`, the first violation, the first verdict.
 fn explained_verdict<'a>(
     view: &'a HistoryView,
     asked: Option<&str>,
@@ -161,7 +162,8 @@ fn explained_verdict<'a>(
     }
 }
 
-/// A row of bars for each client, and a row of the zones if `shows_zones` is true.
+/// Renders a row of operation bars for each client. With `shows_zones`, adds a row of the intervals
+/// in which each value must be the current one.
 fn rows(
     view: &HistoryView,
     line: &BarContext<'_>,
@@ -204,7 +206,8 @@ fn rows(
     }
 }
 
-/// A card for each consistency model. `lane` is the explained verdict; a click sets `asked`.
+/// Renders a card for each consistency model. `lane` is the verdict being explained; a click stores
+/// the model's name in `asked`.
 fn verdicts(
     page: &PageContext,
     view: &HistoryView,

@@ -1,4 +1,5 @@
-//! Interventions on a whole overlay: lookups, failures, malicious nodes, repair and advancing time.
+//! User actions on a whole overlay network: lookups, failures, malicious nodes, repair and
+//! advancing time.
 
 use crate::context::use_page;
 use crate::state::IdentityRc;
@@ -8,7 +9,7 @@ use bivalent_wire::words::Phrase;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// An intervention with a numeric argument, which is set with a slider.
+/// A user action on the overlay network with a numeric argument, which is set with a slider.
 struct SliderAction {
     verb: &'static str,
     title: Phrase,
@@ -76,7 +77,8 @@ pub struct ActionsPanelProps {
     pub view: IdentityRc<OverlayView>,
 }
 
-/// The interventions that the open overlay supports.
+/// Controls for the actions that the open overlay network supports, such as running lookups or
+/// failing nodes.
 #[component]
 pub fn ActionsPanel(props: &ActionsPanelProps) -> Html {
     let page = &use_page();
@@ -109,7 +111,8 @@ struct SliderProps {
     busy: bool,
 }
 
-/// The form of one intervention, with a slider and a number field.
+/// The form of one action on the overlay network, with a slider and a number field for its
+/// argument.
 #[component]
 fn Slider(props: &SliderProps) -> Html {
     let page = &use_page();

@@ -1,4 +1,4 @@
-//! Paints all nodes of an overlay, with a level of detail that depends on the zoom.
+//! Paints all nodes of an overlay network, with a level of detail that depends on the zoom.
 //!
 //! Zoomed out, the ring is a histogram of node density and the plane has one pixel per node. Closer
 //! in, each node is a dot, then gets a label, and is finally drawn with canvas strokes. Histograms,
@@ -29,7 +29,8 @@ const HISTOGRAM_HEIGHT: f64 = 26.0;
 /// The width of a histogram bin along the ring, in pixels.
 const BIN_WIDTH: f64 = 3.0;
 
-/// Paints the lower canvas: small shapes into a pixel buffer, the rest with canvas strokes.
+/// Paints the background canvas, which shows all nodes: small shapes into a pixel buffer, the rest
+/// with canvas strokes.
 pub struct BaseLayer<'a> {
     pub scene: &'a OverlayScene,
     pub painter: &'a CanvasPainter,

@@ -7,7 +7,7 @@ use bivalent_draw::Point;
 use wasm_bindgen::Clamped;
 use web_sys::ImageData;
 
-/// Red, green and blue.
+/// A colour as its red, green and blue components.
 pub type Rgb = [u8; 3];
 
 /// The opacity of one node drawn as a single pixel. Several nodes on the same pixel make it darker.
@@ -106,7 +106,7 @@ impl PixelBuffer {
         }
     }
 
-    /// Blends `colour` into a pixel with the coverage `part`.
+    /// Blends `colour` into a pixel with opacity `part`, from 0 to 1.
     fn blend(&mut self, column: usize, row: usize, colour: Rgb, part: f64) {
         if part <= 0.0 {
             return;

@@ -1,4 +1,5 @@
-//! Pan and zoom for an overlay's pictures: converts between world and screen coordinates.
+//! Pan and zoom for the ring and plane views of an overlay network: converts between world and
+//! screen coordinates.
 
 use bivalent_draw::Point;
 use std::f64::consts::TAU;
@@ -80,8 +81,9 @@ impl OverlayViewport {
         x > -margin && y > -margin && x < self.size.0 + margin && y < self.size.1 + margin
     }
 
-    /// Returns the start and the length of the ring's possibly visible arc, in turns clockwise from
-    /// the top, or `None` if the ring is out of view.
+    /// Returns the start and the length of the part of the identifier ring that may be visible, in
+    /// turns (fractions of a full circle) clockwise from the top. `None` if the ring is out of
+    /// view.
     pub fn visible_arc(&self) -> Option<(f64, f64)> {
         let (dx, dy) = self.camera.centre;
         let far = dx.hypot(dy);
@@ -98,7 +100,7 @@ impl OverlayViewport {
     }
 }
 
-/// One full turn of the ring, in units of an identifier's top 32 bits.
+/// The circumference of the identifier ring, counting only an identifier's top 32 bits.
 pub const FULL_TURN: f64 = 4_294_967_296.0;
 
 /// Returns the point on the unit circle for an identifier's top 32 bits, clockwise from the top.
@@ -107,12 +109,13 @@ pub fn on_ring(top: u32) -> Point {
     (angle.sin(), -angle.cos())
 }
 
-/// Returns the angle of a point, in turns clockwise from the top.
+/// Returns the angle of a point, in turns (fractions of a full circle) clockwise from the top.
 pub fn turn_of((x, y): Point) -> f64 {
     (x.atan2(-y) / TAU).rem_euclid(1.0)
 }
 
-/// Returns the top 32 identifier bits at an angle given in turns.
+/// Returns the top 32 bits of the identifier at an angle on the ring, given as a fraction of a full
+/// circle.
 pub fn id_prefix_at(turn: f64) -> u32 {
     (turn.rem_euclid(1.0) * FULL_TURN) as u32
 }

@@ -1,4 +1,5 @@
-//! A time slider that replays the dissemination of an event to all nodes.
+//! A time slider that replays how news of a membership change spreads to all nodes of an overlay
+//! network.
 
 use super::units::format_duration;
 use crate::components::{IconButton, icons};
@@ -29,7 +30,7 @@ pub struct DisseminationSliderProps {
     pub onmoment: Callback<Option<u64>>,
 }
 
-/// The slider, with a play button.
+/// A time slider with a play button that replays how news of a membership change spreads.
 #[component]
 pub fn DisseminationSlider(props: &DisseminationSliderProps) -> Html {
     let page = &use_page();

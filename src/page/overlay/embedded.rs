@@ -1,5 +1,5 @@
-//! The embedded form of an overlay: the ring with the latest lookup, the verdicts and a few
-//! controls.
+//! An overlay network as other sites embed it: the ring with the latest lookup, the verdicts and a
+//! few controls.
 
 use super::hooks::use_visible_hops;
 use super::picture::{OverlayPicture, PictureInput};
@@ -25,7 +25,7 @@ pub struct StaticRingProps {
     pub overlay: OverlayState,
 }
 
-/// A non-interactive ring, so that scrolling over it scrolls the host page.
+/// A non-interactive view of the identifier ring, so that scrolling over it scrolls the host page.
 #[component]
 pub fn StaticRing(props: &StaticRingProps) -> Html {
     let language = use_page().language;
@@ -47,7 +47,7 @@ pub fn StaticRing(props: &StaticRingProps) -> Html {
     }
 }
 
-/// Returns the outcome of the latest lookup, or else the number of nodes that are up.
+/// Describes the result of the latest lookup or, if there is none, how many nodes are up.
 pub fn status_text(language: Language, view: &OverlayView) -> String {
     view.route
         .as_ref()

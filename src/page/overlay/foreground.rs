@@ -1,5 +1,5 @@
-//! Paints the upper canvas of an overlay picture: the selection, its routing entries, a route and
-//! the dissemination of an event.
+//! Paints the foreground canvas of an overlay network's view: the selected node, its routing
+//! entries, a lookup's route and the spread of a membership change.
 
 use super::brush::CanvasPainter;
 use super::camera::{OverlayViewport, on_ring};
@@ -8,7 +8,8 @@ use bivalent_draw::PaletteColour;
 use bivalent_wire::overlay::{DisseminationView, NodeView, RouteView};
 
 impl OverlayScene {
-    /// Paints the upper canvas.
+    /// Paints the selected node, its routing entries, the lookup route and the spread of a
+    /// membership change.
     pub fn paint_foreground(
         &self,
         painter: &CanvasPainter,

@@ -16,7 +16,7 @@ use yew::prelude::*;
 /// The delay between two hops of a route's animation, in milliseconds.
 const HOP_MS: i32 = 550;
 
-/// Selects the node that holds a hand-routed lookup, so that its routing entries are shown.
+/// Selects the node at which a manually routed lookup waits, so that its routing entries are shown.
 #[hook]
 pub fn use_select_holder(held: Option<u32>, selected: UseStateSetter<Option<u32>>) {
     use_effect_with(held, move |held| {
@@ -26,7 +26,7 @@ pub fn use_select_holder(held: Option<u32>, selected: UseStateSetter<Option<u32>
     });
 }
 
-/// Selects the node that a lesson's beat names, once the lesson is loaded.
+/// Selects the node that the current lesson section is about, once the lesson is loaded.
 #[hook]
 pub fn use_select_lesson_node(
     lesson_node: Option<u32>,
@@ -41,7 +41,8 @@ pub fn use_select_lesson_node(
     });
 }
 
-/// Clears the selection if the node does not exist, as after opening a smaller overlay.
+/// Clears the node selection if that node does not exist, as after opening a smaller overlay
+/// network.
 #[hook]
 pub fn use_valid_selection(nodes: u32, selected: &UseStateHandle<Option<u32>>) {
     let selected = selected.clone();
@@ -68,8 +69,8 @@ pub fn use_fetch_node(session: &SessionHandle, overlay: &OverlayState, selected:
     });
 }
 
-/// Opens the route tab for a new route, and the measurements tab after several lookups or new
-/// samples.
+/// Opens the route tab after a single lookup, and the measurements tab after a batch of lookups or
+/// new statistics.
 #[hook]
 pub fn use_auto_tab(view: &IdentityRc<OverlayView>, tab: UseStateSetter<usize>) {
     let before = use_mut_ref(|| (0_u64, 0_usize));
@@ -119,8 +120,8 @@ pub fn use_announcement(
     announcement
 }
 
-/// Returns the number of visible hops, which grows one by one for a new route. All hops show at
-/// once with reduced motion or a hand-routed lookup.
+/// Animates a lookup's route: returns the number of hops to show, which grows one by one. All hops
+/// show at once with reduced motion or a manually routed lookup.
 #[hook]
 pub fn use_visible_hops(route: Option<&RouteView>, is_by_hand: bool) -> UseStateHandle<usize> {
     let hops = use_state_eq(|| 0_usize);

@@ -23,21 +23,22 @@ const HOPS_SO_FAR: Phrase = phrase!("The hops so far", "已经走过的跳");
 pub struct ManualRouteProps {
     /// The current position of the lookup.
     pub hand: ManualLookupView,
-    /// The hops so far.
+    /// The hops that the lookup has taken so far.
     pub route: RouteView,
-    /// The state of the node that holds the lookup, once fetched.
+    /// The state of the node at which the lookup waits, once fetched.
     pub node: Option<IdentityRc<NodeView>>,
     /// Called with the node to forward the lookup to.
     pub onpass: Callback<u32>,
 }
 
-/// The hand-routed lookup, with the current node's tables to choose the next hop from.
+/// Shows a lookup that the user routes by hand, with the current node's routing tables from which
+/// to choose the next hop.
 #[component]
 pub fn ManualRoutePanel(props: &ManualRouteProps) -> Html {
     let page = &use_page();
     let ManualRouteProps { hand, route, node, onpass } = props;
     let language = page.language;
-    // In the wide layout, the caption below the picture announces the outcome.
+    // In the wide layout, the caption below the picture announces the lookup's result.
     let role = use_narrow().then_some("status");
     html! {
         <section class="hand" aria-label={route_title(language, route)}>

@@ -1,4 +1,4 @@
-//! The panels for lookup statistics and for the comparison of the four overlays.
+//! The panels for lookup statistics and for the comparison of Pastry, One-Hop, Chord and Kademlia.
 
 use super::chart::{histogram, series};
 use super::status_bar::CANCEL;
@@ -43,7 +43,7 @@ pub struct MeasurementsProps {
     pub view: IdentityRc<OverlayView>,
 }
 
-/// The measurements since the last change to the overlay.
+/// Shows the lookup and traffic statistics since the last change to the overlay network.
 #[component]
 pub fn MeasurementsPanel(props: &MeasurementsProps) -> Html {
     let page = &use_page();
@@ -185,11 +185,11 @@ fn table_sizes(language: Language, view: &OverlayView) -> Html {
 
 #[derive(PartialEq, Properties)]
 pub struct CompareProps {
-    /// The results so far.
+    /// The comparison results computed so far.
     pub compared: Option<IdentityRc<OverlayComparison>>,
 }
 
-/// Compares the four overlays on the same nodes.
+/// Compares Pastry, One-Hop, Chord and Kademlia on the same nodes.
 #[component]
 pub fn ComparePanel(props: &CompareProps) -> Html {
     let page = &use_page();
@@ -255,7 +255,7 @@ pub fn ComparePanel(props: &CompareProps) -> Html {
     }
 }
 
-/// Formats one measurement of an overlay.
+/// A function that formats one statistic of an overlay network, such as its mean hop count.
 type MeasurementFormatter = fn(&OverlayStatsView) -> String;
 
 /// Returns `measure`, or a dash if there are no lookups yet because the tables are still being

@@ -67,7 +67,8 @@ pub struct OverlayPageProps {
     pub reading: Option<OpenLesson>,
 }
 
-/// The ring and the plane, the side panels and the status bar.
+/// The page of an overlay network: its nodes on the identifier ring and in the plane, the side
+/// panels and the status bar.
 #[component]
 pub fn OverlayPage(props: &OverlayPageProps) -> Html {
     let page = &use_page();
@@ -185,8 +186,8 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
     }
 }
 
-/// Creates the selection and keeps it in step with the overlay. `held` is the node that holds a
-/// manually routed lookup.
+/// Creates the selection state and keeps it valid as the overlay network changes. `held` is the
+/// node at which a manually routed lookup waits.
 #[hook]
 fn use_selection(props: &OverlayPageProps, held: Option<u32>) -> OverlaySelection {
     let session = &use_page().session;
@@ -304,8 +305,8 @@ impl OverlaySelection {
         self.tab.set(NODE);
     }
 
-    /// Handles input from a picture. `held` is the node that holds a lookup which is routed by
-    /// hand.
+    /// Handles input from the ring or plane view. `held` is the node at which a manually routed
+    /// lookup waits.
     fn handle_input(
         &self,
         session: &SessionHandle,
@@ -348,7 +349,7 @@ fn id_prefix(overlay: &OverlayState, node: u32) -> u32 {
     ids.and_then(|ids| ids.get(node as usize)).copied().unwrap_or_default()
 }
 
-/// Returns the node that the current lesson beat selects initially.
+/// Returns the node that the current lesson section selects initially.
 fn lesson_node(props: &OverlayPageProps) -> Option<u32> {
     let reading = props.reading.as_ref()?;
     reading.lesson.as_ref()?.beats.get(reading.beat)?.look
@@ -367,7 +368,7 @@ fn one_picture(
     html! { <>{ picture_switch(language, kind) }{ picture(**kind) }</> }
 }
 
-/// Formats an identifier's top 32 bits for an intervention.
+/// Formats an identifier's top 32 bits in hexadecimal, as commands to the engine expect.
 fn hex(top: u32) -> String {
     format!("{top:08x}")
 }
@@ -397,7 +398,7 @@ fn picture_switch(language: Language, kind: &UseStateHandle<PictureKind>) -> Htm
     }
 }
 
-/// Returns the outcome of the displayed lookup, or a hint on what to do next.
+/// Returns the result of the displayed lookup, or a hint on what to do next.
 fn caption(language: Language, view: &OverlayView, chosen: Option<u32>, routed: bool) -> String {
     if let Some(route) = view.route.as_ref().filter(|_| routed) {
         let outcome = &route.outcome;
@@ -439,8 +440,8 @@ fn property_row(
         let session = page.session.clone();
         let tab = tab.setter();
         let onclick = Callback::from(move |_: MouseEvent| {
-            // Open the route tab even if the witness is the latest lookup, which the node tab would
-            // hide.
+            // Open the route tab even if the example lookup is already the latest one, because the
+            // node tab would hide it.
             tab.set(ROUTE);
             session.intervene(act.clone());
         });

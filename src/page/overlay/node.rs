@@ -1,5 +1,5 @@
-//! The node panel: a node's routing tables, laid out as in the overlay's paper, and its
-//! interventions.
+//! The node panel: a node's routing tables, laid out as in the protocol's paper, and buttons that
+//! act on the node.
 
 use crate::components::use_field_value;
 use crate::context::{PageContext, use_page};

@@ -1,4 +1,4 @@
-//! An interactive picture of an overlay, with pointer, wheel and keyboard input.
+//! An interactive picture of an overlay network, with pointer, wheel and keyboard input.
 //!
 //! It has two stacked canvases. The lower one shows all nodes and is repainted only when the camera
 //! or the nodes change. The upper one shows everything that follows the pointer.
@@ -47,18 +47,18 @@ const HIT_RADIUS: (f64, f64) = (16.0, 28.0);
 const WHEEL_ZOOM_RATE: f64 = 0.002;
 const ZOOM_STEP: f64 = 1.6;
 
-/// The maximum overlay size at which any node in the plane can be dragged without zooming in or
-/// selecting it.
+/// The maximum number of nodes for which any node in the plane can be dragged without first zooming
+/// in or selecting it.
 const MAX_DRAGGABLE_NODES: usize = 2_000;
 
-/// An input event of an overlay picture.
+/// A user input on the ring or plane view of an overlay network.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum PictureInput {
     /// The hovered node changed.
     Hover(Option<u32>),
     /// A node was clicked, or chosen with the keyboard.
     ClickNode(u32),
-    /// The ring was clicked at the identifier with these top 32 bits.
+    /// The ring was clicked. The number is the top 32 bits of the identifier at that point.
     ClickRing(u32),
     /// A node was moved to (x, y), in millionths of the plane's side.
     Move(u32, u32, u32),
@@ -70,28 +70,28 @@ pub enum PictureInput {
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct OverlayPictureProps {
-    /// The ring or the plane.
+    /// The view to draw: the identifier ring or the plane of node locations.
     pub kind: PictureKind,
     /// The light or dark theme.
     pub shade: ColourTheme,
     pub overlay: OverlayState,
     /// The selected node.
     pub selected: Option<u32>,
-    /// The node that is hovered in either picture.
+    /// The node under the pointer, in either the ring or the plane view.
     pub hovered: Option<u32>,
     /// The number of hops of the route to show. `None` hides the route.
     pub hops: Option<usize>,
-    /// The virtual time up to which the disseminated event's messages are shown, in microseconds.
+    /// The virtual time up to which the spread of a membership change is shown, in microseconds.
     pub moment: Option<u64>,
     /// True if a click on the ring picks a key, even near a node.
     pub aiming: bool,
-    /// A summary of the overlay for screen readers.
+    /// A summary of the overlay network for screen readers.
     pub summary: AttrValue,
     /// Called for each input event.
     pub ongesture: Callback<PictureInput>,
 }
 
-/// The state that persists between frames.
+/// The state of the ring or plane view that persists between animation frames.
 struct PictureState {
     camera: OverlayCamera,
     size: Point,
@@ -101,7 +101,7 @@ struct PictureState {
     pointers: BTreeMap<i32, Point>,
     is_frame_requested: bool,
     is_base_stale: bool,
-    /// True if the upper canvas is empty.
+    /// True if the foreground canvas (selection and route) is empty.
     is_foreground_empty: bool,
     is_picking_key: bool,
 }
@@ -132,7 +132,8 @@ impl PartialEq for PictureController {
     }
 }
 
-/// The ring or the plane, with zoom buttons.
+/// Draws an overlay network as an identifier ring or as a plane of node locations, with zoom
+/// buttons.
 #[component]
 pub fn OverlayPicture(props: &OverlayPictureProps) -> Html {
     let page = &use_page();
@@ -252,7 +253,7 @@ impl PictureController {
         self.request_paint();
     }
 
-    /// Requests a frame unless one is pending.
+    /// Requests an animation frame unless one is already requested.
     fn request_paint(&self) {
         if std::mem::replace(&mut self.state.borrow_mut().is_frame_requested, true) {
             return;
@@ -543,7 +544,7 @@ fn distance(a: Point, b: Point) -> f64 {
     (a.0 - b.0).hypot(a.1 - b.1)
 }
 
-/// Converts a plane coordinate from 0..=1 to the millionths that interventions use.
+/// Converts a plane coordinate from 0..=1 to millionths, the unit of the engine's `move` command.
 fn millionths(part: f64) -> u32 {
     (part.clamp(0.0, 1.0) * 1e6).round() as u32
 }

@@ -1,4 +1,5 @@
-//! The data of an overlay picture, with node positions and spatial queries.
+//! The data drawn in the ring and plane views of an overlay network, with node positions and
+//! spatial queries.
 
 use super::camera::{FULL_TURN, OverlayViewport, id_prefix_at, on_ring, turn_of};
 use crate::state::IdentityRc;
@@ -12,7 +13,7 @@ use std::rc::Rc;
 /// The margin around the canvas within which a node may still be partly visible, in pixels.
 pub const CULL_MARGIN: f64 = 12.0;
 
-/// The data that an overlay picture paints.
+/// The data needed to paint the ring or plane view of an overlay network.
 pub struct OverlayScene {
     pub view: IdentityRc<OverlayView>,
     pub outline: IdentityRc<NodePositionsView>,
@@ -26,14 +27,14 @@ pub struct OverlayScene {
     pub node_state: Option<IdentityRc<NodeView>>,
     /// The number of hops of the route to show. `None` hides the route.
     pub hops: Option<usize>,
-    /// The virtual time up to which the disseminated event's messages are shown, in microseconds.
-    /// `None` hides them.
+    /// The virtual time up to which the spread of a membership change is shown, in microseconds.
+    /// `None` hides it.
     pub moment: Option<u64>,
     /// The node being dragged and its current position in the plane.
     pub dragged: Option<(u32, Point)>,
 }
 
-/// The two pictures of an overlay.
+/// The two ways to draw an overlay network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PictureKind {
     /// The identifier space, as a circle.
@@ -88,7 +89,7 @@ impl OverlayScene {
         self.is_up(node) && self.view.droppers.binary_search(&node).is_ok()
     }
 
-    /// Returns true if the upper canvas has nothing to show.
+    /// Returns true if there is no selection, route or animation to paint over the nodes.
     pub fn has_no_foreground(&self) -> bool {
         let no_node = self.selected.is_none() && self.hovered.is_none() && self.dragged.is_none();
         no_node && self.route().is_none() && self.moment.is_none()

@@ -1,4 +1,5 @@
-//! The overlay's status bar: undo and redo, and the node count or the progress of a computation.
+//! The status bar of the overlay network page: undo and redo, and the node count or the progress of
+//! a computation.
 
 use crate::components::{IconButton, icons};
 use crate::session::SessionHandle;

@@ -1,4 +1,4 @@
-//! The tabs of the panels beside the pictures.
+//! The tabs of the side panels on the overlay network page.
 
 use crate::platform::browser;
 use bivalent_wire::phrase;
@@ -13,13 +13,13 @@ pub const TABS: [Phrase; 5] = [
     phrase!("Measures", "测量"),
     phrase!("Compare", "比较"),
 ];
-/// Indices into `TABS`.
+/// Indices into `TAB_TITLES`.
 pub const ROUTE: usize = 0;
 pub const NODE: usize = 1;
 pub const MEASURES: usize = 3;
 pub const COMPARE: usize = 4;
 
-/// Opens a tab, and scrolls to it if it is below the pictures.
+/// Opens a tab, and scrolls to its panel if that is below the ring and plane views.
 pub fn show_panel(tab: &UseStateSetter<usize>, to: usize) {
     tab.set(to);
     browser::next_frame(|_| browser::reveal_selector(".overlay-panels", ".overlay-places"));

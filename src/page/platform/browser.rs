@@ -33,7 +33,7 @@ pub fn save_placeholder(container: &Element) {
     container.set_inner_html("");
 }
 
-/// Returns the HTML that was shown before the program started.
+/// Returns the HTML of the loading placeholder that was shown before the app started.
 pub fn placeholder_html() -> String {
     PLACEHOLDER.with(|picture| picture.get().cloned().unwrap_or_default())
 }
@@ -57,7 +57,7 @@ pub fn load_local(key: &str) -> Option<String> {
     local_storage()?.get_item(key).ok()?
 }
 
-/// The storage key of the name that solutions were last signed with.
+/// The storage key of the name with which the student last signed a solution.
 pub const SIGNATURE_KEY: &str = "bivalent.signature";
 
 /// Opens the browser's print dialog.
@@ -270,7 +270,8 @@ pub fn query(name: &str) -> Option<String> {
     web_sys::UrlSearchParams::new_with_str(&search).ok()?.get(name)
 }
 
-/// Replaces the URL of the current history entry and gives the entry the number `entry`.
+/// Replaces the URL of the current browser history entry, and tags the entry with the number
+/// `entry`.
 pub fn replace_url(address: &str, entry: u32) {
     if let Some(history) = window().and_then(|window| window.history().ok()) {
         // Browsers rate-limit these changes. A later call catches up.
@@ -278,7 +279,7 @@ pub fn replace_url(address: &str, entry: u32) {
     }
 }
 
-/// Pushes a history entry with this URL and the number `entry`.
+/// Adds a browser history entry with URL `address`, tagged with the number `entry`.
 pub fn push_url(address: &str, entry: u32) {
     if let Some(history) = window().and_then(|window| window.history().ok()) {
         // Browsers rate-limit these changes. A later call catches up.
@@ -286,7 +287,8 @@ pub fn push_url(address: &str, entry: u32) {
     }
 }
 
-/// Returns the number of the current history entry, or `None` if the page did not create it.
+/// Returns the number with which the current browser history entry is tagged, or `None` if the page
+/// did not create the entry.
 pub fn history_entry() -> Option<u32> {
     let state = window()?.history().ok()?.state().ok()?;
     state.as_f64().map(|number| number as u32)

@@ -11,7 +11,7 @@ use web_sys::{ErrorEvent, MessageEvent, Worker};
 /// The error message for a response that cannot be decoded.
 const UNREADABLE_RESPONSE: &str = "the worker answered with something that cannot be read";
 
-/// A callback that receives the answer before the page's state changes.
+/// A callback that receives the engine's answer to a request before the page's state changes.
 pub type AnswerCallback = Box<dyn FnOnce(&Answer)>;
 
 /// A request that has no response yet.
@@ -19,8 +19,8 @@ pub struct PendingRequest {
     pub listener: Option<AnswerCallback>,
     /// True if the request replaces the open document.
     opens: bool,
-    /// True if another document was opened in the meantime, so the request was meant for the
-    /// previous one.
+    /// True if another document was opened after this request was sent, so that the request
+    /// concerns the previous document.
     pub is_stale: bool,
     /// True if the host page's script sent the request. Its errors are not shown to the user.
     pub is_from_script: bool,
@@ -39,7 +39,7 @@ pub struct EngineClient {
 /// A running worker.
 pub struct WorkerConnection {
     worker: Worker,
-    // The browser calls these for as long as the worker lives.
+    // The browser calls these closures for as long as the worker lives.
     _on_message: Closure<dyn Fn(MessageEvent)>,
     _on_error: Closure<dyn Fn(ErrorEvent)>,
 }
@@ -53,7 +53,8 @@ impl EngineClient {
         Self { connection: WorkerConnection::open(on_response, on_error), ..Self::default() }
     }
 
-    /// Sends a command and returns its request id. See [`Request`] for `lacks`.
+    /// Sends a command to the engine and returns its request id. `lacks` is the first step whose
+    /// event the page does not have yet.
     pub fn send(&mut self, command: Command, lacks: u32, listener: Option<AnswerCallback>) -> u32 {
         let id = self.next_id;
         self.next_id = id.wrapping_add(1);

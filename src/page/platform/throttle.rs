@@ -3,14 +3,14 @@
 use super::browser;
 use yew::prelude::*;
 
-/// The minimum time between two updates of a region during playback, in milliseconds.
+/// The minimum time between two updates of a region of the page during playback, in milliseconds.
 pub const THROTTLE_MS: f64 = 200.0;
 
-/// Extra delay for the timer, in milliseconds. The next frame usually comes first and renders the
-/// update.
+/// Extra delay for the throttle's timer, in milliseconds, so that the next animation frame usually
+/// renders the update first.
 const SLACK_MS: f64 = 20.0;
 
-/// The value that one region shows, and the time of its last update in milliseconds.
+/// The value that one region of the page shows, and the time of its last update in milliseconds.
 struct ThrottledRegion<T> {
     shown: T,
     since: f64,
@@ -42,8 +42,9 @@ impl<T: Clone + PartialEq, const PARTS: usize> Throttle<T, PARTS> {
     }
 }
 
-/// Returns one throttled copy of `latest` per region. While `is_throttled`, each region updates at
-/// most every `interval` milliseconds, and only one region per render.
+/// Returns one delayed copy of `latest` for each of `PARTS` regions of the page. While
+/// `is_throttled`, each region updates at most every `interval` milliseconds, and only one region
+/// per render.
 #[hook]
 pub fn use_throttle<T: Clone + PartialEq + 'static, const PARTS: usize>(
     latest: T,

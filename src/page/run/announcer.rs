@@ -24,7 +24,7 @@ pub struct NarratorProps {
     pub speed: usize,
 }
 
-/// The pending announcement, and the state needed to choose the next one.
+/// The next screen reader announcement, and the state needed to choose the one after it.
 #[derive(Default)]
 struct Announcer {
     /// The branch and the verdicts of the previous view.
@@ -38,7 +38,7 @@ struct Announcer {
 }
 
 impl Announcer {
-    /// Chooses the pending sentence for a new view. A changed verdict takes priority over the
+    /// Chooses the sentence to announce for a new view. A changed verdict takes priority over the
     /// event.
     fn observe(&mut self, view: &RunView, language: Language, is_followed: bool) {
         let changed = self.changed_property(view);

@@ -1,4 +1,4 @@
-//! Estimates, step by step, whether a violation could still have been avoided.
+//! Estimates, for each step of a run, whether a property violation could still have been avoided.
 
 use crate::components::tenths;
 use crate::context::{PageContext, use_page};
@@ -25,11 +25,11 @@ pub struct AvoidabilityProps {
     pub property: AttrValue,
     /// The property's display name.
     pub title: AttrValue,
-    /// The step at which it was violated.
+    /// The step at which the property was violated.
     pub step: u32,
 }
 
-/// The result of random reruns from one step.
+/// The result of rerunning from one step many times with random event orders.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct StepSample {
     step: u32,
@@ -37,7 +37,8 @@ struct StepSample {
     violation_rate: f64,
 }
 
-/// A button that starts the analysis, then a growing bar chart of the violation rate by step.
+/// Shows when a violation became hard to avoid: a button starts random reruns from each step, and a
+/// bar chart shows the share that violate the property.
 #[component]
 pub fn Avoidability(props: &AvoidabilityProps) -> Html {
     let page = &use_page();

@@ -103,13 +103,13 @@ pub struct EventListProps {
     pub log: IdentityRc<EventCache>,
     /// The step that is hovered or focused.
     pub hovered_step: Option<u32>,
-    /// The property whose witness is highlighted.
+    /// The property whose evidence (the events that explain its verdict) is highlighted.
     pub highlight: Option<WitnessHighlight>,
 }
 
-/// The listed steps, in ascending order.
+/// The steps shown in the event list, in ascending order.
 enum ListedSteps {
-    /// Every step up to this one.
+    /// Every step from 0 to the given one.
     All(u32),
     Filtered(Vec<u32>),
 }

@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 /// The name of the game's scenario.
 const GAME_SCENARIO: &str = "undecided";
-/// The link of the game's scenario.
+/// The URL fragment of the FLP game's scenario.
 pub const GAME_LINK: &str = "#v1/paxos?name=undecided&n=3&jitter=0";
 
 /// The prefix of the storage key for the best score, in rounds.
@@ -53,8 +53,8 @@ pub struct FlpGameProps {
     pub playing: bool,
 }
 
-/// Requests the valence of the current configuration at every step. With `computer_plays`, also
-/// makes the advised move.
+/// Requests the valence (which values can still be decided) at every step. With `computer_plays`,
+/// also makes the move that the engine suggests.
 #[hook]
 fn use_valence(view: &IdentityRc<RunView>, computer_plays: bool) -> ValenceView {
     let page = &use_page();
@@ -87,7 +87,8 @@ fn use_valence(view: &IdentityRc<RunView>, computer_plays: bool) -> ValenceView 
     (*valence).clone()
 }
 
-/// The valence of a run outside the game, shown with the termination property.
+/// Shows which values a run can still decide. It appears with the termination property, outside the
+/// FLP game.
 #[component]
 pub fn ValenceSummary(props: &ValenceSummaryProps) -> Html {
     let page = &use_page();
@@ -113,8 +114,8 @@ pub struct ValenceSummaryProps {
     pub view: IdentityRc<RunView>,
 }
 
-/// The game's controls: a button for each choice of slow process, with the value that it leads to.
-/// Clicking one plays on to the next choice.
+/// The FLP game's controls: a button for each choice of slow process, with the value that would
+/// then be decided. Clicking one plays on to the next choice.
 #[component]
 pub fn FlpGame(props: &FlpGameProps) -> Html {
     let page = &use_page();
@@ -201,8 +202,8 @@ fn button(
     }
 }
 
-/// Applies a choice and plays on to the next one. A choice that needs no intervention plays to step
-/// `until`.
+/// Applies the user's choice of slow process and plays on to the next choice. If that process is
+/// already the slow one, plays to step `until`.
 fn choose(page: &PageContext, future: &ContinuationView, until: u32) {
     let session = page.session.clone();
     session.pause();
@@ -215,7 +216,7 @@ fn choose(page: &PageContext, future: &ContinuationView, until: u32) {
     });
 }
 
-/// The controls after a process has decided, with a challenge link.
+/// Renders the controls shown once a process has decided, with a URL that challenges a friend.
 fn game_over(page: &PageContext, view: &RunView, rounds: u32) -> Html {
     let language = page.language;
     let session = page.session.clone();
@@ -240,7 +241,7 @@ fn game_over(page: &PageContext, view: &RunView, rounds: u32) -> Html {
     }
 }
 
-/// Returns the link of a task that asks to last one round longer.
+/// Returns the URL of a task that asks to prevent a decision for `rounds + 1` rounds.
 fn challenge(rounds: u32, language: Language) -> Option<String> {
     let more = rounds + 1;
     let text = say!(

@@ -96,7 +96,7 @@ struct InspectorSections<'a> {
     log: &'a draw::EventCache,
 }
 
-/// The known stages of one message: in flight, sent and delivered.
+/// The records of one message, where known: its in-flight state, its sending and its delivery.
 struct MessageLifecycle<'a> {
     in_flight: Option<&'a MessageView>,
     sent: Option<&'a EventMessage>,
@@ -182,7 +182,8 @@ impl InspectorSections<'_> {
         Callback::from(move |_| session.dispatch(SelectionAction::Inspect(thing.clone())))
     }
 
-    /// Lists in-flight messages as buttons, which are easier to hit than those on the stage.
+    /// Lists in-flight messages as buttons, which are easier to click than the moving messages in
+    /// the network view.
     fn message_list<'b>(
         &self,
         messages: impl Iterator<Item = &'b MessageView>,

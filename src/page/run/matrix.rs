@@ -11,8 +11,8 @@ use std::collections::BTreeMap;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// The minimum time between two requests during playback, in milliseconds. Each request scans the
-/// whole run.
+/// The minimum time between two refreshes of the message counts during playback, in milliseconds.
+/// Each refresh scans the whole run.
 const REFRESH_MS: f64 = 500.0;
 
 const ABOUT: Phrase = phrase!(
@@ -33,7 +33,7 @@ const BYTES: Phrase = phrase!("bytes", "字节");
 #[derive(PartialEq, Properties)]
 pub struct MessageMatrixPanelProps {
     pub view: IdentityRc<RunView>,
-    /// The latest matrix from the engine.
+    /// The latest message counts from the simulation engine, or `None` until they arrive.
     pub matrix: Option<IdentityRc<MessageMatrix>>,
     /// True during playback.
     pub playing: bool,
@@ -65,7 +65,8 @@ impl MessageTotals {
 /// Totals by sender and receiver. `None` stands for all processes.
 type TotalsByRoute = BTreeMap<(Option<u32>, Option<u32>), MessageTotals>;
 
-/// Computes all totals in one pass, since a hundred processes have ten thousand pairs.
+/// Sums the message counts by sender and receiver in one pass, since a hundred processes have ten
+/// thousand pairs.
 fn sums(matrix: &MessageMatrix, kind: Option<u32>) -> TotalsByRoute {
     let mut sums = TotalsByRoute::new();
     for cell in matrix.cells.iter().filter(|cell| kind.is_none_or(|kind| cell.kind == kind)) {
@@ -203,7 +204,7 @@ fn messages_per_request(complexity: &MessageComplexityView) -> u32 {
     complexity.prices.iter().map(|(.., count)| count).sum()
 }
 
-/// Describes how many messages the requests so far would take without faults.
+/// Describes how many messages the client requests so far would take without faults.
 fn expected(complexity: &MessageComplexityView, language: Language) -> String {
     let requests = complexity.requests;
     let each = messages_per_request(complexity);

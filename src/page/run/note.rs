@@ -1,4 +1,4 @@
-//! The dialog for notes on steps. Notes are stored in the run's link.
+//! The dialog for the user's notes on steps. Notes are stored in the scenario URL.
 
 use crate::components::use_field_value;
 use crate::context::{PageContext, use_page};

@@ -31,7 +31,8 @@ const TIMER: Phrase = phrase!("timer", "定时器");
 #[derive(PartialEq, Properties)]
 pub struct PendingEventListProps {
     pub view: IdentityRc<RunView>,
-    /// The reasons why interventions are currently impossible.
+    /// For each user action checked, keyed by its text form: why it is currently impossible, or
+    /// `None` if it is possible.
     pub refusals: BTreeMap<String, Option<String>>,
     /// True during playback.
     pub playing: bool,
@@ -63,7 +64,7 @@ impl PendingEvent<'_> {
         })
     }
 
-    /// Returns the intervention that makes this event happen next.
+    /// Returns the user action that makes this event happen next.
     fn intervention(&self) -> Option<Action> {
         match self {
             Self::Message(message) => MessageId::parse(&message.id).map(Action::Deliver),
@@ -72,7 +73,8 @@ impl PendingEvent<'_> {
     }
 }
 
-/// Returns all pending events by due time, with held messages last.
+/// Returns all in-flight messages and running timers by due time, with messages that the user holds
+/// back last.
 fn pending_events(view: &RunView) -> Vec<PendingEvent<'_>> {
     let timers = view.processes.iter().flat_map(|process| {
         process.timers.iter().map(move |timer| PendingEvent::Timer(process, timer))
@@ -82,7 +84,8 @@ fn pending_events(view: &RunView) -> Vec<PendingEvent<'_>> {
     all
 }
 
-/// The list of pending events, with the interventions for each.
+/// The list of in-flight messages and running timers, with buttons to deliver, drop, hold or fire
+/// them.
 #[component]
 pub fn PendingEventList(props: &PendingEventListProps) -> Html {
     let page = &use_page();

@@ -73,7 +73,7 @@ fn entry(page: &PageContext, props: &PropertyListProps, property: &PropertyStatu
     }
 }
 
-/// The explanation of a verdict, with its witness and further analyses.
+/// Explains why a property holds or is violated, with the steps that prove it and further analyses.
 fn explanation(
     page: &PageContext,
     props: &PropertyListProps,

@@ -1,4 +1,4 @@
-//! Keyboard shortcuts for interventions on a process, message or link.
+//! Keyboard shortcuts that inject faults into a process, a message or a network link.
 
 use crate::state::Selection;
 use bivalent_wire::intervention::{Action, MessageId, ProcessId, RecoveredState, Time, TimerId};
@@ -6,7 +6,8 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ProcessStatus, RunView};
 
-/// The shortcuts for the focused item on the stage, for the help dialog.
+/// The keys that act on the focused process, message or network link, with descriptions for the
+/// help dialog.
 pub const STAGE_KEYS: &[(Phrase, Phrase)] = &[
     (phrase!("C", "C"), phrase!("crash the process", "使进程崩溃")),
     (phrase!("R", "R"), phrase!("recover it with its disk", "重启进程（磁盘数据还在）")),
@@ -25,12 +26,12 @@ pub const STAGE_KEYS: &[(Phrase, Phrase)] = &[
     (phrase!("X", "X"), phrase!("cut or heal the link, both ways", "双向切断或恢复链路")),
 ];
 
-/// Returns the intervention that partitions `group` from the other processes.
+/// Returns the action that partitions `group` from the other processes.
 pub fn partition_intervention(group: &[u32]) -> Action {
     Action::Partition(group.iter().copied().map(ProcessId).collect())
 }
 
-/// Returns the interventions of a shortcut key for an item that has the focus or an open menu.
+/// Returns the actions that shortcut `key` performs on a process, message or network link.
 pub fn interventions_for_key(view: &RunView, thing: &Selection, key: &str) -> Vec<Action> {
     let key = key.to_lowercase();
     match thing {
@@ -74,8 +75,8 @@ fn message_intervention(view: &RunView, id: &str, key: &str) -> Option<Action> {
     })
 }
 
-/// Returns the interventions that heal a link if both directions are cut, and that cut it
-/// completely otherwise.
+/// Returns the actions that restore the network link between `a` and `b` if both directions are
+/// cut, and that cut both directions otherwise.
 pub fn cut_or_heal(view: &RunView, a: u32, b: u32) -> Vec<Action> {
     let directions = [(a, b), (b, a)];
     let is_cut = |link: &(u32, u32)| view.cuts.contains(link);

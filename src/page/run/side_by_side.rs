@@ -14,7 +14,7 @@ pub const TITLE: Phrase = phrase!("The same scenario, side by side", "同一场�
 const SCENES: Phrase = phrase!("Scenes", "各幕");
 const OPEN: Phrase = phrase!("Go on from here", "从这里继续");
 
-/// The comparison for the open run.
+/// Shows the replicated logs of two protocols side by side for the current scenario.
 #[component]
 pub fn SideBySide() -> Html {
     let page = &use_page();

@@ -1,4 +1,5 @@
-//! Buttons that suggest what to do next with a run, depending on its outcome so far.
+//! Buttons that suggest what to do next, depending on whether the run is in progress, has finished
+//! or has violated a property.
 
 use super::flp_game::GAME_LINK;
 use crate::context::{PageContext, use_page};
@@ -26,15 +27,14 @@ const SEARCH: Phrase = phrase!("Find a counterexample", "寻找反例");
 const STALL: Phrase = phrase!("Keep them from deciding", "别让它们做出决定");
 const HARDER: Phrase = phrase!("Is there an algorithm you cannot break?", "有没有破坏不了的算法？");
 
-/// The protocol whose every variant is flawed, and the link of a correct protocol to try next.
+/// The id of the protocol whose variants are all deliberately flawed.
 const FLAWED_PROTOCOL: &str = "attempts";
 const CORRECT_PROTOCOL_LINK: &str = "#v1/paxos?name=two-proposers";
 
-/// The protocol that is always safe but may never decide.
+/// The id of Paxos, which is always safe but may never decide.
 const PAXOS: &str = "paxos";
 
-/// The protocol that demonstrates memory faults, and the intervention that flips a bit in p1's
-/// memory.
+/// The id of the protocol that demonstrates memory faults.
 const MEMORY: &str = "memory";
 const FLIP: &str = "flip.6";
 
@@ -69,14 +69,16 @@ enum Suggestion {
     Search,
     /// Open a run of a correct protocol.
     Harder,
-    /// Open the FLP game, in which the user keeps the processes from deciding.
+    /// Open the game about the FLP impossibility result, in which the user keeps the processes from
+    /// deciding.
     Stall,
     /// Compare the scenario with the protocol that has this title.
     Compare(String),
 }
 
 impl Suggestion {
-    /// Returns the suggestions, the best first. `is_found` is true if a search produced this run.
+    /// Returns the suggested next actions, best first. `is_found` is true if a counterexample
+    /// search produced this run.
     fn all(view: &RunView, is_found: bool) -> Vec<Self> {
         if is_found {
             let watch = match RunOutcome::of(view) {
@@ -224,7 +226,7 @@ impl Suggestion {
     }
 }
 
-/// Returns true if the run has a property for which a search is suggested.
+/// Returns true if the run checks one of the `SEARCHABLE_PROPERTIES`.
 fn can_search(view: &RunView) -> bool {
     view.lanes.iter().any(|lane| SEARCHABLE_PROPERTIES.contains(&lane.name.as_str()))
 }
@@ -232,12 +234,12 @@ fn can_search(view: &RunView) -> bool {
 #[derive(PartialEq, Properties)]
 pub struct SuggestionsProps {
     pub view: IdentityRc<RunView>,
-    /// True if a search produced this run.
+    /// True if a counterexample search produced this run.
     pub is_found: bool,
     pub playing: bool,
 }
 
-/// The suggestion buttons. The first is emphasized.
+/// Buttons that suggest what the user could do next. The first is emphasized.
 #[component]
 pub fn Suggestions(props: &SuggestionsProps) -> Html {
     let page = &use_page();

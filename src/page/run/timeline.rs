@@ -1,4 +1,5 @@
-//! The timeline bar: playback controls, undo and redo, and the scrubber with the verdict strips.
+//! The timeline bar: playback controls, undo and redo, and a slider that shows each property's
+//! status over time.
 
 use super::branches::branch_count_label;
 use super::branches::strip::BranchStrip;
@@ -77,7 +78,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     }
 }
 
-/// The buttons that toggle the panels beside the stage.
+/// The buttons that show or hide the panels beside the network view.
 fn panels(page: &PageContext, open: &[Pane]) -> Html {
     let button = |(panel, word): (Pane, Phrase)| {
         let session = page.session.clone();
@@ -143,7 +144,8 @@ fn progress(page: &PageContext, props: &TimelineProps, from: u32) -> Html {
     }
 }
 
-/// One verdict strip per property, with markers for violations, notes and the current step.
+/// Draws one bar per property that shows its status at each step, with markers for violations,
+/// notes and the current step.
 fn strips(view: &RunView) -> Html {
     let height = view.lanes.len() * 6;
     let x = |step: u32| f64::from(step) * 1000.0 / f64::from(view.steps.max(1));

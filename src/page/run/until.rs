@@ -47,7 +47,7 @@ const KINDS: [(ConditionKind, Phrase); 4] = [
     (ConditionKind::Field, FIELD),
 ];
 
-/// A form that selects the condition and starts the run.
+/// A form that selects a stop condition and runs the simulation until it holds.
 #[component]
 pub fn UntilForm(props: &UntilFormProps) -> Html {
     let page = &use_page();

@@ -10,10 +10,10 @@ use bivalent_wire::{PropertyStatus, RunView, VerdictStatus};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 
-/// The window event that makes an embed reread its options from the URL.
+/// The window event that makes an embedded page reread its options from the URL.
 pub const SETTINGS_EVENT: &str = "bivalent-settings";
 
-/// Emits an event for each change between two consecutive views.
+/// Sends scripts an event for each change between two consecutive views of the run.
 pub fn emit_changes(before: Option<&RunView>, after: &RunView) {
     let step = after.step;
     for item in script_events(before, after) {
@@ -33,17 +33,17 @@ pub fn emit_changes(before: Option<&RunView>, after: &RunView) {
     }
 }
 
-/// Emits the `error` event.
+/// Sends scripts the `error` event with this message.
 pub fn emit_error(message: &str) {
     emit_event("error", &ErrorDetail { message });
 }
 
-/// Emits the `failed` event: the embed has no run to show.
+/// Sends scripts the `failed` event, which means that the embedded page has no run to show.
 pub fn emit_failed(message: &str) {
     emit_event("failed", &ErrorDetail { message });
 }
 
-/// Emits the `size` event with the embed's preferred height in pixels.
+/// Sends scripts the `size` event with the embedded page's preferred height in pixels.
 pub fn emit_height(height: f64) {
     emit_event("size", &SizeDetail { height });
 }
@@ -59,7 +59,7 @@ pub fn to_js(value: &impl Serialize) -> JsValue {
 
 // The types of embed/element.d.ts.
 
-/// The position of a run: `RunPosition` in the embed API.
+/// The current step and time of a run, as reported to scripts (`RunPosition` in the embed API).
 #[derive(Serialize)]
 pub struct RunPosition<'a> {
     step: u32,

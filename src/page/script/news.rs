@@ -2,7 +2,7 @@
 
 use bivalent_wire::{PropertyStatus, RunView, VerdictStatus};
 
-/// An event for scripts.
+/// A change in the run that is reported to scripts on the page.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ScriptEvent<'a> {
     /// The current step changed, or it was reached by a different execution.
@@ -17,8 +17,8 @@ pub enum ScriptEvent<'a> {
     Decided { process: u32, value: u32 },
 }
 
-/// Returns the events between two views. For the first view, these are the step and all decisions
-/// so far.
+/// Returns the script events for the changes from `before` to `after`. Without `before`, reports
+/// the current step and all decisions so far.
 pub fn script_events<'a>(before: Option<&'a RunView>, after: &'a RunView) -> Vec<ScriptEvent<'a>> {
     let is_same = before.is_some_and(|it| (it.step, &it.digest) == (after.step, &after.digest));
     let step = (!is_same).then_some(ScriptEvent::Step);

@@ -45,14 +45,15 @@ const AT_MOST: Phrase = phrase!("At most", "最多");
 /// The maximum limit that the user can set for each kind of fault.
 const MAX_FAULTS: u8 = 12;
 
-/// The smaller process count to suggest. Most bugs already show with this many processes.
+/// The process count suggested to speed up a search. Most bugs already show with this many
+/// processes.
 const FEW_PROCESSES: usize = 3;
 
 /// The number of steps by which "Search from a later step" advances.
 const LATER_STEPS: u32 = 10;
 
-/// The number of random searches after which a prepared counterexample is offered. Most seeded bugs
-/// are found sooner.
+/// The number of random searches after which a prepared counterexample is offered. Most injected
+/// bugs are found sooner.
 const SAMPLES_BEFORE_HINT: u64 = 60;
 
 /// A kind of fault: its label, and an accessor for its limit.
@@ -72,7 +73,7 @@ pub struct ExploreFormProps {
     pub sought: SearchTarget,
 }
 
-/// Shows the progress of the search and suggests next steps.
+/// Runs the counterexample search, shows its progress and suggests what to try next.
 #[component]
 pub fn ExploreForm(props: &ExploreFormProps) -> Html {
     let page = &use_page();
@@ -208,7 +209,7 @@ pub fn play_finding(session: &SessionHandle, start: u32, finding: Counterexample
     session.play_from(Some(start));
 }
 
-/// A button that plays a trace that gets stuck.
+/// A button that plays a trace in which the protocol stops making progress.
 fn watch_stuck_button(page: &PageContext, props: &ExploreFormProps, trace: &str) -> Html {
     let session = page.session.clone();
     let start = props.view.step;
@@ -250,8 +251,8 @@ fn progress_report(
     }
 }
 
-/// Offers the prepared counterexample of the enabled bug, once the search has taken long or ended
-/// without a result.
+/// Offers the stored counterexample for the injected bug, once the search has taken
+/// `SAMPLES_BEFORE_HINT` random samples or ended without a result.
 fn prepared_counterexample(
     page: &PageContext,
     props: &ExploreFormProps,
@@ -318,7 +319,7 @@ struct FaultLimitsProps {
     onset: Callback<FaultBudget>,
 }
 
-/// A form for the fault budget.
+/// A form for the maximum number of faults of each kind that the search may inject.
 #[component]
 fn FaultLimits(props: &FaultLimitsProps) -> Html {
     let language = use_page().language;

@@ -1,5 +1,5 @@
-//! Runs the portfolio search for counterexamples on a pool of workers, separate from the worker of
-//! the open run.
+//! Runs several counterexample search strategies on a pool of web workers, separate from the worker
+//! of the open run.
 
 use crate::platform::browser;
 use crate::platform::client::WorkerConnection;
@@ -12,27 +12,27 @@ use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 use yew::Callback;
 
-/// The maximum number of workers. A round uses up to 150 MB, and the page's budget is 500 MB, or
-/// 200 MB on a phone.
+/// The maximum number of search workers. Each uses up to 150 MB, and the page's budget is 500 MB,
+/// or 200 MB on a phone.
 const MAX_WORKERS: u32 = 3;
 const MAX_WORKERS_ON_PHONE: u32 = 1;
 
-/// The parameters of a search.
+/// The parameters of a counterexample search.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SearchRequest {
-    /// The link of the run. The search starts at its step `step`.
+    /// The scenario URL of the run. The search starts at step `step` of that run.
     pub link: String,
     pub step: u32,
     pub goal: SearchTarget,
-    /// The fault budget, if the user set one.
+    /// The maximum number of faults of each kind, if the user set limits.
     pub limits: Option<FaultBudget>,
     pub assumed: SearchAssumptions,
-    /// The number of rounds after which the search is cut off.
+    /// The number of search jobs after which the search stops, or `None` for no limit.
     pub rounds: Option<u32>,
     pub language: Language,
 }
 
-/// The state of a portfolio search.
+/// The progress and results of a counterexample search.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SearchProgress {
     pub search: SearchPortfolio,
@@ -42,7 +42,8 @@ pub struct SearchProgress {
     pub is_running: bool,
 }
 
-/// The workers of one search. They terminate when it ends or when the pool is dropped.
+/// The web workers of one counterexample search. They terminate when the search ends or the pool is
+/// dropped.
 pub struct WorkerPool(Rc<RefCell<PoolState>>);
 
 struct PoolState {
@@ -126,7 +127,7 @@ impl PoolState {
         self.progress.is_running = false;
     }
 
-    /// Sends the next round to a worker.
+    /// Sends the next search job to a worker.
     fn assign_round(&mut self, engine: usize) {
         let (Some(engine), sought) = (self.workers.get(engine), self.request.goal) else { return };
         if let Some((id, round)) = self.progress.search.next_round() {

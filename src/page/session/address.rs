@@ -1,5 +1,5 @@
-//! Keeps the URL and the browser history in sync with the open run or lesson, and saves the run's
-//! branches under its link.
+//! Keeps the address bar and the browser history in sync with the open run or lesson, and saves the
+//! run's branches under its scenario URL.
 
 use super::{SessionHandle, layout, lesson};
 use crate::platform::browser;
@@ -8,10 +8,11 @@ use crate::state::{CourseAction, OpenLesson};
 use bivalent_wire::{Answer, Command};
 use std::cell::{Cell, RefCell};
 
-/// The time for which the link must be stable before it is written to the address bar.
+/// The time for which the scenario URL must be unchanged before it is written to the address bar,
+/// in milliseconds.
 const URL_DEBOUNCE_MS: i32 = 300;
 
-/// The query parameters that name a lesson and its beat.
+/// The query parameters that name a lesson and the page within it.
 const LESSON: &str = "lesson";
 const BEAT: &str = "beat";
 const NO_LESSON: [(&str, Option<&str>); 4] =
@@ -19,22 +20,23 @@ const NO_LESSON: [(&str, Option<&str>); 4] =
 
 /// The state of the address bar and the browser history.
 ///
-/// History entries are numbered. Each run, lesson and overlay has an even number. Opening a dialog,
-/// menu or maximized view adds an entry with an odd number, so that the Back button closes it and
-/// stays on the same document.
+/// History entries are numbered. Each run, lesson and overlay network has an even number. Opening a
+/// dialog, menu or maximized view adds an entry with an odd number, so that the Back button only
+/// closes that.
 #[derive(Default)]
 pub(super) struct UrlState {
-    /// The fragment that the page wrote or opened last.
+    /// The URL fragment that the page wrote or opened last.
     pub written: RefCell<String>,
-    /// The link of the fallback run that is shown because the URL could not be opened.
+    /// The scenario URL of the fallback run that is shown because the requested URL could not be
+    /// opened.
     pub fallback_link: RefCell<String>,
-    /// Counts scheduled writes. Only the latest one takes effect.
+    /// Counts scheduled writes to the address bar. Only the latest one takes effect.
     writes: Cell<u32>,
     entry: Cell<u32>,
 }
 
 impl SessionHandle {
-    /// Writes `link` to the address bar once it has stopped changing.
+    /// Writes the scenario URL `link` to the address bar once it has stopped changing.
     pub(crate) fn schedule_url_update(&self, link: String) {
         // An embed has no visible address bar and no storage.
         if browser::is_embedded() || link == *self.address.fallback_link.borrow() {
@@ -78,13 +80,13 @@ impl SessionHandle {
         self.save_branches();
     }
 
-    /// Records the current fragment as the open one.
+    /// Records the current URL fragment as that of the open run.
     fn remember_fragment(&self) {
         // Read it back, because the browser may escape characters differently.
         *self.address.written.borrow_mut() = browser::fragment();
     }
 
-    /// Saves the run's branch tree under the current fragment.
+    /// Saves the run's branch tree under the current URL fragment.
     fn save_branches(&self) {
         if self.state().view().is_none() {
             return;
@@ -98,12 +100,14 @@ impl SessionHandle {
         });
     }
 
-    /// Pushes a history entry for `link`, so that the Back button returns to the current document.
+    /// Pushes a browser history entry for the scenario URL `link`, so that the Back button returns
+    /// to what is open now.
     pub(super) fn push_run(&self, link: &str) {
         self.push(&browser::url_with(&NO_LESSON, link));
     }
 
-    /// Writes the address and saves the open run at once. Call this before the worker opens another document.
+    /// Updates the address bar and saves the open run at once. Call this before the worker opens
+    /// anything else.
     pub(super) fn save(&self) {
         self.next_write();
         if let Some(link) = self.state().link().cloned() {
@@ -111,7 +115,8 @@ impl SessionHandle {
         }
     }
 
-    /// Adds a history entry for a document that the worker has already opened; `save` must have preceded that.
+    /// Pushes a browser history entry for a run that the worker has already opened. Call
+    /// `save_open_run` before opening it.
     pub(super) fn push_opened(&self, link: &str) {
         self.next_write();
         self.push_entry(&browser::url_with(&NO_LESSON, link));
@@ -129,7 +134,8 @@ impl SessionHandle {
         self.remember_fragment();
     }
 
-    /// Writes the URL of a lesson's beat. All beats of a lesson share one history entry.
+    /// Writes the URL of page `beat` of a lesson to the address bar. All pages of a lesson share
+    /// one history entry.
     pub fn write_lesson_url(&self, lesson: &str, beat: usize) {
         let number = (beat + 1).to_string();
         let changes = [(LESSON, Some(lesson)), (BEAT, Some(&*number))];
@@ -141,7 +147,8 @@ impl SessionHandle {
         self.remember_fragment();
     }
 
-    /// Replaces the URL of a closed lesson with the run's link.
+    /// Replaces the lesson's URL in the address bar with the run's scenario URL, after the lesson
+    /// is closed.
     pub fn write_run_url(&self) {
         let link = self.state().link().cloned().unwrap_or_default();
         let address = browser::url_with(&NO_LESSON, &link);
@@ -155,7 +162,8 @@ impl SessionHandle {
         browser::replace_url(&address, self.address.entry.get());
     }
 
-    /// Pushes the extra history entry when a dialog, menu or maximized view opens.
+    /// Pushes a browser history entry when a dialog, menu or maximized view opens, so that the Back
+    /// button closes it.
     pub fn set_covered(&self, is_covered: bool) {
         let entry = self.address.entry.get();
         // The odd entry is still there if the last one was closed without the Back button.
@@ -165,7 +173,7 @@ impl SessionHandle {
         }
     }
 
-    /// Numbers the page's first history entry.
+    /// Assigns a number to the page's first browser history entry.
     pub(super) fn begin_history(&self) {
         let entry = browser::history_entry().unwrap_or_default();
         self.address.entry.set(entry);
@@ -215,7 +223,8 @@ impl SessionHandle {
         self.open_fragment(fragment);
     }
 
-    /// Returns the link of the open document, or the URL fragment if none is open yet.
+    /// Returns the scenario URL of whatever is open, or the address bar's fragment if nothing is
+    /// open yet.
     pub fn link(&self) -> String {
         self.state().link().cloned().unwrap_or_else(browser::fragment)
     }

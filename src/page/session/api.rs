@@ -43,7 +43,7 @@ impl ScriptReply {
     }
 }
 
-/// Exposes the session to scripts.
+/// Registers the handler through which JavaScript on the page controls the session.
 pub fn expose(session: &SessionHandle) {
     let session = session.clone();
     let ask = Closure::<dyn Fn(String, JsValue, Function, Function)>::new(

@@ -1,4 +1,4 @@
-//! Imports runs and histories from a file picker, drag and drop, or the clipboard.
+//! Imports runs and operation histories from a file picker, drag and drop, or the clipboard.
 
 use super::SessionHandle;
 use crate::platform::browser;

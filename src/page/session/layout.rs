@@ -30,7 +30,7 @@ pub fn handle_escape(session: &SessionHandle, state: &PageState) -> bool {
     true
 }
 
-/// Enters or leaves presentation mode, in which the stage fills the screen.
+/// Enters or leaves presentation mode, in which the network view fills the screen.
 pub fn set_presenting(session: &SessionHandle, is_on: bool) {
     session.dispatch(LayoutAction::Maximize(is_on.then_some(Pane::Stage)));
     browser::set_fullscreen(is_on);

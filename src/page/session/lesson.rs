@@ -1,4 +1,4 @@
-//! Loads lessons, navigates between their beats (pages) and saves the user's progress.
+//! Loads lessons, navigates between their sections and saves the user's progress.
 
 use super::SessionHandle;
 use crate::platform::browser;
@@ -24,11 +24,12 @@ const NO_EXERCISE: Phrase = phrase!(
 /// The user's progress in a lesson, as saved in `localStorage`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonProgress {
-    /// The index of the last open beat, or `None` if the lesson was never opened.
+    /// The index of the lesson section that was open last, or `None` if the lesson was never
+    /// opened.
     pub last_beat: Option<usize>,
-    /// The ids of the completed beats.
+    /// The ids of the completed lesson sections.
     pub done: BTreeSet<String>,
-    /// The index of the chosen option, by beat id.
+    /// The index of the option that the user chose, by lesson section id.
     answers: BTreeMap<String, usize>,
 }
 
@@ -62,7 +63,7 @@ impl LessonProgress {
         browser::save_local(&key(lesson), &self.encode());
     }
 
-    /// Saves that a beat is completed.
+    /// Saves section `beat` of a lesson as completed.
     pub fn finish(lesson: &str, beat: &str) {
         let mut progress = Self::load(lesson);
         if progress.done.insert(beat.to_owned()) {
@@ -70,14 +71,14 @@ impl LessonProgress {
         }
     }
 
-    /// Returns the answers to a lesson's questions, by beat index.
+    /// Returns the user's answers to a lesson's questions, by section index.
     fn answers_in(&self, lesson: &Lesson) -> BTreeMap<usize, usize> {
         let beats = lesson.beats.iter().enumerate();
         beats.filter_map(|(index, beat)| Some((index, *self.answers.get(&beat.id)?))).collect()
     }
 }
 
-/// Records the answer to a beat's question. `None` resets the question.
+/// Records the answer to the question in lesson section `beat`. `None` resets the question.
 pub fn answer(session: &SessionHandle, lesson: &Lesson, beat: usize, answer: Option<usize>) {
     let mut progress = LessonProgress::load(&lesson.id);
     let name = lesson.beats[beat].id.clone();
@@ -93,7 +94,7 @@ fn key(lesson: &str) -> String {
     format!("bivalent.lesson.{lesson}")
 }
 
-/// Opens a lesson at a beat.
+/// Opens a lesson at the section with index `beat`.
 pub fn open_lesson(session: &SessionHandle, id: &str, beat: usize) {
     session.write_lesson_url(id, beat);
     session.dispatch(CourseAction::SetLesson(Some(OpenLesson::new(id.to_owned(), beat))));
@@ -105,7 +106,7 @@ pub fn translate(session: &SessionHandle, language: Language, id: &str) {
     fetch(session, language, id, None);
 }
 
-/// Fetches a lesson and, if `beat` is given, opens that beat's run.
+/// Fetches a lesson and, if the section index `beat` is given, opens that section's run.
 fn fetch(session: &SessionHandle, language: Language, id: &str, beat: Option<usize>) {
     let session = session.clone();
     fetch_lesson_file(language, id, move |lesson: Option<Lesson>| {
@@ -124,12 +125,10 @@ fn fetch(session: &SessionHandle, language: Language, id: &str, beat: Option<usi
     });
 }
 
-/// Fetches the list of lessons.
 pub fn list(language: Language, then: impl FnOnce(Option<LessonList>) + 'static) {
     fetch_lesson_file(language, "index", then);
 }
 
-/// Fetches the exercises.
 pub fn exercises(language: Language, then: impl FnOnce(Option<ExerciseList>) + 'static) {
     fetch_lesson_file(language, "exercises", then);
 }
@@ -186,13 +185,13 @@ fn fetch_lesson_file<T: DeserializeOwned>(
     });
 }
 
-/// Goes to a beat of the open lesson.
+/// Goes to the section with index `beat` of the open lesson, and opens its run.
 pub fn go_to_beat(session: &SessionHandle, lesson: &IdentityRc<Lesson>, beat: usize) {
     session.dispatch(CourseAction::GoToBeat(beat));
     open_beat_run(session, lesson, beat);
 }
 
-/// Opens a beat's run, at the step at which the beat begins.
+/// Opens the run of lesson section `beat`, at the step at which the section begins.
 pub fn open_beat_run(session: &SessionHandle, lesson: &Lesson, beat: usize) {
     let beat = beat.min(lesson.beats.len().saturating_sub(1));
     let runs = lesson.beats.iter().take(beat + 1).rev();
@@ -204,7 +203,8 @@ pub fn open_beat_run(session: &SessionHandle, lesson: &Lesson, beat: usize) {
     session.write_lesson_url(&lesson.id, beat);
 }
 
-/// Closes the lesson, if one is open. The run stays open and the URL becomes its link.
+/// Closes the lesson, if one is open. The run stays open, and the address bar shows its scenario
+/// URL.
 pub fn close_lesson(session: &SessionHandle) {
     if session.state().course.open_lesson.is_none() {
         return;

@@ -33,13 +33,14 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::UseReducerHandle;
 
-/// The window event that tells www/boot.js that the first document is shown.
+/// The window event that tells www/boot.js that the page has shown its first run or other content.
 const SHOWN_EVENT: &str = "bivalent-shown";
 
-/// The time for which a toast stays visible.
+/// The time for which a toast notification stays visible, in milliseconds.
 const TOAST_MS: i32 = 8000;
 
-/// The time without a response after which the user is asked whether to keep waiting.
+/// The time without a response from the worker after which the user is asked whether to keep
+/// waiting, in milliseconds.
 const UNRESPONSIVE_MS: i32 = 10_000;
 
 pub struct PageSession {
@@ -52,7 +53,7 @@ pub struct PageSession {
     player: RefCell<Player>,
     fetcher: RefCell<EventFetcher>,
     address: UrlState,
-    /// The saved branch trees, including that of the open run.
+    /// The branch trees of recent runs, saved in the browser, including that of the open run.
     saved_runs: RefCell<SavedRuns>,
     driver: OverlayDriver,
 }
@@ -76,7 +77,7 @@ impl std::ops::Deref for SessionHandle {
 }
 
 impl SessionHandle {
-    /// Starts a worker and opens the document named in the URL.
+    /// Starts the simulation worker and opens the run, lesson or other content named in the URL.
     pub fn start(state: UseReducerHandle<PageState>) -> Self {
         let language = state.language;
         let session = Self(Rc::new(PageSession {
@@ -134,12 +135,13 @@ impl SessionHandle {
         self.client.replace(client);
     }
 
-    /// Sends a request and returns its id.
+    /// Sends a command to the simulation worker and returns the request's id.
     pub fn request(&self, command: Command) -> u32 {
         self.send(command, None)
     }
 
-    /// Sends a request. `then` is called with the answer before the page's state changes.
+    /// Sends a command to the simulation worker. `then` is called with the response before the
+    /// page's state changes.
     pub fn request_then(&self, command: Command, then: impl FnOnce(&Answer) + 'static) {
         self.send(command, Some(Box::new(then)));
     }
@@ -290,7 +292,8 @@ impl SessionHandle {
         self.after_view_shown(&view);
     }
 
-    /// Fetches the events of these inclusive step ranges for a view, if they are missing.
+    /// Records the inclusive step ranges whose events `consumer` needs, and fetches those that are
+    /// not cached.
     pub fn want_events(&self, consumer: EventConsumer, steps: Vec<(u32, u32)>) {
         if self.fetcher.borrow_mut().set_wanted(consumer, steps) {
             self.fetch();
@@ -308,7 +311,7 @@ impl SessionHandle {
         }
     }
 
-    /// Executes a user command. Playback pauses if the command moves the run.
+    /// Executes a user command. Playback pauses if the command changes the current step or run.
     pub fn execute(&self, command: Command) {
         if let Command::Seek { step } = command {
             return self.seek(step);
@@ -334,7 +337,8 @@ impl SessionHandle {
         }
     }
 
-    /// Pauses for a command that moves the run, and clears the selection for one that replaces it.
+    /// Pauses playback if the command changes the current step, and clears the selection if it
+    /// replaces the run.
     fn prepare(&self, command: &Command) {
         if command.moves() && !matches!(command, Command::Act { .. } | Command::Overlay(_)) {
             self.pause();
@@ -344,13 +348,14 @@ impl SessionHandle {
         }
     }
 
-    /// Intervenes at the current step. In a lesson, a finished run then resumes playback.
+    /// Applies user actions, given in text form, at the current step. In a lesson, a finished run
+    /// then resumes playback.
     pub fn intervene(&self, act: impl Into<String>) {
         let resume = self.state().course.open_lesson.is_some();
         self.send_intervention(act.into(), resume);
     }
 
-    /// Applies interventions to the run at the present step, as one undo entry.
+    /// Applies user actions, such as injected faults, at the current step, as one undo entry.
     pub fn apply(&self, actions: &[Action]) {
         self.intervene(format_actions(actions));
     }
@@ -376,7 +381,8 @@ impl SessionHandle {
         });
     }
 
-    /// Intervenes at the current step. If `resume` is true, a finished run resumes playback.
+    /// Applies user actions, given in text form, at the current step. If `resume` is true, a
+    /// finished run resumes playback.
     fn send_intervention(&self, act: String, resume: bool) {
         let was_over = self.state().view().is_some_and(|view| view.quiescent);
         let session = self.clone();
@@ -403,7 +409,8 @@ impl SessionHandle {
         });
     }
 
-    /// Asks the engine which of these interventions are possible at the current step.
+    /// Asks the engine which of `actions` are possible at the current step, and stores the reasons
+    /// for those that are not.
     pub fn check_interventions(&self, actions: &[Action]) {
         let acts: Vec<String> = actions.iter().map(Action::to_string).collect();
         let session = self.clone();
@@ -415,7 +422,8 @@ impl SessionHandle {
         });
     }
 
-    /// Selects an item, and pauses so that the user can act on it.
+    /// Selects a process, message or other item, and pauses playback so that the user can act on
+    /// it.
     pub fn select(&self, thing: Selection) {
         self.pause();
         self.dispatch(SelectionAction::Select(thing));
@@ -435,8 +443,8 @@ impl SessionHandle {
         }
     }
 
-    /// Reports an error to the user and to scripts. An embed with no open document emits `failed`,
-    /// so that the host page shows its fallback image.
+    /// Reports an error to the user and to scripts. An embedded page with nothing open emits
+    /// `failed`, so that the host page shows its fallback image.
     pub fn report_error(&self, message: String) {
         self.pause();
         match browser::is_embedded() && !self.state().is_open() {

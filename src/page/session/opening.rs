@@ -1,4 +1,4 @@
-//! Opens documents from links, saved runs and files, falls back to the default run, and restarts a
+//! Opens runs from URLs, browser storage and files, falls back to the default run, and restarts a
 //! failed worker.
 
 use super::{SessionHandle, api, lesson};
@@ -10,7 +10,7 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::{LocalizedError, Phrase};
 use bivalent_wire::{Answer, Command, Question, Worksheet};
 
-/// The empty link, which the worker interprets as the default run.
+/// The empty scenario URL, which the worker interprets as the default run.
 pub(super) const DEFAULT_LINK: &str = "";
 
 const NO_EMBEDDED_LESSON: Phrase = phrase!(
@@ -19,7 +19,7 @@ const NO_EMBEDDED_LESSON: Phrase = phrase!(
 );
 
 impl SessionHandle {
-    /// Opens the lesson or link in the URL, or else the default run.
+    /// Opens the lesson or scenario named in the address bar, or else the default run.
     pub(super) fn open_initial(&self) {
         self.begin_history();
         match &self.state().course.open_lesson {
@@ -28,7 +28,8 @@ impl SessionHandle {
         }
     }
 
-    /// Opens the document in an embed's URL or reports an error, then enables the scripting API.
+    /// Opens the scenario in an embedded page's URL or reports an error, then enables the scripting
+    /// API.
     pub(super) fn open_embedded(&self) {
         if let Some(names) = lesson::exercises_from_url() {
             return lesson::open_exercises(self, &names, api::expose);
@@ -41,8 +42,8 @@ impl SessionHandle {
         self.open_fragment(fragment);
     }
 
-    /// Opens the run of `fragment`, with its saved branches if there are any. Without a fragment,
-    /// opens the exercises named in the URL, or else the default run.
+    /// Opens the run encoded in the URL fragment, with its saved branches if there are any. Without
+    /// a fragment, opens the exercises named in the URL, or else the default run.
     pub(super) fn open_fragment(&self, fragment: String) {
         if let Some(names) = lesson::exercises_from_url() {
             return lesson::open_exercises(self, &names, |_| {});
@@ -63,7 +64,8 @@ impl SessionHandle {
         self.navigate_to(DEFAULT_LINK, false);
     }
 
-    /// Restores a saved branch tree, or opens `link` if the tree can no longer be read.
+    /// Restores a run's saved branch tree, or opens the scenario URL `link` if the tree can no
+    /// longer be read.
     fn restore(&self, saved: String, link: String) {
         self.leave_run(false);
         let session = self.clone();
@@ -74,7 +76,8 @@ impl SessionHandle {
         });
     }
 
-    /// Opens a run in a new history entry. With `autoplay`, it plays as soon as it is loaded.
+    /// Opens a scenario URL in a new browser history entry. With `autoplay`, the run plays as soon
+    /// as it is loaded.
     pub fn navigate_to(&self, link: &str, autoplay: bool) {
         self.push_run(link);
         self.leave_lesson();
@@ -146,7 +149,7 @@ impl SessionHandle {
         self.open(&link.unwrap_or_default(), false);
     }
 
-    /// Returns the link of the open scenario without any interventions.
+    /// Returns the URL of the open scenario without the user's actions.
     fn initial_link(&self) -> Option<String> {
         let state = self.state();
         let view = state.view()?;
@@ -165,7 +168,8 @@ impl SessionHandle {
         Some(scenario.map_or_else(|| format!("#v1/{}", view.protocol), |one| one.link.clone()))
     }
 
-    /// Restarts the worker with the run of `link`, keeping the question and its answer or solution.
+    /// Restarts the worker with the run of the scenario URL `link`, keeping the open question and
+    /// its answer or solution.
     fn restart_with_question(&self, asked: OpenQuestion, link: String) {
         self.restart_worker();
         if asked.start.is_none() && asked.allows_editing() {
@@ -187,8 +191,8 @@ impl SessionHandle {
         self.request(Command::List);
     }
 
-    /// Opens a link, salvaging as much of it as can be read. With `autoplay`, it plays as soon as
-    /// it is loaded.
+    /// Opens a scenario or worksheet URL, skipping any parts that cannot be parsed. With
+    /// `autoplay`, the run plays as soon as it is loaded.
     pub fn open(&self, link: &str, autoplay: bool) {
         let sheet = Worksheet::of_link(link);
         let working = sheet.clone().ok().flatten().map(|sheet| OpenWorksheet::open(sheet, link));
@@ -203,8 +207,8 @@ impl SessionHandle {
         }
     }
 
-    /// Opens a run at its beginning and plays it to the step in the link's final `at=`. Other links
-    /// are only opened.
+    /// Opens a scenario URL at step 0 and plays it to the step given by its final `at=` field. A
+    /// URL without that field is only opened.
     pub fn demonstrate(&self, link: &str) {
         let parts = link.rsplit_once("&at=").and_then(|(run, end)| Some((run, end.parse().ok()?)));
         let Some((run, end)) = parts else { return self.open(link, false) };
@@ -214,7 +218,7 @@ impl SessionHandle {
         self.request_then(Command::Look, move |_| session.play_to(end));
     }
 
-    /// Opens a link that is not a worksheet: a standalone link, or a task of the open worksheet.
+    /// Opens the URL of a single scenario or worksheet task, as opposed to a whole worksheet.
     pub fn open_single(&self, link: &str, autoplay: bool) {
         self.leave_run(autoplay && !browser::prefers_reduced_motion());
         match Question::of_link(link) {
@@ -255,15 +259,16 @@ impl SessionHandle {
         self.dispatch(PageAction::ResetSelection);
     }
 
-    /// Closes the link's question. The run stays open and the URL becomes its link.
+    /// Closes the open question and worksheet. The run stays open, and the address bar shows its
+    /// scenario URL.
     pub fn close_question(&self) {
         self.dispatch(CourseAction::SetQuestion(None));
         self.dispatch(CourseAction::SetWorksheet(None));
         self.schedule_url_update(self.link());
     }
 
-    /// Opens the default run if nothing is open because a link or lesson failed. The failed link
-    /// stays in the address bar. Embeds have no fallback.
+    /// Opens the default run if nothing is open because a URL or lesson failed to load. The failed
+    /// URL stays in the address bar. Does nothing in an embedded page.
     pub fn open_default(&self) {
         if !self.state().is_open() && !browser::is_embedded() {
             let session = self.clone();

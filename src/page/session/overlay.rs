@@ -1,7 +1,7 @@
-//! Drives the long computations of an overlay.
+//! Drives the long computations of an overlay network, such as a Chord ring.
 //!
-//! The worker computes only on request, so long work is requested in batches that take about one
-//! frame. The user sees the progress and can cancel.
+//! The worker computes only on request, so long work is requested in short batches. The user sees
+//! the progress and can cancel.
 
 use super::{SHOWN_EVENT, SessionHandle};
 use crate::platform::browser;
@@ -10,18 +10,18 @@ use bivalent_wire::Command;
 use bivalent_wire::overlay::{OverlayAnswer, OverlayCommand};
 use std::cell::Cell;
 
-/// The target duration of a batch, in milliseconds: long enough that rendering the progress is
-/// cheap in comparison, and short enough to cancel promptly.
+/// The target duration of a batch of overlay network computation, in milliseconds: much longer than
+/// rendering the progress, yet short enough to cancel promptly.
 const BATCH_MS: f64 = 48.0;
 
-/// The minimum and maximum work budget of a batch.
+/// The minimum and maximum amount of work requested from the worker in one batch.
 const BUDGET_RANGE: (f64, f64) = (1.0, 1_000_000.0);
 
-/// Sizes the batches of an overlay's long computations.
+/// Splits an overlay network's long computations into batches that take about `BATCH_MS` each.
 pub struct OverlayDriver {
-    /// The work budget of the next batch.
+    /// The amount of work to request in the next batch.
     budget: Cell<f64>,
-    /// The time at which the pending batch was requested, in milliseconds.
+    /// The time at which the unanswered batch was requested, in milliseconds.
     requested_at: Cell<Option<f64>>,
     /// True if node positions or identifiers may have changed since they were fetched.
     pub(super) is_outline_stale: Cell<bool>,
@@ -38,7 +38,7 @@ impl Default for OverlayDriver {
 }
 
 impl OverlayDriver {
-    /// Scales the budget according to the duration of the last batch.
+    /// Scales the amount of work per batch so that the next batch takes about `BATCH_MS`.
     fn adapt_budget(&self) {
         if let Some(asked) = self.requested_at.take() {
             let took = (browser::now() - asked).max(1.0);
@@ -50,7 +50,7 @@ impl OverlayDriver {
 }
 
 impl SessionHandle {
-    /// Sends a command to the open overlay.
+    /// Sends a command to the open overlay network.
     pub fn send_overlay(&self, command: OverlayCommand) {
         if command == OverlayCommand::Cancel {
             self.driver.is_outline_stale.set(true);
@@ -58,7 +58,8 @@ impl SessionHandle {
         self.request(Command::Overlay(command));
     }
 
-    /// Applies an overlay answer, and requests the next batch if work remains.
+    /// Applies the worker's response about the overlay network, and requests the next batch if work
+    /// remains.
     pub fn handle_overlay_answer(&self, answer: OverlayAnswer) {
         let (is_first, had_run) = {
             let state = self.state();

@@ -14,7 +14,7 @@ use std::rc::Rc;
 /// cancelling.
 const RUN_UNTIL_BATCH_STEPS: u32 = 500;
 
-/// A callback that receives the playhead position on every frame.
+/// A callback that receives the playback position, a fractional step number, on every frame.
 pub type PlayheadListener = Rc<dyn Fn(f64)>;
 
 /// The state of playback and seeking.
@@ -25,7 +25,8 @@ pub(super) struct Player {
     autoplay: bool,
     /// The step at which playback should pause.
     stop_at: Option<u32>,
-    /// The id of the pending seek request, and the latest step requested since.
+    /// The id of the unanswered seek request, and the latest step that the user has asked for
+    /// since.
     seeking: Option<(u32, Option<u32>)>,
     /// A playback response that is deferred to the next frame.
     pub deferred: Option<(Response, PendingRequest)>,
@@ -34,27 +35,27 @@ pub(super) struct Player {
 }
 
 impl Player {
-    /// Prepares for a run that is about to be opened.
+    /// Resets the autoplay and stop settings for a run that is about to be opened.
     pub fn prepare_for_open(&mut self, autoplay: bool) {
         (self.autoplay, self.stop_at) = (autoplay, None);
     }
 
-    /// Moves the playhead to the step that is now shown.
+    /// Moves the playback position to the step that is now shown.
     pub fn sync_to_step(&mut self, step: u32) {
         self.playback.sync_to_step(step);
     }
 
-    /// Forgets pending requests, because the worker has terminated.
+    /// Forgets all unanswered requests, because the worker has terminated.
     pub fn forget_requests(&mut self) {
         (self.playback.pending_request, self.seeking, self.deferred) = (None, None, None);
     }
 
-    /// Returns true if `id` is the pending playback request.
+    /// Returns true if playback is waiting for the response to request `id`.
     pub fn awaits(&self, id: u32) -> bool {
         self.playback.pending_request == Some(id)
     }
 
-    /// Clears the pending playback request if it is `id`. Returns true if it was.
+    /// Marks request `id` as answered. Returns true if playback was waiting for it.
     pub fn complete(&mut self, id: u32) -> bool {
         self.playback.pending_request.take_if(|request_id| *request_id == id).is_some()
     }
@@ -86,7 +87,7 @@ impl SessionHandle {
         self.player.borrow_mut().seeking = Some((request_id, None));
     }
 
-    /// Sends the remembered seek, if `id` answered the pending one.
+    /// Seeks to the latest requested step if response `id` completes the seek in progress.
     pub(super) fn continue_seek(&self, id: u32) {
         let done = self.player.borrow_mut().seeking.take_if(|(request_id, _)| *request_id == id);
         if let Some((_, Some(step))) = done {
@@ -126,8 +127,8 @@ impl SessionHandle {
         self.next_tick();
     }
 
-    /// Plays up to `step`. Seeks there instead if it is not ahead, the run is finished or the user
-    /// prefers reduced motion.
+    /// Plays up to `step`. Jumps there without animation if `step` is already reached, the run is
+    /// finished or the user prefers reduced motion.
     pub fn play_to(&self, step: u32) {
         let state = self.state();
         let is_over = state.view().is_none_or(|view| view.quiescent || view.step >= step);
@@ -151,7 +152,7 @@ impl SessionHandle {
         self.dispatch(SelectionAction::Select(Selection::Event(step)));
     }
 
-    /// Sets the callback that moves the stage's messages with the playhead.
+    /// Sets the callback that moves the drawn messages on every frame of playback.
     pub fn set_playhead_listener(&self, listener: PlayheadListener) {
         let mut player = self.player.borrow_mut();
         player.playhead_listener = Some(listener);
@@ -190,7 +191,8 @@ impl SessionHandle {
         self.next_tick();
     }
 
-    /// Pauses, or starts autoplay, as required after a new view is shown.
+    /// Pauses playback at the end of the run or at the target step, or starts autoplay, once a new
+    /// view is shown.
     pub(super) fn after_view_shown(&self, view: &RunView) {
         let step = view.step;
         let is_opening = self.client.borrow().is_opening();
@@ -212,7 +214,8 @@ impl SessionHandle {
         }
     }
 
-    /// Runs in batches until the condition holds, the run ends or the user cancels.
+    /// Runs the simulation in batches until the condition `until` holds, the run ends or the user
+    /// cancels.
     pub fn run_until(&self, until: StopCondition) {
         self.pause();
         self.dispatch(PlaybackAction::RunUntil(Some(until.clone())));

@@ -1,19 +1,21 @@
-//! Saves the branch tree of recently opened links in `sessionStorage`, so that branches survive a
+//! Saves the branch trees of recently opened runs in `sessionStorage`, so that branches survive a
 //! reload, history navigation and a worker crash.
 
 use crate::platform::browser;
 
-/// The key in `sessionStorage`.
+/// The `sessionStorage` key of the saved runs.
 const KEY: &str = "bivalent.kept";
 /// The maximum number of saved runs. The least recently saved is evicted first.
 const MAX_RUNS: usize = 8;
-/// The maximum total size, in bytes.
+/// The maximum total size of the saved runs, in bytes.
 const MAX_BYTES: usize = 2 * 1024 * 1024;
-/// The separators between runs and between a link and its tree. Neither occurs in links or trees.
+/// The separator between saved runs. Like `FIELD_SEPARATOR`, it occurs in neither URLs nor branch
+/// trees.
 const RECORD_SEPARATOR: char = '\u{1e}';
 const FIELD_SEPARATOR: char = '\u{1f}';
 
-/// Pairs of a link and its serialized branch tree, the most recent last.
+/// The runs saved in this tab, as pairs of a scenario URL and a serialized branch tree, the most
+/// recent last.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SavedRuns {
     runs: Vec<(String, String)>,
@@ -25,13 +27,13 @@ impl SavedRuns {
         browser::load_session(KEY).map_or_else(Self::default, |text| Self::parse(&text))
     }
 
-    /// Saves the branch tree of `link`, replacing any earlier one.
+    /// Saves the branch tree for the scenario URL `link`, replacing any earlier one.
     pub fn save(&mut self, link: &str, tree: String) {
         self.put(link, tree);
         browser::save_session(KEY, &self.encode());
     }
 
-    /// Returns the saved branch tree of `link`.
+    /// Returns the branch tree saved for the scenario URL `link`.
     pub fn tree(&self, link: &str) -> Option<&str> {
         self.runs.iter().find(|(saved, _)| saved == link).map(|(_, tree)| tree.as_str())
     }

@@ -1,28 +1,28 @@
-//! The facts about the open document that the ways of sharing need.
+//! The data about the open run, overlay network or history that the share dialog needs.
 
 use crate::state::{Document, IdentityRc, PageState};
 use bivalent_wire::overlay::OverlayPropertyStatus;
 use bivalent_wire::{ConsistencyVerdictView, PropertyStatus, RunView, VerdictStatus};
 use yew::prelude::*;
 
-/// The run, overlay or history that is being shared.
+/// The run, overlay network or operation history that is being shared.
 #[derive(Clone, PartialEq)]
 pub struct ShareTarget {
     pub title: AttrValue,
-    /// The link of the current state: a URL fragment including `#`.
+    /// The URL fragment that encodes the current state, including `#`.
     pub link: AttrValue,
     /// Each property's identifier, title and verdict.
     pub properties: Vec<(String, String, VerdictStatus)>,
-    /// The run, or `None` for an overlay or history.
+    /// The run, or `None` for an overlay network or an operation history.
     pub run: Option<IdentityRc<RunView>>,
-    /// True if it has a history of client operations.
+    /// True if the shared item has a history of client operations.
     pub has_history: bool,
     /// The built-in scenario as `protocol-scenario`, which is the name of its link-preview page.
     pub scenario: Option<String>,
 }
 
 impl ShareTarget {
-    /// Describes the open document, if any.
+    /// Returns the data for sharing whatever is open, or `None` if nothing is.
     pub fn of(state: &PageState) -> Option<Self> {
         let document = state.document.as_ref()?;
         let (properties, has_history) = match document {

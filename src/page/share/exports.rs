@@ -1,4 +1,5 @@
-//! Exports the open document as a file: format selection, preview and download.
+//! Exports the open run, overlay network or history as a file: format selection, preview and
+//! download.
 
 use super::content::ShareTarget;
 use super::snapshot;
@@ -34,7 +35,7 @@ const NO_STAGE: Phrase =
 #[derive(Clone, Copy)]
 struct ExportKind {
     format: ExportFormat,
-    /// True for a snapshot of the stage, false for an export of the whole run.
+    /// True for a snapshot of the network view, false for an export of the whole run.
     is_snapshot: bool,
     title: Phrase,
     about: Phrase,
@@ -133,7 +134,7 @@ pub struct ExportsProps {
 /// The exported file or an error message. `None` while the export is in progress.
 pub type ExportResult = Option<Result<ExportedFile, String>>;
 
-/// Exports the open document, and again whenever it changes. Does nothing if `format` is `None`.
+/// Exports `given` as a file, and again whenever it changes. Does nothing if `format` is `None`.
 #[hook]
 pub fn use_export(
     given: &ShareTarget,
@@ -168,7 +169,8 @@ pub fn use_export(
     (*file).clone()
 }
 
-/// Takes a snapshot of the stage, and again at each new step. Does nothing if `format` is `None`.
+/// Takes a snapshot of the network view, and again at each new step. Does nothing if `format` is
+/// `None`.
 #[hook]
 fn use_snapshot(given: &ShareTarget, format: Option<ExportFormat>) -> ExportResult {
     let language = use_page().language;
@@ -190,7 +192,7 @@ fn use_snapshot(given: &ShareTarget, format: Option<ExportFormat>) -> ExportResu
     (*file).clone()
 }
 
-/// The export formats available for the open document, with a preview and a download button.
+/// Lists the available export formats, with a preview and a download button.
 #[component]
 pub fn Exports(props: &ExportsProps) -> Html {
     let page = &use_page();

@@ -1,5 +1,4 @@
-//! The share dialog: the open document as a link, question, embed or file, and a picker that opens
-//! a file.
+//! The share dialog: shares whatever is open as a URL, question, embed or file, and opens files.
 
 mod content;
 mod exports;
@@ -47,7 +46,7 @@ const OPEN_ABOUT: Phrase = phrase!(
 );
 const CHOOSE: Phrase = phrase!("Choose a file", "选择文件");
 const PREVIEW: Phrase = phrase!("Link-preview page", "带图片的链接");
-/// The length above which some chat programs truncate a link.
+/// The length above which some chat programs truncate a URL.
 const LONG_LINK_CHARS: usize = 2000;
 /// The maximum length of a note, in characters.
 const MAX_NOTE_CHARS: &str = "500";
@@ -64,11 +63,12 @@ fn note_at(language: Language, step: u32) -> String {
 pub struct SharePanelProps {
     pub theme: Theme,
     pub given: ShareTarget,
-    /// The form that turns the document into a question.
+    /// The form that turns the shared scenario into a question for students.
     pub authoring: Html,
 }
 
-/// The link, followed by collapsible sections for the other options.
+/// The content of the share dialog: the scenario URL, then collapsible sections for notes,
+/// questions, embedding and files.
 #[component]
 pub fn SharePanel(props: &SharePanelProps) -> Html {
     let SharePanelProps { theme, given, authoring } = props;
@@ -92,7 +92,7 @@ struct ShareLinkProps {
     given: ShareTarget,
 }
 
-/// The link in readable or packed form, with its length and the run's digest.
+/// Shows the scenario URL in readable or compressed form, with its length and the run's digest.
 #[component]
 fn ShareLink(props: &ShareLinkProps) -> Html {
     let page = &use_page();

@@ -1,4 +1,4 @@
-//! Exports the stage as a standalone image by inlining its computed styles.
+//! Exports the network view as a standalone image by inlining its computed styles.
 
 use crate::platform::{browser, files};
 use base64ct::{Base64, Encoding};
@@ -12,7 +12,7 @@ use web_sys::{
 
 const SVG_NAMESPACE: &str = "http://www.w3.org/2000/svg";
 
-/// The CSS properties to inline.
+/// The CSS properties that are copied into the exported SVG.
 const STYLES: [&str; 13] = [
     "fill",
     "stroke",
@@ -29,7 +29,7 @@ const STYLES: [&str; 13] = [
     "letter-spacing",
 ];
 
-/// The attributes that only the live page needs.
+/// The attributes that are removed from the exported SVG, since only the live page needs them.
 const PAGE_ONLY_ATTRIBUTES: [&str; 11] = [
     "class",
     "role",
@@ -47,7 +47,7 @@ const PAGE_ONLY_ATTRIBUTES: [&str; 11] = [
 /// The number of PNG pixels per CSS pixel.
 const PNG_SCALE: u32 = 2;
 
-/// Returns the stage as a PNG or SVG file, or `None` if there is no stage.
+/// Returns the network view as a PNG or SVG file, or `None` if it is not on the page.
 pub async fn file(name: &str, as_png: bool) -> Option<ExportedFile> {
     let svg = stage_svg()?;
     let (end, media, content) = match as_png {
@@ -62,7 +62,7 @@ pub async fn file(name: &str, as_png: bool) -> Option<ExportedFile> {
     })
 }
 
-/// Returns the stage as standalone SVG text.
+/// Returns the network view as standalone SVG text.
 fn stage_svg() -> Option<String> {
     let window = browser::window()?;
     let document = browser::document()?;

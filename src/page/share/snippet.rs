@@ -58,8 +58,8 @@ pub struct EmbedSnippetProps {
     pub given: ShareTarget,
 }
 
-/// The snippet, its options, and a download of the fallback image that is shown until the embed
-/// loads.
+/// Shows the HTML embed code with its options, and a button to download the image that is shown
+/// until the embed loads.
 #[component]
 pub fn EmbedSnippet(props: &EmbedSnippetProps) -> Html {
     let page = &use_page();
@@ -138,7 +138,7 @@ fn fallback_image_section(language: Language, made: Option<&Result<ExportedFile,
     }
 }
 
-/// Returns the snippet for a Bivalent installation at the base URL `home`.
+/// Returns the HTML embed code for a Bivalent installation at the base URL `home`.
 fn snippet(
     home: &str,
     given: &ShareTarget,

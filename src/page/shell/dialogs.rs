@@ -33,7 +33,7 @@ const SETUP_HISTORY: Phrase = phrase!(
     "操作历史没有可设置的参数，请直接动手修改。"
 );
 
-/// The open dialog or compact-layout panel.
+/// Renders the open modal dialog, if any.
 #[component]
 pub fn ActiveDialog(props: &LayoutProps) -> Html {
     let page = &use_page();
@@ -62,8 +62,8 @@ pub fn ActiveDialog(props: &LayoutProps) -> Html {
     }
 }
 
-/// Returns `None` if the data that the dialog shows is missing, as for a dialog about a run while
-/// an overlay is open.
+/// Returns a dialog's title and content, or `None` if its data is missing, as for a dialog about a
+/// run while an overlay network is open.
 fn title_and_content(
     dialog: Dialog,
     session: &SessionHandle,
@@ -109,12 +109,12 @@ fn title_and_content(
     })
 }
 
-/// Returns the name that links use for the open document's protocol.
+/// Returns the name of the current protocol as written in scenario URLs.
 fn protocol(state: &PageState) -> AttrValue {
     state.document.as_ref().map_or("", Document::protocol).to_owned().into()
 }
 
-/// The parameter form of a run or overlay. `about` explains the effect of a change.
+/// The parameter form of a run or overlay network. `about` explains the effect of a change.
 fn setup(
     session: &SessionHandle,
     state: &PageState,

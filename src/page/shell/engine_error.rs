@@ -28,11 +28,12 @@ const LAST_MESSAGE: Phrase = phrase!("The simulator's last message", "模拟器�
 #[derive(PartialEq, Properties)]
 pub struct EngineFailureAlertProps {
     pub failure: EngineFailure,
-    /// The link of the run that was open.
+    /// The scenario URL of the run that was open.
     pub link: AttrValue,
 }
 
-/// Describes the failure, with a link that reproduces it and buttons to recover.
+/// Reports that the simulation worker stopped or hangs, with a URL that reproduces the failure and
+/// buttons to recover.
 #[component]
 pub fn EngineFailureAlert(props: &EngineFailureAlertProps) -> Html {
     let page = &use_page();

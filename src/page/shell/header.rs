@@ -18,31 +18,31 @@ use bivalent_wire::words::Language;
 use bivalent_wire::{Counterexample, RunView, SeededBug};
 use yew::prelude::*;
 
-/// The header's description of the open document.
+/// The title, subtitle and enabled bugs that the page header shows.
 #[derive(Clone, Default, PartialEq)]
 pub struct Heading {
     pub title: AttrValue,
     /// The subtitle.
     pub about: AttrValue,
-    /// The seeded bugs that are enabled.
+    /// The deliberately injected protocol bugs that are enabled.
     pub bugs: Vec<SeededBug>,
     /// True in a lesson. The lesson controls the bugs, so they cannot be disabled here.
     pub is_lesson: bool,
-    /// True if the heading describes a search result. The subtitle is then shown even on small
+    /// True if the heading describes a counterexample. The subtitle is then shown even on small
     /// screens.
     pub is_finding: bool,
 }
 
 impl Heading {
-    /// Creates the heading of a run or overlay.
+    /// Creates a heading from a title, a subtitle and the enabled bugs.
     pub fn of_run(title: &str, about: &str, rules: &[SeededBug]) -> Self {
         let title = title.to_owned().into();
         let about = about.to_owned().into();
         Self { title, about, bugs: rules.to_vec(), ..Self::default() }
     }
 
-    /// Creates the heading of a run outside a lesson: its outcome if there is one, or else its
-    /// title.
+    /// Creates the heading of a run outside a lesson: its result so far, such as a violated
+    /// property, or else its title.
     pub fn of_outcome(view: &RunView, lit: Option<&WitnessHighlight>, language: Language) -> Self {
         let (title, about) = RunOutcome::of(view)
             .describe(view, language)
@@ -63,7 +63,7 @@ impl Heading {
         }
     }
 
-    /// Creates the heading of a lesson whose current run has these seeded bugs.
+    /// Creates the heading of a lesson. `bugs` are the injected bugs enabled in its current run.
     pub fn of_lesson(reading: &OpenLesson, bugs: Vec<SeededBug>, language: Language) -> Self {
         let words = reading.lesson.as_ref().map(|lesson| {
             let steps = lesson.beats.len();
@@ -76,7 +76,7 @@ impl Heading {
     }
 }
 
-/// Returns the heading of the open document. A lesson shows its own title, because the run's title
+/// Returns the heading for whatever is open. A lesson shows its own title, because the run's title
 /// may give away an answer.
 pub fn heading(state: &PageState) -> Heading {
     let of_run = match &state.document {

@@ -68,7 +68,7 @@ const FOCUS_KEYS: [(Phrase, Phrase); 5] = [
     ),
 ];
 
-/// The keys of the space-time diagram.
+/// The keyboard shortcuts of the space-time diagram.
 const DIAGRAM_KEYS: [(Phrase, Phrase); 5] = [
     (phrase!("← → ↑ ↓", "← → ↑ ↓"), phrase!("from event to event", "从一个事件到另一个")),
     (phrase!("Enter", "回车"), phrase!("go to its step", "转到它的步骤")),
@@ -77,7 +77,7 @@ const DIAGRAM_KEYS: [(Phrase, Phrase); 5] = [
     (phrase!("Shift + arrows", "Shift + 方向键"), phrase!("move the picture", "移动画面")),
 ];
 
-/// The keys of an overlay's ring and plane.
+/// The keyboard shortcuts of an overlay network's identifier ring and map of nodes.
 const OVERLAY_KEYS: [(Phrase, Phrase); 7] = [
     (
         phrase!("← → ↑ ↓", "← → ↑ ↓"),

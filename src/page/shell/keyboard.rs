@@ -45,12 +45,12 @@ pub const KEYS: [(Phrase, Phrase); 16] = [
     ),
 ];
 
-/// Installs all shortcuts for the lifetime of the page.
+/// Installs all keyboard shortcuts for the lifetime of the page.
 pub fn listen(session: &SessionHandle) {
     listen_with(session, handle_key);
 }
 
-/// Installs only the playback shortcuts.
+/// Installs only the keyboard shortcuts that play, step and seek.
 pub fn listen_for_playback(session: &SessionHandle) {
     listen_with(session, |session, event| {
         let other = event.alt_key() || event.ctrl_key() || event.meta_key();
@@ -149,7 +149,7 @@ fn handle_run_dialog_key(session: &SessionHandle, key: &str) -> bool {
     open(session, dialog)
 }
 
-/// Handles the keys that open a dialog for any kind of document.
+/// Handles the keys that open the help, gallery and share dialogs.
 fn handle_global_dialog_key(session: &SessionHandle, key: &str) -> bool {
     let dialog = match key {
         "?" => Dialog::Help,

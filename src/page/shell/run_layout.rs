@@ -42,7 +42,8 @@ pub struct LayoutProps {
     pub state: PageState,
 }
 
-/// The views of a run, or a loading message until there is one.
+/// Arranges the network view, panels and timeline of a run, or shows a loading message until a run
+/// is open.
 #[component]
 pub fn RunLayout(props: &LayoutProps) -> Html {
     let page = &use_page();
@@ -145,11 +146,12 @@ fn diagram(state: &PageState, view: &IdentityRc<RunView>) -> Html {
     }
 }
 
-/// The number of independently throttled regions: stage captions and properties, inspector, lists,
-/// and timeline.
+/// The number of page regions that refresh at their own reduced rate during playback: captions and
+/// properties, inspector, lists, and timeline.
 const THROTTLED_REGIONS: usize = 4;
 
-/// Renders the text views of one region from its throttled view and event log.
+/// Renders the text panels of one page region from a copy of the run that updates less often during
+/// playback.
 struct RegionRenderer<'a> {
     session: &'a SessionHandle,
     state: &'a PageState,
@@ -281,8 +283,8 @@ impl RegionRenderer<'_> {
         }
     }
 
-    /// Returns the panels that this run offers. The program is a panel only while a lesson has
-    /// taken its place.
+    /// Returns the panels available for this run. The program editor is one of them only while a
+    /// lesson occupies the sidebar.
     fn panels(&self) -> impl Iterator<Item = Panel> {
         Panel::ALL.into_iter().filter(|panel| match panel {
             Panel::Program => {
@@ -293,8 +295,8 @@ impl RegionRenderer<'_> {
         })
     }
 
-    /// Renders a panel. Returns `None` if the run lacks it, and for the diagram, which is not
-    /// throttled and is rendered by the caller.
+    /// Renders a panel. Returns `None` if the run lacks it, and for the diagram, which the caller
+    /// renders on every frame.
     fn panel(&self, panel: Panel) -> Option<Html> {
         match panel {
             Panel::Program => self.program(),
@@ -336,7 +338,8 @@ impl RegionRenderer<'_> {
         }
     }
 
-    /// The tabbed panel.
+    /// Renders the pane with tabs for events, upcoming events, message counts and the replicated
+    /// log.
     fn tabbed(&self) -> Html {
         let tab = self.state.layout.tab;
         let panels = self.panels().filter(|panel| panel.is_tabbed()).collect();
@@ -344,13 +347,13 @@ impl RegionRenderer<'_> {
         self.with_tabs(LISTS, panels, Some(tab), LayoutAction::ShowTab, content)
     }
 
-    /// The panel that is open below the stage, if any.
+    /// Renders the panel that is open below the network view, if any.
     fn open_panel(&self) -> Option<Html> {
         self.panel(self.state.layout.drawer?)
     }
 
-    /// The area below the stage: the diagram, or one of the panels that the lesson or program
-    /// displaces.
+    /// Renders the area below the network view while a lesson or program fills the sidebar: the
+    /// diagram or another panel.
     fn under_stage(&self, diagram: Html) -> Html {
         let layout = &self.state.layout;
         let usual = || {
@@ -368,7 +371,7 @@ impl RegionRenderer<'_> {
         )
     }
 
-    /// The single panel below the stage in the narrow layout.
+    /// Renders the single panel below the network view on a narrow screen.
     fn drawer(&self, diagram: Html) -> Html {
         let open = match self.state.layout.drawer {
             Some(Panel::Diagram) => diagram,
@@ -396,7 +399,8 @@ impl RegionRenderer<'_> {
     }
 }
 
-/// Returns a key for the current lesson beat, so that components are reset when the beat changes.
+/// Returns a Yew key for the current lesson section, so that components are reset when the section
+/// changes.
 pub fn beat_key(state: &PageState) -> String {
     let reading = state.course.open_lesson.as_ref();
     reading.map(|reading| format!("{}/{}", reading.id, reading.beat)).unwrap_or_default()

@@ -1,4 +1,5 @@
-//! Lists the seeded bugs that are enabled in a run, so that the user does not blame the algorithm.
+//! Lists the deliberately injected bugs that are enabled in a run, so that the user does not blame
+//! the algorithm.
 
 use crate::context::use_page;
 use bivalent_wire::phrase;

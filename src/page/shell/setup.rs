@@ -30,7 +30,7 @@ pub struct SetupFormProps {
     /// A sentence that explains the effect of a change.
     pub about: AttrValue,
     pub gallery: Option<IdentityRc<Gallery>>,
-    /// The protocol of the open document.
+    /// The name of the current protocol.
     pub protocol: AttrValue,
     pub parameters: Vec<ParameterView>,
     /// Called with a parameter's name and its new value.
@@ -40,7 +40,8 @@ pub struct SetupFormProps {
 /// A rejected input: the parameter's name and the error message.
 type InputError = Option<(String, String)>;
 
-/// All parameters in groups, the basic ones first. Changes apply immediately.
+/// A form with the scenario's parameters in groups, the basic ones first. Changes apply
+/// immediately.
 #[component]
 pub fn SetupForm(props: &SetupFormProps) -> Html {
     let page = &use_page();
@@ -169,8 +170,8 @@ struct ParameterFieldProps {
     onrefuse: Callback<InputError>,
 }
 
-/// The input of a number, text or choice. A change applies immediately, and a rejected value is
-/// reverted when the field loses the focus.
+/// The input field of a numeric, text or choice parameter. A change applies immediately, and a
+/// rejected value is reverted when the field loses the focus.
 #[component]
 fn ParameterField(props: &ParameterFieldProps) -> Html {
     let page = &use_page();

@@ -6,7 +6,7 @@ use crate::state::{PageAction, PageState};
 use crate::texts;
 use yew::prelude::*;
 
-/// The error toast, if any.
+/// Renders the transient error notification, if there is one.
 pub fn toast(state: &PageState) -> Html {
     let Some((number, message)) = state.toast.clone() else { return html! {} };
     html! { <Toast {number} {message} /> }

@@ -6,11 +6,11 @@ use super::worksheet::OpenWorksheet;
 use bivalent_wire::{IdentityRc, Lesson};
 use std::collections::BTreeMap;
 
-/// The course material that is open beside the document.
+/// The lesson, question and worksheet that are currently open.
 #[derive(Clone, PartialEq)]
 pub struct CourseState {
     pub open_lesson: Option<OpenLesson>,
-    /// The question or task of the opened link.
+    /// The question or task contained in the opened URL.
     pub open_question: Option<OpenQuestion>,
     /// The worksheet that contains the open question.
     pub open_worksheet: Option<OpenWorksheet>,
@@ -20,23 +20,23 @@ pub struct CourseState {
 pub enum CourseAction {
     /// Opens a lesson. `None` closes it.
     SetLesson(Option<OpenLesson>),
-    /// Stores the loaded lesson and its saved answers, by beat index.
+    /// Stores the loaded lesson and its saved answers, by section index.
     LessonLoaded(IdentityRc<Lesson>, BTreeMap<usize, usize>),
-    /// Goes to the beat with this index.
+    /// Goes to the lesson section with this index.
     GoToBeat(usize),
-    /// Answers the current beat's question. `None` resets it.
+    /// Answers the current lesson section's question. `None` resets it.
     AnswerBeat(Option<usize>),
-    /// Sets or clears the question of the opened link.
+    /// Sets or clears the question contained in the opened URL.
     SetQuestion(Option<Box<OpenQuestion>>),
-    /// Records the initial state of the question with this link, once the engine has opened it.
+    /// Records the initial state of the question with this URL, once the engine has opened it.
     QuestionStarted(String, QuestionStart),
-    /// Answers the link's question with option indices and typed text.
+    /// Answers the open question with option indices and typed text.
     AnswerQuestion(Vec<usize>, String),
-    /// Records that a run solved a task. Both are given as links.
+    /// Records that a run solved a task. Both are given as URLs.
     Solve { task: String, run_link: String },
     /// Opens a worksheet. `None` closes it.
     SetWorksheet(Option<OpenWorksheet>),
-    /// Another tab has changed the stored progress.
+    /// Reloads the worksheet's stored progress after another tab has changed it.
     ReloadProgress,
 }
 
@@ -46,13 +46,13 @@ impl CourseState {
         Self { open_lesson: reading::lesson_from_url(), open_question: None, open_worksheet: None }
     }
 
-    /// Returns true if the link's question is unanswered.
+    /// Returns true if a question is open and the user has not answered it yet.
     pub fn awaits_answer(&self) -> bool {
         self.open_question.as_ref().is_some_and(OpenQuestion::awaits_answer)
     }
 
-    /// Returns true if the current beat asks for a prediction that has not been made, or the lesson
-    /// is still loading.
+    /// Returns true if the current lesson section asks the user for a prediction that has not been
+    /// made, or the lesson is still loading.
     pub fn awaits_prediction(&self) -> bool {
         self.open_lesson.as_ref().is_some_and(|reading| {
             let lesson = reading.lesson.as_ref();

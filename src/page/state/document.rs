@@ -1,12 +1,12 @@
-//! The open document: a run, an overlay or a history of operations.
+//! The open document: a run, an overlay network or a history of operations.
 
 use super::overlay::OverlayState;
 use bivalent_wire::{HistoryView, IdentityRc, RunView};
 
-/// The name that identifies a history in links.
+/// The name that identifies an operation history in scenario URLs.
 const HISTORY: &str = "history";
 
-/// The latest view of the open document.
+/// The content that the page shows: a run, an overlay network or a history of operations.
 #[derive(Clone, PartialEq)]
 pub enum Document {
     Run(IdentityRc<RunView>),
@@ -15,7 +15,7 @@ pub enum Document {
 }
 
 impl Document {
-    /// Returns the link to the document in its current state.
+    /// Returns the scenario URL that reproduces the document's current state.
     pub fn link(&self) -> &String {
         match self {
             Self::Run(view) => &view.link,
@@ -32,7 +32,7 @@ impl Document {
         }
     }
 
-    /// Returns the name of the protocol as links spell it.
+    /// Returns the protocol's name as written in scenario URLs.
     pub fn protocol(&self) -> &str {
         match self {
             Self::Run(view) => &view.protocol,
@@ -41,7 +41,8 @@ impl Document {
         }
     }
 
-    /// Returns the name of the built-in scenario, if the document is one. Overlays report none.
+    /// Returns the name of the built-in scenario that is open, if any. Always `None` for an overlay
+    /// network.
     pub fn scenario(&self) -> Option<&str> {
         match self {
             Self::Run(view) => view.scenario.as_deref(),

@@ -7,14 +7,14 @@ use bivalent_draw::{CHUNK_STEPS, CausalCone, CausalRelation, EventCache, MAX_VIS
 use bivalent_wire::EventBatch;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The maximum number of steps for which one view may request events.
+/// The maximum number of steps whose events one panel may request.
 pub const MAX_WANTED_STEPS: u32 = 2 * MAX_VISIBLE_STEPS;
 
-/// The number of chunks retained on each side of the latest fetch in a very long run. This is more
-/// than all views together request.
+/// The number of cached chunks of events kept on each side of the latest fetch in a very long run.
+/// This is more than all panels together request.
 const RETAINED_CHUNKS: u32 = 2 * MAX_WANTED_STEPS / CHUNK_STEPS;
 
-/// A view that displays events.
+/// A panel that needs events from the run's event log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EventConsumer {
     Diagram,
@@ -31,7 +31,7 @@ pub struct EventFetcher {
 }
 
 impl EventFetcher {
-    /// Sets the step ranges that a view displays. Returns true if they changed.
+    /// Sets the step ranges that the panel `consumer` displays. Returns true if they changed.
     pub fn set_wanted(&mut self, consumer: EventConsumer, steps: Vec<(u32, u32)>) -> bool {
         let before = self.wanted.insert(consumer, steps);
         before.as_ref() != self.wanted.get(&consumer)
@@ -66,7 +66,8 @@ impl EventFetcher {
     }
 }
 
-/// Adds events to the log. In a very long run, chunks far from them are evicted.
+/// Adds fetched events to the cache. In a very long run, evicts cached chunks far from the new
+/// events.
 pub fn add(known: &mut EventCache, events: EventBatch) {
     known.extend(events.events);
     if known.len() > (2 * RETAINED_CHUNKS * CHUNK_STEPS) as usize {

@@ -26,7 +26,7 @@ pub enum Dialog {
     Note,
 }
 
-/// A view of a run that the user can open next to the stage.
+/// A view of a run that the user can open next to the network view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Panel {
     /// The editor for a user's own protocol.
@@ -73,7 +73,8 @@ impl Panel {
     }
 }
 
-/// An area of the wide layout: the stage, which is always shown, or a panel around it.
+/// An area of the wide layout: the network view (`Stage`), which is always shown, or a panel around
+/// it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pane {
     Stage,
@@ -87,7 +88,7 @@ impl Pane {
     /// The panes that the user can open and close.
     pub const PANELS: [Self; 3] = [Self::Diagram, Self::Inspector, Self::Tabs];
 
-    /// Returns the name used in the style sheet and in storage.
+    /// Returns the pane's name as used in the style sheet and in `localStorage`.
     pub fn name(self) -> &'static str {
         match self {
             Self::Stage => "stage",
@@ -106,13 +107,13 @@ const PANELS_KEY: &str = "bivalent.panels";
 pub struct LayoutState {
     /// The open dialog. At most one of `dialog` and `drawer` is set.
     pub dialog: Option<Dialog>,
-    /// The panel that is open below the stage, on a narrow screen or beside a lesson.
+    /// The panel that is open below the network view, on a narrow screen or beside a lesson.
     pub drawer: Option<Panel>,
     /// The active panel of the tabbed pane.
     pub tab: Panel,
     /// The panes that are open in the wide layout.
     pub panes: Vec<Pane>,
-    /// The maximized pane. It is the stage in presentation mode.
+    /// The maximized pane, if any. In presentation mode it is the network view.
     pub maximized: Option<Pane>,
     /// True if the screen is blanked in presentation mode.
     pub is_blacked_out: bool,
@@ -166,7 +167,7 @@ impl LayoutState {
         Self::with_panes(&browser::load_local(PANELS_KEY).unwrap_or_default())
     }
 
-    /// Stores which panes are open.
+    /// Saves the list of open panes in `localStorage`.
     pub fn save(&self) {
         let names: Vec<&str> = self.panes.iter().map(|pane| pane.name()).collect();
         browser::save_local(PANELS_KEY, &names.join(" "));
@@ -176,7 +177,7 @@ impl LayoutState {
         self.dialog.is_some() || self.drawer.is_some()
     }
 
-    /// Returns true in presentation mode, in which the stage fills the screen.
+    /// Returns true in presentation mode, in which the network view fills the screen.
     pub fn is_presenting(&self) -> bool {
         self.maximized == Some(Pane::Stage)
     }

@@ -42,8 +42,8 @@ pub use bivalent_wire::IdentityRc;
 /// The storage key of the setting that enables single-key shortcuts.
 pub const SHORTCUTS_KEY: &str = "bivalent.shortcuts";
 
-/// Maps each intervention to the reason why it is currently impossible, or to `None` if it is
-/// possible.
+/// Maps the text form of each user action to the reason why it is currently impossible, or to
+/// `None` if it is possible.
 pub type Refusals = BTreeMap<String, Option<String>>;
 
 /// A failure of the engine's worker.
@@ -51,7 +51,7 @@ pub type Refusals = BTreeMap<String, Option<String>>;
 pub enum EngineFailure {
     /// The worker terminated with this error message.
     Stopped(String),
-    /// The worker has not answered for a while. It may be busy or dead.
+    /// The worker has not responded for ten seconds. It may be busy or hung.
     Unresponsive,
 }
 
@@ -60,25 +60,25 @@ pub enum EngineFailure {
 pub struct PageState {
     pub language: Language,
     pub theme: Theme,
-    /// The open document; `None` until the engine has opened one.
+    /// The open run, overlay network or operation history; `None` until the engine has opened one.
     pub document: Option<Document>,
     pub layout: LayoutState,
     pub selection: SelectionState,
     pub playback: PlaybackState,
     pub course: CourseState,
-    /// The protocols and scenarios.
+    /// The catalogue of built-in protocols and scenarios, once loaded.
     pub gallery: Option<IdentityRc<Gallery>>,
     /// The events of the run that have been fetched.
     pub log: IdentityRc<EventCache>,
     /// True if single-key shortcuts are enabled.
     pub shortcuts: bool,
-    /// The results of checking which interventions are possible at the current step.
+    /// The results of checking which user actions are possible at the current step.
     pub refusals: Refusals,
-    /// The comparison of two branches.
+    /// The latest comparison of two branches of the run.
     pub comparison: Option<IdentityRc<BranchComparison>>,
-    /// The latest matrix of messages by sender and receiver.
+    /// The latest message counts by sender and receiver.
     pub matrix: Option<IdentityRc<MessageMatrix>>,
-    /// The id of the branch that replays a search result, and that result.
+    /// The counterexample found by the last search, with the id of the branch that replays it.
     pub found: Option<(u32, IdentityRc<Counterexample>)>,
     /// The error toast: an id that distinguishes it from the previous one, and its message.
     pub toast: Option<(u32, String)>,
@@ -94,19 +94,19 @@ pub enum PageAction {
     Course(CourseAction),
     /// Sets a new view of the run, and applies the changes to its event log.
     View(IdentityRc<RunView>, Option<LogUpdate>),
-    /// Applies an answer about the overlay.
+    /// Applies the worker's response about the overlay network.
     Overlay(OverlayAnswer),
     /// Sets a new view of the operation history.
     History(Box<HistoryView>),
     Events(EventBatch),
     Gallery(Gallery),
-    /// Records for each intervention why it is impossible, or `None` if it is possible.
+    /// Records for each user action why it is impossible, or `None` if it is possible.
     AddRefusals(Vec<(String, Option<String>)>),
     /// Sets the comparison of two branches.
     SetComparison(Box<BranchComparison>),
-    /// Sets the message matrix.
+    /// Sets the message counts by sender and receiver.
     Matrix(MessageMatrix),
-    /// Records a search result and the id of the branch that replays it.
+    /// Records a counterexample and the id of the branch that replays it.
     Found(u32, Counterexample),
     /// Clears the selection, highlights and results that belong to the previous run.
     ResetSelection,
@@ -116,7 +116,7 @@ pub enum PageAction {
     DismissToast(u32),
     /// Records that the worker terminated or is unresponsive.
     Fail(EngineFailure),
-    /// Clears the failure: the worker responds again or was replaced.
+    /// Clears the worker failure, because the worker responds again or was replaced.
     Recover,
     /// Enables or disables single-key shortcuts.
     Shortcuts(bool),
@@ -172,7 +172,7 @@ impl PageState {
         }
     }
 
-    /// Returns the view of the open run, if the document is a run.
+    /// Returns the view of the open run, or `None` if no run is open.
     pub fn view(&self) -> Option<&IdentityRc<RunView>> {
         match &self.document {
             Some(Document::Run(view)) => Some(view),
@@ -180,7 +180,7 @@ impl PageState {
         }
     }
 
-    /// Returns the open overlay, if the document is an overlay.
+    /// Returns the state of the open overlay network, or `None` if none is open.
     pub fn overlay(&self) -> Option<&OverlayState> {
         match &self.document {
             Some(Document::Overlay(overlay)) => Some(overlay),
@@ -188,28 +188,30 @@ impl PageState {
         }
     }
 
-    /// Returns the names of the run's values. Empty if values are shown as numbers.
+    /// Returns the display names of the values that processes can propose. Empty if values are
+    /// shown as numbers.
     pub fn value_names(&self) -> Vec<String> {
         self.view().map(|view| view.values.clone()).unwrap_or_default()
     }
 
-    /// Returns the search result if the current branch replays it.
+    /// Returns the counterexample that the current branch replays, if any.
     pub fn finding(&self) -> Option<&Counterexample> {
         let (place, finding) = self.found.as_ref()?;
         (current_branch_id(self.view()?) == *place).then_some(&**finding)
     }
 
-    /// Returns true if a run, overlay or history is open.
+    /// Returns true if a run, overlay network or operation history is open.
     pub fn is_open(&self) -> bool {
         self.document.is_some()
     }
 
-    /// Returns true if an overlay or history is open. These have no steps.
+    /// Returns true if an overlay network or an operation history is open, neither of which has
+    /// steps to play.
     pub fn has_no_timeline(&self) -> bool {
         matches!(self.document, Some(Document::Overlay(_) | Document::History(_)))
     }
 
-    /// Returns the link of the open document.
+    /// Returns the scenario URL of whatever is open.
     pub fn link(&self) -> Option<&String> {
         self.document.as_ref().map(Document::link)
     }
@@ -219,8 +221,8 @@ impl PageState {
         self.toast = Some((number, message));
     }
 
-    /// Dismisses the toast if the link has changed outside playback, since the error is then out of
-    /// date.
+    /// Dismisses the error toast if the scenario URL has changed outside playback, since the error
+    /// is then out of date.
     fn dismiss_stale_toast(&mut self, link: &str) {
         let is_other = self.link().is_some_and(|before| before != link);
         if is_other && !self.playback.playing {
@@ -228,8 +230,8 @@ impl PageState {
         }
     }
 
-    /// Returns true if the lesson's current beat is about the diagram instead of a task on the
-    /// stage.
+    /// Returns true if the current lesson section is about logical clocks and has no task, so that
+    /// the space-time diagram matters more than the network view.
     pub fn prefers_diagram(&self) -> bool {
         let is_about_time = self.view().is_some_and(|view| view.protocol == "lamport");
         let reading = self.course.open_lesson.as_ref();
@@ -237,7 +239,8 @@ impl PageState {
         is_about_time && beat.is_some_and(|beat| beat.task.is_none())
     }
 
-    /// Returns true if `command` would reveal the answer to the link's unanswered question.
+    /// Returns true if `command` would reveal the answer to a question that the user has not
+    /// answered yet.
     pub fn reveals_answer(&self, command: &Command) -> bool {
         let (step, steps) = self.view().map_or((0, 0), |view| (view.step, view.steps));
         self.course.awaits_answer()
@@ -252,7 +255,8 @@ impl PageState {
             }
     }
 
-    /// Returns the first step that `command` may show whose event has not been fetched.
+    /// Returns the first step that `command` could display and whose event has not been fetched
+    /// yet.
     pub fn first_missing_step(&self, command: &Command) -> u32 {
         let Some(view) = self.view() else { return 0 };
         let from = match command {

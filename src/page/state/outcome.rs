@@ -5,14 +5,15 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{MessageView, ProcessView, PropertyStatus, RunView, VerdictStatus};
 use bivalent_wire::{phrase, say};
 
-/// The fault, error, failure chain, most severe first: the name of each property and its message.
+/// The properties of the chain from fault to error to failure, most severe first, each with the
+/// message shown when it is violated.
 const FAILURE_STAGES: [(&str, Phrase); 3] = [
     ("no-failure", phrase!("It became a failure.", "它变成了失效（failure）。")),
     ("no-error", phrase!("It became an error.", "它变成了错误（error）。")),
     ("no-fault", phrase!("That is a fault.", "这是故障（fault）。")),
 ];
 
-/// The outcome of a run so far.
+/// The state of a run so far: a property is violated, it has finished, or it is still running.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum RunOutcome<'a> {
     /// A property has been violated or unsatisfiable since this step.
@@ -47,7 +48,8 @@ impl<'a> RunOutcome<'a> {
         }
     }
 
-    /// Returns a headline and an explanation, or `None` if there is nothing to report.
+    /// Returns a headline and an explanation of how the run turned out, or `None` if there is
+    /// nothing to report.
     pub fn describe(self, view: &RunView, language: Language) -> Option<(String, String)> {
         // Credit the user only if they intervened and no seeded bug is enabled.
         let is_theirs = view.can_undo && view.broken_rules.is_empty();
@@ -95,7 +97,7 @@ impl<'a> RunOutcome<'a> {
     }
 }
 
-/// Returns a message to share if the user caused a violation.
+/// Returns a text for sharing the run, if the user's actions violated a property.
 pub fn share_message(view: &RunView, language: Language) -> Option<String> {
     let is_theirs = view.can_undo && view.broken_rules.is_empty();
     match RunOutcome::of(view) {
@@ -111,7 +113,8 @@ pub fn share_message(view: &RunView, language: Language) -> Option<String> {
     }
 }
 
-/// Describes a held message that a process which has already decided never received.
+/// Describes a message that the user holds back from a process that has already decided, if there
+/// is one.
 fn describe_missed_message(view: &RunView, language: Language) -> Option<String> {
     let has_decided = |id: u32| view.process(id).is_some_and(|one| one.decided.is_some());
     let is_missed = |one: &&MessageView| one.held && one.from != one.to && has_decided(one.to);

@@ -5,30 +5,31 @@ use bivalent_wire::overlay::{
     JobProgressView, NodePositionsView, NodeView, OverlayAnswer, OverlayStatsView, OverlayView,
 };
 
-/// The latest data received about the open overlay.
+/// The latest data received about the open overlay network.
 #[derive(Clone, PartialEq)]
 pub struct OverlayState {
-    /// The main view, without the parts that are requested separately.
+    /// The overlay network's main view, without node positions, node details and comparisons.
     pub view: IdentityRc<OverlayView>,
     /// The identifiers and positions of all nodes, once received.
     pub outline: Option<IdentityRc<NodePositionsView>>,
     /// The most recently inspected node.
     pub node: Option<IdentityRc<NodeView>>,
-    /// The comparison with other overlays, if one was requested.
+    /// The comparison with other overlay networks, if one was requested.
     pub comparison: Option<IdentityRc<OverlayComparison>>,
 }
 
-/// Measurements of several overlays for comparison.
+/// Measurements of several overlay networks of equal size, for comparison.
 pub struct OverlayComparison {
     /// The progress of the computation, or `None` once it is done.
     pub work: Option<JobProgressView>,
-    /// The number of nodes in each overlay.
+    /// The number of nodes in each overlay network.
     pub nodes: u32,
     pub overlays: Vec<OverlayStatsView>,
 }
 
 impl OverlayState {
-    /// Returns the state after applying `answer`, or `None` until a view has been received.
+    /// Returns the overlay network's state after applying the worker's response, or `None` until a
+    /// view has been received.
     pub fn after_answer(before: Option<Self>, answer: OverlayAnswer) -> Option<Self> {
         let view = match answer {
             OverlayAnswer::View(view) => view,

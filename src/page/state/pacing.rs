@@ -17,26 +17,26 @@ pub const SPEEDS: [(Phrase, f64); 5] = [
     (phrase!("Fastest", "最快"), 2000.0),
 ];
 
-/// The initial speed, as an index into [`SPEEDS`].
+/// The initial playback speed, as an index into [`PLAYBACK_SPEEDS`].
 pub const NORMAL_SPEED: usize = 1;
 
-/// The highest speed factor at which single events can be followed. Above it, messages move
+/// The highest speed factor at which a viewer can follow single events. Above it, messages move
 /// continuously and a frame may take several steps.
 const MAX_FOLLOWABLE_FACTOR: f64 = 10.0;
 
 /// The maximum duration of playing to a given step, in milliseconds. Longer stretches play faster.
 const MAX_PLAY_TO_MS: f64 = 20_000.0;
 
-/// The duration of a significant event at normal speed, in milliseconds.
+/// The playback time of one significant event at normal speed, in milliseconds.
 const EVENT_MS: f64 = 500.0;
 
-/// The minimum time between steps with reduced motion.
+/// The minimum time between steps if the user prefers reduced motion, in milliseconds.
 const MIN_REDUCED_MOTION_MS: f64 = 500.0;
 
 /// The cap on the time between two frames, so that a background tab does not jump ahead.
 const MAX_FRAME_MS: f64 = 100.0;
 
-/// The action that playback requests for a frame.
+/// The decision, made once per frame, whether playback waits, takes steps or stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PacingDecision {
     Wait,
@@ -51,7 +51,7 @@ pub enum PacingDecision {
 pub struct Playback {
     /// The displayed step. The fractional part is the progress of the next step's animation.
     pub playhead: f64,
-    /// The id of the pending step request. There is at most one.
+    /// The id of the unanswered request for more steps. There is at most one.
     pub pending_request: Option<u32>,
     /// An extra speed factor for playing to a distant step. Values below 1 have no effect.
     speedup: f64,
@@ -66,20 +66,20 @@ impl Playback {
         self.last_tick = None;
     }
 
-    /// Returns the animation state for the stage.
+    /// Returns the state that the network view needs to animate messages.
     pub fn motion(&self, playing: bool, speed: usize) -> StageMotion {
         StageMotion { playhead: self.playhead, playing, flows: !is_followable(speed) }
     }
 
-    /// Moves the playhead to `step` unless it is already within that step.
+    /// Moves the playback position to the start of `step`, unless it is already within that step.
     pub fn sync_to_step(&mut self, step: u32) {
         if self.playhead.floor() != f64::from(step) {
             self.playhead = f64::from(step);
         }
     }
 
-    /// Advances the playhead to the time `now`, in milliseconds. `speed` is an index into
-    /// [`SPEEDS`].
+    /// Advances playback to the time `now`, in milliseconds, and decides whether to take more
+    /// steps. `speed` is an index into [`PLAYBACK_SPEEDS`].
     pub fn tick(
         &mut self,
         now: f64,
@@ -107,7 +107,7 @@ impl Playback {
     }
 }
 
-/// Returns true if single events can be followed at `speed`, an index into [`SPEEDS`].
+/// Returns true if a viewer can follow single events at `speed`, an index into [`PLAYBACK_SPEEDS`].
 pub fn is_followable(speed: usize) -> bool {
     factor(speed) <= MAX_FOLLOWABLE_FACTOR
 }

@@ -10,7 +10,7 @@ pub struct PlaybackState {
     pub running_until: Option<(StopCondition, u32)>,
     /// True during playback.
     pub playing: bool,
-    /// The playback speed, as an index into [`SPEEDS`](pacing::SPEEDS).
+    /// The playback speed, as an index into [`PLAYBACK_SPEEDS`](pacing::PLAYBACK_SPEEDS).
     pub speed: usize,
 }
 

@@ -16,21 +16,21 @@ thread_local! {
 /// The solution of a task, or the answer to a question.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TaskSolution {
-    /// The link of the run that solves the task.
+    /// The scenario URL of the run that solves the task.
     pub run_link: String,
-    /// The answer that was given.
+    /// The student's answer to the question, or empty for a task.
     pub answer: String,
 }
 
 impl TaskSolution {
-    /// Parses a run link and an answer, separated by a tab.
+    /// Parses a scenario URL and an answer, separated by a tab.
     pub fn parse(text: &str) -> Option<Self> {
         let (way, answer) = text.split_once('\t')?;
         Some(Self { run_link: way.to_owned(), answer: answer.to_owned() })
     }
 }
 
-/// Returns the stored solution of a task, given the link of the task or of a solution.
+/// Returns the stored solution of a task, given the URL of the task or of a solution.
 pub fn solution(task: &str) -> Option<TaskSolution> {
     TaskSolution::parse(&load(&solution_key(task))?)
 }
@@ -44,12 +44,13 @@ fn solution_key(task: &str) -> String {
     format!("bivalent.solution.{}", digest(unsolved.as_deref().unwrap_or(task)))
 }
 
-/// Returns the program last typed for the task of a link.
+/// Returns the program that the student last typed for the task with this URL.
 pub fn draft(task: &str) -> Option<String> {
     load(&draft_key(task))
 }
 
-/// Stores the program typed for the task of a link. Returns false if the browser refuses.
+/// Stores the program typed for the task with this URL. Returns false if the browser's storage is
+/// full or blocked.
 pub fn save_draft(task: &str, source: &str) -> bool {
     save(&draft_key(task), source)
 }
@@ -58,7 +59,8 @@ fn draft_key(task: &str) -> String {
     format!("bivalent.draft.{}", digest(task))
 }
 
-/// Carries the work on a built-in exercise over to its current link, which depends on the language and the version.
+/// Moves the saved solution and draft of a built-in exercise to its current URL, which depends on
+/// the language and the version.
 pub fn migrate_exercise(exercise: &ExerciseView) {
     let key = format!("bivalent.exercise.{}", exercise.name);
     let link = digest(&exercise.link);
@@ -73,7 +75,8 @@ pub fn migrate_exercise(exercise: &ExerciseView) {
     save(&key, &link);
 }
 
-/// Returns true if all work so far is stored and more can be.
+/// Retries failed writes, and returns true if all of the student's work is stored and
+/// `localStorage` accepts more.
 pub fn is_saved() -> bool {
     UNSAVED.with_borrow_mut(|unsaved| {
         unsaved.retain(|key, value| !browser::try_save_local(key, value));
@@ -94,7 +97,7 @@ fn save(key: &str, value: &str) -> bool {
     is_saved
 }
 
-/// FNV-1a of a text, in hexadecimal.
+/// Returns the FNV-1a hash of `text`, in hexadecimal.
 pub fn digest(text: &str) -> String {
     let digest = text.bytes().fold(0xcbf2_9ce4_8422_2325_u64, |digest, byte| {
         (digest ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)

@@ -1,11 +1,11 @@
-//! The question or task of the opened link, and the user's answer to it.
+//! The question or task contained in the opened URL, and the user's answer to it.
 
 use bivalent_wire::{Question, QuestionKind};
 
-/// The question or task of the opened link, and the user's progress on it.
+/// The question or task contained in the opened URL, and the user's progress on it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OpenQuestion {
-    /// The link, including the question.
+    /// The scenario URL, including the question.
     pub link: String,
     pub question: Question,
     /// The indices of the given answers, or `None` until answered. Empty if typed text matched no
@@ -13,11 +13,11 @@ pub struct OpenQuestion {
     pub answer: Option<Vec<usize>>,
     /// The text that the user typed.
     pub typed: String,
-    /// The link of the first run that solved the task.
+    /// The scenario URL of the first run that solved the task.
     pub solved: Option<String>,
-    /// The link that was opened: `link`, or a solution of it.
+    /// The URL that was opened: that of the question, or of a solution to it.
     pub opened: String,
-    /// The initial state of that link's run, once the engine has opened it.
+    /// The initial state of the opened run, once the engine has loaded it.
     pub start: Option<QuestionStart>,
 }
 
@@ -29,7 +29,8 @@ pub struct QuestionStart {
 }
 
 impl OpenQuestion {
-    /// Creates the state of a link's question: unanswered, unless the link is a solution.
+    /// Creates the state of the question in the URL `link`: unanswered, unless the URL contains a
+    /// solution.
     pub fn new(link: &str, question: Question) -> Self {
         let mut answer = None;
         let mut typed = String::new();

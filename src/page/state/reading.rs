@@ -8,11 +8,11 @@ use std::collections::BTreeMap;
 #[derive(Clone, PartialEq)]
 pub struct OpenLesson {
     pub id: String,
-    /// The index of the current beat (page) of the lesson.
+    /// The index of the current section of the lesson.
     pub beat: usize,
     /// The lesson, once it is loaded.
     pub lesson: Option<IdentityRc<Lesson>>,
-    /// The index of the chosen option, by beat index.
+    /// The index of the option that the user chose, by section index.
     pub answers: BTreeMap<usize, usize>,
 }
 
@@ -22,13 +22,13 @@ impl OpenLesson {
         Self { id, beat, lesson: None, answers: BTreeMap::new() }
     }
 
-    /// Returns the answer given to the current beat's question.
+    /// Returns the index of the option chosen for the current lesson section's question.
     pub fn answer(&self) -> Option<usize> {
         self.answers.get(&self.beat).copied()
     }
 }
 
-/// Returns the lesson and beat named in the URL, where beats are numbered from 1.
+/// Returns the lesson and section named in the URL, where sections are numbered from 1.
 pub fn lesson_from_url() -> Option<OpenLesson> {
     if browser::is_embedded() {
         return None;

@@ -1,9 +1,9 @@
-//! The selection, the hovered step and the highlighted witness.
+//! The selection, the hovered step and the highlighted property.
 
 use bivalent_draw::Selection;
 
-/// A property whose witness is highlighted. The highlight persists while the user moves through the
-/// run.
+/// A highlighted property, with the steps that prove its verdict. The highlight persists while the
+/// user moves through the run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WitnessHighlight {
     pub property: String,
@@ -22,7 +22,7 @@ pub struct SelectionState {
     pub is_menu_open: bool,
     /// The step that is hovered or focused.
     pub hovered_step: Option<u32>,
-    /// The property whose witness is highlighted.
+    /// The property whose supporting events are highlighted.
     pub highlight: Option<WitnessHighlight>,
 }
 
@@ -36,8 +36,8 @@ pub enum SelectionAction {
     Deselect,
     /// Sets or clears the hovered or focused step.
     HoverStep(Option<u32>),
-    /// Highlights a property's witness, or clears the highlight if that property is already
-    /// expanded.
+    /// Highlights the steps that prove a property's verdict, or clears the highlight if that
+    /// property is already expanded.
     ToggleHighlight(WitnessHighlight),
     /// Sets or clears the highlighted property.
     SetHighlight(Option<WitnessHighlight>),

@@ -7,7 +7,8 @@ use bivalent_wire::{Question, QuestionKind, Worksheet, without_question};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// An ordered list of questions and tasks, one of which is open.
+/// The worksheet that a student is working on: an ordered list of questions and tasks, with the
+/// solutions so far.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OpenWorksheet {
     pub worksheet: Rc<Worksheet>,
@@ -15,14 +16,15 @@ pub struct OpenWorksheet {
     pub task_index: usize,
     /// The solutions, by task index.
     pub solutions: BTreeMap<usize, TaskSolution>,
-    /// The submitter's name, if the link is a submitted worksheet.
+    /// The student's name, if the URL is that of a submitted worksheet.
     pub submitted_by: Option<String>,
-    /// The key under which this tab stores the index of the open task.
+    /// The `sessionStorage` key under which this tab stores the index of the open task.
     key: String,
 }
 
 impl OpenWorksheet {
-    /// Opens the worksheet of a link with the stored progress. Solutions in the link are added to that progress.
+    /// Opens the worksheet from the URL `link` with the stored progress. Solutions contained in the
+    /// URL are added to that progress.
     pub fn open(sheet: Worksheet, link: &str) -> Self {
         import_sheet_entry(link, &sheet.tasks);
         let mut solutions = BTreeMap::new();
@@ -69,19 +71,20 @@ impl OpenWorksheet {
         self.reload();
     }
 
-    /// Returns the link of the open task.
+    /// Returns the URL of the open task.
     pub fn task(&self) -> &str {
         self.worksheet.tasks.get(self.task_index).map_or("", String::as_str)
     }
 
-    /// Returns the first unsolved task, starting at the open one and wrapping around.
+    /// Returns the index of the first unsolved task, starting at the open one and wrapping around.
     pub fn next_unsolved(&self) -> Option<usize> {
         let count = self.worksheet.tasks.len();
         let indices = (self.task_index..count).chain(0..self.task_index);
         indices.into_iter().find(|index| !self.solutions.contains_key(index))
     }
 
-    /// Stores the solution of the open task, if `task` is its link.
+    /// Stores the run URL `way` and `answer` as the solution of the open task, if `task` is that
+    /// task's URL.
     pub fn finish(&mut self, task: &str, way: &str, answer: String) {
         // The link of a solution differs from that of its task, so looking at one stores nothing.
         if self.task() == task {
@@ -92,7 +95,7 @@ impl OpenWorksheet {
         }
     }
 
-    /// Returns the link to submit: all solutions, signed with the name `by`.
+    /// Returns the URL that the student submits: all solutions, signed with the name `by`.
     pub fn submission_link(&self, by: &str) -> Option<String> {
         let solved = |(index, TaskSolution { run_link, answer }): (&usize, &TaskSolution)| {
             let task = Question::unsolved_link(self.worksheet.tasks.get(*index)?)?;
@@ -106,11 +109,11 @@ impl OpenWorksheet {
 /// The storage key of the worksheet draft.
 const DRAFT_KEY: &str = "bivalent.sheet";
 
-/// A worksheet that is being composed.
+/// A worksheet that a teacher is composing.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct WorksheetDraft {
     pub title: String,
-    /// The links of its tasks.
+    /// The URLs of the worksheet's tasks.
     pub tasks: Vec<String>,
 }
 
@@ -148,7 +151,8 @@ impl WorksheetDraft {
     }
 }
 
-/// Stores a solution from a link, and its program as the draft, unless the browser has its own.
+/// Stores a solution from the URL `link`, and its program as the draft, unless the browser already
+/// has a solution or draft.
 fn restore(link: &str, asks: &QuestionKind, solution: &TaskSolution) {
     if progress::solution(link).is_none() {
         progress::save_solution(link, solution);
@@ -163,7 +167,8 @@ fn restore(link: &str, asks: &QuestionKind, solution: &TaskSolution) {
     }
 }
 
-/// Imports progress stored in the older format, one entry for the whole sheet of `link`, as solutions of `tasks`.
+/// Imports progress saved in the older format, which has one storage entry per worksheet, as
+/// solutions of `tasks`. `link` is the worksheet's URL.
 pub fn import_sheet_entry(link: &str, tasks: &[String]) {
     let entry =
         browser::load_local(&format!("bivalent.worksheet.{}", digest(link))).unwrap_or_default();

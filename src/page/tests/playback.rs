@@ -38,7 +38,8 @@ fn open(worker: &mut Worker, link: &str) -> RunView {
     }
 }
 
-/// Plays a link as the page does, until playback stops or the time limit is reached.
+/// Plays the scenario URL `link` as the page does, until playback stops or the time limit is
+/// reached.
 fn play(link: &str, speed: usize) -> PlayedRun {
     let mut worker = Worker::default();
     let mut playback = Playback::default();
@@ -69,7 +70,7 @@ fn play(link: &str, speed: usize) -> PlayedRun {
     PlayedRun { steps, violated: false, last }
 }
 
-/// The links of all built-in scenarios, from their beginning.
+/// Returns the URLs of all built-in scenarios, each at step 0.
 fn scenarios() -> Vec<String> {
     let Answer::Gallery(gallery) = ask(&mut Worker::default(), Command::List) else {
         panic!("there is a gallery");
@@ -78,7 +79,8 @@ fn scenarios() -> Vec<String> {
     all.map(|scenario| scenario.link.clone()).collect()
 }
 
-/// The links in the lessons and in the sample blog post, many of which are scheduled by hand.
+/// Returns the scenario URLs in the lessons and in the sample blog post, many of which are
+/// scheduled by hand.
 fn lessons_and_post() -> Vec<String> {
     let read = |path: &str| {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path);

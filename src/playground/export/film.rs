@@ -1,7 +1,7 @@
-//! The animation of a run's stage, as data for the exported player's script.
+//! Records the animated drawing of the network (the stage) as data for the exported HTML player.
 //!
-//! It shows the same stage as the page: `draw::stage` defines its contents and how messages move.
-//! Each step stores only what changed, and equal elements are stored once.
+//! `draw::stage` defines the drawing and how messages move, as it does for the page. Each step
+//! stores only what changed, and equal elements are stored once.
 
 use bivalent_draw::stage::{
     LabelSides, PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport, SvgElement,
@@ -19,18 +19,18 @@ use std::rc::Rc;
 /// indices of its children.
 pub type SvgNode = (&'static str, Vec<String>, String, Vec<usize>);
 
-/// The changes to the stage in one step.
+/// The changes that one step makes to the drawing of the network.
 #[derive(Default, Serialize)]
 pub struct StageDelta {
-    /// The redrawn parts: layer, name and node index (`None` if the part was removed). The layers
-    /// are links, processes, message paths and messages.
+    /// The redrawn parts: layer, name and SVG node index (`None` if the part was removed). The
+    /// layers are network links, processes, message paths and messages.
     parts: Vec<(usize, String, Option<usize>)>,
     /// The messages that move before the next step or have moved: id, and start and end coordinates
     /// in tenths of a unit.
     moves: Vec<(String, [i64; 4])>,
 }
 
-/// The stage at one step, with its highlights.
+/// The drawing of the network at one step, with its highlights.
 struct StageSnapshot {
     picture: Rc<StageLayout>,
     marks: StageHighlights,
@@ -42,12 +42,12 @@ impl StageSnapshot {
     }
 }
 
-/// Records the stage step by step.
+/// Records the drawing of the network step by step, for the exported HTML player.
 pub struct StageRecorder {
     language: Language,
     size: (u32, u32),
     nodes: BTreeMap<SvgNode, usize>,
-    /// The node of each part, by layer and name.
+    /// The index of the SVG node that draws each part, keyed by the part's layer and name.
     parts: BTreeMap<(usize, String), usize>,
     /// The position of each message.
     positions: BTreeMap<String, Point>,
@@ -57,8 +57,7 @@ pub struct StageRecorder {
 }
 
 impl StageRecorder {
-    /// Creates a recorder for `processes` processes, on a phone-sized stage that grows with their
-    /// number.
+    /// Creates a recorder whose canvas starts phone-sized and grows with the number of `processes`.
     pub fn new(processes: usize, language: Language) -> Self {
         let processes = processes as u32;
         Self {
@@ -102,7 +101,7 @@ impl StageRecorder {
         cut
     }
 
-    /// Returns all distinct elements, ordered by index.
+    /// Returns all distinct SVG elements recorded, ordered by index.
     pub fn into_nodes(self) -> Vec<SvgNode> {
         let mut nodes: Vec<(usize, SvgNode)> =
             self.nodes.into_iter().map(|(node, index)| (index, node)).collect();

@@ -1,9 +1,9 @@
 //! Exports a run as a file.
 //!
-//! Every format depends only on the run's link, the language and the drawing options, so the page
-//! and the CLI write the same bytes. `text` and `sequence` list the events, `player` builds a
-//! self-contained HTML page with the stage animation from `film`, and `picture` draws an SVG. JSON
-//! is written by `session`, which also reads it.
+//! Every format depends only on the run's scenario link, the language and the drawing options, so
+//! the page and the CLI write the same bytes. `text` and `sequence` list the events, `player`
+//! builds a self-contained HTML page with the network animation from `film`, and `picture` draws an
+//! SVG. JSON is written by `session`, which also reads it.
 //!
 //! The rasterizer for PNG, with its font, is the crate in `raster/`. It is larger than everything
 //! else together, so the caller passes it in: the CLI links it, and the page fetches it when a PNG
@@ -29,7 +29,8 @@ use bivalent_wire::{
 
 /// The maximum number of events in an export. The latest ones are kept.
 const MAX_EVENTS: u32 = 10_000;
-/// The maximum number of nodes in an exported overlay picture. More would make a file of megabytes.
+/// The maximum number of nodes in an exported image of an overlay network. More would make a file
+/// of megabytes.
 const MAX_NODES: u32 = 2000;
 /// The number of PNG pixels per SVG unit.
 const PNG_SCALE: f32 = 2.0;
@@ -58,7 +59,7 @@ pub fn rasterize(svg: &str, scale: f32) -> Result<RasterImage, String> {
 /// The reason why an export failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ExportError {
-    /// The run's own link does not open, which is a bug in this program.
+    /// The run's own scenario link does not open, which is a bug in this program.
     #[error(transparent)]
     Open(#[from] OpenError),
     /// No rasterizer was provided.
@@ -72,10 +73,10 @@ pub enum ExportError {
     /// The run has no client operations.
     #[error("this run has no operation history: only runs of a register or a store have one")]
     NoHistory,
-    /// The format is not an image format, and no other is supported for this overlay or history.
+    /// The requested format is not available for an overlay network or an operation history.
     #[error("this can be exported only as an image: choose SVG or PNG")]
     OnlyPictures,
-    /// An overlay has more nodes than a picture can show.
+    /// An overlay network has more nodes than an image can show.
     #[error("an image shows at most {MAX_NODES} nodes, and there are {0}")]
     TooManyNodes(u32),
 }
@@ -100,8 +101,8 @@ impl LocalizedError for ExportError {
 /// Exports the open run up to its current step. `raster` is needed only for PNG.
 ///
 /// # Errors
-/// Returns an error if the run's own link does not open, EDN is requested for a run without client
-/// operations, or a PNG cannot be rasterized.
+/// Returns an error if the run's own scenario link does not open, EDN is requested for a run
+/// without client operations, or a PNG cannot be rasterized.
 pub fn export(
     session: &mut Session,
     format: ExportFormat,
@@ -141,7 +142,7 @@ pub fn export(
     Ok(ExportedFile { name, media: format.media().to_owned(), content, remark: None })
 }
 
-/// Exports the open overlay as an image, the only kind of export for overlays.
+/// Exports an overlay network as an SVG or PNG image.
 ///
 /// # Errors
 /// Returns an error if the format is not an image format, there are too many nodes, or rasterizing
@@ -164,7 +165,7 @@ pub fn export_overlay(
     image_file(svg, format!("{}.{}", view.name, format.extension()), format, language, raster)
 }
 
-/// Exports a history as an image, or as EDN for other checkers.
+/// Exports an operation history as an image, or as EDN for external consistency checkers.
 ///
 /// # Errors
 /// Returns an error if another format is requested or rasterizing fails.
@@ -237,7 +238,7 @@ impl RunReport {
         Self { view, events, language }
     }
 
-    /// Returns the run's title together with its seeded bugs.
+    /// Returns the run's title, followed by the bugs deliberately enabled in the protocol.
     fn heading(&self) -> String {
         title_with_bugs(&self.view.title, &self.view.broken_rules)
     }

@@ -1,4 +1,4 @@
-//! Renders a run, an overlay or a history as SVG.
+//! Renders a run, an overlay network or an operation history as SVG.
 
 use crate::{Link, LinkError, OpenError, Session, open_at_start, recent_events};
 use bivalent_draw::{self as draw, MAX_VISIBLE_STEPS};
@@ -8,21 +8,21 @@ use bivalent_wire::FigureOptions;
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::words::Language;
 
-/// The maximum number of nodes in the preview of an overlay.
+/// The maximum number of nodes in the preview image of an overlay network.
 const MAX_NODES: u32 = 128;
-/// The maximum number of simulation steps for the preview of an overlay.
+/// The maximum number of simulation steps for the preview image of an overlay network.
 const MAX_WORK: u64 = 200_000;
 
-/// Returns the diagram of the open run up to its current step, as SVG. It depends only on the run's
-/// link and `figure`.
+/// Returns the space-time diagram of the open run up to its current step, as SVG. The result
+/// depends only on the run's scenario link and `figure`.
 pub fn session_svg(session: &mut Session, figure: FigureOptions, language: Language) -> String {
     let view = session.view(language);
     let events = recent_events(session, MAX_VISIBLE_STEPS + 1, language);
     draw::run_svg(view, events, figure, language)
 }
 
-/// Returns the SVG for a link: the diagram of a run up to `step` (by default the link's step), the
-/// ring of an overlay, or the operations of a history.
+/// Renders a scenario link as SVG: the diagram of a run up to `step` (by default the link's step),
+/// the ring of an overlay network, or the operations of a history.
 ///
 /// # Errors
 /// Returns an error if the link cannot be opened.
@@ -53,7 +53,7 @@ fn ring(link: OverlayLink, figure: FigureOptions, language: Language) -> String 
     draw::ring_svg(&session.view(language), &session.outline(), figure, language)
 }
 
-/// Returns the link with its node count capped at `MAX_NODES`.
+/// Returns the overlay network's scenario with its node count capped at `MAX_NODES`.
 fn with_capped_nodes(link: OverlayLink) -> OverlayLink {
     if link.nodes() <= MAX_NODES {
         return link;

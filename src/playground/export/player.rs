@@ -47,21 +47,22 @@ const LABELS: [(&str, Phrase); 11] = [
     ("events", phrase!("Events", "事件")),
 ];
 
-/// The data embedded for the script.
+/// The recorded run, embedded as JSON in the exported HTML page.
 #[derive(Serialize)]
 struct PlayerData {
     words: BTreeMap<&'static str, &'static str>,
     /// The step of the first frame.
     first: u32,
-    /// The width and height of the stage.
+    /// The width and height of the network drawing.
     size: (u32, u32),
-    /// The elements of the stage. A node refers to its children by their indices in this list.
+    /// The SVG elements of the network drawing. A node refers to its children by their indices in
+    /// this list.
     nodes: Vec<SvgNode>,
     frames: Vec<Frame>,
     notes: BTreeMap<u32, String>,
 }
 
-/// The changes made by one step.
+/// One frame of the animation: the changes made by one simulation step.
 #[derive(Serialize)]
 struct Frame {
     time: u64,
@@ -73,7 +74,7 @@ struct Frame {
     lanes: Vec<(u32, VerdictStatus, String, String)>,
 }
 
-/// Returns the HTML of the page.
+/// Returns a self-contained HTML page that plays the run.
 pub fn html(session: &mut Session, figure: FigureOptions, language: Language) -> String {
     let view = session.view(language);
     let picture = super::session_svg(session, FigureOptions { small: false, ..figure }, language);

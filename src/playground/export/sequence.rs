@@ -8,7 +8,7 @@ use bivalent_wire::say;
 use bivalent_wire::{EventMessage, EventView};
 use std::fmt::Write;
 
-/// The outcome of the message that an arrow stands for.
+/// Whether the message that an arrow represents was delivered, was lost or is still in transit.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ArrowOutcome {
     Delivered,

@@ -8,20 +8,21 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{FailureCell, FailureRow, VerdictStatus};
 use bivalent_wire::{phrase, say};
 
-/// The number of random runs per cell.
+/// The number of random runs for each pair of a protocol and a failure model.
 const RUNS: u32 = 24;
 
 /// The maximum number of steps before and after the failure.
 const MAX_STEPS_PER_PHASE: u32 = 2000;
 
-/// A column of the table: a protocol in which one of the first `processes` processes fails.
+/// A column of the failure table: a protocol in which one of the first `processes` processes fails.
 struct Column {
     link: &'static str,
     title: Phrase,
     processes: u32,
     /// The reason why the other processes may block although the fault bound is respected.
     blocking_reason: Option<Phrase>,
-    /// Interventions that violate a property if a process recovers with an empty disk.
+    /// A sequence of user actions, in URL syntax, that violates a property if a process recovers
+    /// with an empty disk.
     amnesia_counterexample: Option<&'static str>,
 }
 
@@ -101,21 +102,21 @@ const COLUMNS: [Column; 7] = [
     },
 ];
 
-/// A row of the table: a failure model.
+/// A row of the failure table: a failure model, such as crash-stop or Byzantine.
 struct FailureMode {
     title: Phrase,
     about: Phrase,
     needed: Phrase,
-    /// The crash semantics, as the `crashes` parameter of a link.
+    /// The crash semantics, as a value of the `crashes` URL parameter.
     crashes: &'static str,
-    /// Returns the intervention that makes process `p` fail, chosen at random if there are several.
+    /// Returns the action that makes process `p` fail, chosen at random if there are several.
     fail: fn(p: ProcessId, dice: &mut KeyedRng) -> Action,
-    /// Returns the intervention that brings the process back some steps later, if the model has
-    /// one.
+    /// Returns the action that makes the failed process recover. `None` if failures are permanent.
     recover: Option<fn(p: ProcessId) -> Action>,
 }
 
-/// The Byzantine behaviours of PBFT replicas that need no manual forging.
+/// The names of the Byzantine behaviours that a PBFT replica performs without the user forging
+/// messages.
 const BYZANTINE_BEHAVIOURS: [&str; 6] =
     ["silent", "equivocate", "digest", "lie", "reply", "exclude"];
 
@@ -200,7 +201,8 @@ const MODELS: [FailureMode; 8] = [
     },
 ];
 
-/// Computes a row of the failure table, counted from 0. Returns `None` after the last row.
+/// Computes row `row` (from 0) of the table that shows which protocol tolerates which failure
+/// model. Returns `None` after the last row.
 pub fn failure_table_row(row: u32, language: Language) -> Option<FailureRow> {
     let model = MODELS.get(row as usize)?;
     let words = |phrase: Phrase| phrase.say(language).to_owned();
@@ -269,8 +271,8 @@ fn cell(model: &FailureMode, column: &Column, language: Language) -> FailureCell
     FailureCell { protocol: column.title.say(language).to_owned(), fate: outcome, told: text, link }
 }
 
-/// Simulates a run in which one process fails. Returns its link and the outcome for the others, or
-/// `None` if the protocol does not support this failure.
+/// Simulates a run in which one process fails. Returns the run's scenario link and the verdict for
+/// the other processes, or `None` if the protocol does not support this failure.
 fn simulate(model: &FailureMode, column: &Column, seed: u32) -> Option<(String, VerdictStatus)> {
     let mut rng = KeyedRng::keyed(seed.into(), RngStream::Workload, 11, 0);
     let p = seed % column.processes;
@@ -290,7 +292,8 @@ fn simulate(model: &FailureMode, column: &Column, seed: u32) -> Option<(String, 
     Some((run.link().text(), outcome))
 }
 
-/// Returns the outcome for the other processes after `p` has failed.
+/// Returns whether the processes other than the failed `p` finished, are still waiting, or violated
+/// a property.
 fn outcome_for_others(run: &mut Session, p: u32) -> VerdictStatus {
     let verdicts = run.verdicts(Language::English);
     let has = |lane| verdicts.iter().any(|(name, verdict)| lane == (*name, verdict.status));
@@ -314,7 +317,8 @@ fn outcome_for_others(run: &mut Session, p: u32) -> VerdictStatus {
     }
 }
 
-/// Returns the link of the column's amnesia counterexample, if it violates a property.
+/// Returns the scenario link of a run in which recovery with an empty disk violates a property of
+/// the column's protocol, if one is known.
 fn amnesia_link(column: &Column) -> Option<String> {
     let mut run = open(&format!("{}&crashes=amnesia", column.link)).ok()?;
     run.act(column.amnesia_counterexample?).ok()?;

@@ -1,4 +1,4 @@
-//! The gallery: every protocol and every overlay with its scenarios.
+//! The gallery: the list of all protocols and overlay networks with their example scenarios.
 
 mod failures;
 mod topics;
@@ -19,7 +19,7 @@ use bivalent_wire::{
 use topics::subjects;
 
 /// The scenarios that a newcomer should see first: a naive protocol that fails, a correct
-/// algorithm, a Byzantine attack, an overlay and a user's program.
+/// algorithm, a Byzantine attack, an overlay network and a user's program.
 const FEATURED: [(&str, &str); 5] = [
     ("attempts", "all-but-one"),
     ("raft", "leader-crashes"),
@@ -28,7 +28,8 @@ const FEATURED: [(&str, &str); 5] = [
     ("own", "two-phase-commit"),
 ];
 
-/// Returns all protocols and overlays with their scenarios, in one language.
+/// Returns all protocols and overlay networks with their example scenarios, described in
+/// `language`.
 pub fn gallery(language: Language) -> Gallery {
     Gallery {
         start: FEATURED.map(|(protocol, name)| (protocol.to_owned(), name.to_owned())).into(),
@@ -39,7 +40,7 @@ pub fn gallery(language: Language) -> Gallery {
     }
 }
 
-/// Returns the link that the page opens by default: the first naive consensus attempt, at a step
+/// Returns the scenario link that the page opens by default: a naive consensus algorithm, at a step
 /// where all messages are in transit and can be delayed.
 pub fn first_link() -> String {
     const ALL_IN_TRANSIT: u32 = 3;

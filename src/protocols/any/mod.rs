@@ -1,5 +1,5 @@
-//! Type erasure for protocols: one type that wraps any protocol, so that the engine, the time
-//! machine, the search and the session are compiled only once.
+//! Type erasure for protocols: one type that wraps any protocol, so that the engine, the replay,
+//! the model checker and the session are compiled only once.
 //!
 //! Each associated type of a protocol (message, timer, persistent state and so on) is a variant of
 //! one enum. `Hash` and `Debug` forward to the wrapped value and add nothing, so digests equal

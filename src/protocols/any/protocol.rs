@@ -2,7 +2,7 @@
 
 macro_rules! define_any_protocol {
     ($($module:ident::$Protocol:ident,)*) => {
-        /// One of the protocols of the playground.
+        /// Identifies one of the built-in protocols.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum AnyProtocol { $($Protocol,)* }
 

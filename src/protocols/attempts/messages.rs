@@ -9,9 +9,9 @@ use std::collections::BTreeMap;
 pub enum Message {
     /// The sender's proposal.
     Value(Value),
-    /// The sender accepted this value.
+    /// The sender has accepted the given value.
     Accepted(Value),
-    /// The decision of the appointed process.
+    /// The decision of p0, the process that decides for all.
     Decision(Value),
 }
 
@@ -41,7 +41,7 @@ pub enum Input {
     Resend,
 }
 
-/// An output of a process.
+/// A consensus event that a process reports: a proposal, a vote or a decision.
 pub type Output = ConsensusEvent;
 
 /// The reason why a message or input was ignored.

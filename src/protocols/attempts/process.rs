@@ -41,7 +41,7 @@ pub enum PickRule {
     /// The most frequent value. Ties go to the lowest.
     MostFrequent,
     Lowest,
-    /// The common value if all are equal, otherwise `CONSTANT`.
+    /// The common value if all received values are equal, otherwise `FALLBACK_VALUE`.
     Unanimous,
 }
 
@@ -55,14 +55,15 @@ pub struct Config {
     pub proposal: Option<Value>,
 }
 
-/// The deciding process of `Appointed`, and the coordinator of two-phase commit.
+/// The process (p0) that decides for all in [`Strategy::Appointed`] and coordinates two-phase
+/// commit.
 pub const APPOINTED: ProcessId = ProcessId(0);
-/// The default decision. No process proposes it on its own.
+/// The fallback decision, 0. No process proposes it unless asked to.
 pub const CONSTANT: Value = Value(0);
-/// The two outcomes of two-phase commit, which are also its votes.
+/// The abort vote and the abort decision of two-phase commit.
 pub const ABORT: Value = Value(0);
 pub const COMMIT: Value = Value(1);
-/// A placeholder: these algorithms have no ballots.
+/// A dummy ballot for consensus events, since the naive algorithms have no ballots.
 const NO_BALLOT: Ballot = Ballot { round: 0, leader: APPOINTED };
 
 /// A process that runs a naive consensus algorithm.
@@ -279,7 +280,7 @@ impl NaiveProcess {
         }
     }
 
-    /// True if this process decides for all.
+    /// True if this process broadcasts its decision for the others to adopt.
     fn decides_for_all(&self, cx: Context) -> bool {
         match self.config.rule {
             Strategy::GiveWay => true,
@@ -289,7 +290,8 @@ impl NaiveProcess {
         }
     }
 
-    /// Persists the decision together with its evidence, so that a crash keeps both or neither.
+    /// Records and persists the decision in one write with the votes behind it, so that a crash
+    /// keeps both or neither.
     fn decide(&mut self, value: Value, voters: ProcessSet, fx: &mut Effects<Self>) {
         if let Some(decided) = self.state.decided {
             return fx.ignored(Reason::AlreadyDecided(decided));

@@ -1,4 +1,4 @@
-//! Termination analysis: whether a process can still decide in some continuation of the run.
+//! Termination analysis: whether a process can still decide in some possible future of the run.
 
 use super::messages::{Disk, Message};
 use super::process::{APPOINTED, COMMIT, NaiveProcess, Strategy, majority};
@@ -64,7 +64,7 @@ impl<'a> TerminationAnalysis<'a> {
         self.may_lose_disk || self.survivors.iter().any(may)
     }
 
-    /// Returns the processes whose votes for `value` `p` has counted or may still count.
+    /// Returns the processes whose vote for `value` has been or may still be counted by `p`.
     fn may_accept(&self, p: ProcessId, value: Value) -> ProcessSet {
         let counted = self.state(p).votes.get(&value).copied().unwrap_or_default();
         let sent = self.in_flight(p, |message| *message == Message::Accepted(value));
@@ -308,8 +308,8 @@ impl Consensus for NaiveProcess {
         })
     }
 
-    /// Only these rules guarantee agreement. The others violate it by design, even without lost
-    /// state.
+    /// True for the strategies that guarantee agreement. The others violate it by design, even
+    /// without lost state.
     fn is_sound(configuration: &dyn GlobalState<Self>) -> bool {
         let rules = [
             Strategy::Constant,
@@ -321,7 +321,8 @@ impl Consensus for NaiveProcess {
         configuration.ids().all(|p| rules.contains(&configuration.state_of(p).process.rule()))
     }
 
-    /// Only a permanent crash or an irrevocable vote can rule out a decision.
+    /// Returns whether `p` can still decide. Only a permanent crash or an irrevocable vote can rule
+    /// that out.
     fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
         let may = |may_forget| TerminationAnalysis::new(configuration, may_forget).may_decide(p);
         match may(false) {

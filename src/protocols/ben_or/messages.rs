@@ -40,7 +40,7 @@ pub enum Message {
     CatchUp(u32, Value),
 }
 
-/// The timer that requests missing messages again.
+/// The timer on which a process requests the retransmission of missing messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RetryTimer;
 
@@ -64,10 +64,10 @@ pub enum Input {}
 /// The reason why a message was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// The process has already left this phase.
+    /// The process has already left the phase that the message belongs to.
     Stale(RoundPhase),
     AlreadyReceived(ProcessId),
     AlreadyDecided(Value),
-    /// The process has not reached this phase yet.
+    /// The process has not yet reached the phase that the message asks about.
     NotReached(RoundPhase),
 }

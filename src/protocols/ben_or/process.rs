@@ -15,10 +15,10 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The time that a process waits before it requests a retransmission.
 const RETRY_TIMEOUT: Time = Time::millis(400);
 
-/// A placeholder: rounds have no leaders or ballots.
+/// A dummy ballot for consensus events, since Ben-Or's protocol has no leaders or ballots.
 const NO_BALLOT: Ballot = Ballot { round: 0, leader: ProcessId(0) };
 
-/// A seeded bug.
+/// A bug that can be deliberately injected into Ben-Or's protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
@@ -59,7 +59,7 @@ pub fn quorum(n: u32) -> u32 {
 }
 
 impl Disk {
-    /// Returns the reports or votes received for `stage`, with their senders.
+    /// Returns the reports or votes received for the given round and phase, with their senders.
     pub fn received_in(
         &self,
         stage: RoundPhase,
@@ -80,7 +80,7 @@ impl BenOrProcess {
         Self { config, state: Disk::default(), is_flipping: false, last_asked: ProcessId(0) }
     }
 
-    /// Enters `stage` and broadcasts this process's report or vote.
+    /// Enters the given round and phase, and broadcasts this process's report or vote.
     fn enter_phase(
         &mut self,
         cx: Context,
@@ -277,7 +277,7 @@ fn state_of(configuration: &dyn GlobalState<BenOrProcess>, p: ProcessId) -> &Dis
     configuration.state_of(p).persistent(|process| &process.state)
 }
 
-/// Returns the senders of the in-flight messages to `p` for `stage`.
+/// Returns the senders of the in-flight messages to `p` for the given round and phase.
 fn in_flight(
     configuration: &dyn GlobalState<BenOrProcess>,
     p: ProcessId,
@@ -504,8 +504,8 @@ impl Consensus for BenOrProcess {
         quorum(configuration.processes())
     }
 
-    /// With a quorum of survivors, the coins can agree. With fewer, in-flight messages may still
-    /// suffice.
+    /// Returns whether `p` can still decide: always if a quorum survives, and otherwise only if
+    /// in-flight messages suffice.
     fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
         let left = configuration.surviving();
         let is_enough = left.len() >= quorum(configuration.processes());

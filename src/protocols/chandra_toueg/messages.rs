@@ -66,18 +66,18 @@ pub struct Disk {
 /// A request from the user to a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Input {
-    /// Suspects this process of having crashed.
+    /// Makes the receiving process suspect that the given process has crashed.
     Suspect(ProcessId),
 }
 
 /// The reason why a message or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// The process has already left this round.
+    /// The process has already left the round that the message belongs to.
     StaleRound(u32),
     AlreadyDecided(Value),
     /// The message is a duplicate, or a majority has already replied.
     Redundant,
-    /// The target is already suspected, or is the process itself.
+    /// The process to be suspected is already suspected, or is the suspecting process itself.
     CannotSuspect(ProcessId),
 }

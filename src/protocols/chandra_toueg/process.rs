@@ -15,7 +15,7 @@ use bivalent_wire::words::Language;
 /// The interval between retransmissions of unanswered messages.
 const RETRANSMIT_INTERVAL: Time = Time::millis(200);
 
-/// A seeded bug.
+/// A bug that can be deliberately injected into Chandra-Toueg consensus.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
@@ -49,7 +49,7 @@ pub fn majority(n: u32) -> u32 {
     n / 2 + 1
 }
 
-/// Returns the coordinator of a round.
+/// Returns the process that coordinates `round`. The role rotates among the `n` processes.
 pub fn coordinator(round: u32, n: u32) -> ProcessId {
     ProcessId(round.saturating_sub(1) % n)
 }
@@ -440,9 +440,9 @@ fn may_decide(
     (nacks.is_empty() || ignores_nacks) && all.len() >= majority(configuration.processes())
 }
 
-/// True if enough replies are in flight to `p` for a proposal that it has yet to make. These are
-/// nacks, if a seeded bug counts them, or acks to an earlier proposal, if `p` is `wiped` and starts
-/// over.
+/// True if enough replies are in flight to `p` for a proposal that it has yet to make. The replies
+/// are nacks, if an injected bug counts them, or acks to an earlier proposal, if `p` is `wiped` and
+/// starts over.
 fn has_replies_in_flight(
     configuration: &dyn GlobalState<ChandraTouegProcess>,
     p: ProcessId,
@@ -582,8 +582,8 @@ impl Consensus for ChandraTouegProcess {
         true
     }
 
-    /// With a surviving majority, a later round can succeed. Without one, replies already received
-    /// or in flight may suffice.
+    /// Returns whether a decision is still possible: always if a majority survives, and otherwise
+    /// only if replies already received or in flight suffice.
     fn prospect(configuration: &dyn GlobalState<Self>, _: ProcessId) -> DecisionProspect {
         let left = configuration.surviving();
         let need = majority(configuration.processes());

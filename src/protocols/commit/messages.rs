@@ -2,7 +2,7 @@
 
 use bivalent_engine::check::Value;
 
-/// The outcome of a transaction.
+/// The final decision on a transaction: abort or commit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Outcome {
     Abort,
@@ -27,11 +27,13 @@ pub enum Message {
     Outcome(Outcome),
     /// The sender has logged the commit.
     Acknowledgement,
-    /// Asks for the outcome (cooperative termination protocol).
+    /// Asks another process whether the transaction committed or aborted (cooperative termination
+    /// protocol).
     DecisionRequest,
 }
 
-/// The timer for all waits: for a prepare request, votes, the outcome or acknowledgements.
+/// The only timer of two-phase commit. It limits the wait for a prepare request, votes, the
+/// decision or acknowledgements.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Timeout;
 
@@ -50,7 +52,7 @@ pub enum TransactionState {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LogRecord {
     pub stage: TransactionState,
-    /// True if an operator forced the outcome (a heuristic decision).
+    /// True if an operator forced the commit or abort (a heuristic decision).
     pub is_heuristic: bool,
 }
 
@@ -65,19 +67,19 @@ pub enum AbortCause {
     Timeout,
     /// The process recovered from a crash and found no vote or decision in its log.
     EmptyLog,
-    /// Another process asked for the outcome before this one had voted.
+    /// Another process asked for the decision before this one had voted.
     DecisionRequested,
     Operator,
 }
 
-/// An output of a process.
+/// An event that a two-phase commit process reports, such as a vote or a decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum CommitOutput {
     VotedYes,
     UnilateralAbort(AbortCause),
     Decided(LogRecord),
-    /// The announced outcome differs from this process's own, for example after a heuristic
-    /// decision.
+    /// The announced decision differs from this process's own, for example after an operator forced
+    /// one.
     Contradicted(Outcome),
 }
 
@@ -86,11 +88,12 @@ pub enum CommitOutput {
 pub enum Reason {
     AlreadyDecided(Outcome),
     AlreadyCounted,
-    /// The process has voted yes and does not know the outcome either.
+    /// The process was asked for the decision, but has voted yes and is itself still waiting for
+    /// it.
     Uncertain,
     /// The coordinator is still collecting votes.
     Collecting,
-    /// The process's outcome is an operator's heuristic decision, which does not bind the others.
+    /// An operator forced this process to commit or abort, which does not bind the other processes.
     HeuristicDecision,
     /// A process cannot commit before it has voted.
     NotPrepared,

@@ -12,7 +12,7 @@ pub const TIMEOUT: Time = Time::millis(400);
 /// The process that collects the votes and decides. It also has a vote.
 pub const COORDINATOR: ProcessId = ProcessId(0);
 
-/// A seeded bug.
+/// A bug that can be deliberately injected into two-phase commit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
@@ -55,7 +55,7 @@ impl CommitProcess {
         fx.set_timer(Timeout, TIMEOUT, TIMEOUT);
     }
 
-    /// Logs the outcome, then outputs it.
+    /// Persists the commit or abort decision, then reports it as an output.
     fn decide(&mut self, outcome: Outcome, fx: &mut Effects<Self>) {
         self.record.stage = TransactionState::Decided(outcome);
         fx.persist(self.record);
@@ -170,7 +170,7 @@ impl CommitProcess {
         }
     }
 
-    /// Asks all other processes for the outcome.
+    /// Asks all other processes whether the transaction committed or aborted.
     fn request_decision(cx: Context, fx: &mut Effects<Self>) {
         fx.send_all(cx.others(), &Message::DecisionRequest);
         Self::start_timer(fx);
@@ -251,7 +251,8 @@ impl Process for CommitProcess {
         Self::new(self.config)
     }
 
-    /// A process with an empty log has not voted yes or committed, so it can safely abort.
+    /// Recovers from the log record. A process with an empty log has not voted yes or committed, so
+    /// it can safely abort.
     fn recover(&mut self, cx: Context, record: &LogRecord, fx: &mut Effects<Self>) {
         self.record = *record;
         match record.stage {

@@ -21,7 +21,7 @@ pub fn outcome(record: &LogRecord) -> Option<Outcome> {
 /// The step and process of the first commit or abort.
 type FirstDecision = Option<(u32, ProcessId)>;
 
-/// Agreement: no two processes reach different outcomes, heuristic decisions included.
+/// Monitors agreement: no process commits while another aborts, even on an operator's order.
 #[derive(Clone, Debug, Default)]
 pub struct Agreement {
     committed: FirstDecision,
@@ -113,8 +113,8 @@ pub struct Unanimity {
     yes: ProcessSet,
     /// The first unilateral abort: step, process and cause.
     cause: Option<(u32, ProcessId, AbortCause)>,
-    /// The first outcome that the votes do not justify: step, process, outcome and the missing yes
-    /// votes.
+    /// The first commit or abort that the votes do not justify: step, process, decision and the
+    /// missing yes votes.
     violation: Option<(u32, ProcessId, Outcome, ProcessSet)>,
 }
 
@@ -367,7 +367,8 @@ impl Monitor<CommitProcess> for Assumptions {
     }
 }
 
-/// True if `p`, once it is up, can report the outcome to others or bring it about.
+/// True if `p`, once it is up, can tell others whether the transaction committed, or can still
+/// decide that itself.
 pub(super) fn can_report_outcome(p: ProcessId, local_state: LocalState<'_, CommitProcess>) -> bool {
     let record =
         if local_state.status.is_down() { *local_state.stable } else { local_state.process.record };

@@ -71,8 +71,8 @@ impl Consensus for CommitProcess {
         configuration.ids().all(|p| bug(p) == super::process::Bug::None)
     }
 
-    /// An operator or a restart can always end the transaction, unless the process has already
-    /// announced an outcome that it has not logged.
+    /// Returns whether `p` can still decide. An operator or a restart can always end the
+    /// transaction, unless `p` has already announced a decision that it has not logged.
     fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
         let stays = configuration.crashes_of(p).recovery == Recovery::Never;
         match stays && !lost_acknowledgements(configuration, p).is_empty() {
@@ -98,7 +98,7 @@ impl Consensus for CommitProcess {
 }
 
 /// Returns the permanently crashed processes whose missing acknowledgements keep `p` from logging
-/// its outcome (`Bug::LateLog`).
+/// its decision (`Bug::LateLog`).
 fn lost_acknowledgements(
     configuration: &dyn GlobalState<CommitProcess>,
     p: ProcessId,

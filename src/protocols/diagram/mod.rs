@@ -6,7 +6,7 @@
 //! logical timestamps are computed from the diagram, as for any run; exercises hide them at first.
 //!
 //! A drawing is an ordinary run: an event is an input, and a drawn message is an input at its
-//! sender followed later by its delivery. So it has a link, supports undo and can be exported. No
+//! sender followed later by its delivery. So it has a URL, supports undo and can be exported. No
 //! time passes in it; only the order of events matters, and the engine can insert a new event
 //! between others without reordering them.
 //!

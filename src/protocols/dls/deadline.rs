@@ -1,4 +1,5 @@
-//! Monitors the paper's termination bound: all processes decide within 4(N + 1) rounds after GST.
+//! Monitors the termination bound of the DLS paper: all processes decide within 4(N + 1) rounds
+//! after the global stabilization time (GST).
 
 use super::process::{DlsProcess, ROUNDS_PER_PHASE, max_faults};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
@@ -6,7 +7,8 @@ use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, ProcessStatus, Ti
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 
-/// Returns the bound on the number of rounds from GST until all have decided: 4(N + 1).
+/// Returns the maximum number of rounds from the global stabilization time (GST) until all `n`
+/// processes have decided: 4(n + 1).
 pub fn round_bound(n: u32) -> u32 {
     ROUNDS_PER_PHASE * (n + 1)
 }
@@ -14,17 +16,17 @@ pub fn round_bound(n: u32) -> u32 {
 /// Checks that all processes decide within 4(N + 1) rounds after the global stabilization time
 /// (GST).
 ///
-/// GST is known only in hindsight. The monitor takes it to be the round after the last intervention
+/// GST is known only in hindsight. The monitor takes it to be the round after the last user action
 /// or the last round in which a message could be lost or late.
 #[derive(Clone, Debug, Default)]
 pub struct Deadline {
-    /// True if a bug is seeded, in which case the paper's bound does not apply.
+    /// True if a bug is injected, in which case the paper's termination bound does not apply.
     has_bug: bool,
     /// The first round of the current synchronous period, or `None` if the system is not
     /// synchronous now.
     gst_round: Option<u32>,
-    /// The conditions at the last check: the number of interventions, the running processes, and
-    /// whether the schedule was timed.
+    /// The conditions at the last check: the number of user actions, the running processes, and
+    /// whether messages were delivered by simulated time.
     seen: Option<(u32, ProcessSet, bool)>,
     /// The first process that missed the deadline, with its round and the step.
     missed: Option<(ProcessId, u32, u32)>,

@@ -19,8 +19,8 @@ pub enum Payload {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// The round, the payload, and the sender's `PROPER` set: all values that it knows were
-    /// proposed.
+    /// A message of one round: the round number, the payload, and all values that the sender knows
+    /// were proposed (`PROPER` in the paper).
     Round(u32, Payload, BTreeSet<Value>),
     /// The sender has decided this value.
     Decided(Value),
@@ -54,7 +54,7 @@ pub enum Input {}
 /// The reason why a message was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// The message arrived after the end of this round.
+    /// The message arrived after its round had ended.
     Late(u32),
     /// A message from this sender was already received in this round.
     AlreadyReceived(ProcessId),

@@ -167,7 +167,7 @@ fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
     ]
 }
 
-/// Returns the coordinator's progress towards a quorum of lists or acks.
+/// Returns the coordinator's progress towards a quorum of acceptable-value lists or of acks.
 fn quorum_progress(state: &Disk, n: u32, language: Language) -> Option<QuorumProgress> {
     let (title, need) = match round_kind(state.round) {
         RoundKind::List => (phrase!("lists", "清单"), n - max_faults(n)),

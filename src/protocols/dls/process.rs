@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 pub const ROUNDS_PER_PHASE: u32 = 4;
 
-/// A seeded bug.
+/// A bug that can be deliberately injected into the DLS protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
@@ -34,7 +34,6 @@ pub enum Bug {
 pub struct Config {
     pub bug: Bug,
     pub proposal: Value,
-    /// The duration of a round.
     pub round_duration: Time,
 }
 
@@ -73,7 +72,7 @@ pub enum RoundKind {
     Release,
 }
 
-/// Returns the phase of a round, from 1.
+/// Returns the 1-based number of the phase (a group of four rounds) that contains `round`.
 pub fn phase(round: u32) -> u32 {
     (round - 1) / ROUNDS_PER_PHASE + 1
 }
@@ -387,17 +386,19 @@ fn can_choose(
     proposals.collect::<BTreeSet<Value>>().into_iter().any(is_enough)
 }
 
-/// Returns the number of lists that a coordinator needs.
+/// Returns the number of acceptable-value lists that a coordinator needs in order to choose a
+/// value.
 fn lists_needed(configuration: &dyn GlobalState<DlsProcess>) -> u32 {
     configuration.state_of(ProcessId(0)).process.config.lists_needed(configuration.processes())
 }
 
-/// Returns the number of acks that a coordinator needs.
+/// Returns the number of acks that a coordinator needs in order to decide.
 fn acks_needed(configuration: &dyn GlobalState<DlsProcess>) -> u32 {
     configuration.state_of(ProcessId(0)).process.config.acks_needed(configuration.processes())
 }
 
-/// Returns the number of processes that a decision needs: the larger of the two quorums.
+/// Returns the number of processes that a decision needs: the larger of the quorums for choosing a
+/// value and for acknowledging it.
 fn processes_needed(configuration: &dyn GlobalState<DlsProcess>) -> u32 {
     lists_needed(configuration).max(acks_needed(configuration))
 }
@@ -456,8 +457,8 @@ impl Consensus for DlsProcess {
         configuration.processes() - max_faults(configuration.processes())
     }
 
-    /// With enough survivors, a later phase can succeed. With fewer, a decision needs messages that
-    /// the crashed processes have already sent.
+    /// Returns whether a decision is still possible: always if enough processes survive, and
+    /// otherwise only with messages that the crashed processes have already sent.
     fn prospect(configuration: &dyn GlobalState<Self>, _: ProcessId) -> DecisionProspect {
         let left = configuration.surviving();
         let n = configuration.processes();
@@ -519,7 +520,8 @@ impl Consensus for DlsProcess {
         configuration.ids().all(|p| configuration.state_of(p).process.config.bug == Bug::None)
     }
 
-    /// Processes that hold a lock block every other value, because choosing one needs n - t lists.
+    /// True if the locks of `voters` rule out every value other than `value`, since choosing a
+    /// value needs n - t processes to accept it.
     fn locks_value(
         configuration: &dyn GlobalState<Self>,
         ballot: Ballot,

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// Stage 1: the sender is alive.
+    /// Announces that the sender is alive (stage 1 of the protocol).
     Alive,
     /// Stage 2: the sender's proposal and the processes that it heard from in stage 1.
     Report(Report),
@@ -21,7 +21,7 @@ pub struct Report {
     pub heard: ProcessSet,
 }
 
-/// The timer that requests missing messages again.
+/// The timer on which a process requests the retransmission of missing messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RetryTimer;
 

@@ -16,11 +16,12 @@ use std::collections::BTreeMap;
 /// The time that a process waits before it requests retransmissions.
 const RETRY_TIMEOUT: Time = Time::millis(400);
 
-/// A seeded bug.
+/// A bug that can be deliberately injected into the protocol for initially dead processes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
-    /// Decides before it has the reports of all its ancestors.
+    /// Decides before it has the reports of all its ancestors (the processes that it heard from,
+    /// directly or indirectly).
     DecidesEarly,
     /// Waits for one process too few in stage 1, so that two cliques can form.
     TooFew,
@@ -105,7 +106,8 @@ impl InitiallyDeadProcess {
         }
     }
 
-    /// Returns this process's message for its current stage.
+    /// Returns the last message that this process broadcast: `Alive`, or its report once it has
+    /// one.
     fn latest_message(&self, me: ProcessId) -> Message {
         self.state.reports.get(&me).map_or(Message::Alive, |reports| Message::Report(*reports))
     }
@@ -319,8 +321,8 @@ impl Consensus for InitiallyDeadProcess {
         configuration.ids().all(|p| configuration.state_of(p).process.config.bug == Bug::None)
     }
 
-    /// A crash during the run can block the others, because only the crashed process knew whom it
-    /// heard from.
+    /// Returns whether `p` can still decide. A crash during the run can block it, because only the
+    /// crashed process knew whom it had heard from.
     fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
         let left = configuration.surviving();
         match left.len() == configuration.processes() {

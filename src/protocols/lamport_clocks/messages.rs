@@ -6,7 +6,7 @@ use bivalent_engine::sim::ProcessId;
 /// A message, which carries the timestamp of its send event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
-    /// Tm in the paper.
+    /// The sender's Lamport clock at the time of sending (Tm in Lamport's paper).
     pub timestamp: u64,
 }
 
@@ -21,6 +21,6 @@ pub struct TimestampedEvent(pub StampedEvent);
 /// The reason why an input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// There is no such receiver.
+    /// The requested receiver does not exist.
     NoSuchProcess(ProcessId),
 }

@@ -5,10 +5,10 @@ use crate::events::Input;
 use bivalent_engine::check::{ClockEventKind, LogicalClock, StampedEvent};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 
-/// A seeded bug: a violation of one of the paper's implementation rules.
+/// A deliberately injected bug that violates one of Lamport's rules for updating the clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
-    /// IR2 without 'greater than Tm'.
+    /// On receipt, the clock is set to at least the message's timestamp instead of above it.
     NoJump,
     NoTick,
 }
@@ -41,7 +41,7 @@ impl LamportProcess {
         Self { bug, workload, max_pause_ms, clock: 0, events: 0 }
     }
 
-    /// IR1: the clock ticks between any two successive events.
+    /// Increments the clock, as required between any two successive events (Lamport's rule IR1).
     fn tick(&mut self) {
         if self.bug != Some(Bug::NoTick) {
             self.clock += 1;
@@ -61,7 +61,7 @@ impl LamportProcess {
         self.stamp(ClockEventKind::Internal, fx);
     }
 
-    /// IR2 (a): a message carries the timestamp of its sending.
+    /// Sends a message that carries the timestamp of its send event (Lamport's rule IR2 (a)).
     fn send(&mut self, to: ProcessId, fx: &mut Effects<Self>) {
         self.tick();
         self.stamp(ClockEventKind::Send, fx);
@@ -97,7 +97,7 @@ impl Process for LamportProcess {
         self.start_workload(cx, fx);
     }
 
-    /// IR2 (b): the clock becomes at least its present value and greater than Tm.
+    /// Advances the clock past the timestamp of the received message (Lamport's rule IR2 (b)).
     fn receive(&mut self, cx: Context, _: ProcessId, message: &Message, fx: &mut Effects<Self>) {
         let Message { timestamp } = *message;
         self.clock = match self.bug {

@@ -18,7 +18,7 @@ pub struct ReportTimer;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Input {
     Deposit(u8),
-    /// Flips this bit of the process's memory.
+    /// Flips the bit at the given position in the process's memory.
     Flip(u32),
 }
 

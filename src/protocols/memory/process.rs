@@ -22,9 +22,10 @@ pub struct StoredBalance {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct BalanceReplica {
     pub protection: Protection,
-    /// The time between two reports, in milliseconds.
+    /// The interval at which the process sends its balance to the next process, in milliseconds.
     report_interval: u32,
-    /// The stored balance. `None` after a restart with a wiped disk, until a report arrives.
+    /// The stored balance. `None` after a restart with a wiped disk, until the previous process
+    /// sends its balance.
     pub stored: Option<StoredBalance>,
 }
 

@@ -38,7 +38,7 @@ impl ReadResult {
 const DATA: [u32; 8] = [3, 5, 6, 7, 9, 10, 11, 12];
 const PARITY: [u32; 4] = [1, 2, 4, 8];
 
-/// The length of the code without the overall parity bit. Its positions count from 1.
+/// The number of bits in the Hamming code, without the overall parity bit. Positions count from 1.
 const CODE_LENGTH: u32 = 12;
 
 impl Protection {

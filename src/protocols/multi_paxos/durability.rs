@@ -12,11 +12,12 @@ use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Durability {
-    /// Promises from these servers would leave a new leader free to propose a different entry.
+    /// The entry can be replaced: a new leader that gets phase 1 promises from these servers may
+    /// propose a different one.
     CanChange(ProcessSet),
     /// A majority has accepted the entry in one ballot.
     Chosen,
-    /// A different entry has been chosen.
+    /// A different entry has been chosen for the same log slot.
     Lost,
     /// The entry is not chosen, but no majority of the survivors would let a new leader replace it.
     Undetermined,

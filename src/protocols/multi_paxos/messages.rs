@@ -43,7 +43,7 @@ impl SlotValue {
 /// The proposal that a server has accepted in one slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// The last ballot in which the server accepted a value here.
+    /// The highest ballot in which the server accepted a value in this slot.
     pub ballot: Ballot,
     pub content: SlotValue,
     /// True if the server knows that this value was chosen.
@@ -87,7 +87,7 @@ pub struct Disk {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Phase 1a, for all slots after index `after`.
+    /// Phase 1a of Paxos: asks for a promise that covers all log slots after index `after`.
     Prepare {
         ballot: Ballot,
         after: u32,
@@ -98,7 +98,7 @@ pub enum Message {
         ballot: Ballot,
         entries: Arc<Vec<(u32, Entry)>>,
     },
-    /// Phase 2a, for one slot.
+    /// Phase 2a of Paxos: asks the receiver to accept a value in one log slot.
     Accept {
         ballot: Ballot,
         index: u32,
@@ -110,11 +110,11 @@ pub enum Message {
         ballot: Ballot,
         index: u32,
     },
-    /// The sender has promised a higher ballot.
+    /// Rejects a request because the sender has promised a higher ballot.
     Rejected {
         promised: Ballot,
     },
-    /// The leader is alive, and all slots up to `chosen` are chosen.
+    /// Announces that the leader is alive and that all log slots up to index `chosen` are decided.
     Heartbeat {
         ballot: Ballot,
         chosen: u32,

@@ -10,7 +10,7 @@ use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Tim
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// A seeded bug. `settings::BUGS` describes each one.
+/// A bug that can be deliberately injected into Multi-Paxos. `settings::BUGS` describes each one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
@@ -41,7 +41,7 @@ pub struct Config {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
     Follower,
-    /// Phase 1, for all slots after index `after`.
+    /// The server is running Paxos phase 1 to become leader, for all log slots after index `after`.
     Preparing {
         ballot: Ballot,
         after: u32,
@@ -50,10 +50,10 @@ pub enum Role {
         /// one known to be chosen.
         adopted: BTreeMap<u32, Entry>,
     },
-    /// Phase 2, for each slot.
+    /// The server is the leader and runs Paxos phase 2 for each log slot.
     Leading {
         ballot: Ballot,
-        /// The acceptors of each slot that is not chosen yet.
+        /// For each log slot that is not chosen yet, the servers that have accepted its value.
         votes: BTreeMap<u32, ProcessSet>,
     },
 }
@@ -107,7 +107,8 @@ impl Server {
         self.config.bug == bug
     }
 
-    /// Returns the state to persist. The amnesia bugs omit parts of it.
+    /// Returns the state to persist. The injected bugs `PromiseAmnesia` and `VoteAmnesia` omit
+    /// parts of it.
     fn state_to_persist(&self) -> Disk {
         let disk = self.disk.clone();
         match self.config.bug {
@@ -153,7 +154,7 @@ impl Server {
         self.reset_election_timer(cx, fx);
     }
 
-    /// Records a message from the leader of a current ballot.
+    /// Records `leader` as the current leader and becomes its follower.
     fn follow_leader(&mut self, cx: Context, leader: ProcessId, fx: &mut Effects<Self>) {
         self.leader = Some(leader);
         self.become_follower(cx, fx);
@@ -189,7 +190,7 @@ impl Server {
     }
 }
 
-/// The proposer role.
+/// The methods of a server's Paxos proposer role.
 impl Server {
     /// Starts phase 1 for all slots that are not applied yet.
     fn prepare(&mut self, cx: Context, fx: &mut Effects<Self>) {
@@ -363,7 +364,7 @@ impl Server {
     }
 }
 
-/// The acceptor and learner roles.
+/// The methods of a server's Paxos acceptor and learner roles.
 impl Server {
     /// Rejects `ballot` and returns false if a higher one was promised. Otherwise steps down if the
     /// server's own ballot is lower.

@@ -81,7 +81,7 @@ impl AtomicBroadcast for Server {
     }
 }
 
-/// No two different entries are chosen at one index.
+/// The invariant that no two different entries are chosen at the same log index.
 #[derive(Clone, Debug, Default)]
 pub struct SlotAgreement {
     /// The value chosen at each index, with the first server that learned it and the step.
@@ -93,7 +93,7 @@ pub struct SlotAgreement {
 impl Invariant<Server> for SlotAgreement {
     const NAME: &'static str = "one-value";
     const TITLE: Phrase = phrase!("one value per slot", "每个槽位只选定一个值");
-    /// The index, and the (server, step) of the two conflicting values.
+    /// The log index, and the (server, step) of the two conflicting values.
     type Violation = (u32, (ProcessId, u32), (ProcessId, u32));
 
     fn check(
@@ -172,7 +172,7 @@ fn has_all_chosen(local_state: LocalState<'_, Server>, target: u32) -> bool {
     known >= target.max(1) && log.after(known).all(|(_, entry)| !entry.is_chosen)
 }
 
-/// True if a remaining server or a message in flight says that this index is chosen.
+/// True if a surviving server or an in-flight message knows that the entry at `index` is chosen.
 fn is_known_chosen(all: &dyn GlobalState<Server>, index: u32) -> bool {
     let knows = |local_state: LocalState<'_, Server>| {
         let logs = [&local_state.process.disk.log, &local_state.stable.log];

@@ -9,7 +9,8 @@ pub type Message = ordering::Message<Body>;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Body {
     pub kind: MessageKind,
-    /// The requests that happened before this message. Only the monitors use it.
+    /// The vector clock of the requests that happened before this message. Only the property
+    /// monitors use it.
     pub past: RequestClock,
 }
 
@@ -18,7 +19,7 @@ pub enum MessageKind {
     Request,
     Ack,
     Release,
-    /// The central scheduler's permission.
+    /// Permission to use the resource, sent only in the faulty variant with a central scheduler.
     Grant,
 }
 

@@ -13,13 +13,13 @@ use bivalent_engine::sim::{
 use bivalent_wire::words::Phrase;
 use std::collections::BTreeSet;
 
-/// A seeded bug.
+/// A bug that can be deliberately injected into Lamport's mutual exclusion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
     /// Channels are not FIFO.
     NonFifo,
-    /// Omits the "greater than Tm" condition of rule IR2.
+    /// On receipt, the Lamport clock is not advanced past the message's timestamp.
     NoClockUpdate,
     /// Each process breaks timestamp ties in its own favour.
     OwnFirst,
@@ -32,10 +32,10 @@ pub enum Bug {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
     pub bug: Bug,
-    /// True if an ACK is omitted when a later message was already sent to the requester (footnote
-    /// 5).
+    /// True if an ACK is omitted when a later message was already sent to the requester (footnote 5
+    /// of Lamport's paper).
     pub omits_acks: bool,
-    /// The number and pace of automatic requests.
+    /// The number of requests that the process makes automatically, and the pause between them.
     pub workload: Workload,
     /// The minimum time for which the resource is held. The maximum is twice as long.
     pub hold_time: Time,
@@ -47,7 +47,7 @@ pub struct Config {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Request {
     pub stamp: Timestamp,
-    /// The requests that happened before this one.
+    /// The vector clock of the requests that happened before this request.
     pub past: RequestClock,
 }
 
@@ -96,7 +96,7 @@ impl MutexProcess {
         matches!(self.phase, Phase::Holding(_))
     }
 
-    /// Returns the pending request, if any.
+    /// Returns this process's request for the resource, if it is still waiting to be granted.
     pub fn waiting(&self) -> Option<&Request> {
         if let Phase::Waiting(request) = &self.phase { Some(request) } else { None }
     }
@@ -117,7 +117,7 @@ impl MutexProcess {
         self.config.workload.schedule_next(self.request_count, Timer::NextRequest, fx);
     }
 
-    /// Rule 1: requests the resource.
+    /// Requests the resource (rule 1 of Lamport's algorithm).
     fn request(&mut self, cx: Context, fx: &mut Effects<Self>) {
         self.peer.clock += 1;
         let stamp = Timestamp { clock: self.peer.clock, process: cx.me };
@@ -182,8 +182,8 @@ impl MutexProcess {
         }
     }
 
-    /// Rule 5: takes the resource if the process's request is first and no earlier one can still
-    /// arrive.
+    /// Takes the resource if this process's request is first in the queue and no earlier one can
+    /// still arrive (rule 5 of Lamport's algorithm).
     fn enter_if_granted(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let Some(&Request { stamp, .. }) = self.waiting() else { return };
         let is_first = !self.queue.iter().any(|other| self.is_before(*other, stamp));
@@ -203,7 +203,7 @@ impl MutexProcess {
         fx.set_timer(Timer::Leave, self.config.hold_time, Time(2 * self.config.hold_time.0));
     }
 
-    /// Rule 3: releases the resource, or withdraws the request.
+    /// Releases the resource or withdraws the request (rule 3 of Lamport's algorithm).
     fn release(&mut self, cx: Context, notice: MutexOutput, fx: &mut Effects<Self>) {
         self.phase = Phase::Idle;
         self.queue.retain(|it| it.process != cx.me);
@@ -245,8 +245,8 @@ impl MutexProcess {
         }
     }
 
-    /// True if some prefix of `messages` from `q` may give the pending request all that it needs
-    /// from `q`.
+    /// True if, after some prefix of `messages` from `q`, this process's waiting request would need
+    /// nothing more from `q`.
     fn is_served_by(&self, me: ProcessId, q: ProcessId, messages: &[Message]) -> bool {
         let mut later = self.clone();
         self.config.bug == Bug::CentralScheduler
@@ -263,7 +263,7 @@ impl MutexProcess {
             })
     }
 
-    /// True if the pending request needs another message from `q`.
+    /// True if this process's waiting request cannot be granted without another message from `q`.
     fn needs(&self, me: ProcessId, q: ProcessId) -> bool {
         let Some(&Request { stamp, .. }) = self.waiting() else { return false };
         let blocks = |other: &Timestamp| other.process == q && self.is_before(*other, stamp);
@@ -338,7 +338,7 @@ impl FifoProcess for MutexProcess {
     }
 }
 
-/// True if a process is running, has not lost its state, and has no pending request.
+/// True if a process is running, has not lost its state, and is not waiting for the resource.
 pub fn is_satisfied(it: LocalState<'_, MutexProcess>) -> bool {
     !it.status.is_down() && !it.process.peer.has_restarted && it.process.waiting().is_none()
 }

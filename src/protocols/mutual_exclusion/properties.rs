@@ -7,15 +7,15 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
-/// The paper's condition II: requests are granted in the order in which they are made. The order is
-/// happened-before, so concurrent requests may be granted in either order.
+/// The invariant that requests are granted in happened-before order (condition II of Lamport's
+/// paper). Concurrent requests may be granted in either order.
 #[derive(Clone, Debug, Default)]
 pub struct GrantOrder {
     /// The waiting request of each process: its number, and the step that made it.
     waiting: BTreeMap<ProcessId, (u32, u32)>,
 }
 
-/// A request was granted while an earlier one waited.
+/// A violation of [`GrantOrder`]: a request was granted while an earlier one was still waiting.
 #[derive(Clone, Copy, Debug)]
 pub struct Overtaken {
     earlier: (ProcessId, u32),

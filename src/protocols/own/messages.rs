@@ -40,7 +40,7 @@ pub struct Message {
     pub fields: Arc<[String]>,
 }
 
-/// Field names follow from the kind, so they are not compared.
+/// Compares only the kind and the field values, since the field names follow from the kind.
 impl PartialEq for Message {
     fn eq(&self, other: &Self) -> bool {
         self.inner == other.inner

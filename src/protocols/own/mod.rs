@@ -1,7 +1,7 @@
 //! User-written protocols, in the language of [`bivalent_language`].
 //!
-//! The program is stored in the link as the parameter `code`, so it can be run, branched, searched
-//! and shared like any built-in protocol. The manual is `docs/own-protocol.md`.
+//! The program is stored in the scenario URL as the parameter `code`, so it can be run, branched,
+//! model checked and shared like any built-in protocol. The manual is `docs/own-protocol.md`.
 //!
 //! The checked properties follow from what the program calls and defines:
 //!
@@ -10,8 +10,8 @@
 //! * `deliver` delivers broadcast messages, which must be in the same order at all processes.
 //! * Functions named `never_...`, `always_...` and `eventually_...` are user-defined properties.
 //!
-//! A runtime error violates the property *no errors*, so the search can find a message order that
-//! makes a program fail. The failing process halts and keeps its variables for inspection.
+//! A runtime error violates the property *no errors*, so the model checker can find a message order
+//! that makes a program fail. The failing process halts and keeps its variables for inspection.
 
 pub mod messages;
 pub mod process;
@@ -55,7 +55,8 @@ pub const CODE: Parameter = Parameter::text(
     },
 );
 
-/// The language version. The semantics of version 1 never change.
+/// The parameter that selects the version of the protocol language. The semantics of version 1
+/// never change.
 const LANGUAGE: Parameter = Parameter::number(
     "lang",
     phrase!("language version", "语言版本"),
@@ -124,8 +125,8 @@ impl Protocol for Own {
         all
     }
 
-    /// Accepts any well-formed name, because the valid inputs depend on the program. A process
-    /// ignores an unknown one with a reason.
+    /// Parses an input of the form `NAME` or `NAME.NUMBER`. Any well-formed name is accepted,
+    /// because the valid inputs depend on the program.
     fn parse_input(&self, text: &str) -> Result<ScriptInput, InputError> {
         let (verb, number) = text.split_once('.').unwrap_or((text, ""));
         let is_name = |c: char| c.is_alphanumeric() || c == '_';
@@ -168,7 +169,7 @@ pub fn handlers(code: &str) -> Vec<(u32, String)> {
     all.filter(|it| !it.is_called).map(|it| (it.at.line, format!("on_{}", it.name))).collect()
 }
 
-/// Returns the warnings for a program. Empty if it has errors.
+/// Returns the compiler warnings for a user-written program. Empty if it has errors.
 pub fn warnings(code: &str, language: Language) -> Vec<DiagnosticView> {
     let Ok(program) = &load_program(code).program else { return Vec::new() };
     program.warnings.iter().map(|warning| diagnostic_view(warning, language)).collect()
@@ -365,7 +366,7 @@ fn diagnostic_view(diagnostic: &language::Diagnostic, language: Language) -> Dia
     DiagnosticView { line, column, text: diagnostic.message(language).to_owned() }
 }
 
-/// Returns the errors in a program's source.
+/// Compiles a user-written program and returns its errors.
 pub fn diagnostics(source: &str, language: Language) -> Vec<DiagnosticView> {
     let diagnostics = language::compile(source).err().unwrap_or_default();
     diagnostics.iter().map(|diagnostic| diagnostic_view(diagnostic, language)).collect()

@@ -243,7 +243,8 @@ impl Consensus for ScriptProcess {
         }
     }
 
-    /// The monitor cannot infer what a user's program is waiting for.
+    /// Reports no awaited process, since it cannot be inferred what a user's program is waiting
+    /// for.
     fn waiting_for(_: &dyn GlobalState<Self>, _: ProcessId) -> WaitingFor {
         WaitingFor::Decision(ProcessSet::default())
     }

@@ -1,5 +1,5 @@
-//! Loads the program in a link: unpacks and compiles it, and derives its parameters, inputs and
-//! message kinds.
+//! Loads the user-written program in a scenario URL: unpacks and compiles it, and derives its
+//! parameters, inputs and message kinds.
 
 use super::messages::InternedName;
 use bivalent_engine::run::{InputSpec, Parameter};
@@ -16,7 +16,7 @@ const MAX_NUMBER: u32 = 1_000_000;
 /// The number of compiled programs cached: enough for two branches and the latest edits.
 const CACHE_SIZE: usize = 8;
 
-/// The link keys that all runs use, which a program's settings may not take.
+/// The URL query keys that all runs use, which a program's settings may not use as names.
 const RESERVED_KEYS: [&str; 17] = [
     "n", "seed", "schedule", "crashes", "loss", "dup", "reorder", "jitter", "fifo", "storm",
     "name", "do", "at", "d", "notes", "lang", "code",
@@ -34,8 +34,8 @@ pub struct LoadedProgram {
     pub kinds: &'static [MessageKind],
 }
 
-/// Returns the program for the `code` parameter of a link. Compiling takes longer than a step, so
-/// recent results are cached.
+/// Unpacks and compiles the program in the `code` parameter of a scenario URL. Compiling takes
+/// longer than a simulation step, so recent results are cached.
 pub fn load_program(code: &str) -> Arc<LoadedProgram> {
     static CACHE: Mutex<Vec<(Arc<str>, Arc<LoadedProgram>)>> = Mutex::new(Vec::new());
     let mut read = CACHE.lock().unwrap_or_else(PoisonError::into_inner);
@@ -72,7 +72,8 @@ fn compile(source: String) -> LoadedProgram {
     LoadedProgram { source, program, parameters, inputs, kinds }
 }
 
-/// Converts an identifier to a title, the same in all languages.
+/// Converts an identifier to a display title by replacing underscores with spaces. The title is not
+/// translated.
 pub fn title(name: &str) -> Phrase {
     let words = InternedName::new(&name.replace('_', " ")).0;
     Phrase { en: words, zh: words }

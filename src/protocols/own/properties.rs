@@ -25,7 +25,7 @@ pub struct UserProperty {
     pub property: ProgramProperty,
     /// The variables of each process that the property reads.
     seen: Vec<Value>,
-    /// An arbitrary process, which supplies the settings.
+    /// Any one of the processes. The property reads the protocol settings from it.
     any_process: Option<Process>,
     violation: Option<(u32, Option<Diagnostic>)>,
 }
@@ -51,7 +51,8 @@ impl Monitor<ScriptProcess> for UserProperty {
         InternedName::new(&self.property.name).0
     }
 
-    /// The title is quoted, because it appears in sentences such as `You broke agreement`.
+    /// Returns the property's name in quotes, because it appears in sentences such as
+    /// `You broke agreement`.
     fn title(&self) -> Phrase {
         title(&format!("“{}”", self.property.name))
     }

@@ -15,13 +15,14 @@ pub struct BallotRecord {
 }
 
 impl BallotRecord {
-    /// True if the whole quorum voted.
+    /// True if every member of the ballot's quorum voted.
     pub fn is_successful(&self) -> bool {
         self.quorum.without(self.voted).is_empty()
     }
 }
 
-/// A violated condition, with the numbers of the ballots involved.
+/// A violation of one of Paxos's ballot conditions B1 to B3, with the numbers of the ballots
+/// involved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BallotViolation {
     /// B1: two ballots have this number.
@@ -33,7 +34,8 @@ pub enum BallotViolation {
     WrongValue(u32, u32),
 }
 
-/// Checks B1, B2 and B3 on a set of ballots.
+/// Checks Paxos's safety conditions on a set of ballots: numbers are unique (B1), quorums intersect
+/// (B2), and each ballot has the value of its quorum's latest earlier vote (B3).
 ///
 /// # Errors
 /// Returns the first violated condition.
@@ -70,7 +72,7 @@ fn latest_before<'a>(
     earlier.max_by_key(|b| b.number)
 }
 
-/// Parses a set of processes (the paper's priests) written as letters, with A for p0.
+/// Parses a set of processes written as letters, with A for p0, B for p1 and so on.
 pub fn priests(letters: &str) -> ProcessSet {
     letters.bytes().map(|letter| ProcessId(u32::from(letter.saturating_sub(b'A')))).collect()
 }

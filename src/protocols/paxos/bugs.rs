@@ -9,7 +9,7 @@ use bivalent_engine::check::Ballot;
 use bivalent_engine::run::EnumOption;
 use bivalent_wire::phrase;
 
-/// A seeded bug. `BUGS` describes each one.
+/// A deliberate bug that can be enabled in Paxos. `BUGS` describes each one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Bug {
     PromiseAmnesia,
@@ -23,7 +23,7 @@ enum Bug {
     LatePersist,
 }
 
-/// The selectable bugs, each with its name in links and a description.
+/// The selectable bugs, each with its name in scenario URLs and a description.
 pub const BUGS: [EnumOption<BugSelection>; 10] = [
     (BugSelection(None), "none", labels::NO_BUG),
     (
@@ -99,8 +99,8 @@ impl BugSelection {
         self.0 != Some(Bug::LatePersist)
     }
 
-    /// True if a promise for ballot `of` counts for the `present` ballot. Without a bug, they must
-    /// be equal.
+    /// True if a promise made for `promised_ballot` counts toward the proposer's `current` ballot.
+    /// Without a seeded bug, the two must be equal.
     pub fn counts_promise(self, present: Ballot, of: Ballot) -> bool {
         present == of || self.0 == Some(Bug::StaleReplies)
     }
@@ -110,8 +110,8 @@ impl BugSelection {
         self.0 == Some(Bug::CountTwice)
     }
 
-    /// Returns the vote whose value a proposer must adopt. Without a bug, that is the one with the
-    /// higher ballot.
+    /// Returns whichever of two reported votes a proposer must take its value from: the one with
+    /// the higher ballot, unless a seeded bug is enabled.
     pub fn vote_to_adopt(self, a: Vote, b: Vote) -> Vote {
         let is_bound_by_first = match self.0 {
             Some(Bug::PicksOldestValue) => a.ballot <= b.ballot,

@@ -32,12 +32,12 @@ pub enum Message {
 /// A timer of a Paxos process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Starts a new ballot, because no outcome was reached in time.
+    /// Starts a new ballot, because no value was chosen in time.
     Retry,
     /// Sends the next heartbeat.
     Heartbeat,
-    /// No higher process was heard from within the timeout, so this one becomes the distinguished
-    /// proposer.
+    /// No heartbeat from a process with a higher ID arrived in time, so this process becomes the
+    /// distinguished proposer (the leader).
     Election,
 }
 
@@ -62,15 +62,17 @@ pub enum Input {
     StartBallot,
 }
 
-/// An output of a process.
+/// An event that a Paxos process reports: a proposal, a vote or a decision.
 pub type Output = ConsensusEvent;
 
 /// The reason why a message, timer or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// The acceptor has already promised this ballot, which is at least as high.
+    /// The acceptor has already promised the given ballot, which is at least as high as the
+    /// message's.
     AlreadyPromised(Ballot),
-    /// A strict acceptor has not promised the ballot in which it is asked to vote.
+    /// The acceptor was asked to vote in a ballot that it has not promised, which `acceptor=strict`
+    /// forbids.
     NotPromised,
     /// The reply belongs to a ballot that is no longer in progress.
     Stale(Ballot),
@@ -78,7 +80,7 @@ pub enum Reason {
     QuorumReached,
     /// The sender's reply has already been counted.
     AlreadyCounted,
-    /// The outcome is known.
+    /// The process already knows that this value was chosen.
     AlreadyDecided(Value),
     /// The proposer has no value of its own, and no promise reported one.
     NothingToPropose,

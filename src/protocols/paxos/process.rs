@@ -20,7 +20,7 @@ pub struct Config {
     pub bug: BugSelection,
     /// The minimum and maximum wait before the next ballot, in milliseconds.
     pub retry: (u32, u32),
-    /// True if a process that does not hear the outcome starts a ballot to learn it.
+    /// True if a process that has not been told the chosen value starts a ballot to learn it.
     pub learn: bool,
     /// True if only a distinguished proposer starts ballots.
     pub elect: bool,
@@ -35,17 +35,17 @@ pub struct Config {
 pub enum ProposerState {
     /// No ballot is in progress.
     Idle,
-    /// Phase 1: collecting promises (steps 1 to 3).
+    /// Phase 1: the proposer is collecting promises.
     Preparing {
         ballot: Ballot,
         promises: ProcessSet,
         /// The number of promises counted. It exceeds the size of `promises` only with a seeded
         /// bug.
         count: u32,
-        /// The reported vote whose value the proposer must adopt (B3).
+        /// The highest-ballot vote reported in the promises. The proposer must adopt its value.
         highest_vote: Option<Vote>,
     },
-    /// Phase 2: collecting votes (steps 3 to 5).
+    /// Phase 2: the proposer is collecting votes.
     Proposing {
         ballot: Ballot,
         value: Value,
@@ -98,7 +98,7 @@ impl PaxosProcess {
         }
     }
 
-    /// Writes the state that the paper requires to be stable.
+    /// Writes the process's persistent state to stable storage.
     fn persist(&self, fx: &mut Effects<Self>) {
         fx.persist(self.config.bug.state_to_persist(self.disk));
     }
@@ -124,8 +124,8 @@ impl PaxosProcess {
         fx.set_timer(Timer::Retry, span(low), span(high));
     }
 
-    /// Sets the timer on which a process that proposes nothing starts a ballot to learn the
-    /// outcome.
+    /// Sets the retry timer of a process that has nothing to propose, so that it later starts a
+    /// ballot to learn the chosen value.
     fn wait_to_learn(&self, fx: &mut Effects<Self>) {
         let busy = self.proposer != ProposerState::Idle || self.own_value.is_some();
         if self.config.learn && !self.config.elect && !busy && self.disk.outcome.is_none() {
@@ -364,8 +364,8 @@ impl PaxosProcess {
         }
     }
 
-    /// Presidential selection (*The Part-Time Parliament*, section 2.4): the highest process ID
-    /// wins.
+    /// Handles a heartbeat. The process with the highest ID becomes the distinguished proposer
+    /// (*The Part-Time Parliament*, section 2.4).
     fn on_heartbeat(&mut self, cx: Context, from: ProcessId, fx: &mut Effects<Self>) {
         if self.disk.outcome.is_some() || from < cx.me || Some(from) < self.leader {
             return;
@@ -489,7 +489,7 @@ struct PossibleReplies {
     received: ProcessSet,
     /// The acceptors whose replies are in flight.
     in_flight: ProcessSet,
-    /// The acceptors that a request in flight can still reach and that would grant it.
+    /// The acceptors to which a request is still in flight, and which would grant it.
     asked: ProcessSet,
 }
 
@@ -684,8 +684,8 @@ impl Consensus for PaxosProcess {
         will_begin(configuration, p)
     }
 
-    /// With a surviving majority, another ballot can succeed. Without one, a process can still
-    /// receive the outcome or collect votes that were already cast.
+    /// Returns whether `p` can still decide. If a majority survives, another ballot can succeed.
+    /// Otherwise `p` can only be told the chosen value or collect votes that were already cast.
     fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
         let left = configuration.surviving();
         let need = majority(configuration.processes());
@@ -712,8 +712,8 @@ impl Consensus for PaxosProcess {
         configuration.ids().all(is_sound)
     }
 
-    /// Follows from B2 and B3 if no bug is seeded. An acceptor that has voted again since has voted
-    /// for the same value.
+    /// True if the votes of `voters` in `ballot` rule out every other value: all are persisted, and
+    /// no seeded bug is enabled. By B2 and B3, any later vote of theirs is for the same value.
     fn locks_value(
         configuration: &dyn GlobalState<Self>,
         ballot: Ballot,

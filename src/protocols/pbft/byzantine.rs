@@ -13,10 +13,10 @@ use super::state::ServiceState;
 use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Signed, Time};
 use std::sync::Arc;
 
-/// A Byzantine behaviour.
+/// A scripted way in which a Byzantine PBFT replica or client deviates from the protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Behaviour {
-    /// Follows the protocol, while the user edits its messages.
+    /// The process follows the protocol, but the user may edit its messages by hand.
     Manual,
     Silent,
     /// A primary proposes different requests to two halves of the backups. A client signs two
@@ -24,7 +24,7 @@ pub enum Behaviour {
     Equivocate,
     /// A primary ignores the first client.
     Starve,
-    /// A primary is just fast enough not to be replaced.
+    /// A primary delays each proposal to just below the timeout, so that it is not replaced.
     Slow,
     /// Votes for fabricated digests.
     WrongDigest,
@@ -36,15 +36,17 @@ pub enum Behaviour {
     WrongReply,
     /// Keeps resending old messages.
     Replay,
-    /// The primary equivocates, and its accomplices vote with each half.
+    /// The primary sends different proposals to two halves of the backups, and its accomplices vote
+    /// for whichever one each half received.
     Collude,
     /// A client sends authenticators that are valid only for the primary.
     InvalidMacs,
-    /// Sends nothing to one replica or to any client.
+    /// The replica sends nothing to clients, and nothing to one of the other replicas.
     Exclude,
 }
 
-/// The names of the behaviours in links, in the order of the variants of [`Behaviour`].
+/// The names of the Byzantine behaviours in scenario URLs, in the order of the variants of
+/// [`Behaviour`].
 pub const NAMES: &[&str] = &[
     "hand",
     "silent",
@@ -81,7 +83,7 @@ const ALL: [Behaviour; 13] = [
 const REPLAY_BUFFER_SIZE: usize = 24;
 
 impl Behaviour {
-    /// Returns the behaviour at this index of [`NAMES`].
+    /// Returns the behaviour at this index of [`BEHAVIOUR_NAMES`].
     pub fn from_index(index: u8) -> Option<Self> {
         ALL.get(usize::from(index)).copied()
     }
@@ -115,12 +117,13 @@ impl Misbehaviour {
         self.behaviour == Some(behaviour)
     }
 
-    /// True if the replica proposes different requests to different halves.
+    /// True if the replica, as primary, proposes different requests to two halves of the backups.
     pub fn equivocates(&self) -> bool {
         self.has(Behaviour::Equivocate) || self.has(Behaviour::Collude)
     }
 
-    /// Applies the behaviour to the messages sent from effect index `first` onwards.
+    /// Drops, alters or duplicates outgoing messages according to the Byzantine behaviour. Only
+    /// effects from index `first` onwards are touched.
     pub(super) fn distort(
         &mut self,
         rules: &Config,
@@ -239,7 +242,8 @@ impl ReplicaStep<'_> {
         self.propose_waiting();
     }
 
-    /// At a slow primary: delays the next proposal until it is barely in time.
+    /// Makes a deliberately slow Byzantine primary hold its next proposal for 60% of the view
+    /// change timeout.
     pub fn delay_proposal(&mut self) {
         if !self.byzantine.is_delaying {
             self.byzantine.is_delaying = true;
@@ -248,7 +252,7 @@ impl ReplicaStep<'_> {
         }
     }
 
-    /// At a slow primary: proposes one request after the delay.
+    /// Makes a deliberately slow Byzantine primary propose one request, once its delay has elapsed.
     pub fn propose_after_delay(&mut self) {
         self.byzantine.is_delaying = false;
         if !self.state.active || !self.is_primary() {
@@ -271,8 +275,8 @@ impl ReplicaStep<'_> {
         (first, second)
     }
 
-    /// At an equivocating primary: proposes a different request to each half, and sends each a
-    /// COMMIT at once. Without a second request, the second half gets nothing.
+    /// Makes a Byzantine primary propose a different request to each half of the backups, and send
+    /// each half a COMMIT at once. Without a second request, the second half gets nothing.
     pub fn equivocate(&mut self, vote: Signed<Vote>) {
         let bodies = self.state.bodies.keys();
         let other = bodies.copied().find(|digest| *digest != vote.digest);
@@ -290,9 +294,9 @@ impl ReplicaStep<'_> {
         }
     }
 
-    /// At an accomplice of an equivocating primary: sends each half votes for the proposal that it
-    /// received, instead of handling the PRE-PREPARE. Returns false if this replica is no
-    /// accomplice of the signer.
+    /// Makes an accomplice of an equivocating primary send each half of the backups votes for the
+    /// proposal that this half received. Returns false, and does nothing, if this replica is not an
+    /// accomplice of the PRE-PREPARE's signer.
     pub fn collude(&mut self, vote: Signed<Vote>) -> bool {
         let accomplices = self.byzantine.accomplices;
         if !self.byzantine.has(Behaviour::Collude) || !accomplices.contains(vote.by()) {

@@ -15,7 +15,8 @@ use std::sync::Arc;
 const MAX_PENDING_CHECKPOINTS: usize = 32;
 
 impl ReplicaStep<'_> {
-    /// Takes a checkpoint and multicasts CHECKPOINT(n, d, i). Called every K sequence numbers.
+    /// Takes a checkpoint of the service state and multicasts its digest in a CHECKPOINT. Called
+    /// once per checkpoint interval.
     pub fn take_checkpoint(&mut self, sequence: SequenceNumber) {
         let state = Arc::clone(&self.state.service);
         let digest = Digest::of_state(&state);
@@ -210,7 +211,8 @@ impl ReplicaStep<'_> {
         self.schedule_status();
     }
 
-    /// Retransmits the messages that the sender of a status seems to be missing.
+    /// Handles another replica's status report by retransmitting the messages that it seems to be
+    /// missing.
     pub fn on_status(&mut self, status: Signed<ReplicaStatus>) {
         let from = status.by();
         if !self.config.is_replica(from) || from == self.cx.me {

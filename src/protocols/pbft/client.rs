@@ -19,7 +19,7 @@ use bivalent_engine::check::{
 use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Signed};
 use std::sync::Arc;
 
-/// An outstanding request.
+/// A client request that has been sent and has no accepted result yet.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PendingRequest {
     /// The request as last sent.
@@ -37,13 +37,13 @@ pub struct ClientState {
     pub timestamp: u32,
     /// The latest known view, which identifies the primary.
     pub view: View,
-    /// The number of workload requests issued so far.
+    /// The number of automatically generated requests that the client has issued so far.
     pub issued: u32,
     /// The operations that the user has requested and that are not issued yet.
     pub queue: Vec<KeyValueOperation>,
     /// The outstanding request, if any.
     pub pending: Option<PendingRequest>,
-    /// The last accepted result.
+    /// The last result that the client accepted, with the ID of its request.
     pub accepted: Option<(RequestId, u32)>,
 }
 
@@ -259,7 +259,8 @@ impl Client {
         self.issue_next(cx, fx);
     }
 
-    /// Returns the number of further replies needed, and the replicas that have not replied.
+    /// Returns how many more replies the client needs and which replicas have not replied, or
+    /// `None` if no request is outstanding.
     pub fn missing(&self) -> Option<(u32, ProcessSet)> {
         let pending = self.state.pending.as_ref()?;
         let answered: ProcessSet = pending.replies.iter().map(Signed::by).collect();

@@ -3,7 +3,7 @@
 use bivalent_engine::run::ProtocolSettings;
 use bivalent_engine::sim::{ProcessId, Time};
 
-/// A seeded bug.
+/// A deliberate bug that can be enabled in PBFT.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     /// A request is executed when it is prepared: there is no commit phase.
@@ -14,13 +14,13 @@ pub enum Bug {
     NotHighestView,
     /// Prepared certificates are dropped when the next view is entered.
     DropPrepared,
-    /// A backup accepts a NEW-VIEW without recomputing O.
+    /// A backup accepts a NEW-VIEW without recomputing its PRE-PREPAREs from the VIEW-CHANGEs.
     NoRecompute,
-    /// There are no water marks.
+    /// A replica accepts sequence numbers above the high water mark, so its log is unbounded.
     NoWaterMarks,
     /// A replica does not join a view change that f+1 others request.
     NoJoin,
-    /// Any execution resets the backup's timer.
+    /// Executing any request resets a backup's timer, even if the request being timed still waits.
     TimerReset,
     /// The client accepts the first reply.
     FirstReply,
@@ -34,7 +34,8 @@ pub enum Bug {
     NoForwardTimer,
     /// A replica keeps participating in the old view after it has requested a new one.
     StayInView,
-    /// Fast reads see only executed requests, and f+1 replies confirm a write.
+    /// Read-only requests do not wait for prepared writes to execute, and only f+1 replies confirm
+    /// a write.
     CheapReads,
 }
 
@@ -49,23 +50,23 @@ pub struct Config {
     pub faults: u32,
     /// The number of replicas needed to prepare, commit, stabilize a checkpoint or start a view.
     pub quorum: u32,
-    /// K: the number of sequence numbers between checkpoints.
+    /// The number of sequence numbers between checkpoints (K in the PBFT paper).
     pub checkpoint_interval: u32,
-    /// L: the distance between the water marks.
+    /// The number of sequence numbers between the low and high water marks (L in the PBFT paper).
     pub window: u32,
-    /// T: a backup's initial view change timeout, in milliseconds.
+    /// A backup's initial view change timeout, in milliseconds.
     pub timeout: u32,
     /// A client's initial retransmission timeout, in milliseconds.
     pub retry: u32,
     /// The number of requests that each client issues automatically.
     pub requests: u32,
-    /// MAC authenticators instead of signatures, except on VIEW-CHANGE and NEW-VIEW.
+    /// True if MAC authenticators replace signatures, except on VIEW-CHANGE and NEW-VIEW.
     pub macs: bool,
-    /// Requests are executed tentatively when they are prepared.
+    /// True if replicas execute a request tentatively once it is prepared, before it commits.
     pub tentative: bool,
-    /// Read-only requests bypass ordering.
+    /// True if read-only requests are answered without being assigned a sequence number.
     pub fast_reads: bool,
-    /// All replicas but one reply with a digest.
+    /// True if one replica sends the client the full result and the others only its digest.
     pub digest_replies: bool,
     /// The seeded bug, if any.
     pub bug: Option<Bug>,
@@ -74,9 +75,9 @@ pub struct Config {
 /// The rule for the quorum size. The two rules agree for 3f+1 replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum QuorumRule {
-    /// Large enough that any two quorums share a correct replica.
+    /// Quorums are large enough that any two share a correct replica.
     Safe,
-    /// n - f, so that the correct replicas alone form a quorum.
+    /// Quorums have n - f replicas, so that the correct replicas alone form one.
     Live,
 }
 
@@ -131,8 +132,8 @@ impl Config {
         p.0 < self.replicas
     }
 
-    /// Returns the log's capacity above the last stable checkpoint: L, or 2L with MACs, where a
-    /// view can begin at a checkpoint that is not stable yet.
+    /// Returns how many sequence numbers the log holds above the last stable checkpoint: `window`,
+    /// or twice that with MACs, where a view can begin at a checkpoint that is not stable yet.
     pub fn log_capacity(&self) -> u32 {
         if self.macs { self.window.saturating_mul(2) } else { self.window }
     }
@@ -142,7 +143,7 @@ impl Config {
         ProcessId(view % self.replicas)
     }
 
-    /// Returns f+1, the size of a weak certificate, which includes at least one correct replica.
+    /// Returns f+1, the smallest number of replicas that must include a correct one.
     pub fn weak_quorum(&self) -> u32 {
         self.faults + 1
     }
@@ -165,7 +166,8 @@ impl Config {
 
 /// The points at which a seeded bug deviates from the protocol.
 impl Config {
-    /// True if a client accepts the first reply.
+    /// True if the seeded bug makes a client accept the first reply instead of waiting for matching
+    /// ones.
     pub fn accepts_first_reply(&self) -> bool {
         self.bug == Some(Bug::FirstReply)
     }
@@ -190,7 +192,8 @@ impl Config {
         self.bug == Some(Bug::CommitOnPrepared)
     }
 
-    /// True if a replica keeps participating in a view that it has asked to leave.
+    /// True if the seeded bug makes a replica keep participating in a view that it has asked to
+    /// leave.
     pub fn stays_in_old_view(&self) -> bool {
         self.bug == Some(Bug::StayInView)
     }
@@ -206,7 +209,8 @@ impl Config {
         self.bug == Some(Bug::NotHighestView)
     }
 
-    /// True if a new view leaves a gap where no request prepared.
+    /// True if the seeded bug makes a new view skip, instead of filling with null requests, the
+    /// sequence numbers at which nothing prepared.
     pub fn leaves_gaps(&self) -> bool {
         self.bug == Some(Bug::NoNull)
     }
@@ -216,7 +220,8 @@ impl Config {
         self.bug == Some(Bug::NoJoin)
     }
 
-    /// True if a backup accepts a NEW-VIEW without recomputing O.
+    /// True if the seeded bug makes a backup accept a NEW-VIEW without recomputing its
+    /// PRE-PREPAREs.
     pub fn skips_new_view_check(&self) -> bool {
         self.bug == Some(Bug::NoRecompute)
     }
@@ -226,7 +231,8 @@ impl Config {
         self.bug == Some(Bug::DropPrepared)
     }
 
-    /// True if fast reads see only executed requests, and f+1 replies confirm a write.
+    /// True if the seeded bug lets read-only requests overtake prepared writes, and lets f+1
+    /// replies confirm a write.
     pub fn reads_cheaply(&self) -> bool {
         self.bug == Some(Bug::CheapReads)
     }

@@ -22,8 +22,8 @@ impl Digest {
         Self(cut)
     }
 
-    /// Returns D(m), which covers the client, the timestamp, the operation and the read-only flag.
-    /// It excludes the designated replier, so it does not change on retransmission.
+    /// Returns the digest of a request's client, timestamp, operation and read-only flag. It
+    /// excludes the designated replier, so it does not change on retransmission.
     pub fn of_request(request: &Signed<Request>) -> Self {
         let (kind, key, value) = match request.operation {
             KeyValueOperation::Put(key, value) => (0, key, value),
@@ -50,7 +50,8 @@ impl Digest {
         Self::of(&bytes)
     }
 
-    /// Returns the digest of a result, for digest replies.
+    /// Returns the digest of an operation's result, which a replica can send in place of the
+    /// result.
     pub fn of_result(result: u32) -> Self {
         Self::of(&result.to_le_bytes())
     }

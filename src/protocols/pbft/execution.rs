@@ -1,4 +1,5 @@
-//! Executes requests in sequence number order, finally or tentatively, and replies to clients.
+//! Executes PBFT requests in sequence number order, after they commit or tentatively before, and
+//! replies to clients.
 
 use super::digest::Digest;
 use super::messages::{Message, Output, Reply, ReplyResult, SignedRequest};

@@ -27,8 +27,8 @@ fn signer(message: &Message) -> Option<ProcessId> {
     })
 }
 
-/// Returns the fields of a message. Those signed by a process other than `sender` are marked as
-/// sealed.
+/// Returns the fields of a message for manual editing. A field signed by a process other than
+/// `sender` names that signer and cannot be changed.
 pub fn editable(sender: ProcessId, message: &Message) -> Vec<MessageField> {
     let sealed = signer(message).filter(|signer| *signer != sender);
     let part = |name, value: u32| MessageField { name, value: Some(value), signer: sealed };

@@ -9,12 +9,12 @@ use std::sync::Arc;
 /// A view number. Each view has one primary.
 pub type View = u32;
 
-/// REQUEST(o, t, c), where the client c is the signer.
+/// A client's request to execute an operation. The client is the signer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Request {
-    /// t: a client's requests have increasing timestamps.
+    /// The client's timestamp, which increases with each of its requests.
     pub timestamp: u32,
-    /// o: the operation.
+    /// The operation to execute.
     pub operation: KeyValueOperation,
     /// True for a read-only request, which is answered without being assigned a sequence number.
     pub read_only: bool,
@@ -38,53 +38,54 @@ pub enum Phase {
     Commit,
 }
 
-/// The signed part of PRE-PREPARE(v, n, d), PREPARE(v, n, d, i) and COMMIT(v, n, d, i), where i is
-/// the signer.
+/// The signed part of a PRE-PREPARE, PREPARE or COMMIT message: one replica's support for a request
+/// at a sequence number in a view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Vote {
     pub phase: Phase,
-    /// v: the view.
+    /// The view in which the vote is cast.
     pub view: View,
-    /// n: the sequence number.
+    /// The sequence number assigned to the request.
     pub sequence: SequenceNumber,
-    /// d: the digest D(m) of the request.
+    /// The digest of the request.
     pub digest: Digest,
 }
 
-/// The result in a reply.
+/// The result that a replica sends to a client, in full or as a digest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ReplyResult {
-    /// The result itself.
+    /// The full result of the operation.
     Full(u32),
-    /// Only its digest: another replica sends the result.
+    /// Only the result's digest. Another replica sends the full result.
     Digest(Digest),
 }
 
-/// REPLY(v, t, c, i, r), where i is the signer.
+/// A replica's reply to a client's request. The replica is the signer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Reply {
-    /// v: the current view, from which the client learns the primary.
+    /// The replica's current view, from which the client learns the primary.
     pub view: View,
-    /// t: the timestamp of the request.
+    /// The timestamp of the request being answered.
     pub timestamp: u32,
-    /// c: the client.
+    /// The client that sent the request.
     pub client: ProcessId,
-    /// r: the result.
+    /// The result of the operation, or its digest.
     pub outcome: ReplyResult,
     /// True for a tentative execution or a read-only request. The result may not be committed.
     pub tentative: bool,
 }
 
-/// CHECKPOINT(n, d, i), where i is the signer.
+/// A CHECKPOINT message: the digest of the signing replica's service state at a sequence number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Checkpoint {
-    /// n: the last sequence number reflected in the state.
+    /// The last sequence number executed in the checkpointed state.
     pub sequence: SequenceNumber,
-    /// d: the digest of the state.
+    /// The digest of the checkpointed state.
     pub digest: Digest,
 }
 
-/// A claim that a request prepared, or pre-prepared, at a replica.
+/// A replica's claim, in a VIEW-CHANGE, that a request reached the prepared (or pre-prepared) phase
+/// there.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PreparedClaim {
     /// The view in which the request prepared.
@@ -106,38 +107,39 @@ pub struct PreparedCertificate {
     pub prepares: Vec<Signed<Vote>>,
 }
 
-/// VIEW-CHANGE(v, n, C, P, i), where i is the signer.
+/// A VIEW-CHANGE message: the signing replica's request to move to a new view, with the requests
+/// that it has prepared.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ViewChange {
-    /// v: the requested view.
+    /// The view that the sender wants to move to.
     pub view: View,
-    /// n: the last stable checkpoint.
+    /// The sequence number of the sender's last stable checkpoint.
     pub stable: SequenceNumber,
-    /// C: 2f+1 CHECKPOINTs that prove it.
+    /// The 2f+1 CHECKPOINT messages that prove the sender's last stable checkpoint.
     pub proof: Vec<Signed<Checkpoint>>,
-    /// P: the requests that prepared after n.
+    /// The requests that prepared at the sender after its last stable checkpoint (the paper's set
+    /// P).
     pub prepared: Vec<Arc<PreparedClaim>>,
-    /// Q (MACs only, as in TOCS'02): the requests that pre-prepared after n, with the latest view
-    /// for each digest.
+    /// With MACs only: the requests that pre-prepared at the sender after its last stable
+    /// checkpoint, each with its latest view (the paper's set Q).
     pub pre_prepared: Vec<Arc<PreparedClaim>>,
-    /// The checkpoints that the sender holds (MACs only, as in TOCS'02).
+    /// With MACs only: the checkpoints that the sender holds.
     pub checkpoints: Vec<Checkpoint>,
 }
 
-/// NEW-VIEW(v, V, O), signed by the primary of v.
+/// A NEW-VIEW message, with which the new primary starts its view.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct NewView {
-    /// v: the new view.
+    /// The view being started.
     pub view: View,
-    /// V: the VIEW-CHANGEs that justify the new view.
+    /// The VIEW-CHANGE messages that justify the new view (the paper's set V).
     pub view_changes: Vec<Arc<Signed<ViewChange>>>,
-    /// O: a PRE-PREPARE for each sequence number between the last stable checkpoint and the highest
-    /// prepared request.
+    /// A PRE-PREPARE for each sequence number between the last stable checkpoint and the highest
+    /// prepared request (the paper's set O).
     pub pre_prepares: Vec<Signed<Vote>>,
 }
 
-/// A replica's status, from which the others infer what to retransmit. It comes from TOCS'02: the
-/// OSDI'99 library did not retransmit.
+/// A replica's report of its progress, from which the other replicas infer what to retransmit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ReplicaStatus {
     /// The sender's view.
@@ -162,17 +164,18 @@ pub enum FetchTarget {
 pub enum Message {
     /// REQUEST, from the client or relayed by a backup.
     Request(SignedRequest),
-    /// PRE-PREPARE, with the request outside the signed part.
+    /// PRE-PREPARE: the primary proposes a sequence number for a request. The request is attached
+    /// outside the signed part.
     PrePrepare(Signed<Vote>, Option<SignedRequest>),
-    /// PREPARE or COMMIT.
+    /// PREPARE or COMMIT: a replica's vote for a request at a sequence number.
     Vote(Signed<Vote>),
-    /// REPLY.
+    /// REPLY: a replica sends a request's result to the client.
     Reply(Signed<Reply>),
-    /// CHECKPOINT.
+    /// CHECKPOINT: a replica announces the digest of its state.
     Checkpoint(Signed<Checkpoint>),
-    /// VIEW-CHANGE.
+    /// VIEW-CHANGE: a replica asks to replace the primary.
     ViewChange(Arc<Signed<ViewChange>>),
-    /// NEW-VIEW.
+    /// NEW-VIEW: the new primary starts its view.
     NewView(Arc<Signed<NewView>>),
     /// The sender's status, which triggers retransmissions.
     ProcessStatus(Signed<ReplicaStatus>),
@@ -204,7 +207,7 @@ pub enum Timer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Input(pub KeyValueOperation);
 
-/// An output of a replica or a client.
+/// An event that a PBFT replica or client reports for display or property checking.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Output {
     /// An event that the property monitors observe.
@@ -226,11 +229,12 @@ pub enum Output {
 /// The reason why a message, timer or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// The message is for a view other than this one.
+    /// The message is not for the replica's current view, which is given here.
     OtherView(View),
     /// The replica is in a view change, during which it ignores normal-case messages.
     ChangingView(View),
-    /// The sequence number is not between these water marks.
+    /// The sequence number is outside the range that the replica accepts, given here as (low, high)
+    /// water marks.
     OutsideWaterMarks(SequenceNumber, SequenceNumber),
     /// The sender's role does not allow this message. For example, only the primary sends
     /// PRE-PREPARE, and it sends no PREPARE.

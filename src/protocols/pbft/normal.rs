@@ -114,8 +114,8 @@ impl ReplicaStep<'_> {
         self.check_prepared(sequence);
     }
 
-    /// Handles PRE-PREPARE. It is accepted if no other was for this view and sequence number, and
-    /// the request matches its digest.
+    /// Handles PRE-PREPARE. It is accepted if the request matches its digest and no other
+    /// PRE-PREPARE was accepted for this view and sequence number.
     pub fn on_pre_prepare(&mut self, vote: Signed<Vote>, body: Option<&SignedRequest>) {
         if self.collude(vote) {
             return;
@@ -182,7 +182,7 @@ impl ReplicaStep<'_> {
         self.check_prepared(vote.sequence);
     }
 
-    /// With MACs: records a pre-prepared request in the set Q.
+    /// With MACs: records that a request pre-prepared here, for use in a later VIEW-CHANGE.
     pub fn record_pre_prepared(&mut self, vote: Signed<Vote>) {
         if self.config.macs {
             let Vote { view, sequence, digest, .. } = *vote;
@@ -244,8 +244,8 @@ impl ReplicaStep<'_> {
         }
     }
 
-    /// Checks prepared(m, v, n, i): the request, its PRE-PREPARE and matching PREPAREs from 2f
-    /// backups. If it holds, multicasts COMMIT.
+    /// Multicasts COMMIT if the request at `sequence` has just become prepared: the replica has the
+    /// request, its PRE-PREPARE and matching PREPAREs from 2f backups.
     pub fn check_prepared(&mut self, sequence: SequenceNumber) {
         let Some(entry) = self.state.log.get(&sequence) else { return };
         let Some(pre_prepare) = entry.pre_prepare else { return };
@@ -277,8 +277,8 @@ impl ReplicaStep<'_> {
         self.execute();
     }
 
-    /// Checks committed-local(m, v, n, i): prepared, and matching COMMITs from 2f+1 replicas. If it
-    /// holds, executes.
+    /// Commits and executes the request at `sequence` if it is prepared and has matching COMMITs
+    /// from 2f+1 replicas.
     fn check_committed(&mut self, sequence: SequenceNumber) {
         let Some(entry) = self.state.log.get(&sequence) else { return };
         let Some(proposal) = entry.pre_prepare else { return };

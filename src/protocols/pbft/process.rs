@@ -20,7 +20,6 @@ use bivalent_wire::words::{Language, list};
 use bivalent_wire::{phrase, say};
 use std::sync::Arc;
 
-/// A replica or a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum PbftProcess {
     Replica(Replica),
@@ -45,7 +44,6 @@ impl PbftProcess {
         }
     }
 
-    /// Returns the process's configuration.
     pub fn config(&self) -> &Config {
         match self {
             PbftProcess::Replica(replica) => &replica.config,

@@ -44,13 +44,13 @@ impl Replica {
         }
     }
 
-    /// Returns the water marks (h, H). A sequence number n is accepted if h < n ≤ H.
+    /// Returns the (low, high) water marks. A sequence number n is accepted if low < n ≤ high.
     pub fn water_marks(&self) -> (SequenceNumber, SequenceNumber) {
         (self.state.settled(), self.state.high_water_mark(&self.config))
     }
 
-    /// Returns the messages that the replica needs for the next sequence number or the pending view
-    /// change.
+    /// Returns the messages that the replica still needs to execute the next sequence number or to
+    /// finish its view change.
     pub(super) fn missing(&self, me: ProcessId) -> Option<MessageWait> {
         let state = &self.state;
         let all = ProcessSet::first(self.config.replicas);
@@ -108,7 +108,8 @@ impl Replica {
     }
 }
 
-/// A replica while it handles one event.
+/// The context of a replica's event handlers: its configuration, its mutable state and the effects
+/// of the current step.
 pub(super) struct ReplicaStep<'a> {
     pub config: &'a Config,
     pub state: &'a mut Arc<ReplicaState>,
@@ -139,7 +140,7 @@ impl ReplicaStep<'_> {
         self.config.primary(self.state.view) == self.cx.me
     }
 
-    /// Returns H, the high water mark.
+    /// Returns the high water mark: the highest sequence number that the replica accepts.
     pub fn high_water_mark(&self) -> SequenceNumber {
         self.state.high_water_mark(self.config)
     }
@@ -157,8 +158,8 @@ pub(super) fn matches(vote: &Signed<Vote>, proposal: &Signed<Vote>) -> bool {
     vote.view == proposal.view && vote.digest == proposal.digest
 }
 
-/// Inserts a signed message, sorted by signer so that the state does not depend on the arrival
-/// order.
+/// Inserts a signed message into a list sorted by signer, so that the state does not depend on the
+/// arrival order.
 pub(super) fn log_signed<T>(signed: &mut Vec<Signed<T>>, one: Signed<T>) {
     let index = signed.partition_point(|known| known.by() <= one.by());
     signed.insert(index, one);

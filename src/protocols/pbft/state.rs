@@ -8,7 +8,7 @@ use bivalent_engine::sim::{ProcessId, Signed};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The last reply to a client.
+/// The timestamp and result of the last request that a replica executed for one client.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LastReply {
     /// The timestamp of the request, or 0 if there was none.
@@ -36,10 +36,11 @@ pub struct LogEntry {
     pub commits: Vec<Signed<Vote>>,
     /// True if the replica cannot prepare yet, because it lacks the request body.
     pub awaits_body: bool,
-    /// The request most recently prepared here, in any view. It goes into the set P of a
-    /// VIEW-CHANGE.
+    /// The request most recently prepared at this sequence number, in any view. VIEW-CHANGE
+    /// messages report it.
     pub prepared: Option<Arc<PreparedClaim>>,
-    /// With MACs: each digest ever pre-prepared here, with its latest view (the set Q of TOCS'02).
+    /// With MACs: each request digest ever pre-prepared at this sequence number, with its latest
+    /// view.
     pub pre_prepared: Vec<Arc<PreparedClaim>>,
     pub committed: Option<Digest>,
 }
@@ -48,7 +49,7 @@ pub struct LogEntry {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct TentativeState {
     pub digest: Digest,
-    /// The service state after the request.
+    /// The service state after the tentatively executed request.
     pub state: Arc<ServiceState>,
 }
 
@@ -62,7 +63,7 @@ pub struct ReplicaState {
     pub active: bool,
     /// The last view that was active at this replica.
     pub last_active: View,
-    /// h, the low water mark: the last stable checkpoint.
+    /// The sequence number of the last stable checkpoint. The log up to it has been discarded.
     pub low_water_mark: SequenceNumber,
     /// The sequence number after which the current view began. With MACs, this can be a checkpoint
     /// that is not stable yet, because only f+1 replicas vouch for it.
@@ -75,13 +76,13 @@ pub struct ReplicaState {
     pub last_assigned: SequenceNumber,
     /// The last sequence number executed after it committed.
     pub last_executed: SequenceNumber,
-    /// The service state after executing it.
+    /// The service state after executing all requests up to `last_executed`.
     pub service: Arc<ServiceState>,
     /// The tentative execution of the next request, if any.
     pub tentative: Option<TentativeState>,
     /// The replica's own checkpoints from the last stable one onwards, with their states.
     pub checkpoints: BTreeMap<SequenceNumber, (Digest, Arc<ServiceState>)>,
-    /// The CHECKPOINTs of all replicas after the last stable one.
+    /// The CHECKPOINT messages received for each sequence number above the last stable checkpoint.
     pub checkpoint_votes: BTreeMap<SequenceNumber, Vec<Signed<Checkpoint>>>,
     /// The checkpoint from which a new view starts, if this replica still has to fetch it.
     pub fetch_target: Option<Checkpoint>,
@@ -149,8 +150,8 @@ impl ReplicaState {
         self.low_water_mark.max(self.view_start)
     }
 
-    /// Returns H, the high water mark. Only a stable checkpoint truncates the log, so H is capped
-    /// by the log's capacity if the view began at a checkpoint that is not stable yet.
+    /// Returns the highest sequence number that the replica accepts. It is capped by the log's
+    /// capacity if the view began at a checkpoint that is not stable yet.
     pub(super) fn high_water_mark(&self, rules: &Config) -> SequenceNumber {
         let most = self.low_water_mark.saturating_add(rules.log_capacity());
         self.settled().saturating_add(rules.window).min(most)

@@ -70,8 +70,9 @@ pub fn can_reach(
     (from + 1..=sequence).all(|at| commits(own, at))
 }
 
-/// True if a request can still be answered. A surviving quorum suffices. Without one, nothing new
-/// commits, but committed requests may still execute, and replies may be in flight.
+/// True if the client can still get enough replies to a request. A surviving quorum suffices.
+/// Without one, nothing new commits, but committed requests may still execute, and replies may be
+/// in flight.
 pub fn can_answer(configuration: &dyn GlobalState<PbftProcess>, request: RequestId) -> bool {
     let local_state = configuration.state_of(request.client);
     let (rules, Disk::Client(notebook)) = (local_state.process.config(), &local_state.stable)

@@ -33,7 +33,7 @@ fn request_label(replica_state: &ReplicaState, digest: Digest) -> String {
     }
 }
 
-/// Describes a log entry and its stage.
+/// Describes a log entry: its sequence number, its request and the phase that it has reached.
 fn describe_entry(
     replica_state: &ReplicaState,
     sequence: u32,
@@ -58,8 +58,8 @@ fn describe_log(replica_state: &ReplicaState, language: Language) -> String {
     )
 }
 
-/// Returns the progress of the next certificate: that of a view change, or of the first unexecuted
-/// sequence number.
+/// Returns the progress toward the next quorum that the replica needs: for its view change, or for
+/// the first unexecuted sequence number.
 fn quorum_progress(replica: &Replica, language: Language) -> Option<QuorumProgress> {
     let replica_state = &replica.state;
     let need = replica.config.quorum;

@@ -11,8 +11,8 @@ use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, Proce
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 
-/// The totality monitor. It is stateless: each replica's progress is on its disk, even after a
-/// permanent crash.
+/// Checks that every correct replica eventually executes each request that any correct replica has
+/// executed. It is stateless, because each replica's progress is on its disk.
 #[derive(Clone, Copy, Debug)]
 pub struct Totality;
 

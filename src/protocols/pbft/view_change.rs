@@ -16,11 +16,12 @@ use std::sync::Arc;
 /// The start of a new view: a stable checkpoint, and the request for each sequence number after it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ViewStart {
-    /// min-s: the last stable checkpoint.
+    /// The sequence number of the latest stable checkpoint in the VIEW-CHANGEs.
     pub stable: SequenceNumber,
     /// The digest of the checkpoint's state, if there is a proof.
     pub state: Option<Digest>,
-    /// The digest for each sequence number up to max-s, with the null request in the gaps.
+    /// The request digest for each sequence number from the checkpoint to the highest prepared
+    /// request, with the null request in the gaps.
     pub order: Vec<(SequenceNumber, Digest)>,
 }
 
@@ -59,7 +60,8 @@ pub fn compute_view_start(
     Some(ViewStart { stable, state, order: order.collect() })
 }
 
-/// The decision procedure of TOCS'02 (Figure 4), for MACs, where claims cannot be proved to others.
+/// Computes the start of a new view with MACs, where claims cannot be proved to others (Castro and
+/// Liskov, TOCS 2002, Figure 4).
 fn view_start_from_claims(
     rules: &Config,
     changes: &[Arc<Signed<ViewChange>>],
@@ -139,17 +141,18 @@ fn select_from_claims(
 /// The reason why a new view assigns a request to a sequence number.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Justification {
-    /// The request has a certificate, and no request has one from a later view.
+    /// The request has a prepared certificate, and no request has one from a later view.
     Certificate {
         view: View,
         by: ProcessSet,
         /// The latest view of a certificate for a different request, if any.
         passed_over: Option<View>,
     },
-    /// No certificate exists for this sequence number, but one does for a later one.
+    /// No request prepared at this sequence number, but one did at a later one, so the null request
+    /// fills the gap.
     Gap,
-    /// With MACs: a quorum does not contradict the claim (A1), and a correct replica vouches for it
-    /// (A2).
+    /// With MACs: a quorum does not contradict the claim that the request prepared, and f+1
+    /// replicas vouch for it.
     Vouched {
         view: View,
         /// The replicas that do not contradict the claim.
@@ -157,12 +160,13 @@ pub enum Justification {
         /// The replicas that vouch for the claim.
         vouchers: ProcessSet,
     },
-    /// With MACs: a quorum claims nothing here (B).
+    /// With MACs: a quorum reports no prepared request at this sequence number, so it gets the null
+    /// request.
     Unclaimed { by: ProcessSet },
 }
 
-/// Explains why `sequence` gets `digest`, which must be the digest that follows from the
-/// VIEW-CHANGEs.
+/// Returns the reason why a new view assigns the request `digest` to `sequence`. `digest` must be
+/// the one that follows from the VIEW-CHANGEs.
 pub fn justify(
     rules: &Config,
     changes: &[Arc<Signed<ViewChange>>],
@@ -279,7 +283,7 @@ impl ReplicaStep<'_> {
         self.check_view_change_quorum();
     }
 
-    /// Builds VIEW-CHANGE(v, n, C, P, i).
+    /// Builds this replica's VIEW-CHANGE message from its last stable checkpoint and its log.
     fn view_change(&self) -> ViewChange {
         let replica = &self.state;
         let log = replica.log.values();
@@ -299,8 +303,8 @@ impl ReplicaStep<'_> {
         ViewChange { view, stable, proof, prepared, pre_prepared, checkpoints }
     }
 
-    /// Handles VIEW-CHANGE. f+1 for later views make this replica join. 2f+1 for one view start
-    /// that view.
+    /// Handles VIEW-CHANGE. The replica joins a view change once f+1 replicas ask for later views.
+    /// A view starts once 2f+1 ask for it.
     pub fn on_view_change(&mut self, change: &Arc<Signed<ViewChange>>) {
         let replica = &self.state;
         let is_past = change.view < replica.view || change.view == replica.view && replica.active;
@@ -337,9 +341,8 @@ impl ReplicaStep<'_> {
         later.into_iter().min().filter(|_| enough)
     }
 
-    /// With 2f+1 VIEW-CHANGEs, starts the view change timer and, at the new primary, the new view.
-    /// Requests for later views also count for the timer, because their senders had requested this
-    /// one.
+    /// Once 2f+1 replicas have asked for the new view or a later one, starts the view change timer.
+    /// The new primary starts the view once 2f+1 have asked for exactly that view.
     pub fn check_view_change_quorum(&mut self) {
         if self.state.active {
             return;
@@ -376,7 +379,8 @@ impl ReplicaStep<'_> {
         self.enter_view(&new_view, start);
     }
 
-    /// Handles NEW-VIEW. It is accepted only if O follows from V.
+    /// Handles NEW-VIEW. It is accepted only if its PRE-PREPAREs follow from the VIEW-CHANGEs that
+    /// it includes.
     pub fn on_new_view(&mut self, new_view: &Arc<Signed<NewView>>) {
         let replica = &self.state;
         let view = new_view.view;
@@ -411,7 +415,8 @@ impl ReplicaStep<'_> {
         (is_same || self.config.skips_new_view_check()).then_some(start)
     }
 
-    /// Enters a new view: the primary logs the PRE-PREPAREs in O, and the backups prepare them.
+    /// Enters a new view: the primary logs the PRE-PREPAREs in the NEW-VIEW, and the backups
+    /// prepare them.
     fn enter_view(&mut self, new_view: &Arc<Signed<NewView>>, start: &ViewStart) {
         let view = new_view.view;
         let drop_prepared = self.config.drops_certificates();

@@ -1,4 +1,5 @@
-//! Cluster-wide views of PBFT: the table of all logs, and the explanation of a view change.
+//! Display data that covers all PBFT replicas: the table of their logs, and the explanation of a
+//! view change.
 
 use super::config::Config;
 use super::digest::{Digest, mark};
@@ -22,7 +23,7 @@ use std::sync::Arc;
 /// The maximum number of sequence numbers shown at once.
 const MAX_ROWS: u32 = 16;
 
-/// The stages of a request at a replica, in order.
+/// The labels of the phases that a request passes through at a replica, in order.
 pub const STAGES: &[Phrase] = &[
     phrase!("pre-prepared", "已预准备"),
     phrase!("prepared", "已准备"),
@@ -30,7 +31,8 @@ pub const STAGES: &[Phrase] = &[
     phrase!("executed", "已执行"),
 ];
 
-/// Returns the number of [`STAGES`] that `sequence` has completed at a replica.
+/// Returns how many of the phases in [`PHASE_LABELS`] the request at `sequence` has completed at a
+/// replica.
 pub fn stage(state: &ReplicaState, sequence: SequenceNumber) -> u32 {
     let entry = state.log.get(&sequence);
     let has = |reached: fn(&LogEntry) -> bool| entry.is_some_and(|entry| reached(entry));
@@ -48,7 +50,7 @@ pub fn stage(state: &ReplicaState, sequence: SequenceNumber) -> u32 {
     }
 }
 
-/// Returns the replicas of a run.
+/// Returns the processes that are replicas, leaving out the clients.
 fn replicas(configuration: &dyn GlobalState<PbftProcess>) -> Vec<(ProcessId, &Replica)> {
     let all = configuration.ids();
     all.filter_map(|p| Some((p, configuration.state_of(p).process.replica()?))).collect()
@@ -494,7 +496,8 @@ fn describe_justification(justification: &Justification, language: Language) -> 
     }
 }
 
-/// Returns the message complexity of a request without faults: 2n² - n + 1.
+/// Returns the number of messages that one request costs on n replicas without faults: 2n² - n + 1,
+/// broken down by kind.
 pub fn message_complexity(
     configuration: &dyn GlobalState<PbftProcess>,
 ) -> Option<MessageComplexity> {

@@ -1,9 +1,9 @@
-//! Messages, timers and outputs.
+//! The messages, timers and outputs of physical clock synchronization.
 
 /// A message that carries the sender's clock reading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
-    /// Tm in the paper, in microseconds.
+    /// The sender's clock reading when it sent the message, in microseconds.
     pub timestamp: i64,
 }
 
@@ -15,7 +15,7 @@ pub struct SyncTimer;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Input {}
 
-/// The output that the clock was adjusted by this many microseconds.
+/// An event: the process adjusted its clock by this many microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ClockAdjusted(pub i64);
 

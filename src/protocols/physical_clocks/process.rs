@@ -6,13 +6,13 @@ use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 /// The minimum message delay, known to all processes: μ in the paper.
 pub const MIN_DELAY: Time = Time::millis(2);
 
-/// A seeded bug.
+/// A deliberate bug that can be enabled in clock synchronization.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
     /// No process sends its time.
     Silent,
-    /// Clocks are also set back.
+    /// A process also sets its clock back when a neighbour's is behind.
     SetBack,
 }
 
@@ -40,7 +40,8 @@ impl Node {
         Self { config, correction: 0 }
     }
 
-    /// Returns the period, shortened so that it stays within τ even on the slowest clock.
+    /// Returns the time between sync messages, shortened so that even the slowest clock keeps to
+    /// the configured period.
     fn period(&self) -> Time {
         let drift = u64::from(self.config.drift);
         let million = 1_000_000;
@@ -51,7 +52,7 @@ impl Node {
         fx.set_timer(SyncTimer, self.period(), self.period());
     }
 
-    /// IR2' (a): sends the clock's reading to the neighbours.
+    /// Sends the clock's reading to the neighbours (rule IR2' (a) in Lamport's paper).
     fn send_time(&self, cx: Context, fx: &mut Effects<Self>) {
         if self.config.bug != Bug::Silent {
             let message = Message { timestamp: corrected_time(cx.clock, self.correction) };
@@ -60,7 +61,7 @@ impl Node {
     }
 }
 
-/// Returns the corrected clock reading for a reading of the hardware clock.
+/// Returns the hardware clock's reading plus the process's correction, in microseconds.
 pub fn corrected_time(hardware: Time, correction: i64) -> i64 {
     i64::try_from(hardware.0).unwrap_or(i64::MAX).saturating_add(correction)
 }
@@ -83,7 +84,8 @@ impl Process for Node {
         self.set_sync_timer(fx);
     }
 
-    /// IR2' (b): sets the clock to at least the message's timestamp plus the minimum delay.
+    /// Advances the clock to at least the message's timestamp plus the minimum delay (rule IR2' (b)
+    /// in Lamport's paper).
     fn receive(&mut self, cx: Context, _: ProcessId, message: &Message, fx: &mut Effects<Self>) {
         let least = message.timestamp.saturating_add(MIN_DELAY.0 as i64);
         let ahead = least.saturating_sub(corrected_time(cx.clock, self.correction));

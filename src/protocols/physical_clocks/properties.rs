@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 
 const MILLION: u64 = 1_000_000;
 
-/// The maximum number of points in the skew curve.
+/// The maximum number of points in the plot of clock skew over time.
 const MAX_POINTS: usize = 400;
 
 /// The rounding error in microseconds that each hop may add to the skew, since readings are whole
@@ -22,18 +22,19 @@ const ROUNDING: u64 = 4;
 /// The parameters of the skew bound. Times are in microseconds, drifts in parts per million.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct BoundParameters {
-    /// d: the diameter of the network, in links.
+    /// The diameter of the network in hops (d in Lamport's paper).
     pub diameter: u64,
-    /// κ: the maximum drift.
+    /// The maximum clock drift, in parts per million (κ in Lamport's paper).
     pub drift: u64,
-    /// τ: the maximum time between two messages on a link.
+    /// The maximum time between two messages to a neighbour, in microseconds (τ in Lamport's
+    /// paper).
     pub period: u64,
-    /// ν: the maximum message delay.
+    /// The maximum message delay, in microseconds (ν in Lamport's paper).
     pub max_delay: u64,
 }
 
 impl BoundParameters {
-    /// ξ: the unpredictable part of a message's delay.
+    /// Returns the maximum minus the minimum message delay (ξ in Lamport's paper).
     fn uncertainty(self) -> u64 {
         self.max_delay.saturating_sub(MIN_DELAY.0)
     }
@@ -43,13 +44,14 @@ impl BoundParameters {
         self.diameter * (self.period + self.max_delay)
     }
 
-    /// The paper's d(2κτ + ξ).
+    /// Returns the approximate bound on clock skew in microseconds: d(2κτ + ξ) in Lamport's paper.
     pub fn approximate_bound(self) -> u64 {
         let Self { diameter, drift, period, .. } = self;
         diameter * (2 * drift * period / MILLION + self.uncertainty())
     }
 
-    /// The exact bound, which includes message delays: inequality (10) of the paper's appendix.
+    /// Returns the exact bound on clock skew in microseconds, including drift during message delays
+    /// (inequality (10) in Lamport's paper).
     pub fn bound(self) -> u64 {
         let least = MIN_DELAY.0 * MILLION / (MILLION - self.drift) + 1;
         let drifted = (2 * self.drift * (self.convergence_time() + least)).div_ceil(MILLION);
@@ -57,19 +59,19 @@ impl BoundParameters {
     }
 }
 
-/// Checks that the clocks never differ by more than the bound: the paper's condition PC2.
+/// Checks that the clocks never differ by more than the bound in Lamport's paper (condition PC2).
 ///
-/// The bound applies after the convergence time, which restarts with every intervention. It does
-/// not apply while a process is down, messages are lost or held, or a clock drifts more than
-/// allowed.
+/// The bound applies once every process has heard from every other. That wait restarts with every
+/// injected fault or other user action. The bound does not apply while a process is down, messages
+/// are lost or held, or a clock drifts more than allowed.
 #[derive(Clone, Debug, Default)]
 pub struct BoundedSkew {
-    /// True if a bug is seeded, so that the theorem does not apply.
+    /// True if a bug is seeded, so that the skew bound is not guaranteed.
     has_bug: bool,
     parameters: BoundParameters,
-    /// The number of interventions when the bound's parameters were last computed.
+    /// The number of injected faults and other user actions when `parameters` was last computed.
     interventions: Option<u32>,
-    /// The time since which the theorem's assumptions have held.
+    /// The time since which the assumptions of the skew bound have held.
     since: Time,
     bound_applies: bool,
     /// The clock corrections after the previous step.
@@ -150,7 +152,8 @@ impl BoundedSkew {
         }
     }
 
-    /// True if the theorem's assumptions hold.
+    /// True if the assumptions of the skew bound hold: all processes are up, no message is lost or
+    /// late, and no clock drifts too much.
     fn assumptions_hold(&self, all: &dyn GlobalState<Node>) -> bool {
         let network = all.network();
         let is_whole = |(p, q)| !network.is_cut(p, q) && network.quality(p, q).loss == 0;

@@ -3,7 +3,7 @@
 use crate::access::KEY_COUNT;
 use bivalent_engine::check::{StoreKey, Value};
 
-/// The whole store after a number of writes.
+/// A copy of the whole key-value store, with a version that counts its writes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct VersionedStore {
     /// The number of writes applied.
@@ -55,10 +55,10 @@ pub enum Timer {
 /// The reason why a message, timer or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// Another operation is pending.
+    /// The process is still waiting for an earlier operation to complete.
     Busy,
     /// The reply is for an operation that has already completed.
     StaleReply,
-    /// The local store is at least as new.
+    /// The backup's store is at least as new as the one received.
     Outdated,
 }

@@ -17,7 +17,7 @@ const RETRY_TIMEOUT: Time = Time::millis(400);
 
 pub const PRIMARY: ProcessId = ProcessId(0);
 
-/// A seeded bug.
+/// A deliberate bug that can be enabled in primary-backup replication.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
@@ -48,7 +48,7 @@ pub struct Disk {
 pub struct PrimaryBackupProcess {
     pub config: Config,
     pub disk: Disk,
-    /// The pending operation, if any.
+    /// The operation that this process has invoked and that has not completed, if any.
     pub pending: Option<StoreOperation>,
     /// The number of operations invoked. It survives crashes, because replies refer to these
     /// numbers.

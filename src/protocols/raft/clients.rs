@@ -28,8 +28,8 @@ pub enum ReadMode {
 struct PendingRead {
     client: ProcessId,
     number: u32,
-    /// The confirmation round that this read waits for. `None` until the leader knows its commit
-    /// index.
+    /// The round of leadership confirmations that this read waits for. `None` until the leader
+    /// knows its commit index.
     round: Option<u32>,
 }
 
@@ -37,7 +37,8 @@ struct PendingRead {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ReadState {
     pending: Vec<PendingRead>,
-    /// The latest confirmation round started.
+    /// The number of the latest round in which the leader asked the others to confirm its
+    /// leadership.
     round: u32,
     /// The latest round that each server has confirmed.
     confirmed: BTreeMap<ProcessId, u32>,
@@ -46,7 +47,8 @@ pub struct ReadState {
 }
 
 impl ReadState {
-    /// The servers that have confirmed the oldest round that a waiting read or the lease depends on.
+    /// Returns the servers that have confirmed this leader in the oldest round that a waiting read
+    /// or the lease depends on.
     pub fn confirmers(&self) -> ProcessSet {
         let rounds = self.pending.iter().filter_map(|it| it.round).chain(self.lease);
         rounds.min().map(|round| self.confirmed_by(round)).unwrap_or_default()
@@ -119,8 +121,8 @@ impl Server {
         }
     }
 
-    /// Assigns a confirmation round to the reads that have none, once the leader has committed an
-    /// entry of its own term.
+    /// Assigns waiting reads to a round of leadership confirmations, once the leader has committed
+    /// an entry of its own term.
     pub fn start_read_round(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let is_new = self.leader_state.reads.pending.iter().any(|it| it.round.is_none());
         if !is_new || !(self.has_committed_in_term() || self.has_bug(Bug::ReadIndexEarly)) {
@@ -162,7 +164,8 @@ impl Server {
         self.is_leader() && reads.lease.is_some_and(has)
     }
 
-    /// Asks the servers that have not confirmed the current round, if any read is waiting.
+    /// If a read is waiting, sends `ConfirmLeader` to the servers that have not confirmed this
+    /// leader in the current round.
     pub fn request_confirmations(&self, cx: Context, fx: &mut Effects<Self>) {
         let reads = &self.leader_state.reads;
         if reads.pending.iter().any(|it| it.round.is_some()) {
@@ -201,7 +204,7 @@ impl Server {
         self.answer_reads(cx, fx);
     }
 
-    /// Answers the reads whose round a majority has confirmed.
+    /// Answers the reads for which a majority has confirmed this server's leadership.
     fn answer_reads(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let members = self.members(cx.processes);
         let value = self.store.value;

@@ -23,7 +23,8 @@ use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Durability {
-    /// This server lacks the entry, and these servers would elect it.
+    /// The entry can be lost: the given server lacks it, and the given set of servers would elect
+    /// that server.
     CanBeLost(ProcessId, ProcessSet),
     /// Every server that can still be elected has the entry.
     Safe,
@@ -64,8 +65,8 @@ pub struct ClusterLogs<'a> {
 }
 
 impl<'a> ClusterLogs<'a> {
-    /// Returns `None` if there are membership changes or snapshots, because the logs alone then do
-    /// not decide.
+    /// Collects the logs of all servers. Returns `None` if there are membership changes or
+    /// snapshots, because the logs alone then do not determine which entries can be lost.
     pub fn new(all: &'a dyn GlobalState<Server>) -> Option<Self> {
         let voter = |p: ProcessId| {
             let LocalState { process, stable, status, .. } = all.state_of(p);
@@ -131,7 +132,8 @@ impl<'a> ClusterLogs<'a> {
         coming.collect::<ProcessSet>().or(votes).len() >= self.majority
     }
 
-    /// Returns the durability of `entry`, which some server has at `index`.
+    /// Returns whether `entry`, which some server has at `index`, can still be overwritten by a
+    /// future leader.
     pub fn durability(&self, index: u32, entry: Entry) -> Durability {
         let (with, without): (Vec<_>, Vec<_>) =
             self.servers.iter().partition(|it| it.disk.log.get(index) == Some(entry));
@@ -220,7 +222,8 @@ fn entry_at(previous: LogPosition, entries: &[Entry], index: u32) -> Option<Entr
     entries.get(index.checked_sub(previous.index + 1)? as usize).copied()
 }
 
-/// A range of consecutive entries of one log with the same durability.
+/// A range of consecutive log entries that are all safe, all at risk of being overwritten, or all
+/// undetermined.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EntryRange {
     pub first: u32,
@@ -230,8 +233,8 @@ pub struct EntryRange {
     pub durability: Durability,
 }
 
-/// Returns the durability of the entries at the last `max_indices` indices of all logs, grouped
-/// into ranges.
+/// Returns which entries can still be overwritten, grouped into ranges. Only the last `max_indices`
+/// log indices are examined.
 pub fn durability_ranges(
     all: &dyn GlobalState<Server>,
     max_indices: u32,

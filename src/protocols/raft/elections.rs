@@ -134,9 +134,11 @@ impl Server {
     }
 }
 
-/// Extensions beyond figure 2.
+/// Election extensions beyond figure 2 of the Raft paper: PreVote, CheckQuorum and leadership
+/// transfer.
 impl Server {
-    /// Handles the election timeout.
+    /// Starts an election or a PreVote round when the election timer expires, unless this server is
+    /// no longer a member.
     pub fn on_election_timeout(&mut self, cx: Context, fx: &mut Effects<Self>) {
         self.heard_from_leader = false;
         match self.may_start_election(cx) {
@@ -211,8 +213,8 @@ impl Server {
         self.heard_from_leader || self.is_leader()
     }
 
-    /// Records contact with a leader for the minimum election timeout, if PreVote or leader
-    /// stickiness is enabled.
+    /// Records that a leader was just heard from. The record expires after the minimum election
+    /// timeout, and is kept only with PreVote or leader stickiness.
     pub fn note_leader_contact(&mut self, fx: &mut Effects<Self>) {
         if self.config.pre_vote || self.config.leader_stickiness {
             self.heard_from_leader = true;

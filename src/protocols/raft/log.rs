@@ -72,7 +72,7 @@ impl Log {
         self.first_of(term + 1) - 1
     }
 
-    /// Returns the membership changes, with their indices.
+    /// Returns the membership changes in the log, with their indices.
     pub fn changes(&self) -> &[(u32, MembershipChange)] {
         &self.changes
     }
@@ -113,7 +113,8 @@ impl Log {
             .map_or(last.max(from), |it| it - 1)
     }
 
-    /// True if both logs share all their storage.
+    /// True if both logs point to the same memory, which proves them equal without comparing
+    /// entries.
     pub fn ptr_eq(&self, other: &Self) -> bool {
         self.start == other.start && self.entries.ptr_eq(&other.entries)
     }

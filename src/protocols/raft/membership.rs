@@ -93,15 +93,16 @@ impl Server {
         cx.everyone().find(|p| !members.contains(*p))
     }
 
-    /// True if the server may start an election. A removed server may until its removal is
-    /// committed.
+    /// True if the server may start an election: it is a member, or the latest membership change,
+    /// which may be its removal, is not yet committed.
     pub fn may_start_election(&self, cx: Context) -> bool {
         let is_settled =
             self.disk.log.changes().last().is_none_or(|(at, _)| *at <= self.commit_index);
         self.members(cx.processes).all().contains(cx.me) || !is_settled
     }
 
-    /// At the leader: appends a membership change, if it is valid and no other is pending.
+    /// Appends a membership change to the leader's log, if the change is valid and no other is in
+    /// progress.
     pub fn propose_membership_change(
         &mut self,
         cx: Context,

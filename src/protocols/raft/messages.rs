@@ -199,15 +199,15 @@ pub enum Input {
     Command(Value),
     /// Transfers leadership to this server.
     Transfer(ProcessId),
-    /// Adds this server to the cluster. `Remove` removes one, and `Replace` swaps one for the first
-    /// non-member.
+    /// Adds the given server to the cluster.
     Add(ProcessId),
     Remove(ProcessId),
     Replace(ProcessId),
     Client(access::Input),
 }
 
-/// Hashes a command without a tag, so that digests in existing links stay valid.
+/// Hashes a command without its variant's name, so that the run digests in existing scenario URLs
+/// stay valid.
 impl Hash for Input {
     fn hash<H: Hasher>(&self, state: &mut H) {
         match self {
@@ -224,13 +224,13 @@ impl Hash for Input {
 /// The reason why a message or input was ignored or rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// The message is from this earlier term.
+    /// The message is from the given term, which is older than the server's.
     StaleTerm(u32),
     /// The server is no longer a candidate or pre-candidate.
     NotCandidate,
     /// The server is not the leader. The field is the leader, if known.
     NotLeader(Option<ProcessId>),
-    /// The server has a recent leader, so it ignores RequestVote.
+    /// The server ignores RequestVote, because it has recently heard from a leader.
     LeaderStickiness,
     /// The leader is transferring leadership to this server.
     TransferInProgress(ProcessId),
@@ -239,20 +239,21 @@ pub enum Reason {
     ChangeNotAllowedYet,
     /// The server does not exist, or the change would have no effect.
     NoChange,
-    /// The server's client ignored the event.
+    /// The client that runs on this server ignored the message or input.
     Client(ClientIgnoreReason),
-    /// The pre-vote is for this term, which is not the one that the server is asking about.
+    /// The pre-vote was granted for the given term, which is not the server's next term.
     WrongPreVoteTerm(u32),
     /// The request is from an earlier term, or is a pre-vote for a term that has already begun. The
     /// field is the server's current term.
     TermTooLow(u32),
     /// The server has already voted for this candidate in its current term.
     AlreadyVoted(ProcessId),
-    /// The server's log, which ends here, is more up to date than the candidate's.
+    /// The server's log is more up to date than the candidate's. The field is the position of its
+    /// last entry.
     NewerLog(LogPosition),
     /// The server is the leader, or has heard from one within the minimum election timeout.
     HasRecentLeader,
-    /// The server lacks this preceding entry. The second field is the term of its own entry at that
-    /// index, if any.
+    /// The AppendEntries consistency check failed: the server lacks the given preceding entry. The
+    /// second field is the term of its own entry at that index, if any.
     LogMismatch(LogPosition, Option<u32>),
 }

@@ -7,7 +7,7 @@ use crate::access::Workload;
 use crate::service::{Client, ClientHost, StateMachine};
 use bivalent_engine::sim::{Context, Effects, GlobalState, Process, ProcessId, ProcessSet};
 
-/// A seeded bug. `settings::BUGS` describes each one.
+/// A deliberate bug that can be enabled in Raft. `settings::BUGS` describes each one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
@@ -84,14 +84,14 @@ pub enum Role {
     },
 }
 
-/// A leader's state for the extensions beyond figure 2.
+/// A leader's state for CheckQuorum, leadership transfer and reads.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LeaderState {
     /// The servers that have replied since the last CheckQuorum.
     pub recently_active: ProcessSet,
     /// The target of the leadership transfer in progress.
     pub transfer_target: Option<ProcessId>,
-    /// True if TimeoutNow was sent to the current target.
+    /// True if TimeoutNow was sent to the target of the current leadership transfer.
     pub sent_timeout_now: bool,
     /// True if TimeoutNow was sent to any server in this term. It may still arrive.
     pub sent_any_timeout_now: bool,

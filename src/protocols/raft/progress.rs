@@ -69,8 +69,8 @@ pub fn lacks_quorum(all: &dyn GlobalState<Server>) -> bool {
     left.iter().all(is_powerless) && !may_have_quorum(all, left)
 }
 
-/// True if `p` may learn that this index is committed: from its snapshot, a leader, or a message in
-/// flight.
+/// True if `p` can still learn that the entry at `index` is committed: from its snapshot, a leader,
+/// or a message in flight.
 pub fn may_catch_up(all: &dyn GlobalState<Server>, p: ProcessId, index: u32) -> bool {
     let tells = |server: &Server| server.is_leader() && server.commit_index >= index;
     let informs = |message: &Message| match message {

@@ -92,7 +92,7 @@ pub struct ElectionSafety(BTreeMap<u32, LeaderSince>);
 impl Invariant<Server> for ElectionSafety {
     const NAME: &'static str = "election-safety";
     const TITLE: Phrase = phrase!("election safety", "选举安全性");
-    /// The term, and its two leaders.
+    /// The term that has two leaders, and each leader with the step at which it was first seen.
     type Violation = (u32, LeaderSince, LeaderSince);
 
     fn check(
@@ -139,7 +139,7 @@ pub struct LeaderAppendOnly(BTreeMap<ProcessId, (u32, Log)>);
 impl Invariant<Server> for LeaderAppendOnly {
     const NAME: &'static str = "append-only";
     const TITLE: Phrase = phrase!("leader append-only", "领导者只追加");
-    /// The step, and the leader.
+    /// The step at which a leader overwrote or deleted entries, and that leader.
     type Violation = (u32, ProcessId);
 
     fn check(
@@ -188,7 +188,7 @@ pub struct LogMatching {
 impl Invariant<Server> for LogMatching {
     const NAME: &'static str = "log-matching";
     const TITLE: Phrase = phrase!("log matching", "日志匹配");
-    /// The step, the two servers, and the first index at which they differ.
+    /// The step of the violation, the two servers, and the first index at which their logs differ.
     type Violation = (u32, ProcessId, ProcessId, u32);
 
     fn check(
@@ -257,7 +257,8 @@ impl LeaderCompleteness {
 impl Invariant<Server> for LeaderCompleteness {
     const NAME: &'static str = "leader-completeness";
     const TITLE: Phrase = phrase!("leader completeness", "领导者完整性");
-    /// The step, the leader, its term, and the missing entry as (index, step, term of commitment).
+    /// The step of the violation, the leader, its term, and the committed entry that it lacks as
+    /// (index, step, term of commitment).
     type Violation = (u32, ProcessId, u32, (u32, u32, u32));
 
     fn check(

@@ -14,7 +14,8 @@ impl Server {
         fx.set_timer(Timer::Heartbeat, pause, pause);
     }
 
-    /// Returns a generated command that is unique to this server, term and `nth`.
+    /// Returns the `nth` command that this server generates as leader of `term`. Its value differs
+    /// for each server, term and `nth`.
     pub fn generate_command(&self, cx: Context, term: u32, nth: u32) -> EntryPayload {
         let before = (term - 1).wrapping_mul(self.config.commands.max(1)).wrapping_add(nth);
         EntryPayload::Command(Value(before.wrapping_mul(cx.processes).wrapping_add(cx.me.0 + 1)))

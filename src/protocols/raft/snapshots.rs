@@ -9,11 +9,13 @@ use crate::service::StateMachine;
 use bivalent_engine::sim::{Context, Effects, ProcessId};
 use std::sync::Arc;
 
-/// The state that results from the compacted entries. Its last included index is the log's `start`.
+/// The state machine and cluster configuration that result from the compacted log entries. The
+/// log's `start` is the last included entry.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Snapshot {
     pub store: StateMachine,
-    /// The cluster configuration at that index. `None` before the first snapshot.
+    /// The cluster configuration at the snapshot's last included index. `None` before the first
+    /// snapshot.
     pub members: Option<Membership>,
 }
 

@@ -1,4 +1,4 @@
-//! The display texts and views of Raft.
+//! The display text of Raft's servers, messages and logs.
 
 use super::Raft;
 use super::durability::{Durability, EntryRange, durability_ranges};

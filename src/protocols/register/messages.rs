@@ -69,7 +69,7 @@ pub enum Timer {
 /// The reason why a message, timer or input was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
-    /// Another operation is pending.
+    /// The process is still waiting for an earlier operation to complete.
     Busy,
     /// The reply is a duplicate, or belongs to a completed phase.
     StaleReply,

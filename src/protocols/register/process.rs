@@ -15,7 +15,7 @@ use bivalent_wire::{phrase, say};
 /// The time that a process waits for replies before it retransmits.
 const RETRY_TIMEOUT: Time = Time::millis(400);
 
-/// A seeded bug.
+/// A deliberate bug that can be enabled in the ABD register.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
@@ -40,7 +40,7 @@ pub struct Config {
     pub workload: Workload,
 }
 
-/// A pending read or write.
+/// A read or write that has been invoked and has not completed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct PendingOperation {
     pub key: OptionalKey,
@@ -285,7 +285,7 @@ impl Process for AbdProcess {
 
     fn input(&mut self, cx: Context, input: &Input, fx: &mut Effects<Self>) {
         let (Input::Read(of) | Input::Write(of)) = *input;
-        // A link may name a key although there is only one register.
+        // A scenario URL may name a key although there is only one register.
         let of = OptionalKey(self.config.has_keys.then_some(of.key()));
         match self.operation {
             Some(_) => fx.ignored(Reason::Busy),

@@ -2,9 +2,9 @@
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// A candidate's number, travelling round the ring.
+    /// A candidate's unique ID, travelling round the ring.
     Election(u32),
-    /// The process with this number is elected.
+    /// Announces that the process with this ID is the leader.
     Elected(u32),
 }
 
@@ -21,7 +21,7 @@ pub struct StartElection;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum RingOutput {
-    /// The process is elected, with this number.
+    /// This process was elected leader. The field is its ID.
     Elected(u32),
     /// The process has learned the leader's number.
     Follows(u32),

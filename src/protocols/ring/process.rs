@@ -5,13 +5,13 @@ use bivalent_engine::sim::{Context, Effects, GlobalState, Process, ProcessId, Pr
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-/// A seeded bug.
+/// A deliberate bug that can be enabled in the ring election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
     /// Lower numbers are forwarded too, so every number returns to its owner.
     ForwardsAll,
-    /// Numbers are not unique.
+    /// The two highest election IDs are equal.
     DuplicateNumbers,
 }
 

@@ -172,7 +172,7 @@ impl Protocol for TotalOrder {
     }
 }
 
-/// Returns the colour mark of the value that a command writes, if any.
+/// Returns the value that a command writes, if any, which selects the command's display colour.
 fn write_mark(command: Command) -> Option<Value> {
     if let Command::Write(value) = command { mark(value) } else { None }
 }

@@ -13,7 +13,7 @@ use bivalent_engine::sim::{
 };
 use bivalent_wire::words::Phrase;
 
-/// A seeded bug.
+/// A deliberate bug that can be enabled in totally ordered multicast.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     None,
@@ -42,7 +42,7 @@ pub struct Replica {
     /// The executed commands.
     pub log: Vec<(Timestamp, Command)>,
     pub value: Value,
-    /// The timestamp of the replica's own pending command, if any.
+    /// The timestamp of the replica's own command that has not been executed yet, if any.
     pub pending: Option<Timestamp>,
     begun: u32,
 }
@@ -207,7 +207,7 @@ impl RegisterProtocol for Replica {
     }
 }
 
-/// True if a process is running, has not lost its state, and has no pending command.
+/// True if a process is running, has not lost its state, and has executed all of its own commands.
 pub fn is_satisfied(it: LocalState<'_, Replica>) -> bool {
     !it.status.is_down() && !it.process.peer.has_restarted && it.process.pending.is_none()
 }

@@ -10,7 +10,7 @@ use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
-/// All replicas execute the same commands in the same order.
+/// Checks that all replicas execute the same commands in the same order.
 #[derive(Clone, Debug, Default)]
 pub struct SameOrder {
     /// The longest log so far, with the process and step that first executed each command.
@@ -78,8 +78,9 @@ impl Invariant<Replica> for SameOrder {
 /// A command's timestamp, and the step at which it was issued.
 type Issued = (Timestamp, u32);
 
-/// Detects the paper's anomalous behaviour. A telephone call is not part of happened-before, so a
-/// command issued after a call can be ordered before the caller's.
+/// Checks that a command issued after a telephone call is ordered after the caller's. The call is
+/// outside the system and not part of happened-before, so this can fail (Lamport's "anomalous
+/// behavior").
 #[derive(Clone, Debug, Default)]
 pub struct ExternalOrder {
     last: Option<Issued>,

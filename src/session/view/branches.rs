@@ -14,7 +14,7 @@ use bivalent_wire::{BranchComparison, BranchView, ComparedBranch};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
 
-/// The maximum number of undo groups described in a branch's title.
+/// The maximum number of user changes described in a branch's title.
 const MAX_DESCRIBED_GROUPS: usize = 3;
 
 impl OpenRun {
@@ -75,8 +75,7 @@ impl OpenRun {
         }
     }
 
-    /// Returns a branch and its unlisted ancestors, which were only intermediate undo groups,
-    /// newest first.
+    /// Returns a branch and the hidden ancestors that exist only as undo points, newest first.
     fn undo_groups<'a>(&'a self, branch: &'a Branch, listed: &BTreeSet<u32>) -> Vec<&'a Branch> {
         let parent = |branch: &Branch| {
             let id = branch.parent.filter(|id| !listed.contains(id))?;
@@ -86,7 +85,7 @@ impl OpenRun {
         std::iter::successors(Some(branch), |branch| parent(branch)).collect()
     }
 
-    /// Describes the undo groups that led to a branch, or the first few if there are many.
+    /// Describes the user changes that led to a branch, or the first few if there are many.
     fn describe_groups(&self, groups: &[&Branch], language: Language) -> String {
         let descriptions = groups.iter().rev().take(MAX_DESCRIBED_GROUPS);
         let descriptions: Vec<String> =

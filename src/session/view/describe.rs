@@ -205,7 +205,7 @@ fn describe_trigger(
     }
 }
 
-/// Describes the intervention that was applied or attempted in a step.
+/// Describes the user action, such as an injected fault, that was applied or attempted in a step.
 pub fn describe_intervention(
     log: LogReader<'_, AnyProtocol>,
     intervention: &Action<AnyInput>,
@@ -215,7 +215,8 @@ pub fn describe_intervention(
     describe_action(log.protocol(), intervention, &|id| message(log, id, step, language), language)
 }
 
-/// Returns the change of a process's status that an intervention causes, if any.
+/// Returns the change of a process's status (crash, recovery, pause or resumption) that an action
+/// causes, if any.
 fn status_change<I>(action: &Action<I>) -> Option<StatusChange> {
     match action {
         Action::Crash(_) => Some(StatusChange::Crash),
@@ -226,8 +227,8 @@ fn status_change<I>(action: &Action<I>) -> Option<StatusChange> {
     }
 }
 
-/// Returns the messages sent in a step, lost or not, and those that an intervention removed from
-/// the network. A message lost on arrival is reported as the event itself.
+/// Returns the messages sent in a step, lost or not, and those that a user action removed from the
+/// network. A message lost on arrival is reported as the event itself.
 fn sends(log: LogReader<'_, AnyProtocol>, step: u32, language: Language) -> Vec<EventMessage> {
     let on_arrival = |why: &LossReason| *why == LossReason::ReceiverDown;
     let is_arrival = log.record(step).is_some_and(|r| matches!(r.event, Event::Deliver { .. }));

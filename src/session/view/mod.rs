@@ -93,7 +93,8 @@ impl OpenRun {
         }
     }
 
-    /// The part of [`Self::view`] that the stage is drawn from. Its cost does not grow with the length of the run.
+    /// Returns the part of [`Self::view`] that is needed to draw the network. Its cost does not
+    /// grow with the length of the run.
     pub fn stage_view(&mut self, language: Language) -> RunView {
         let processes = self.processes(language);
         let machine = self.tree.machine();
@@ -274,7 +275,8 @@ impl OpenRun {
             .collect()
     }
 
-    /// Returns a warning if changing a parameter made interventions impossible.
+    /// Returns a warning if changing a parameter made earlier user actions impossible, so that they
+    /// were removed.
     fn dropped_interventions_warning(&self, language: Language) -> Option<String> {
         let now = self.tree.current();
         let before = self.tree.branches().iter().find(|branch| Some(branch.id) == now.parent)?;
@@ -352,8 +354,9 @@ impl OpenRun {
     }
 }
 
-/// The warning for a link whose check digests differ from the run's. The digests give a range of steps; a corrected rule
-/// that applies within it gives the exact step.
+/// Returns the warning that a run differs from the checksums in its scenario URL. The checksums
+/// give a range of steps; if a since-corrected protocol rule applies in that range, the warning
+/// names the exact step.
 fn digest_mismatch_warning(
     machine: &TimeMachine<AnyProtocol>,
     mismatch: DigestMismatch,
@@ -381,7 +384,8 @@ fn digest_mismatch_warning(
     }
 }
 
-/// Returns the warning for a link that could be read only in part and is shown at step `at`.
+/// Returns the warning for a scenario URL that could be read only in part and is shown at step
+/// `at`.
 fn damaged_link_warning(damage: &LoadError, at: u32, language: Language) -> String {
     match damage {
         LoadError::Link(LinkError::Fragment(FragmentError::Version(_))) => {
@@ -467,7 +471,8 @@ fn quality(quality: LinkQuality, slow: Time) -> LinkQualityView {
     LinkQualityView { loss, duplicate, reorder, slow }
 }
 
-/// Returns the links that the protocol uses, or an empty list if it uses all.
+/// Returns the (sender, receiver) pairs that the protocol uses, or an empty list if it uses all
+/// pairs.
 fn topology(protocol: &AnyProtocol, configuration: &Configuration<AnyProcess>) -> Vec<(u32, u32)> {
     let n = configuration.processes();
     let pairs = configuration.ids().flat_map(|from| configuration.ids().map(move |to| (from, to)));
@@ -476,7 +481,7 @@ fn topology(protocol: &AnyProtocol, configuration: &Configuration<AnyProcess>) -
     if unused.is_empty() { Vec::new() } else { used.into_iter().map(|(a, b)| (a.0, b.0)).collect() }
 }
 
-/// Returns the links whose quality or delay is set individually.
+/// Returns the network links that have their own fault rates or delay.
 fn links(network: &Network) -> Vec<NetworkLinkView> {
     let own: BTreeSet<_> = network.links.keys().chain(network.link_extra_latency.keys()).collect();
     let show = |&(from, to): &(ProcessId, ProcessId)| NetworkLinkView {

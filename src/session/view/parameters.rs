@@ -5,7 +5,7 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ParameterGroup, ParameterView};
 
-/// The values of the `fifo` parameter in a link, for the options of [`FLAG_OPTIONS`].
+/// The values of the `fifo` parameter in a scenario URL, in the order of [`FLAG_OPTIONS`].
 const FIFO_VALUES: [&str; 2] = ["0", "1"];
 
 const SCHEDULES: [(&str, Phrase); 2] =

@@ -20,7 +20,7 @@ impl OpenRun {
         Some([own, find(AnyProtocol::named(protocol)?, name)?])
     }
 
-    /// Returns the link to the same scenario under another protocol.
+    /// Returns the title and URL of the same scenario under another protocol, if there is one.
     pub(super) fn counterpart(&self, language: Language) -> Option<CounterpartRun> {
         let [_, (protocol, other)] = self.paired_scenarios()?;
         let of = protocol.info().title.say(language);
@@ -32,7 +32,8 @@ impl OpenRun {
         })
     }
 
-    /// Runs the scenario under both protocols, this one first. Empty if it has no counterpart.
+    /// Runs the scenario under this run's protocol and then under the protocol it is paired with
+    /// for comparison. Empty if there is no such pair.
     pub fn side_by_side(&self, language: Language) -> Vec<SideBySideRun> {
         let both = self.paired_scenarios().into_iter().flatten();
         both.filter_map(|(protocol, run)| scenes_of(protocol, &run, language)).collect()

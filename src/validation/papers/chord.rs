@@ -358,7 +358,8 @@ struct MassFailure {
     asked: u64,
 }
 
-/// The time that the survivors get to stabilize, which covers many rounds.
+/// The time that the surviving nodes get to repair the ring, which covers many runs of Chord's
+/// stabilization.
 const STABILIZATION_TIME: Time = Time::millis(200_000);
 
 impl MassFailure {

@@ -1,5 +1,5 @@
-//! Compares the four overlays on the same nodes, keys, churn and failures. These figures are not
-//! from a paper.
+//! Compares the four overlay networks (Pastry, One-Hop, Chord, Kademlia) on the same nodes, keys,
+//! churn and failures. These figures are not from a paper.
 
 use super::series::{Measurement, MeasurementSeries, from_thousandths, measured};
 use super::{ExperimentSize, PaperFigure, ResultCell, ResultRow, XAxis};
@@ -78,7 +78,7 @@ const CHURN: &[Phrase] = &[
     phrase!("Kademlia, upkeep", "Kademlia，维护"),
 ];
 
-/// One comparison, and the function that turns its results into rows.
+/// One comparison of the overlay networks, and the function that turns its results into table rows.
 struct ComparisonRun {
     at: u64,
     plan: Plan,
@@ -111,7 +111,7 @@ fn share(part: u64, one: &Summary) -> ResultCell {
     measured(ratio(part.into(), one.found.total().into(), 10_000) as i64)
 }
 
-/// Returns one row per overlay.
+/// Returns one table row per overlay network, with the first `measures` columns.
 fn by_overlay(all: &[Summary], measures: usize) -> Vec<ResultRow> {
     let row = |(at, one): (u64, &Summary)| {
         let found = &one.found;
@@ -139,7 +139,8 @@ fn without_churn(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
     vec![ComparisonRun::run(0, plan, |_, all| by_overlay(all, 6))]
 }
 
-/// Returns a plan with churn and a mean session length of `minutes`.
+/// Returns the settings of a comparison under churn, in which nodes stay online for `minutes` on
+/// average.
 fn churn_plan(size: ExperimentSize, minutes: u64, seed: u64) -> Plan {
     let (nodes, time, lookups) =
         if size == ExperimentSize::Small { (120, 300, 200) } else { (1_000, 3_600, 5_000) };

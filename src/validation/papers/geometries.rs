@@ -12,15 +12,17 @@ const NODES: u32 = 1 << BITS;
 /// A routing geometry: the rules for choosing neighbours and the next hop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Geometry {
-    /// Kademlia: the neighbour closest by XOR distance.
+    /// Kademlia: routes to the neighbour closest to the destination by XOR distance.
     Xor,
-    /// Chord: the farthest neighbour that does not overshoot the destination.
+    /// Chord: routes to the farthest neighbour that does not overshoot the destination.
     Ring,
-    /// Plaxton: the one neighbour that corrects the first differing bit.
+    /// Plaxton: routes to the one neighbour that corrects the first bit that differs from the
+    /// destination.
     Tree,
-    /// CAN with many dimensions: any neighbour that corrects a differing bit.
+    /// CAN with many dimensions: routes to any neighbour that corrects a bit that differs from the
+    /// destination.
     Hypercube,
-    /// Pastry with one-bit digits: the tree's neighbour, or else a numerically closer one.
+    /// Pastry with one-bit digits: routes as in `Tree`, or else to a numerically closer neighbour.
     Hybrid,
 }
 

@@ -211,9 +211,9 @@ struct ValueSurvival {
     asked: bool,
 }
 
-/// The number of values published.
+/// The number of values stored in the Kademlia network to measure their availability.
 const VALUES_PUBLISHED: u64 = 200;
-/// The time allowed for publishing or finding the values.
+/// The simulated time allowed for publishing all values, or for looking them all up.
 const OPERATION_TIME: Time = Time::millis(30_000);
 
 impl ValueSurvival {

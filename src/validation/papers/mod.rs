@@ -19,7 +19,7 @@ use bivalent_wire::words::Phrase;
 /// The scale at which an experiment is run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ExperimentSize {
-    /// The smallest scale that is still conclusive: seconds in an unoptimized build.
+    /// The smallest scale that is still conclusive. It takes seconds in an unoptimized build.
     Small,
     /// The paper's own scale.
     Full,
@@ -30,7 +30,7 @@ pub struct PaperFigure {
     /// The name used on the command line and in file names: `pastry-figure-4`.
     pub name: &'static str,
     pub title: Phrase,
-    /// The citation.
+    /// The citation of the paper.
     pub source: &'static str,
     /// The experimental setup, including how the paper was interpreted.
     pub setup: Phrase,
@@ -59,7 +59,7 @@ impl XAxis {
         }
     }
 
-    /// Returns the name of category `at`, or `None` on a numeric axis.
+    /// Returns the name of the category with index `at`, or `None` on a numeric axis.
     pub fn category(self, at: u64) -> Option<Phrase> {
         match self {
             Self::Categorical(_, names) => names.get(at as usize).copied(),
@@ -68,7 +68,7 @@ impl XAxis {
     }
 }
 
-/// A running experiment.
+/// A running experiment that reproduces a figure of a paper.
 pub trait Experiment: Work {
     /// Returns the results so far.
     fn table(&self) -> ResultTable;
@@ -81,7 +81,8 @@ pub struct ResultTable {
     pub columns: Vec<Phrase>,
     /// One row per x value.
     pub rows: Vec<ResultRow>,
-    /// Notes on what does not reproduce, and on the interpretation that does.
+    /// Notes on which published values were not reproduced, and on how the paper had to be read to
+    /// reproduce the rest.
     pub notes: Vec<Phrase>,
 }
 

@@ -87,7 +87,7 @@ const TWO_HOPS: &[Phrase] = &[
     phrase!("hops", "跳数"),
 ];
 
-/// A run that is measured after a warm-up.
+/// A One-Hop simulation that is measured after a warm-up.
 struct SteadyStateRun {
     at: u64,
     settings: Settings,
@@ -124,8 +124,8 @@ impl SteadyStateRun {
         u64::from(system.history().len() - self.events) * 1_000_000_000 / self.span.0
     }
 
-    /// Returns the predicted share of lookups whose first attempt fails, `r t / N`, in parts per
-    /// million.
+    /// Returns the predicted share of lookups whose first attempt fails, in parts per million:
+    /// event rate times mean propagation delay, divided by the number of nodes.
     fn predicted(&self, system: &OneHop) -> i64 {
         let unheard = u128::from(self.rate(system)) * u128::from(system.spread().mean_delay().0);
         // Convert from thousandths times microseconds to parts per million.

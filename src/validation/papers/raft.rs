@@ -72,7 +72,7 @@ const LEADERLESS: &[Phrase] = &[
     phrase!("90th percentile, ms", "第 90 百分位（毫秒）"),
 ];
 
-/// Observations collected during a run.
+/// The message counts, votes, rejections and leader observed during a Raft run.
 #[derive(Default)]
 struct Observations {
     sent: u64,
@@ -108,7 +108,7 @@ impl Observer<AnyProcess> for Observations {
     }
 }
 
-/// A Raft cluster with no workload of its own, and its observations.
+/// A simulated Raft cluster without client commands, and the counts observed while it runs.
 struct ObservedCluster {
     engine: Engine<AnyProcess>,
     observations: Observations,
@@ -127,7 +127,7 @@ impl ObservedCluster {
         Self { engine: Engine::new(settings, processes, &mut observations), observations }
     }
 
-    /// Applies interventions written in link syntax.
+    /// Applies actions, such as crashes and timeouts, written in the syntax of scenario URLs.
     fn intervene(&mut self, interventions: &str) {
         for one in RAFT.scripted_scenario(&[], interventions, 0).interventions {
             if let Ok(action) = one.action.try_map(|text| RAFT.parse_input(&text)) {

@@ -20,7 +20,7 @@ pub(super) struct MeasurementSeries {
     at: usize,
 }
 
-/// The units of progress per measurement.
+/// The number of progress units that each measurement contributes to the experiment's total.
 const PROGRESS_UNITS: u64 = 1000;
 
 impl MeasurementSeries {
@@ -68,7 +68,7 @@ pub(super) fn compared(value: i64, paper: i64, tolerance: i64) -> ResultCell {
     ResultCell { measured: Some(value), paper: Some(paper), tolerance: Some(tolerance) }
 }
 
-/// Like `compared`, but the published value is optional.
+/// Returns a table cell with a measured value, and with a tolerance if there is a published value.
 pub(super) fn compared_if_published(value: i64, paper: Option<i64>, tolerance: i64) -> ResultCell {
     ResultCell { measured: Some(value), paper, tolerance: paper.map(|_| tolerance) }
 }

@@ -1,4 +1,4 @@
-//! Generates random interventions of every kind that a user can make.
+//! Generates random user actions of every kind: faults, client requests and changes to the network.
 
 use bivalent_engine::run::{InputSpec, Protocol, RunState};
 use bivalent_engine::sim::{
@@ -6,13 +6,14 @@ use bivalent_engine::sim::{
     RecoveredState, Recovery, Schedule, Time, TimerId,
 };
 
-/// The maximum number of draws to find a possible intervention.
+/// The maximum number of random draws to find an action that is possible in the current state.
 const MAX_TRIES: u32 = 8;
 
-/// The requests that processes accept under the settings of a run: for a program, its buttons.
+/// The kinds of client request that the processes of a run accept. For a user-written protocol,
+/// these are its buttons.
 pub type Inputs = &'static [InputSpec];
 
-/// Returns a random intervention that is possible now.
+/// Returns a random fault, request or other user action that is possible in the current state.
 pub fn random_possible<P: Protocol>(
     run_state: &RunState<P>,
     inputs: Inputs,
@@ -25,14 +26,14 @@ pub fn random_possible<P: Protocol>(
     })
 }
 
-/// Returns a random client request to process `p`, in link syntax.
+/// Returns a random client request to process `p`, in the syntax of scenario URLs.
 pub fn random_request(inputs: Inputs, p: u32, rng: &mut KeyedRng) -> Option<Action> {
     let form = inputs.get(rng.below(inputs.len() as u32) as usize)?;
     let number = form.number.map(|_| format!(".{}", rng.below(form.high.min(9) + 1)));
     Some(Action::Input(ProcessId(p), format!("{}{}", form.name, number.unwrap_or_default())))
 }
 
-/// Parses an intervention into the engine's action.
+/// Converts an action whose client request is still text into the protocol's typed action.
 pub fn parse<P: Protocol>(
     protocol: &P,
     intervention: &Action,

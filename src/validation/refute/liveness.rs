@@ -1,4 +1,4 @@
-//! Checks liveness verdicts by trying many continuations of a run.
+//! Checks liveness verdicts by simulating many possible futures (continuations) of a run.
 
 use super::interventions::Inputs;
 use super::{CheckAborted, FalseClaim, StopSignal, interventions};
@@ -13,30 +13,33 @@ use bivalent_wire::property::{ASSUMPTIONS, TERMINATION};
 use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
 
-/// The number of continuations tried for a pending property. One that satisfies it is enough, but
-/// sometimes few do.
+/// The number of possible futures simulated for a liveness property that is not yet satisfied. One
+/// that satisfies it is enough, but sometimes few do.
 const PENDING_CONTINUATIONS: u32 = 2000;
-/// For an impossible property, every third of this many continuations is tried: checking more runs
-/// finds more than trying more continuations.
+/// For a property reported as impossible, every third of this many possible futures is simulated.
+/// Checking more runs finds more bugs than simulating more futures of one run.
 const IMPOSSIBLE_CONTINUATIONS: u32 = 34;
-/// The number of initial continuations that have no random interventions.
+/// The number of simulated futures, counted from the first, in which no random faults are injected.
 const GUIDED_CONTINUATIONS: u32 = 16;
-/// The maximum number of random interventions in a continuation, and of steps after each.
+/// The maximum number of random actions injected in one simulated future. Each is followed by fewer
+/// than `MAX_STEPS_BETWEEN` steps.
 const MAX_INTERVENTIONS: u32 = 12;
 const MAX_STEPS_BETWEEN: u32 = 5;
-/// After all faults are healed, a continuation runs `ROUNDS` rounds of `STEPS_PER_ROUND` steps.
-/// Between rounds every process gets a client request.
+/// After all faults are healed, a simulated future runs `ROUNDS` batches of `STEPS_PER_ROUND`
+/// steps. Between batches every process gets a client request.
 const STEPS_PER_ROUND: u32 = 500;
 const ROUNDS: u32 = 3;
-/// The interval, in steps, at which some continuations reboot all processes.
+/// The interval, in steps, at which some simulated futures reboot all processes.
 const REBOOT_INTERVAL: u32 = 50;
-/// Some continuations send the same request to most processes for a multiple of this many steps.
+/// Some simulated futures send the same request to most processes for a multiple of this many
+/// steps.
 const REPEATED_REQUEST_STEPS: u32 = 40;
-/// The number of steps without intervention within which guaranteed progress must occur.
+/// The number of undisturbed steps within which a run must make the progress that a monitor
+/// guarantees.
 const MAX_STEPS_TO_PROGRESS: u32 = 30_000;
 
-/// The number of states model-checked for an impossible property, which is exhaustive for small
-/// runs.
+/// The number of states that the model checker visits to confirm that a property can no longer be
+/// satisfied. This is exhaustive for small runs.
 const MAX_STATES: usize = 3000;
 const STATES_PER_BATCH: usize = 100;
 const FAULTS: FaultCounts = FaultCounts { crashes: 1, timeouts: 1, duplicates: 1, byzantine: 0 };
@@ -119,7 +122,8 @@ impl<'a> LivenessOracle<'a> {
         self.check_pending(now, PENDING_CONTINUATIONS)
     }
 
-    /// Checks that each pending property holds in at least one of `count` continuations.
+    /// Checks that each liveness property that is not yet satisfied holds in at least one of
+    /// `count` simulated futures.
     pub fn check_pending<P: Protocol>(
         &self,
         now: &RunState<P>,
@@ -174,7 +178,8 @@ impl<'a> LivenessOracle<'a> {
         Err(FalseClaim { claim: "impossible", description }.into())
     }
 
-    /// Returns the first of these continuations in which the property holds at some step.
+    /// Simulates the futures numbered by `continuations` and returns the first in which `property`
+    /// holds at some step.
     fn find_continuation<P: Protocol>(
         &self,
         now: &RunState<P>,
@@ -198,7 +203,7 @@ fn status<P: Protocol>(run_state: &RunState<P>, property: &str) -> Option<Verdic
     Some(monitor.status(run_state.engine()))
 }
 
-/// Returns the same state with only one property monitored, which makes steps faster.
+/// Returns a copy of the state in which only `property` is monitored, which makes steps faster.
 pub fn with_single_monitor<P: Protocol>(
     run_state: &RunState<P>,
     property: &str,
@@ -223,14 +228,14 @@ pub fn try_intervene<P: Protocol>(run_state: &mut RunState<P>, intervention: &Ac
     }
 }
 
-/// Runs one continuation that the failure model allows. Returns true if the only monitored property
+/// Simulates one future that the failure model allows. Returns true if the only monitored property
 /// holds at some step.
 ///
-/// For a pending `verdict` it is enough that each process that is waiting now is served, even if
+/// If `verdict` is `Pending`, it is enough that each process that is waiting now is served, even if
 /// others are waiting by then.
 ///
-/// No process fails permanently in the continuation, since liveness would then hold for it
-/// vacuously. If a protocol has Byzantine faults, losing the disk counts as one.
+/// No process fails permanently in that future, since liveness would then hold for it vacuously. If
+/// a protocol has Byzantine faults, losing the disk counts as one.
 fn try_continuation<P: Protocol>(
     now: &RunState<P>,
     inputs: Inputs,
@@ -402,7 +407,7 @@ fn drop_messages_of_stopped<P: Protocol>(run_state: &mut RunState<P>) {
     lost.into_iter().for_each(|id| try_intervene(run_state, &Action::Drop(id)));
 }
 
-/// Resolves all pending coin flips to this side.
+/// Makes every coin flip that a process is waiting for come out as `side`.
 fn force_coins<P: Protocol>(run_state: &mut RunState<P>, side: u32) {
     for p in run_state.engine().configuration().ids() {
         let action = Action::Choose(p, side);

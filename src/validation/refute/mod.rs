@@ -1,10 +1,10 @@
-//! Fuzzes the verdicts: compares the monitors with independent oracles on random runs.
+//! Fuzzes the property monitors: compares their verdicts with independent oracles on random runs.
 //!
-//! A random run, with every kind of intervention a user can make, is checked step by step. `safety`
-//! recomputes the safety properties from states and inputs. `liveness` tries many continuations
-//! where a property is reported as impossible, guaranteed or pending. `reasons` tests the claims
-//! from which verdicts argue, `statements` checks what an explanation says about the processes it
-//! names, and `sentences` checks the generated text.
+//! A random run, with every kind of fault and request that a user can inject, is checked step by
+//! step. `safety` recomputes the safety properties from states and inputs. `liveness` simulates
+//! many possible futures where a property is reported as impossible, guaranteed or not yet
+//! satisfied. `reasons` tests the claims from which verdicts argue, `statements` checks what an
+//! explanation says about the processes it names, and `sentences` checks the generated text.
 //!
 //! Protocols come from the registry, so a new one is fuzzed without changes here. A failing run is
 //! shrunk and reported as an ordinary scenario.
@@ -28,10 +28,10 @@ use liveness::LivenessOracle;
 use safety::SafetyOracle;
 use statements::StatementChecker;
 
-/// A false claim that the monitors make about a run, with the run that shows it.
+/// A false claim that a property monitor makes about a run, with the run that shows it to be false.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refutation {
-    /// The kind of claim that is refuted.
+    /// A short label for the kind of false claim, such as `impossible` or a property's name.
     pub claim: &'static str,
     /// A description of what was claimed and what is true.
     pub description: String,
@@ -39,7 +39,7 @@ pub struct Refutation {
     pub scenario: Scenario,
 }
 
-/// A claim that is refuted at the current step of a run.
+/// A claim of a property monitor that is shown to be false at the current step of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct FalseClaim {
     claim: &'static str,
@@ -69,22 +69,26 @@ impl StopSignal<'_> {
     }
 }
 
-/// The maximum number of random actions (interventions or advances) in a generated run.
+/// The maximum number of random actions in a generated run. Each injects a fault or request, or
+/// advances the run by a few steps.
 const MAX_ACTIONS: u32 = 50;
 
-/// The interval, in steps, at which explanations are checked. The last step is always checked.
+/// The interval, in steps, at which the explanations of verdicts are checked. The last step is
+/// always checked.
 const TEXT_CHECK_INTERVAL: u32 = 4;
 
-/// Generates the random run for `seed` and tries to refute its verdicts.
+/// Generates the random run for `seed` and checks the monitors' verdicts on it against independent
+/// oracles.
 ///
 /// # Errors
-/// Returns the false claim, with the smallest run found that shows it.
+/// Returns the first false claim, with the smallest run found that shows it.
 pub fn refute(seed: u64) -> Result<(), Box<Refutation>> {
     refute_until(seed, &|| false).unwrap_or(Ok(()))
 }
 
-/// Like `refute`, but gives up when `stop` returns true, and then returns `None`. A claim refuted
-/// before that is still reported, possibly with a run that is not fully shrunk.
+/// Checks the verdicts of the random run for `seed`, but gives up and returns `None` when `stop`
+/// returns true. A false claim found before that is still reported, possibly with a run that is not
+/// fully shrunk.
 pub fn refute_until(
     seed: u64,
     stop: &(dyn Fn() -> bool + Sync),
@@ -95,16 +99,16 @@ pub fn refute_until(
     check_and_shrink(&protocol, &random_scenario(&protocol, &mut rng), StopSignal(stop))
 }
 
-/// Tries to refute the verdicts of one scenario.
+/// Checks the monitors' verdicts on one scenario against independent oracles.
 ///
 /// # Errors
-/// Returns the false claim, with the smallest run found that shows it.
+/// Returns the first false claim, with the smallest run found that shows it.
 pub fn refute_scenario(scenario: &Scenario) -> Result<(), Box<Refutation>> {
     let Some(protocol) = AnyProtocol::named(scenario.protocol) else { return Ok(()) };
     check_and_shrink(&protocol, scenario, StopSignal(&|| false)).unwrap_or(Ok(()))
 }
 
-/// Generates a scenario with random parameters and random interventions.
+/// Generates a scenario with random parameters and random injected faults and requests.
 fn random_scenario<P: Protocol>(protocol: &P, rng: &mut KeyedRng) -> Scenario {
     let mut scenario = protocol.default_scenario();
     scenario.processes = rng.between(1, 8) as u32;
@@ -266,8 +270,8 @@ fn truncate(scenario: &Scenario, at: u32) -> Scenario {
     scenario
 }
 
-/// Removes as many interventions as possible while the run still fails, in chunks of halving size
-/// (delta debugging).
+/// Removes as many injected actions as possible while the run still fails, in chunks of halving
+/// size (delta debugging).
 fn shrink_interventions(
     mut scenario: Scenario,
     still_fails: &mut impl FnMut(Scenario) -> Option<Scenario>,

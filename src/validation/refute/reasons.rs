@@ -12,14 +12,16 @@ use bivalent_engine::sim::{
 };
 use bivalent_wire::words::Language;
 
-/// The number of continuations tried for each claim, and the number of steps in each.
+/// The number of possible futures simulated to test each claim of a monitor. Each runs for `STEPS`
+/// steps.
 const CONTINUATIONS: u32 = 20;
 const STEPS: u32 = 300;
-/// The number of steps in the first continuation.
+/// The number of steps in the first simulated future of a claim, which is long enough for timeouts
+/// to back off.
 const FIRST_CONTINUATION_STEPS: u32 = 10_000;
 /// The interval, in steps, at which crashed processes are recovered.
 const RECOVERY_INTERVAL: u32 = 30;
-/// The number of random interventions in a continuation.
+/// The number of random actions injected in each future that tests whether a value stays fixed.
 const INTERVENTIONS: u32 = 12;
 
 /// Tries to refute the monitors' current claims about the future.
@@ -140,7 +142,8 @@ fn is_idle<P: Protocol>(start: &RunState<P>, who: ProcessId) -> bool {
     !has_timer && !(0..STEPS).any(|_| run_state.step() && state(&run_state) != before)
 }
 
-/// Refutes the claim that `who` is stuck, if it finishes without intervention in some continuation.
+/// Disproves the claim that process `who` is stuck, if it finishes unaided under some random
+/// schedule.
 fn refute_stuck<P: Protocol>(
     start: &RunState<P>,
     who: ProcessId,
@@ -169,8 +172,8 @@ fn refute_stuck<P: Protocol>(
     Ok(None)
 }
 
-/// Refutes the claim that `value` is fixed, if a process decides another value although no disk is
-/// lost.
+/// Disproves the claim that only `value` can be decided, if a process decides another value
+/// although no disk is lost.
 fn refute_binds<P: Protocol + ProtocolText>(
     start: &RunState<P>,
     value: Value,

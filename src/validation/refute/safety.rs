@@ -16,7 +16,8 @@ use std::collections::{BTreeMap, BTreeSet};
 const NON_SAFETY_PROPERTIES: [&str; 6] =
     [TERMINATION, ASSUMPTIONS, "no-fault", "no-error", "no-failure", "telephone"];
 
-/// The oracle's record of a run so far.
+/// An independent checker of safety properties, which records the proposals, decisions and commits
+/// of a run.
 pub struct SafetyOracle {
     /// True if the algorithm is as published, without a seeded bug.
     is_correct: bool,
@@ -29,7 +30,7 @@ pub struct SafetyOracle {
     /// For each log index, the entries that correct processes have committed there.
     committed: BTreeMap<u32, BTreeSet<String>>,
     lost_disk: BTreeSet<ProcessId>,
-    /// The last message delivered on each link.
+    /// The last message delivered on each network link, by (sender, receiver).
     last_delivered: BTreeMap<(ProcessId, ProcessId), MessageId>,
 }
 
@@ -229,7 +230,8 @@ pub fn violated_safety<P: Protocol + ProtocolText>(
     (!is_due_to_lost_disk(machine, property)).then_some(property)
 }
 
-/// True if the witness of a violation includes a step at which a process lost its disk.
+/// True if the steps cited as evidence for a violation of `property` include one at which a process
+/// lost its disk.
 fn is_due_to_lost_disk<P: Protocol + ProtocolText>(
     machine: &TimeMachine<P>,
     property: &str,

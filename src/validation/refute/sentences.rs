@@ -77,7 +77,7 @@ pub fn check_page_texts(scenario: &Scenario) -> Result<(), FalseClaim> {
     Ok(())
 }
 
-/// Describes the defect of a sentence, if it has one.
+/// Describes a missing word or grammatical error in a generated sentence, if it has one.
 fn flaw(text: &str) -> Option<String> {
     // This is how a program writes an empty set.
     let text = &text.replace("set()", "{}");

@@ -11,12 +11,13 @@ use bivalent_engine::run::{Protocol, ProtocolText, RunState, TimeMachine};
 use bivalent_engine::sim::{Process, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::words::Language;
 
-/// The number of steps simulated to check a predicted bound.
+/// The number of steps simulated to check an explanation's prediction that a property will hold.
 const MAX_STEPS: u32 = 2000;
 /// The number of steps simulated to check that a process can never finish.
 const MAX_BLOCKED_STEPS: u32 = 100;
 
-/// A phrase, and the side of it on which the processes that it refers to are listed.
+/// A phrase in a verdict's explanation, and whether the processes that it refers to are listed
+/// before or after it.
 #[derive(Clone, Copy)]
 enum PhrasePattern {
     Before(&'static str),
@@ -28,7 +29,8 @@ use PhrasePattern::{After, Before};
 /// A predicate over a process: its status, and whether it has ever crashed.
 type Predicate = fn(ProcessStatus, bool) -> bool;
 
-/// Statements about the present state of each listed process.
+/// Phrases that describe the current status of processes, each with the predicate that those
+/// processes must satisfy.
 const STATES: [(PhrasePattern, Predicate); 9] = [
     (Before(" crashed permanently"), |life, _| life == ProcessStatus::Stopped),
     (After("crashed permanently "), |life, _| life == ProcessStatus::Stopped),
@@ -41,24 +43,25 @@ const STATES: [(PhrasePattern, Predicate); 9] = [
     (Before(": it needs to hear"), |_, has_crashed| !has_crashed),
 ];
 
-/// Statements that each listed process can never finish.
+/// Phrases that say that the processes listed next to them can never finish.
 const BLOCKED: [PhrasePattern; 3] = [Before(" can never "), After("Never at "), After("never at ")];
 
-/// Statements that a property will not be violated, at least once the network is timely.
+/// Phrases that say that a property will not be violated, at least once the network is timely.
 const BOUNDS: [&str; 3] =
     ["will have decided", "every process decides within", "is guaranteed once"];
 
-/// Statements that no safety property is violated.
+/// Phrases that say that no safety property is violated.
 const GUARANTEES: [&str; 2] = ["afety is guaranteed", "is still guaranteed"];
 
-/// Checks explanations, and remembers the part of the run's past that they refer to.
+/// Checks the explanations of verdicts against the run, and remembers which processes have crashed
+/// so far.
 #[derive(Default)]
 pub struct StatementChecker {
     crashed: ProcessSet,
 }
 
 impl StatementChecker {
-    /// Records the present step. To be called at every step.
+    /// Records which processes are down at the current step. Must be called at every step.
     pub fn record<P: Protocol>(&mut self, machine: &TimeMachine<P>) {
         let configuration = machine.engine().configuration();
         let down = configuration.ids().filter(|p| configuration.state_of(*p).status.is_down());
@@ -157,7 +160,8 @@ fn check_some_have<P: Protocol>(machine: &TimeMachine<P>, why: &str) -> Option<S
         .then(|| "no other process is running".to_owned())
 }
 
-/// Refutes "messages arrive in time" by a link that loses messages between two processes that it covers.
+/// Disproves the statement "messages arrive in time" by finding a lossy network link between two of
+/// the processes that it is about.
 fn untimely_link<P: Protocol>(machine: &TimeMachine<P>, why: &str) -> Option<String> {
     let (before, after) = why.split_once(" messages arrive in time")?;
     if before.ends_with("until") || before.ends_with("If") || is_abridged(before) {

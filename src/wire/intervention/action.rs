@@ -1,4 +1,4 @@
-//! The kinds of intervention.
+//! The kinds of fault, request and setting change that a user can inject into a run.
 
 use super::{
     CanvasPosition, CrashSemantics, LinkQuality, LocalClock, MessageId, ProcessId, RecoveredState,
@@ -6,14 +6,15 @@ use super::{
 };
 use crate::FailureModel;
 
-/// An intervention: an event that the schedule would not have produced.
+/// An event that the user injects into a run, such as a crash, a dropped message or a client
+/// request.
 ///
 /// `I` is the type of requests to a process: its own input type, or unparsed text.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Action<I = String> {
     /// Crashes the process, with the crash semantics in force.
     Crash(ProcessId),
-    /// Crashes the process during its next event, after the given number of effects.
+    /// Crashes the process during its next event, after the given number of effects such as sends.
     CrashDuring(ProcessId, u32),
     /// Recovers the process. With `None`, the crash semantics decide whether it keeps its stable
     /// storage.
@@ -38,19 +39,19 @@ pub enum Action<I = String> {
     Fire(TimerId),
     /// Sends a request to the process.
     Input(ProcessId, I),
-    /// Moves the process, which changes its latencies.
+    /// Moves the process in the drawing, which changes its latency to the others.
     Move(ProcessId, CanvasPosition),
     /// Sets the process's local clock.
     SetClock(ProcessId, LocalClock),
-    /// Cuts the link from the first process to the second.
+    /// Cuts the network link from the first process to the second.
     Cut(ProcessId, ProcessId),
-    /// Heals the link from the first process to the second.
+    /// Restores the network link from the first process to the second.
     Heal(ProcessId, ProcessId),
     /// Partitions the group from all other processes.
     Partition(Vec<ProcessId>),
-    /// Heals all cuts.
+    /// Restores all network links that were cut.
     HealAll,
-    /// Sets the quality of one link (from, to), or the default quality.
+    /// Sets the fault rates of one network link (from, to), or with `None` the default rates.
     SetLink(Option<(ProcessId, ProcessId)>, LinkQuality),
     /// Sets the timing model.
     SetSchedule(Schedule),
@@ -58,7 +59,7 @@ pub enum Action<I = String> {
     SetCrashSemantics(CrashSemantics),
     /// Makes the message arrive earlier by this duration, but not before now.
     Hurry(MessageId, Time),
-    /// Sets the extra latency of one link (from, to), or the default one.
+    /// Sets the extra latency of one network link (from, to), or with `None` the default.
     Slow(Option<(ProcessId, ProcessId)>, Time),
     /// Makes the processes Byzantine and colluding, with the named behaviour, or lets them follow
     /// their protocol again ([`HONEST`]).
@@ -67,11 +68,11 @@ pub enum Action<I = String> {
     Forge(MessageId, String, u32),
     /// Makes a Byzantine process replay a recorded message to this receiver.
     Replay(MessageId, ProcessId),
-    /// Send omission: cuts all links from the process.
+    /// Send omission: cuts all network links from the process.
     Mute(ProcessId),
-    /// Receive omission: cuts all links to the process.
+    /// Receive omission: cuts all network links to the process.
     Deafen(ProcessId),
-    /// Resolves the pending random choice of the process.
+    /// Picks the given option for the random choice that the process is waiting to make.
     Choose(ProcessId, u32),
     /// Sets the failure model of the process.
     SetFailures(ProcessId, FailureModel),
@@ -79,10 +80,9 @@ pub enum Action<I = String> {
 }
 
 impl<I> Action<I> {
-    /// Converts the request in an action.
+    /// Converts the client request in this action with `read`. Other kinds of action are unchanged.
     ///
     /// # Errors
-    ///
     /// Returns the error of `read`.
     pub fn try_map<J, E>(self, read: impl FnOnce(I) -> Result<J, E>) -> Result<Action<J>, E> {
         Ok(match self {
@@ -122,7 +122,7 @@ impl<I> Action<I> {
 }
 
 impl<I> Action<I> {
-    /// Returns the message in transit that it affects, if any.
+    /// Returns the message in transit that this action affects, if any.
     pub fn message(&self) -> Option<MessageId> {
         match self {
             Action::Drop(id)

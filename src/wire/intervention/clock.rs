@@ -11,7 +11,7 @@ impl Time {
     /// The maximum time, later than every event.
     pub const NEVER: Time = Time(u64::MAX);
 
-    /// `n` milliseconds.
+    /// Creates a time or duration of `n` milliseconds.
     pub const fn millis(n: u64) -> Self {
         Time(n * 1000)
     }

@@ -17,7 +17,7 @@ impl fmt::Display for ProcessId {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageId {
     pub from: ProcessId,
-    /// The send number, from 1.
+    /// The position of the message among those its sender has sent, from 1.
     pub nth: u32,
     /// 0 for the original, 1, 2, ... for duplicates.
     pub copy: u16,
@@ -33,7 +33,7 @@ impl fmt::Display for MessageId {
 /// The stable ID of a timer: its process and its timer number (from 1). Shown as `2-4`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TimerId {
-    /// The process that set it.
+    /// The process that set the timer.
     pub process: ProcessId,
     /// The timer number, from 1.
     pub nth: u32,

@@ -1,4 +1,5 @@
-//! Interventions in a run: the [`Action`] type, the values that it holds, and its syntax in links and scripts.
+//! Interventions, the faults and requests that a user injects into a run: the [`Action`] type, the
+//! values that it holds, and its syntax in URLs and scripts.
 
 mod action;
 mod clock;

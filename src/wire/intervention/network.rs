@@ -1,6 +1,6 @@
-//! Positions of processes and the quality of links.
+//! Positions of processes and the fault rates of network links.
 
-/// A position on the canvas. Distance determines latency.
+/// The position of a process in the drawing of the network. Distance determines latency.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct CanvasPosition {
     /// The horizontal position, from the left.
@@ -21,7 +21,7 @@ impl CanvasPosition {
     }
 }
 
-/// Link quality. Probabilities are in thousandths.
+/// The fault rates of a network link, as probabilities in thousandths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LinkQuality {
     /// The probability that a message is lost.

@@ -6,10 +6,11 @@ use std::fmt;
 /// The timing model, which determines the next event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Schedule {
-    /// Each pending event has a due time, and the earliest is next.
+    /// Each message and timer has a due time, and the earliest is next.
     #[default]
     Timed,
-    /// Asynchronous: any pending event may be next. It is picked at random or by an intervention.
+    /// Asynchronous: any message in transit or set timer may be next. It is picked at random or by
+    /// the user.
     Asynchronous,
     /// Partially synchronous: asynchronous until the global stabilisation time, and timed from then on (DLS 1988).
     PartiallySynchronous {
@@ -19,7 +20,7 @@ pub enum Schedule {
 }
 
 impl fmt::Display for Schedule {
-    /// As in a link: `timed`, `async`, `gst.300`.
+    /// Formats the timing model as in a scenario URL: `timed`, `async`, `gst.300`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Schedule::Timed => f.write_str("timed"),
@@ -32,18 +33,18 @@ impl fmt::Display for Schedule {
 /// The state that a process recovers with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum RecoveredState {
-    /// Only its stable storage.
+    /// The process recovers with only its stable storage.
     Stable,
     /// No state: stable storage is lost too.
     Nothing,
 }
 
-/// The recovery model.
+/// Specifies whether a crashed process can recover, and whether it keeps its stable storage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Recovery {
     /// Crash-stop: no recovery.
     Never,
-    /// Crash-recovery: its stable storage survives.
+    /// Crash-recovery: the process's stable storage survives.
     #[default]
     Stable,
     /// Crash-recovery with amnesia: nothing survives.
@@ -64,13 +65,14 @@ pub struct CrashSemantics {
     pub recovery: Recovery,
     /// Messages that arrive while the process is down: lost, or kept until it recovers.
     pub inbound: CrashRetention,
-    /// Messages in transit from a process that crashes.
+    /// Specifies whether messages in transit from a crashing process are lost or still arrive.
     pub outbound: CrashRetention,
     pub timers: CrashRetention,
 }
 
 impl fmt::Display for CrashSemantics {
-    /// As in a link: recovery, then inbound, outbound and timers.
+    /// Formats the crash semantics as in a scenario URL: recovery, then inbound, outbound and
+    /// timers.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let recovery = match self.recovery {
             Recovery::Never => "stop",

@@ -1,6 +1,6 @@
-//! Interventions as text (`12:crash.0`, `30:drop.2-4`).
+//! The text form of injected faults and other user actions (`12:crash.0`, `30:drop.2-4`).
 //!
-//! The syntax is part of every link, so that verbs can be added but not changed.
+//! The syntax is part of every scenario URL, so verbs can be added but not changed.
 
 use super::{
     Action, CanvasPosition, CrashRetention, CrashSemantics, LinkQuality, LocalClock, MessageId,
@@ -11,16 +11,16 @@ use crate::words::{LocalizedError, clip};
 use std::fmt;
 use std::str::FromStr;
 
-/// An intervention, and the step that it takes (from 1).
+/// A user action, such as an injected fault, with the step of the run at which it happens.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Intervention {
-    /// The step.
+    /// The step at which the action happens, from 1.
     pub step: u32,
     /// The action. Requests to processes are text, which the protocol parses.
     pub action: Action<String>,
 }
 
-/// An error from parsing an intervention.
+/// An error from parsing a user action such as `12:crash.0`.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InterventionError {
     /// An unknown verb.
@@ -30,7 +30,7 @@ pub enum InterventionError {
     #[error("`{text}`: expected {form}")]
     Form {
         text: String,
-        /// The syntax of its arguments.
+        /// A description of the arguments that the verb expects.
         form: &'static str,
     },
     /// The step is missing or not a positive number.
@@ -55,7 +55,8 @@ impl LocalizedError for InterventionError {
     }
 }
 
-/// All interventions: (letter in packed links, verb, syntax of the arguments). Entries can be added but not changed.
+/// All kinds of user action: (letter in compressed URLs, verb, syntax of the arguments). Entries
+/// can be added but not changed.
 const VERBS: [(char, &str, &str); 31] = [
     ('c', "crash", "a process, as in crash.0"),
     ('d', "crashduring", "a process and a number of effects, as in crashduring.0.1"),
@@ -106,22 +107,22 @@ const VERBS: [(char, &str, &str); 31] = [
     ),
 ];
 
-/// All verbs, for error messages.
+/// Returns the verbs of all user actions, separated by commas, for error messages.
 pub fn verbs() -> String {
     VERBS.map(|(_, verb, _)| verb).join(", ")
 }
 
-/// The verb for a letter of packed links.
+/// Returns the action verb, such as `crash`, that a letter stands for in compressed URLs.
 pub fn verb_of(letter: char) -> Option<&'static str> {
     VERBS.iter().find(|(short, ..)| *short == letter).map(|(_, verb, _)| *verb)
 }
 
-/// The letter of a verb in packed links.
+/// Returns the letter that stands for an action verb, such as `crash`, in compressed URLs.
 pub fn letter_of(verb: &str) -> Option<char> {
     VERBS.iter().find(|(_, long, _)| *long == verb).map(|(letter, ..)| *letter)
 }
 
-/// The maximum delay of a message or a link by one intervention, in milliseconds.
+/// The maximum delay that one user action can add to a message or a network link, in milliseconds.
 const MAX_DELAY: u64 = 3_600_000;
 
 impl fmt::Display for Intervention {
@@ -141,7 +142,7 @@ impl FromStr for Intervention {
     }
 }
 
-/// Formats the actions of one undo group, separated by `;`.
+/// Formats actions as text, separated by `;`.
 pub fn format_actions(actions: &[Action<String>]) -> String {
     actions.iter().map(Action::to_string).collect::<Vec<_>>().join(";")
 }
@@ -348,7 +349,7 @@ fn pair(text: &str) -> Option<(ProcessId, u32)> {
     Some((process(a)?, b.parse().ok()?))
 }
 
-/// Parses a link or `all`, for which the inner value is `None`.
+/// Parses a network link such as `0-1`, or `all`, for which the inner value is `None`.
 fn links(text: &str) -> Option<Option<(ProcessId, ProcessId)>> {
     match text {
         "all" => Some(None),

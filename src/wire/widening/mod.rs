@@ -1,4 +1,5 @@
-//! The search portfolio: schedules the model checker's rounds and merges their results.
+//! The search portfolio: schedules the model checker's rounds (bounded searches) and merges their
+//! results.
 //!
 //! Exhaustive rounds start without faults and allow more and more of them; each rules out
 //! violations within its fault budget. Randomized rounds between them reach deeper. Any number of
@@ -29,7 +30,8 @@ const TIMEOUTS: Phrase = phrase!("timeouts", "超时");
 const DUPLICATES: Phrase = phrase!("duplicated messages", "重复的消息");
 const LIES: Phrase = phrase!("Byzantine actions", "拜占庭行为");
 
-/// The scheduler of a search's rounds, with their merged results.
+/// Schedules a sequence of bounded searches for a counterexample, called rounds, and merges their
+/// results.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SearchPortfolio {
     target: SearchTarget,
@@ -37,30 +39,31 @@ pub struct SearchPortfolio {
     limits: FaultBudget,
     /// True if the caller gave limits that allow Byzantine faults.
     wants_byzantine: bool,
-    /// The last round, unless a counterexample is found earlier.
+    /// The number of the last bounded search to run, unless a counterexample is found earlier.
     last_round: u32,
     next: u32,
-    /// The rounds that workers are running.
+    /// The numbers of the bounded searches that workers are running.
     running: BTreeSet<u32>,
-    /// The maximal fault budgets within which exhaustive rounds proved that there is no violation.
+    /// The maximal fault budgets within which exhaustive searches proved that there is no
+    /// violation.
     verified: Vec<FaultBudget>,
-    /// True if that holds only for runs without further requests.
+    /// True if `verified` covers only runs without further client requests.
     omits_requests: bool,
-    /// True once an exhaustive round has run out of memory.
+    /// True once an exhaustive search has run out of memory.
     was_full: bool,
-    /// The counterexamples found, each with the number of its round.
+    /// The counterexamples found, each with the number of the bounded search that found it.
     counterexamples: Vec<(u32, Counterexample)>,
     configurations: u64,
     samples: u64,
     properties: String,
     scope: SearchScope,
-    /// The fault budget of the random rounds, without the faults that cannot occur.
+    /// The fault budget of the randomized searches, without the faults that cannot occur.
     sampled: Option<FaultBudget>,
-    /// The handlers that no round has run; `None` before the first round.
+    /// The handlers of a user's program that no search has run; `None` before the first result.
     unreached: Option<Vec<String>>,
-    /// Further remarks of exhaustive rounds, each with the fault budget that the round verified.
+    /// Further remarks of exhaustive searches, each with the fault budget that the search verified.
     remarks: Vec<(FaultBudget, String)>,
-    /// A stuck state that was found: (description, trace).
+    /// A state without possible progress that was found: (description, trace).
     stuck: Option<(String, String)>,
 }
 
@@ -177,18 +180,18 @@ impl SearchPortfolio {
         }
     }
 
-    /// Limits the search to `rounds` rounds. Rounds are measured in work and not time, so the
-    /// verdict is deterministic.
+    /// Limits the portfolio to `rounds` bounded searches. They are bounded by work and not time, so
+    /// the verdict is deterministic.
     pub fn with_rounds(self, rounds: u32) -> Self {
         Self { last_round: rounds.saturating_sub(1), ..self }
     }
 
-    /// Returns (rounds done or skipped, maximum number of rounds).
+    /// Returns the number of bounded searches done or skipped, and their maximum number.
     pub fn progress(&self) -> (u32, u32) {
         (self.running.first().copied().unwrap_or(self.next), self.last_round + 1)
     }
 
-    /// Returns the round with this number.
+    /// Returns the parameters of the `nth` bounded search.
     fn round(&self, nth: u32) -> SearchRound {
         let mut turn = 0;
         let mut drawn = nth;
@@ -216,7 +219,8 @@ impl SearchPortfolio {
         self.verified.iter().any(|known| faults.is_within(*known))
     }
 
-    /// True if another exhaustive round is the same except for faults that have no effect.
+    /// True if another scheduled exhaustive search is the same except for faults that have no
+    /// effect.
     fn is_repeated(&self, faults: FaultBudget, most: u32) -> bool {
         let matters = |count: u8, kind: fn(&FaultBudget) -> u8| {
             if self.verified.iter().any(|known| kind(known) == UNLIMITED) { 0 } else { count }
@@ -230,7 +234,7 @@ impl SearchPortfolio {
         same != faults && self.exhaustive.contains(&(same, most))
     }
 
-    /// True if a round cannot find anything new.
+    /// True if a bounded search cannot find anything new.
     fn is_redundant(&self, round: SearchRound) -> bool {
         match round {
             SearchRound::Exhaustive { faults, most } => {
@@ -242,7 +246,7 @@ impl SearchPortfolio {
         }
     }
 
-    /// Returns the last round whose result counts.
+    /// Returns the number of the last bounded search whose result counts.
     fn last(&self) -> u32 {
         let first = self.counterexamples.iter().min_by_key(|(nth, _)| nth);
         let last = first.map(|(nth, it)| {
@@ -251,8 +255,8 @@ impl SearchPortfolio {
         last.unwrap_or(MAX_ROUNDS).min(self.last_round)
     }
 
-    /// Assigns the next round to an idle worker. Returns it with its number, or `None` if no round
-    /// is left.
+    /// Returns the next bounded search for an idle worker, with its number, or `None` if none is
+    /// left.
     pub fn next_round(&mut self) -> Option<(u32, SearchRound)> {
         while self.next <= self.last() && !self.is_exhausted() {
             let nth = self.next;
@@ -266,7 +270,7 @@ impl SearchPortfolio {
         None
     }
 
-    /// Records the result of a round.
+    /// Records the result of the `nth` bounded search.
     pub fn record_result(&mut self, nth: u32, result: RoundResult) {
         self.running.remove(&nth);
         self.configurations += result.configurations;
@@ -293,34 +297,35 @@ impl SearchPortfolio {
         self.counterexamples.extend(result.finding.map(|finding| (nth, finding)));
     }
 
-    /// Returns the shortest counterexample so far, among the rounds that count.
+    /// Returns the shortest counterexample so far. Searches scheduled well after the first
+    /// successful one are ignored, so that the result is deterministic.
     pub fn counterexample(&self) -> Option<&Counterexample> {
         let last = self.last();
         let all = self.counterexamples.iter().filter(|(nth, _)| *nth <= last);
         all.min_by_key(|(nth, finding)| (finding.steps, *nth)).map(|(_, finding)| finding)
     }
 
-    /// True if every budget that was to be searched is verified. The smallest rounds are only first
-    /// attempts and are not required.
+    /// True if every scheduled fault budget is proved free of violations. The smallest exhaustive
+    /// searches are only first attempts and are not required.
     pub fn is_exhausted(&self) -> bool {
         let is_due = |(_, most): &&(FaultBudget, u32)| *most > EXHAUSTIVE_STAGES[0].1;
         !self.scope.has_buttons
             && self.exhaustive.iter().filter(is_due).all(|(faults, _)| self.is_verified(*faults))
     }
 
-    /// True if the result is final.
+    /// True if no running or remaining search can change the result.
     pub fn is_over(&self) -> bool {
         let last = self.last();
         let is_at_end = self.is_exhausted() || self.next > last;
         is_at_end && self.running.first().is_none_or(|open| *open > last)
     }
 
-    /// Returns the number of configurations visited.
+    /// Returns the number of global states visited.
     pub fn configurations(&self) -> u64 {
         self.configurations
     }
 
-    /// Returns the number of randomized searches.
+    /// Returns the number of randomized searches that were run.
     pub fn samples(&self) -> u64 {
         self.samples
     }
@@ -330,7 +335,7 @@ impl SearchPortfolio {
         &self.properties
     }
 
-    /// Returns the interventions that lead to a stuck state, if one was found.
+    /// Returns the user actions that lead to a state without possible progress, if one was found.
     pub fn stuck(&self) -> Option<&str> {
         self.stuck.as_ref().map(|(_, trace)| trace.as_str())
     }

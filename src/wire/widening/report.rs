@@ -65,7 +65,8 @@ pub fn describe_unchecked(scope: &SearchScope, language: Language) -> String {
     }
 }
 
-/// Warns about the handlers that a search never ran, if there are any.
+/// Returns a warning that names the handlers of a user's program that a search never ran, if there
+/// are any.
 pub fn describe_unreached(handlers: &[String], language: Language) -> String {
     match list(language, handlers.iter().map(|name| format!("`{name}`"))) {
         names if names.is_empty() => names,
@@ -78,7 +79,8 @@ pub fn describe_unreached(handlers: &[String], language: Language) -> String {
 }
 
 impl SearchPortfolio {
-    /// Describes the bounds that were searched exhaustively so far, and the random rounds.
+    /// Describes the fault budgets that were searched exhaustively so far, and the randomized
+    /// searches.
     pub fn describe(&self, language: Language) -> String {
         let is_program = self.scope.is_program;
         let sentences: [&str; 6] = [
@@ -100,7 +102,8 @@ impl SearchPortfolio {
         join(&[&self.cut_off(language), &excluded, &notes], language)
     }
 
-    /// Describes the result for a program's other properties; empty if it has none.
+    /// Describes the search result for a program's properties other than safety; empty if it has
+    /// none.
     pub fn liveness(&self, language: Language) -> String {
         join(&[&describe_unchecked(&self.scope, language), self.remark()], language)
     }
@@ -115,7 +118,8 @@ impl SearchPortfolio {
         SearchBounds { told: join(&[&result, &notes, &others], language), is_complete }
     }
 
-    /// States that the search is incomplete, if it is.
+    /// Returns a sentence saying that the search stopped early and is no proof; empty if it was
+    /// complete.
     pub fn cut_off(&self, language: Language) -> String {
         if self.is_exhausted() {
             return String::new();
@@ -140,7 +144,7 @@ impl SearchPortfolio {
         if all.all(|(_, remark)| remark == first) { first } else { "" }
     }
 
-    /// Describes the result of the completed exhaustive rounds.
+    /// Describes the result of the completed exhaustive searches.
     fn describe_verified(&self, language: Language) -> String {
         if self.verified.is_empty() {
             return String::new();
@@ -172,7 +176,8 @@ impl SearchPortfolio {
         }
     }
 
-    /// Describes the result of the random rounds, unless exhaustive rounds make it irrelevant.
+    /// Describes the result of the randomized searches, unless the exhaustive ones make it
+    /// irrelevant.
     fn sampled_runs(&self, language: Language) -> String {
         let samples = group_digits(self.samples);
         let limits = self.sampled_limits(language);
@@ -191,7 +196,8 @@ impl SearchPortfolio {
         }
     }
 
-    /// The fault budget of the random rounds in parentheses; empty before the first of them.
+    /// Describes the fault budget of the randomized searches in parentheses; empty before the first
+    /// of them.
     fn sampled_limits(&self, language: Language) -> String {
         match self.sampled.map(|faults| faults.limits(language)) {
             Some(limits) => say!(language, " ({limits})", "（{limits}）"),

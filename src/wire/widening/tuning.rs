@@ -1,142 +1,160 @@
 //! The budgets and the schedule of the search for counterexamples.
 //!
-//! Budgets count states, steps, bytes or *work*, never time, so results are the same on every machine.
-//! One unit of work is one step whose outcome is already cached.
+//! The search is a sequence of bounded searches, called rounds. Budgets count states, steps, bytes
+//! or *work*, never time, so results are the same on every machine. One unit of work is one step
+//! whose result is already cached.
 
 use crate::{FaultBudget, RandomStrategy};
 
 // The schedule of the portfolio.
 
-/// The fault budget of the portfolio when none is given.
+/// The fault budget of a search for counterexamples when none is given.
 pub const DEFAULT_FAULTS: FaultBudget =
     FaultBudget { crashes: 2, timeouts: 30, duplicates: 1, lies: 2 };
 
-/// The stages of exhaustive rounds, in order: (total faults, maximum states).
-/// A stage has one round for each fault budget with at most that total.
+/// The limits of successive exhaustive searches: (total faults, maximum states). Each entry gives
+/// one search for every fault budget with at most that total.
 pub const EXHAUSTIVE_STAGES: [(u8, u32); 4] =
     [(1, 20_000), (2, 100_000), (1, 1_000_000), (3, 1_000_000)];
 
-/// The methods that random rounds cycle through. Episodes find the most bugs.
+/// The strategies that the randomized searches cycle through. `Episodes` finds the most bugs.
 pub const RANDOM_METHODS: [RandomStrategy; 8] = {
     use RandomStrategy::{Beam, Episodes, Walks};
     [Episodes, Beam, Episodes, Episodes, Episodes, Walks, Episodes, Episodes]
 };
 
-/// One random round precedes an exhaustive round for each this many states that it may visit.
+/// Sets the mix of searches: before an exhaustive search, one randomized search runs for every this
+/// many states that the exhaustive one may visit.
 pub const STATES_PER_RANDOM_ROUND: u32 = 25_000;
 
-/// The work of a random round. It is small because a result waits for all earlier rounds.
+/// The work budget of one batch of randomized searches, in cached steps. It is small because a
+/// result waits for all earlier batches.
 pub const RANDOM_ROUND_WORK: u32 = 100_000;
 
-/// The steps up to which a counterexample ends the portfolio at once. Longer ones are rarely minimal.
+/// The maximum length, in steps, of a counterexample that ends the search at once. Longer ones are
+/// rarely minimal.
 pub const MAX_SHORT_TRACE_STEPS: u32 = 12;
 
-/// The extra rounds that look for a shorter counterexample after a long one.
+/// The number of extra bounded searches that look for a shorter counterexample after a long one is
+/// found.
 pub const SHORTENING_ROUNDS: u32 = 3;
 
-/// The last round of a portfolio that has no other limit.
+/// The maximum number of bounded searches when the caller sets no limit.
 pub const MAX_ROUNDS: u32 = 1_000_000;
 
-/// The rounds that check a program task, in the page and in grading.
+/// The number of bounded searches that check the solution of a programming task, in the page and in
+/// grading.
 pub const TASK_ROUNDS: u32 = 40;
 
-/// The number of rounds with which the page checks a program that has no task.
+/// The number of bounded searches with which the page checks a user's program that is not part of a
+/// task.
 pub const PROGRAM_ROUNDS: u32 = 120;
 
 // Exhaustive search.
 
-/// The memory for the visited states of a standalone search. It must fit on a phone.
+/// The memory limit for the visited states of an exhaustive search that runs on its own. It must
+/// fit on a phone.
 pub const MAX_STANDALONE_BYTES: usize = 400 * 1024 * 1024;
 
-/// The total memory of one round. Several rounds run at once, also on a phone.
+/// The memory limit of one bounded search, in bytes. Several run at once, also on a phone.
 pub const MAX_ROUND_BYTES: u64 = 100_000_000;
 
-/// The states that a round visits between two checks of its memory.
+/// The number of states that a search visits between two checks of its memory use.
 pub const STATES_PER_MEMORY_CHECK: usize = 2_000;
 
-/// The messages in flight at the start of any search. Each is a possible next step.
+/// The maximum number of messages in flight at the start of a search. Each is a possible next step.
 pub const MAX_MESSAGES_IN_FLIGHT: usize = 1000;
 
-/// The button presses per process when a standalone search checks a user's program.
+/// The maximum number of button presses per process when an exhaustive search checks a user's
+/// program.
 pub const MAX_EXHAUSTIVE_PRESSES: u8 = 1;
 
 // State-space reductions. Their cost is counted in calls of the protocol.
 
-/// The calls spent on the bisimulation reduction.
+/// The maximum number of calls of the protocol's handlers spent on computing the bisimulation
+/// reduction.
 pub const MAX_REDUCTION_CALLS: usize = 1_000_000;
 
-/// The calls spent on reductions that the user asked for: about half a minute.
+/// The maximum number of calls of the protocol's handlers spent on state-space reductions that the
+/// user asked for: about half a minute.
 pub const MAX_PLANNED_REDUCTION_CALLS: usize = 20_000_000;
 
-/// The attempts of a standalone search at the bisimulation reduction: (states visited before, maximum calls).
-/// Small searches end sooner without it.
+/// The points at which an exhaustive search tries the bisimulation reduction: (states visited so
+/// far, maximum calls of the protocol's handlers). Small searches end sooner without it.
 pub const REDUCTION_ATTEMPTS: [(usize, usize); 2] =
     [(50_000, 200_000), (2_000_000, MAX_REDUCTION_CALLS)];
 
-/// The memory that a round spends on the reduction, per state that it may visit.
+/// The bytes that a bounded search may spend on state-space reduction, per state that it may visit.
 pub const REDUCTION_BYTES_PER_STATE: u64 = 300;
 
-/// The upper bound of that memory.
+/// The maximum memory that a bounded search spends on state-space reduction, in bytes.
 pub const MAX_REDUCTION_BYTES: u64 = MAX_ROUND_BYTES / 2;
 
 // The liveness check that follows an exhaustive search without a counterexample.
 
-/// The states of the check after a standalone search.
+/// The maximum number of states that the liveness check visits after an exhaustive search that runs
+/// on its own.
 pub const MAX_LIVENESS_STATES: usize = 100_000;
 
-/// The states that a round may visit, per state of the check after it.
+/// The ratio of the states that a bounded search may visit to those of the liveness check after it.
 pub const ROUND_STATES_PER_LIVENESS_STATE: usize = 10;
 
-/// The calls spent on the reduction, per state that the check may visit.
+/// The calls of the protocol's handlers spent on state-space reduction, per state that the liveness
+/// check may visit.
 pub const LIVENESS_CALLS_PER_STATE: usize = 10;
 
-/// The memory for deciding whether progress is reachable at all.
+/// The memory limit, in bytes, for deciding whether progress is reachable at all.
 pub const MAX_LIVENESS_BYTES: u64 = 50_000_000;
 
 // Random search. A sample is one short search. It draws one entry of each list, so repeats are weights.
 
-/// A random round ends after this many counterexamples, and returns the shortest.
+/// A batch of randomized searches ends after this many counterexamples, and returns the shortest.
 pub const MAX_COUNTEREXAMPLES_PER_ROUND: usize = 3;
 
-/// The client requests or button presses per process.
+/// The maximum number of client requests or button presses per process in a randomized search.
 pub const MAX_REQUESTS_PER_PROCESS: u8 = 3;
 
-/// The steps of a beam search.
+/// The maximum depth of a beam search, in steps.
 pub const MAX_BEAM_DEPTH: usize = 80;
 
-/// The calls of the protocol in a beam search.
+/// The maximum number of calls of the protocol's handlers in a beam search.
 pub const MAX_BEAM_CALLS: u64 = 20_000;
 
-/// The states that a beam search keeps at each depth.
+/// The numbers of states that a beam search may keep at each depth. Each search draws one entry at
+/// random.
 pub const BEAM_WIDTHS: &[usize] = &[20, 20, 60, 150];
 
-/// The steps of a sample of random walks.
+/// The maximum total number of steps in one short random-walk search.
 pub const MAX_WALK_STEPS: u64 = 1_500;
 
-/// The steps per seed of `explore --random`.
+/// The maximum number of random-walk steps per seed of `explore --random`.
 pub const MAX_STANDALONE_WALK_STEPS: u64 = 5_000;
 
-/// The steps of a sample of unguided episodes.
+/// The maximum number of steps in one [`RandomStrategy::Episodes`] search without coverage
+/// guidance.
 pub const MAX_EPISODE_STEPS: u64 = 6_000;
 
-/// The steps of a sample of coverage-guided episodes.
+/// The step limits for a coverage-guided [`RandomStrategy::Episodes`] search. Each search draws one
+/// entry at random.
 pub const GUIDED_EPISODE_STEPS: &[u64] = &[8_000, 16_000, 32_000];
 
-/// The chance that a beam or walk groups the processes into blocs.
+/// The probability, in thousandths, that a beam search or random walk divides the processes into
+/// groups.
 pub const BLOCS_PER_MILLE: u16 = 600;
 
-/// The distributions from which a sample draws its fault budget and its workload.
+/// The distributions from which a randomized search draws its fault budget and its workload.
 #[derive(Clone, Copy, Debug)]
 pub struct Sampling {
     pub crashes: &'static [u8],
     pub timeouts: &'static [u8],
     pub duplicates: &'static [u8],
     pub lies: &'static [u8],
-    /// The chance that clients send requests.
+    /// The probability, in thousandths, that clients send requests.
     pub requests_per_mille: u16,
 }
 
-/// The distributions for beam search. Faults that a violation does not need only hide it.
+/// The fault distributions for beam search. They favour few faults, because unneeded ones make a
+/// violation harder to find.
 pub const BEAM_SAMPLING: Sampling = Sampling {
     crashes: &[0, 0, 1, 2],
     timeouts: &[0, 1, 1, 2, 2, 3, 4],
@@ -145,10 +163,11 @@ pub const BEAM_SAMPLING: Sampling = Sampling {
     requests_per_mille: 400,
 };
 
-/// The distributions for random walks.
+/// The fault distributions for random walks.
 pub const WALK_SAMPLING: Sampling = Sampling { timeouts: &[0, 1, 2, 4, 12, 12], ..BEAM_SAMPLING };
 
-/// The distributions for episodes, which inject a fault only where it has an effect and so can afford more.
+/// The fault distributions for [`RandomStrategy::Episodes`], which injects a fault only where it
+/// has an effect and so can afford more.
 pub const EPISODE_SAMPLING: Sampling = Sampling {
     crashes: &[0, 0, 1, 2],
     timeouts: &[u8::MAX],
@@ -159,23 +178,25 @@ pub const EPISODE_SAMPLING: Sampling = Sampling {
 
 // The cost model.
 
-/// The work of starting a sample.
+/// The cost of starting one short randomized search, in units of one cached step.
 pub const WORK_PER_SAMPLE: u64 = 1_000;
 
-/// The work of calling a process or the monitors.
+/// The cost of calling a process's handler or the property monitors, in units of one cached step.
 pub const WORK_PER_CALL: u64 = 8;
 
-/// The work of one step of an episode.
+/// The cost of one step of a [`RandomStrategy::Episodes`] search, in units of one cached step.
 pub const WORK_PER_EPISODE_STEP: u64 = 3;
 
-/// The stored bytes that count as one unit of work. Large states are slow.
+/// The number of stored bytes that cost as much as one cached step. Large states are slow.
 pub const BYTES_PER_WORK: u64 = 1_000;
 
-/// The operations of a user's program that count as one unit of work. Matters only for slow programs.
+/// The number of operations of a user's program that cost as much as one cached step. Matters only
+/// for slow programs.
 pub const OPERATIONS_PER_WORK: u64 = 1_000;
 
-/// The operations of a user's program in a search with a memory limit: about a second.
+/// The maximum number of operations of a user's program in a search with a memory limit: about a
+/// second.
 pub const MAX_PROGRAM_OPERATIONS: u64 = 100_000_000;
 
-/// The moves tried while shrinking a counterexample.
+/// The maximum number of steps tried while shrinking a counterexample.
 pub const MAX_SHRINK_MOVES: u64 = 150_000;

@@ -80,8 +80,8 @@ impl Agreement {
         )
     }
 
-    /// Returns the processes whose lost stable storage may have caused two decisions, absent a
-    /// seeded bug: those that voted for both, otherwise for one, otherwise all.
+    /// Returns the processes whose lost stable storage may explain two different decisions: those
+    /// that voted for both, otherwise for one, otherwise all that lost it.
     fn suspects<P: Consensus>(&self, engine: &dyn GlobalState<P>) -> ProcessSet {
         let voters = |one: &Option<Decision>| {
             one.and_then(|it| it.quorum).map_or(ProcessSet::default(), |(_, voters)| voters)

@@ -108,7 +108,7 @@ pub(super) fn explain_decision<P: Consensus>(
     )
 }
 
-/// The evidence of decisions: their steps, and those of the votes for them.
+/// Returns the steps of the given decisions and of the votes for them.
 pub(super) fn evidence<'a>(
     votes: &Votes,
     decisions: impl IntoIterator<Item = &'a Decision>,

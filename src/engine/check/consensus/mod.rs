@@ -69,7 +69,7 @@ impl ConsensusEvent {
         }
     }
 
-    /// The value in the output: (decided, proposed).
+    /// Returns the event's value as (decided, proposed). A vote has neither.
     pub fn values(&self) -> (Option<Value>, Option<Value>) {
         match self {
             ConsensusEvent::Decided { value, .. } => (Some(*value), None),
@@ -86,13 +86,13 @@ pub enum WaitingFor {
     Proposal,
     /// Messages of other processes.
     Messages(MessageWait),
-    /// Its timer, after which it tries again.
+    /// The process's own timer, after which it tries again.
     Retry,
-    /// The result of its coin flip.
+    /// The result of the process's coin flip.
     Coin,
-    /// The decision, which one of these processes knows or can still reach.
+    /// News of the decision from one of the given processes, which know it or can still reach it.
     Decision(ProcessSet),
-    /// A request: it makes no progress without one.
+    /// A request from the user, without which the process makes no progress.
     Request(Phrase),
 }
 
@@ -100,9 +100,10 @@ pub enum WaitingFor {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DecisionProspect {
     Possible,
-    /// Only if a process recovers without its stable storage and takes part again.
+    /// The process can decide only if some process recovers without its stable storage and takes
+    /// part again.
     IfStorageLost,
-    /// Never, regardless of what the surviving processes do.
+    /// The process can never decide, regardless of what the surviving processes do.
     Impossible,
 }
 
@@ -111,14 +112,14 @@ pub enum DecisionProspect {
 pub struct ProgressObstacle {
     /// The reason, as a clause.
     pub why: String,
-    /// Processes whose crashes are the evidence.
+    /// The processes whose crashes cause the obstacle.
     pub crashed: ProcessSet,
-    /// Processes whose votes are the evidence.
+    /// The processes whose votes cause the obstacle.
     pub voters: ProcessSet,
 }
 
 impl ProgressObstacle {
-    /// A reason that follows from crashes alone.
+    /// Creates an obstacle that follows from crashes alone.
     pub fn of_crashes(why: String, crashed: ProcessSet) -> Self {
         Self { why, crashed, voters: ProcessSet::default() }
     }
@@ -158,8 +159,8 @@ impl ConsensusTerminology {
     };
 }
 
-/// The problem trait of consensus: processes propose values, and all must decide on the same one of
-/// them.
+/// The interface through which monitors check consensus: processes propose values, and all must
+/// decide on the same one of them.
 pub trait Consensus: Process {
     const TERMINOLOGY: ConsensusTerminology = ConsensusTerminology::BALLOTS;
 
@@ -176,7 +177,8 @@ pub trait Consensus: Process {
         None
     }
 
-    /// The decision of a process. For one that is down, the one that it will have after recovery.
+    /// Returns the value that a process has decided. For a process that is down, returns the value
+    /// that it will have after recovery.
     fn decision(state: LocalState<'_, Self>) -> Option<Value>;
 
     /// The proposal of a process.
@@ -186,7 +188,7 @@ pub trait Consensus: Process {
     /// still decide and no message in transit announces the decision to it.
     fn waiting_for(configuration: &dyn GlobalState<Self>, p: ProcessId) -> WaitingFor;
 
-    /// True if process `p` tries again without help if this attempt fails.
+    /// True if process `p` starts a new attempt by itself when its current one fails.
     fn retries(_: &dyn GlobalState<Self>, _p: ProcessId) -> bool {
         false
     }
@@ -199,8 +201,8 @@ pub trait Consensus: Process {
     /// Classifies whether an undecided process can still decide.
     fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect;
 
-    /// True if process `p`, whose prospect is [`DecisionProspect::IfStorageLost`], can decide if these processes lose their
-    /// stable storage.
+    /// True if process `p`, classified as [`DecisionProspect::IfStorageLost`], can decide once the
+    /// processes in `who` lose their stable storage.
     fn can_decide_after_storage_loss(
         _: &dyn GlobalState<Self>,
         _p: ProcessId,
@@ -241,8 +243,8 @@ pub fn senders_in_transit<P: Process>(
     all.filter(|one| one.to == to && matches(one.message)).map(|one| one.id.from).collect()
 }
 
-/// Returns the event that `p` waits for if too few processes survive for a new attempt: messages
-/// from crashed processes that are still in transit, to it or to others that can use them.
+/// Returns what `p` waits for when too few processes survive for a new attempt: messages that
+/// crashed processes sent, to `p` or to others that may then decide.
 pub fn waiting_for_crashed_senders<P: Process>(
     configuration: &dyn GlobalState<P>,
     p: ProcessId,
@@ -285,7 +287,7 @@ pub fn too_few_survivors<P: Process>(
     ProgressObstacle::of_crashes(why, gone)
 }
 
-/// The monitors of consensus.
+/// Creates the monitors of agreement, validity, termination and integrity.
 pub fn consensus_monitors<P: Consensus>() -> Vec<Box<dyn Monitor<P>>> {
     vec![
         Box::new(Agreement::default()),

@@ -9,15 +9,15 @@ use bivalent_wire::words::{Language, Phrase, list, one_of};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
-/// The maximum number of processes whose waits are listed. The rest are only counted.
+/// The maximum number of undecided processes for which the explanation says what they wait for. The
+/// rest are only counted.
 const MAX_LISTED_WAITS: usize = 7;
 
 /// Termination: every correct process decides eventually. A process is correct unless it has
 /// crashed permanently; one that may recover must decide after recovery.
 ///
 /// A finite run never violates it. It holds once all correct processes have decided, is impossible
-/// if one of them never can, and is pending otherwise. The verdict gives the obstacle or the
-/// awaited messages.
+/// if one of them never can, and is not yet satisfied (`Pending`) otherwise.
 #[derive(Clone, Debug, Default)]
 pub struct Termination {
     decided: BTreeMap<ProcessId, u32>,
@@ -86,7 +86,8 @@ impl Termination {
         }
     }
 
-    /// Explains why a process can never decide, with the evidence.
+    /// Explains which processes can never decide and why. Also returns the steps of the crashes and
+    /// votes that cause this.
     fn impossible<P: Consensus>(
         &self,
         engine: &dyn GlobalState<P>,
@@ -178,8 +179,8 @@ fn decision_in_transit<P: Consensus>(
     Some((value, others.chain([first]).collect()))
 }
 
-/// Returns the event that a running process is waiting for. If too few senders can reach it and it
-/// retries by itself, that is its next attempt.
+/// Returns the event that a running process is waiting for. For a process that retries by itself
+/// and can hear from too few senders, that is its next attempt.
 fn effective_wait<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> WaitingFor {
     let missing = P::waiting_for(engine, p);
     let (from, sent, need) = match missing {
@@ -276,7 +277,7 @@ fn describe_wait<P: Consensus>(
     }
 }
 
-/// Returns the wait of a process as a claim that tests can check.
+/// Returns what process `who` waits for, as a prediction that tests can check.
 fn claim<P: Consensus>(engine: &dyn GlobalState<P>, who: ProcessId) -> Option<VerdictClaim> {
     let configuration = engine;
     if configuration.state_of(who).status != ProcessStatus::Up {

@@ -14,7 +14,8 @@ use std::sync::Arc;
 /// The maximum number of replicas that are named. More are only counted.
 const MAX_NAMED: u32 = 7;
 
-/// The number of successive message delays that a replica waits before it suspects the primary.
+/// The number of message delays that must fit into the timeout after which a replica suspects the
+/// primary.
 const DELAYS_PER_TIMEOUT: u64 = 3;
 
 /// The monitor of the assumptions on which the protocol's guarantees depend.
@@ -24,15 +25,15 @@ const DELAYS_PER_TIMEOUT: u64 = 3;
 /// or lossy, and for messages that are held or slower than the timeouts.
 #[derive(Clone, Debug, Default)]
 pub struct AssumptionMonitor {
-    /// True if a seeded bug is enabled, so that the guarantees of the correct algorithm do not
+    /// True if a deliberate bug is enabled, so that the guarantees of the correct algorithm do not
     /// apply.
     has_bug: bool,
     byzantine: ProcessSet,
     /// Replicas that recovered without their stable storage. They may contradict themselves like Byzantine ones.
     lost_storage: ProcessSet,
     steps: Vec<u32>,
-    /// The cache key of `faulty`: the number of interventions, and the replicas whose links were
-    /// examined.
+    /// The inputs for which `faulty` was computed: the number of user actions, and the replicas
+    /// whose network links were examined.
     cache_key: Option<(u32, ProcessSet)>,
     faulty: FaultyReplicas,
 }
@@ -50,7 +51,8 @@ struct FaultyReplicas {
     unavailable: ProcessSet,
     /// Replicas without timely communication with the others.
     isolated: ProcessSet,
-    /// The links, those of clients included, that are not timely.
+    /// The network links, including those of clients, on which messages are lost, blocked or too
+    /// slow.
     late: Arc<Links>,
 }
 
@@ -177,7 +179,8 @@ impl AssumptionMonitor {
     }
 }
 
-/// A small vertex cover of the untimely links between these replicas: without it, all links are timely.
+/// Returns a small set of replicas that covers all `late` links among the `sound` replicas, so that
+/// the rest communicate in time.
 fn vertex_cover(sound: ProcessSet, late: &Links) -> ProcessSet {
     let among = late.iter().filter(|(a, b)| sound.contains(*a) && sound.contains(*b));
     let mut links: Vec<(ProcessId, ProcessId)> = among.copied().collect();

@@ -12,7 +12,7 @@ pub trait EventRule: Clone + Debug + Hash + Send + Sync + 'static {
     /// The details of a violation.
     type Violation: Copy + Debug + Send + Sync;
 
-    /// The name in links and logs.
+    /// The property's name in scenario URLs and logs.
     const NAME: &'static str;
 
     /// The display name.
@@ -30,12 +30,12 @@ pub trait EventRule: Clone + Debug + Hash + Send + Sync + 'static {
     /// Describes how `p` violated the property.
     fn describe_violation(p: ProcessId, violation: Self::Violation, language: Language) -> String;
 
-    /// Describes the verdict without a violation.
+    /// Returns the explanation shown while the property holds.
     fn describe_holding(language: Language) -> String;
 }
 
-/// The monitor of a rule. It ignores faulty processes and records the first violation by a correct
-/// one.
+/// The monitor of an [`EventRule`]. It ignores faulty processes and records the first violation by
+/// a correct one.
 #[derive(Clone, Debug)]
 pub struct RuleMonitor<R: EventRule> {
     rule: R,

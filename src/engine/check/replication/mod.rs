@@ -50,8 +50,8 @@ impl fmt::Display for RequestId {
 /// A sequence number, from 1.
 pub type SequenceNumber = u32;
 
-/// The operation that a client requests. It is not part of a run's digest, since older links have check digests
-/// without it.
+/// The operation that a client requests. It is left out of a run's digest, so that the digests in
+/// older scenario URLs stay valid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RequestedOperation(pub KeyValueOperation);
 
@@ -72,7 +72,7 @@ pub enum ReplicationEvent {
     /// A replica took part in assigning a sequence number.
     Assigned {
         sequence: SequenceNumber,
-        /// Its high water mark.
+        /// The replica's high water mark: the highest sequence number that it may accept.
         high: SequenceNumber,
     },
     /// A replica committed a request at a sequence number.
@@ -89,15 +89,15 @@ pub enum ReplicationEvent {
         request: Option<RequestId>,
         /// The operation; `None` if the request had been executed before.
         operation: Option<KeyValueOperation>,
-        /// The digest of the state after it.
+        /// The digest of the replica's state after the execution.
         state: u64,
     },
-    /// A replica fetched the state after this sequence number from others.
+    /// A replica fetched from others the state as of `sequence`.
     Restored { sequence: SequenceNumber },
     /// A client accepted a result.
     Accepted {
         request: RequestId,
-        /// The operation that it requested.
+        /// The operation that the client requested.
         operation: KeyValueOperation,
         /// True for a read-only request, which gets no sequence number.
         read: bool,
@@ -122,22 +122,25 @@ pub struct FaultTolerance {
     pub suspicion_timeout: Time,
 }
 
-/// The problem trait of state machine replication: replicas, some of which may be Byzantine,
-/// execute client requests as a single correct server would.
+/// The interface through which monitors check state machine replication: replicas, some of which
+/// may be Byzantine, execute client requests as a single correct server would.
 pub trait Replication: Process {
     /// The replication event in an output.
     fn replication_event(output: &Self::Output) -> Option<ReplicationEvent>;
 
-    /// The tolerance that the process is configured for; the same for all.
+    /// Returns the replica count, fault bound and quorum sizes, which are the same for all
+    /// processes.
     fn tolerance(&self) -> FaultTolerance;
 
-    /// The pending request of a client. For one that is down, the one that it will repeat after recovery.
+    /// Returns a client's unanswered request. For a client that is down, returns the request that
+    /// it will resend after recovery.
     fn pending_request(state: LocalState<'_, Self>) -> Option<RequestId>;
 
-    /// True if a request can still be answered without the replicas that crashed permanently.
+    /// True if the client can still get replies to a request without the replicas that crashed
+    /// permanently.
     fn can_answer(configuration: &dyn GlobalState<Self>, request: RequestId) -> bool;
 
-    /// The wait-for chain of the request.
+    /// Returns the messages that a request waits for, at its client and at the replicas.
     fn wait_chain(configuration: &dyn GlobalState<Self>, request: RequestId) -> Vec<MessageWait>;
 }
 
@@ -187,7 +190,7 @@ pub fn describe_faulty_replicas<P: Replication>(
     Some((told, steps))
 }
 
-/// Adds the faulty replicas to a violation.
+/// If `verdict` is a violation, adds the replicas that were faulty by then to its explanation.
 fn with_faulty_replicas<P: Replication>(
     engine: &dyn GlobalState<P>,
     verdict: PropertyVerdict,

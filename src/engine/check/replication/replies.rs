@@ -17,7 +17,7 @@ struct AcceptedResult {
     request: RequestId,
     operation: KeyValueOperation,
     result: u32,
-    /// The number of results accepted before it.
+    /// The number of results that clients accepted before this one.
     nth: usize,
     /// For a read-only request: the interval of its execution.
     read: Option<ReadInterval>,
@@ -26,9 +26,9 @@ struct AcceptedResult {
 /// The interval of a read-only request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct ReadInterval {
-    /// The number of results that had been accepted at its invocation.
+    /// The number of results that clients had accepted when the request was invoked.
     after: usize,
-    /// The last sequence number that was executed at its response.
+    /// The last sequence number that had been executed when the client accepted the result.
     until: SequenceNumber,
 }
 

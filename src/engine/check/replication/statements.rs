@@ -5,21 +5,22 @@ use crate::sim::{ProcessId, ProcessSet, digest_of};
 use bivalent_wire::words::{Language, list};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A statement of replicas about a sequence number: the request committed there, or the state after
-/// it.
+/// A report by one or more replicas about a sequence number: the request committed there, or the
+/// state after it.
 #[derive(Clone, Debug)]
 pub(super) struct ReplicaStatement {
-    /// Its digest.
+    /// The digest of the committed request or of the state.
     pub(super) digest: u64,
-    /// The view in which it was made.
+    /// The view in which the statement was made.
     pub(super) view: u32,
     /// The request, if it is known.
     pub(super) request: Option<RequestId>,
-    /// The replicas that made it, each with the first step.
+    /// The replicas that made the statement, each with the step at which it first did.
     pub(super) replicas: Vec<(ProcessId, u32)>,
 }
 
-/// All statements of correct replicas.
+/// The commits or states that correct replicas reported for each sequence number, and the first
+/// contradiction.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ReplicaStatements {
     pub(super) by_sequence: BTreeMap<SequenceNumber, Vec<ReplicaStatement>>,

@@ -4,7 +4,7 @@ use crate::check::RegisterEvent;
 use bivalent_consistency::RegisterAction;
 use std::fmt;
 
-/// The number of keys.
+/// The number of keys in the replicated key-value store.
 pub const KEY_COUNT: usize = 3;
 
 /// A key, shown as a letter.

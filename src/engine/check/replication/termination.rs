@@ -11,8 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Termination: every request of a correct client is answered eventually.
 ///
 /// A finite run never violates it. It is impossible if too many replicas crashed permanently and
-/// the messages in transit do not suffice. Otherwise it is pending, and the verdict lists the
-/// awaited messages.
+/// the messages in transit do not suffice. Otherwise an unanswered request leaves it not yet
+/// satisfied (`Pending`).
 #[derive(Clone, Debug, Default)]
 pub struct RequestTermination {
     issued: BTreeMap<RequestId, u32>,
@@ -35,7 +35,7 @@ impl RequestTermination {
         })
     }
 
-    /// Explains that too few replicas survive, with the evidence.
+    /// Explains that too few replicas survive. Also returns the steps at which the others crashed.
     fn impossible<P: Replication>(
         &self,
         engine: &dyn GlobalState<P>,

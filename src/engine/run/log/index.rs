@@ -5,12 +5,13 @@ use crate::sim::{Event, Process, ProcessId};
 /// A step in the index. Effects are numbered consecutively across the run.
 #[derive(Clone, Copy, Debug)]
 struct IndexEntry {
-    /// The number of its first effect.
+    /// The index of the step's first effect.
     first: u32,
-    /// Its process, if it has one, and that process's previous step.
+    /// The step's process, if it has one, and that process's previous step.
     predecessor: Option<(ProcessId, u32)>,
     lamport: u32,
-    /// The digest of the run up to and including it, truncated to 16 bits as in links.
+    /// The digest of the run up to and including the step, truncated to 16 bits as in scenario
+    /// URLs.
     digest: u16,
 }
 
@@ -89,8 +90,8 @@ impl StepIndex {
         self.next - 1
     }
 
-    /// Gives the last step the Lamport time of the effect with this number, if the step has no
-    /// process. A duplicate or forgery made by an intervention has the time of the original.
+    /// If the last step has no process, gives it the Lamport time of the effect with index
+    /// `number`. So a duplicate or forgery made by the user has the time of the original.
     pub fn inherit_lamport(&mut self, number: u32) {
         let lamport = self.lamport(self.step_of(number));
         if let Some(last) = self.entries.last_mut().filter(|last| last.predecessor.is_none()) {
@@ -126,7 +127,7 @@ impl StepIndex {
         }
     }
 
-    /// The memory that it takes, in bytes.
+    /// Returns the size of the index in memory, in bytes.
     pub fn size(&self) -> usize {
         self.entries.len() * size_of::<IndexEntry>()
     }

@@ -19,24 +19,24 @@ pub enum LoggedEffect<P: Process> {
         id: MessageId,
         to: ProcessId,
         message: P::Message,
-        /// True if a Byzantine process forged it or sent it outside the protocol.
+        /// True if a Byzantine process forged the message or sent it outside the protocol.
         forged: bool,
     },
     /// A message was lost.
     Lost {
         id: MessageId,
-        /// Its receiver.
+        /// The receiver of the lost message.
         to: ProcessId,
         message: P::Message,
         why: LossReason,
-        /// The number of the effect that sent it; `None` if it was lost while being sent.
+        /// The index of the effect that sent the message; `None` if it was lost while being sent.
         origin: Option<u32>,
     },
     /// A timer was set.
     TimerSet {
         id: TimerId,
         timer: P::Timer,
-        /// Its scheduled firing time.
+        /// The timer's scheduled firing time.
         due: Time,
     },
     /// A timer was cancelled.
@@ -88,10 +88,10 @@ pub struct StepRecord<P: Process> {
 /// A message with the step that sent it.
 #[derive(Clone, Copy, Debug)]
 pub struct SentMessage<'a, P: Process> {
-    /// The step that sent it.
+    /// The step that sent the message.
     pub step: u32,
     pub message: &'a P::Message,
-    /// True if a Byzantine process forged it or sent it outside the protocol.
+    /// True if a Byzantine process forged the message or sent it outside the protocol.
     pub forged: bool,
 }
 
@@ -121,7 +121,7 @@ impl<'a, P: Protocol> LogReader<'a, P> {
         self.machine.protocol()
     }
 
-    /// The last known step.
+    /// Returns the last step that has been computed.
     pub fn last(self) -> u32 {
         self.events.last()
     }
@@ -134,7 +134,7 @@ impl<'a, P: Protocol> LogReader<'a, P> {
 
     /// Returns the Lamport time of a step: its process's clock after the step if the protocol keeps
     /// one, otherwise one more than the maximum of its direct predecessors. A step without a
-    /// process has the time of the previous step, and an intervention that duplicates or forges a
+    /// process has the time of the previous step, and a user action that duplicates or forges a
     /// message has the time of the original. Neither advances any process's time.
     pub fn lamport(self, step: u32) -> u32 {
         self.events.index.lamport(step)
@@ -146,12 +146,13 @@ impl<'a, P: Protocol> LogReader<'a, P> {
         Some(self.machine.clock(record.event.process()?, step).reading(record.time))
     }
 
-    /// Returns the digest of the run up to and including a step, truncated to 16 bits as in links.
+    /// Returns the digest of the run up to and including a step, truncated to 16 bits as in
+    /// scenario URLs.
     pub fn digest(self, step: u32) -> u16 {
         self.events.index.digest(step)
     }
 
-    /// The step of the effect with this number.
+    /// Returns the step that had the effect with index `origin`.
     pub fn step_of(self, origin: u32) -> u32 {
         self.events.index.step_of(origin)
     }
@@ -160,7 +161,7 @@ impl<'a, P: Protocol> LogReader<'a, P> {
         self.events.pages.page(step, |start| self.machine.replay_page(start))
     }
 
-    /// A step, if it is known.
+    /// Returns the time and event of a step, if it has been computed.
     pub fn record(self, step: u32) -> Option<&'a StepRecord<P::Process>> {
         self.page(step)?.record(step)
     }
@@ -172,7 +173,7 @@ impl<'a, P: Protocol> LogReader<'a, P> {
         self.page(step).map_or(&[], |page| page.effects(numbers))
     }
 
-    /// The effect with this number.
+    /// Returns the effect with index `origin` in the run.
     fn effect(self, origin: u32) -> Option<&'a LoggedEffect<P::Process>> {
         let step = self.step_of(origin);
         self.effects(step).get((origin - self.events.index.first_effect(step)) as usize)
@@ -222,7 +223,7 @@ impl<'a, P: Protocol> LogReader<'a, P> {
         })
     }
 
-    /// The message that the effect with this number sent.
+    /// Returns the message sent by the effect with index `origin`.
     pub fn sent_message(self, origin: u32) -> Option<SentMessage<'a, P::Process>> {
         match self.effect(origin)? {
             LoggedEffect::Sent { message, forged, .. } => {

@@ -5,13 +5,13 @@ use crate::sim::Process;
 use std::cell::{Cell, OnceCell};
 use std::ops::Range;
 
-/// The number of steps per page.
+/// The number of steps in each page of the event log.
 const STEPS_PER_PAGE: u32 = 1024;
 
-/// The number of pages in memory above which unread ones are evicted.
+/// The number of event log pages in memory above which unread ones are evicted.
 const MAX_RESIDENT_PAGES: usize = 16;
 
-/// Consecutive steps with their effects.
+/// A page of the event log: consecutive steps with their effects.
 #[derive(Clone, Debug)]
 pub struct LogPage<P: Process> {
     /// The first step.
@@ -43,12 +43,12 @@ impl<P: Process> LogPage<P> {
         self.effects.push(happening);
     }
 
-    /// A step of the page.
+    /// Returns the time and event of a step in the page.
     pub fn record(&self, step: u32) -> Option<&StepRecord<P>> {
         self.records.get((step - self.start) as usize)
     }
 
-    /// The effects with these numbers.
+    /// Returns the effects whose indexes in the run are in `numbers`.
     pub fn effects(&self, numbers: Range<u32>) -> &[LoggedEffect<P>] {
         &self.effects[(numbers.start - self.first) as usize..(numbers.end - self.first) as usize]
     }
@@ -73,7 +73,7 @@ struct PageSlot<P: Process> {
     referenced: Cell<bool>,
 }
 
-/// The pages of a run. All but the last are full.
+/// The pages of a run's event log. All but the last are full.
 ///
 /// Appending a page never moves existing events.
 #[derive(Clone, Debug)]
@@ -131,7 +131,7 @@ impl<P: Process> LogPages<P> {
         }
     }
 
-    /// The memory that they take, in bytes.
+    /// Returns the size of the pages in memory, in bytes.
     pub fn size(&self) -> usize {
         self.0.iter().filter_map(|leaf| leaf.page.get()).map(LogPage::size).sum()
     }

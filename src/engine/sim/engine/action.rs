@@ -1,4 +1,4 @@
-//! Interventions: preconditions and effects.
+//! Preconditions and effects of injected faults and other user actions.
 
 use super::queue::{NOT_QUEUED, PendingEvent};
 use super::{DeliveryState, Engine};
@@ -137,7 +137,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Applies an action that is possible.
+    /// Applies a user action that `check_action` has accepted.
     pub(super) fn apply_action(
         &mut self,
         action: Action<P::Input>,

@@ -18,7 +18,7 @@ use std::ops::Deref;
 /// The virtual time per step of an asynchronous schedule, where time has no meaning.
 const ASYNCHRONOUS_TICK: Time = Time::millis(1);
 
-/// The initial environment.
+/// The initial settings of a simulation: seed, network, clocks, timing model and crash semantics.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EngineSettings {
     /// The seed of all random choices.
@@ -27,7 +27,7 @@ pub struct EngineSettings {
     pub positions: Vec<CanvasPosition>,
     /// The local clocks that deviate from virtual time.
     pub clocks: BTreeMap<ProcessId, LocalClock>,
-    /// Latencies, qualities and cuts.
+    /// The latencies, loss rates and cuts of the network links.
     pub network: Network,
     /// The timing model.
     pub schedule: Schedule,
@@ -42,9 +42,9 @@ pub struct DeliveryState {
     pub sent: Time,
     /// The scheduled arrival time.
     pub due: Time,
-    /// True if an intervention holds it back.
+    /// True if the user has blocked the message's delivery.
     pub held: bool,
-    /// The number of the effect that sent it.
+    /// The index of the effect that sent the message.
     pub origin: u32,
     ticket: u64,
 }
@@ -58,7 +58,7 @@ pub struct SimEnvironment {
     network: Network,
     schedule: Schedule,
     crashes: CrashSemantics,
-    /// The failure models that are not [`FailureModel::Any`].
+    /// The failure model of each process that is restricted, that is, not [`FailureModel::Any`].
     failures: BTreeMap<ProcessId, FailureModel>,
     positions: Vec<CanvasPosition>,
     clocks: BTreeMap<ProcessId, LocalClock>,
@@ -72,9 +72,9 @@ pub struct SimEnvironment {
     copies: BTreeMap<(ProcessId, u32), u16>,
     pending_choosers: VecDeque<ProcessId>,
     planned_crashes: BTreeMap<ProcessId, u32>,
-    /// The number of interventions.
+    /// The number of injected faults and other user actions so far.
     interventions: u32,
-    /// True if an intervention ever held or moved a message.
+    /// True if a user action ever blocked a message or changed its arrival time.
     has_rescheduled: bool,
     /// Recoveries without stable storage: (step, process).
     storage_losses: Vec<(u32, ProcessId)>,
@@ -155,7 +155,7 @@ impl SimEnvironment {
         self.failures.get(&p).copied().unwrap_or_default()
     }
 
-    /// Returns the crash semantics of a process: those in force, restricted by its failure model.
+    /// Returns the run's crash semantics, restricted by the failure model of process `p`.
     pub fn crashes_of(&self, p: ProcessId) -> CrashSemantics {
         let recovery = match self.failures(p) {
             FailureModel::Any => self.crashes.recovery,
@@ -177,12 +177,13 @@ impl SimEnvironment {
         &self.byzantine_onsets
     }
 
-    /// Returns the number of interventions. The network and the positions change only when it does.
+    /// Returns the number of injected faults and other user actions so far. Only these change the
+    /// network settings and the positions.
     pub fn intervention_count(&self) -> u32 {
         self.interventions
     }
 
-    /// True if an intervention ever held a message or changed its arrival time.
+    /// True if a user action ever blocked a message or changed its arrival time.
     pub fn has_rescheduled(&self) -> bool {
         self.has_rescheduled
     }
@@ -203,12 +204,14 @@ impl SimEnvironment {
         self.planned_crashes.get(&p).copied()
     }
 
-    /// Returns the scheduling state of the message with this key.
+    /// Returns the send time, arrival time and blocked state of the message with the given buffer
+    /// key.
     pub fn delivery(&self, key: u32) -> DeliveryState {
         self.deliveries[key as usize]
     }
 
-    /// The number of queue entries, which a snapshot copies.
+    /// Returns the number of entries in the event queue and the table of duplicates, which a
+    /// snapshot copies.
     pub fn queued(&self) -> usize {
         self.queue.len() + self.copies.len()
     }
@@ -278,8 +281,8 @@ impl<P: Process> Engine<P> {
         &self.configuration
     }
 
-    /// Returns the main consumer if the run has exceeded its memory budget. The caller must then
-    /// stop stepping.
+    /// Returns what uses the most memory if the run has exceeded its memory budget. The caller must
+    /// then stop stepping.
     pub fn memory_overrun(&self) -> Option<MemoryOverrun> {
         self.env.footprint.exceeded(self.configuration.buffer.len())
     }
@@ -319,13 +322,14 @@ impl<P: Process> Engine<P> {
         self.begin_step(&Event::Idle, observer);
     }
 
-    /// True if nothing more happens without an intervention.
+    /// True if nothing more happens unless the user acts: no message, timer or random choice is
+    /// enabled.
     pub fn is_quiescent(&self) -> bool {
         self.next_choice().is_none() && self.enabled_events().next().is_none()
     }
 
-    /// Applies an intervention as the next step. An impossible one takes a step without effects, so
-    /// that links can be replayed on other variants of a protocol.
+    /// Applies an injected fault or other user action as the next step. An impossible action takes
+    /// a step without effects, so that scenarios can be replayed on other variants of a protocol.
     pub fn intervene(&mut self, action: Action<P::Input>, observer: &mut dyn Observer<P>) {
         self.env.interventions += 1;
         if let Err(refusal) = self.check_action(&action) {

@@ -8,7 +8,8 @@ use crate::sim::{
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A scheduled event. It is stale if its ticket no longer matches the message or timer.
+/// A scheduled event: (due time, ticket, event). The ticket is a serial number; the entry is stale
+/// once its message or timer has another one.
 pub(super) type QueueEntry = Reverse<(Time, u64, PendingEvent)>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -17,10 +18,10 @@ pub(super) enum PendingEvent {
     Timer(u32),
 }
 
-/// The ticket of a message or timer that is not in the queue.
+/// The ticket (queue serial number) of a message or timer that is not in the event queue.
 pub(super) const NOT_QUEUED: u64 = u64::MAX;
 
-/// The minimum number of entries at which stale ones are removed.
+/// The minimum size of the event queue at which stale entries are removed.
 pub(super) const MIN_COMPACT_SIZE: usize = 256;
 
 impl<P: Process> Engine<P> {
@@ -198,7 +199,7 @@ impl<P: Process> Engine<P> {
         self.requeue(|q| q == p);
     }
 
-    /// Schedules all pending events of the selected processes anew.
+    /// Reschedules all pending events of the processes for which `of` returns true.
     pub(super) fn requeue(&mut self, of: impl Fn(ProcessId) -> bool) {
         let now = self.env.now;
         let keys: Vec<u32> = self

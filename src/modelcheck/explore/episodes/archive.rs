@@ -1,16 +1,18 @@
-//! An archive of states reached by rollouts, so that later rollouts can resume from the rare ones.
+//! An archive of states reached by random runs, so that later runs can resume from states with
+//! rarely seen behaviour.
 
 use bivalent_engine::sim::KeyedRng;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The number of random entries from which the rarest is chosen.
+/// The number of archive entries that are drawn at random and compared to pick one.
 const TOURNAMENT_SIZE: usize = 32;
 
 /// The maximum number of features stored, which bounds the memory.
 const MAX_FEATURES: usize = 2_000;
 
-/// Maps each feature to the cheapest known state that has it.
+/// Maps each feature (a hash of observed behaviour) to the state that showed it after the fewest
+/// steps and faults.
 pub struct StateArchive<T> {
     indices: BTreeMap<u64, usize>,
     entries: Vec<ArchiveEntry<T>>,
@@ -19,7 +21,7 @@ pub struct StateArchive<T> {
 struct ArchiveEntry<T> {
     state: Rc<T>,
     cost: u64,
-    /// The number of rollouts that reached this feature or resumed from it.
+    /// The number of random runs that reached this feature or resumed from it.
     visits: u64,
 }
 
@@ -49,7 +51,8 @@ impl<T: Clone> StateArchive<T> {
         copy.is_some()
     }
 
-    /// Picks a state that is rare and cheap, or `None` if the archive is empty.
+    /// Picks a state to resume from: among a few random entries, the one with the lowest product of
+    /// visits and cost. `None` if the archive is empty.
     pub fn pick(&mut self, rng: &mut KeyedRng) -> Option<Rc<T>> {
         let count = self.entries.len();
         let candidates = (0..TOURNAMENT_SIZE.min(count)).map(|_| rng.below(count as u32) as usize);

@@ -17,7 +17,7 @@ use crate::explore::requests::ClientRequests;
 use crate::explore::rollout::{Rollout, SharedMessage};
 use bivalent_engine::sim::{KeyedRng, Process, ProcessId, ProcessSet};
 
-/// A rollout ends after `MAX_STEPS` steps or `MAX_STEPS_PER_PROCESS` per process, whichever is
+/// A random run ends after `MAX_STEPS` steps or `MAX_STEPS_PER_PROCESS` per process, whichever is
 /// more.
 const MAX_STEPS: usize = 250;
 const MAX_STEPS_PER_PROCESS: usize = 20;
@@ -28,7 +28,8 @@ const FAULT_COST: usize = 8;
 /// The number of messages that take as long to send or copy as one step.
 pub const MESSAGES_PER_STEP: u64 = 32;
 
-/// A rollout together with the state of its current episode.
+/// A random run in progress, with the state of its current episode (one process's action and the
+/// messages it causes).
 #[derive(Clone)]
 pub struct EpisodeState<'a, P: Process> {
     pub rollout: Rollout<'a, P>,
@@ -36,17 +37,18 @@ pub struct EpisodeState<'a, P: Process> {
     lineup: Vec<ProcessId>,
     /// The processes to which messages are currently delivered.
     pub group: ProcessSet,
-    /// The process that drives the episode.
+    /// The process whose action starts the current episode.
     pub actor: ProcessId,
-    /// The messages of the next wave.
+    /// The messages to deliver in the next batch (wave).
     pub wave: Vec<SharedMessage<P>>,
-    /// True if the wave consists of messages from earlier episodes.
+    /// True if the next batch consists of messages that were delayed earlier in the run.
     pub is_late: bool,
-    /// True if the wave includes a broadcast.
+    /// True if the next batch of messages includes a broadcast.
     pub is_broadcast: bool,
 }
 
-/// The generator of rollouts: the current one, and the archive of states from earlier ones.
+/// Generates random runs (rollouts). Holds the current run, and an archive of states from earlier
+/// ones.
 pub struct EpisodeGenerator<'a, P: Process> {
     pub requests: &'a ClientRequests<P>,
     pub rng: KeyedRng,
@@ -57,10 +59,10 @@ pub struct EpisodeGenerator<'a, P: Process> {
     pub swarm: SwarmConfig,
     pub state: EpisodeState<'a, P>,
     pub archive: StateArchive<EpisodeState<'a, P>>,
-    /// The total steps of all rollouts, and the number of messages sent or copied for them.
+    /// The total number of steps in all random runs so far.
     pub steps: u64,
     pub messages_handled: u64,
-    /// The effort at which a rollout is aborted.
+    /// The total cost, in steps, at which the current random run is aborted.
     pub max_effort: u64,
 }
 
@@ -104,12 +106,13 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
         }
     }
 
-    /// The total cost of all rollouts, in steps.
+    /// The total cost of all random runs so far, in steps.
     pub fn effort(&self) -> u64 {
         self.steps + self.messages_handled / MESSAGES_PER_STEP
     }
 
-    /// Generates another rollout, from a rare archived state or from `start`.
+    /// Generates another random run, from an archived state with rarely seen behaviour or from
+    /// `start`.
     pub fn run_rollout(&mut self, start: &EpisodeState<'a, P>) {
         self.swarm = SwarmConfig::random(self.guidance, &mut self.rng);
         let known = self.archive.pick(&mut self.rng).filter(|_| self.chance(90));
@@ -155,8 +158,8 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
             || rollout.trace.len() >= MAX_STEPS.max(MAX_STEPS_PER_PROCESS * self.state.lineup.len())
     }
 
-    /// Picks the actor and the group of an episode. May also crash a pivotal process or make a
-    /// process Byzantine.
+    /// Picks the process that acts next and the group that receives its messages. May also crash
+    /// that process or one shared by two quorums, or make a process Byzantine.
     fn choose_participants(&mut self) {
         match self.chance(self.swarm.reorder) {
             true if self.guidance != Guidance::None || self.chance(50) => {
@@ -189,7 +192,8 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
         }
     }
 
-    /// Creates the first wave of an episode.
+    /// Starts an episode by creating its first batch of messages, from a new action or from delayed
+    /// messages.
     fn start_episode(&mut self) {
         let actor = self.state.actor;
         let group = self.state.group;
@@ -232,7 +236,7 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
         }
     }
 
-    /// Runs an episode to its end.
+    /// Delivers the remaining messages of the current episode, and possibly a stale one.
     fn finish_episode(&mut self) {
         self.deliver_waves();
         if self.chance(self.swarm.stale_message) && self.deliver_stale_message() {
@@ -241,7 +245,7 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
         }
     }
 
-    /// Delivers waves of messages until none is left or the episode is aborted.
+    /// Delivers batches of messages until none is left or the episode is aborted.
     fn deliver_waves(&mut self) {
         while !self.state.wave.is_empty() && !self.is_over() {
             if self.chance(self.swarm.forgery) {
@@ -272,8 +276,8 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
         }
     }
 
-    /// Makes another sender of the wave the actor, in a group of the processes that have heard
-    /// least.
+    /// Makes another sender of the next batch the acting process, in a quorum that overlaps least
+    /// with the previous one.
     fn switch_actor(&mut self) {
         if let Some(envelope) = self.state.wave.iter().rfind(|it| it.from != self.state.actor) {
             self.state.actor = envelope.from;
@@ -282,7 +286,8 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
         }
     }
 
-    /// Picks one or a few receivers of a wave, from the group or from all processes.
+    /// Picks one or a few receivers of a batch of messages, from the current group or from all
+    /// processes.
     fn pick_receivers(&mut self, wave: &[SharedMessage<P>]) -> ProcessSet {
         let is_open = self.chance(70);
         let all: ProcessSet = wave.iter().map(|it| it.to).collect();
@@ -311,7 +316,7 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
         }
     }
 
-    /// Picks a new group, which may be smaller than a quorum.
+    /// Picks a new group of processes to receive messages, which may be smaller than a quorum.
     fn regroup(&mut self) {
         let usual = self.quorum;
         let size = *self.rng.pick(&[usual, usual, usual - 1, usual.div_ceil(2)]);
@@ -332,8 +337,8 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
         self.state.group = others.chain([actor]).chain(self.clients.iter().copied()).collect();
     }
 
-    /// Forms a wave from all or some delayed messages: those from the actor, to the actor, or from
-    /// the group.
+    /// Forms the next batch from all or some delayed messages: those from the acting process, to
+    /// it, or from its group.
     fn release_delayed(&mut self) {
         let which = self.rng.below(3) as usize;
         let actor = self.state.actor;
@@ -345,7 +350,7 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
         self.state.is_late = true;
     }
 
-    /// Forms a wave from the messages in transit on the links that `is_on` selects.
+    /// Forms the next batch from the messages in transit on the network links that `is_on` selects.
     fn wave_from_links(&mut self, is_on: &dyn Fn(ProcessId, ProcessId) -> bool) {
         let all = self.state.rollout.in_transit.iter();
         self.state.wave = all.filter(|it| is_on(it.from, it.to)).cloned().collect();
@@ -366,8 +371,9 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
     }
 }
 
-/// Returns a random lineup. If several processes have sent messages, two of them are put at its
-/// ends; a single sender is put in the middle, where both quorums include it.
+/// Returns a random order of the processes, whose two ends form the quorums. If several processes
+/// have sent messages, two of them are put at the ends; a single sender is put in the middle, where
+/// both quorums include it.
 fn random_lineup<P: Process>(
     mut all: Vec<ProcessId>,
     rollout: &Rollout<'_, P>,

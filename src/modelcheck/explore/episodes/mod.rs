@@ -22,7 +22,8 @@ use super::rollout::Rollout;
 use bivalent_engine::sim::{KeyedRng, Process};
 use generator::EpisodeGenerator;
 
-/// The parameters of an episode search.
+/// The parameters of a random search whose runs consist of episodes: one process's action and the
+/// messages it causes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EpisodeConfig {
     pub guidance: Guidance,
@@ -30,32 +31,33 @@ pub struct EpisodeConfig {
     pub steps: u64,
 }
 
-/// The novelty measure that selects the states from which later rollouts resume.
+/// The novelty measure that selects the states from which later random runs resume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Guidance {
-    /// No guidance: every rollout begins at the initial state.
+    /// No guidance: every random run begins at the initial state.
     None,
     /// The pattern of fields in which a message or output differs from an earlier one of the same
     /// shape. Safety is violated where two statements conflict: one ballot with two values, one log
     /// slot with two requests.
     FieldDifferences,
-    /// The set of message, output and timer kinds in a rollout; more is better, since some
+    /// The set of message, output and timer kinds in a random run; more is better, since some
     /// violations need several features of a protocol at once.
     FeatureCoverage,
 }
 
-/// The result of an episode search.
+/// The result of [`EpisodeConfig::search`]: its cost, and the trace to the target if one was found.
 pub(super) struct EpisodeResult<P: Process> {
     pub steps: u64,
-    /// The number of steps plus the cost of sending messages and cloning rollouts.
+    /// The number of steps, plus the cost of sending messages and cloning states, converted to
+    /// steps.
     pub effort: u64,
     /// The moves that reach the search target, if it was reached.
     pub trace: Option<Vec<Move<P>>>,
 }
 
 impl EpisodeConfig {
-    /// Runs rollouts until one reaches the search target or the step limit. Deterministic for a
-    /// seed.
+    /// Generates random runs until one reaches the search target or the step limit. Deterministic
+    /// for a seed.
     pub(super) fn search<'a, P: Process>(
         self,
         rollout: Rollout<'a, P>,

@@ -1,5 +1,5 @@
-//! The individual moves of an episode: deliveries, spontaneous actions, forgeries and stale
-//! messages.
+//! The individual moves of a random run: deliveries, spontaneous actions (timeouts, requests,
+//! crashes), forgeries and stale messages.
 
 use super::generator::{EpisodeGenerator, MESSAGES_PER_STEP};
 use super::novelty::is_eventful;
@@ -39,8 +39,9 @@ impl<P: Process> EpisodeGenerator<'_, P> {
         }
     }
 
-    /// Makes `p` take a spontaneous action whose kind and cost satisfy `fits`. Returns the kind: a
-    /// hash that is equal for the same timer or kind of request at every process.
+    /// Makes `p` take an action that needs no message, such as a timeout, whose kind and cost
+    /// satisfy `fits`. Returns the kind: a hash that is equal for the same timer or kind of request
+    /// at every process.
     pub fn act_spontaneously(
         &mut self,
         p: ProcessId,
@@ -100,7 +101,7 @@ impl<P: Process> EpisodeGenerator<'_, P> {
         all
     }
 
-    /// Forges a message of the current wave so that its receiver reacts to it, either for that
+    /// Forges a message of the next batch so that its receiver reacts to it, either for that
     /// receiver or for all receivers of the same message.
     pub fn forge_message(&mut self) {
         let rollout = &self.state.rollout;
@@ -148,9 +149,9 @@ impl<P: Process> EpisodeGenerator<'_, P> {
         self.apply(byzantine, MoveKind::Forge(Rc::new(Forgery { original, field, value, to })));
     }
 
-    /// Delivers a delayed or duplicated message to the actor if that lets it make progress, as when
-    /// it lacks one vote and counts one that it should not. Returns true if a message was
-    /// delivered.
+    /// Delivers a delayed or duplicated message to the acting process if that lets it make
+    /// progress, as when it lacks one vote and counts one that it should not. Returns true if a
+    /// message was delivered.
     pub fn deliver_stale_message(&mut self) -> bool {
         let rollout = &self.state.rollout;
         let actor = self.state.actor;
@@ -192,7 +193,7 @@ impl<P: Process> EpisodeGenerator<'_, P> {
         }
     }
 
-    /// Applies a move. The messages that it sends join the next wave.
+    /// Applies a move. The messages that it sends join the next batch to deliver.
     fn apply(&mut self, p: ProcessId, move_kind: MoveKind<P>) {
         if self.is_over() {
             return;

@@ -1,5 +1,5 @@
-//! Novelty tracking: abstracts a rollout's behaviour into features that can be compared across
-//! rollouts.
+//! Novelty tracking: abstracts the behaviour of a random run into features (hashes) that can be
+//! compared across runs.
 
 use super::Guidance;
 use crate::explore::moves::MoveKind;
@@ -9,8 +9,8 @@ use bivalent_engine::sim::{Effect, Process, digest_of};
 /// The maximum number of earlier messages and outputs that a new one is compared with.
 const MAX_REMEMBERED: usize = 200;
 
-/// A number of steps added to every state's cost, so that the earliest states do not get all the
-/// rollouts.
+/// A number of steps added to every archived state's cost, so that random runs do not all resume
+/// from the earliest states.
 const BASE_COST: u64 = 40;
 
 #[derive(Clone)]
@@ -28,7 +28,8 @@ impl NoveltyTracker {
         Self { guide: guidance, seen_shapes: Vec::new(), features: Vec::new(), reported: 0 }
     }
 
-    /// Records a move. `is_late` is true if its message is from an earlier episode.
+    /// Records the features of a move. `is_late` is true if its message was delayed earlier in the
+    /// run.
     pub fn observe<P: Process>(
         &mut self,
         what: &MoveKind<P>,

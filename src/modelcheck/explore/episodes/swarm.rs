@@ -1,28 +1,30 @@
-//! The probabilities with which one rollout is generated. No single distribution finds every bug,
-//! so each rollout draws its own (swarm testing).
+//! The probabilities with which one random run is generated. No single distribution finds every
+//! bug, so each run draws its own (swarm testing).
 
 use super::Guidance;
 use bivalent_engine::sim::{KeyedRng, digest_of};
 
-/// The random parameters of one rollout. All probabilities are in percent.
+/// The randomly drawn parameters of one random run. All probabilities are in percent.
 #[derive(Clone, Copy, Default)]
 pub struct SwarmConfig {
     pub episodes: u16,
-    /// The probability that the lineup is reversed or shuffled before an episode.
+    /// The probability that the order of processes, whose front forms the quorum, is reversed or
+    /// shuffled before the next action.
     pub reorder: u16,
-    /// The probability that the actor is not the first process of the lineup.
+    /// The probability that the acting process is picked from inside the quorum, not from its
+    /// front.
     pub inner_actor: u16,
-    /// The probabilities that the group is all processes, a random quorum, or both ends of the
-    /// lineup.
+    /// The probability that all processes receive an action's messages, not just a quorum.
     pub full_group: u16,
     pub random_quorum: u16,
     pub both_ends: u16,
-    /// The probability that an episode begins with delayed messages.
+    /// The probability that an episode (a burst of related messages) begins with delayed messages
+    /// instead of a new action.
     pub delayed_start: u16,
-    /// The probability that the whole group repeats the actor's action, or times out in another
-    /// way.
+    /// The probability that the acting process's whole group repeats its action, or times out in
+    /// another way.
     pub group_repeats: u16,
-    /// The probability that the actor acts twice and only the second action's messages are
+    /// The probability that a process acts twice and only the second action's messages are
     /// delivered.
     pub actor_repeats: u16,
     /// The probabilities that, after a broadcast: a process takes an extra fault-free action, the
@@ -31,18 +33,19 @@ pub struct SwarmConfig {
     pub abort: u16,
     pub regroup: u16,
     pub partial_broadcast: u16,
-    /// The probability that another process that broadcasts becomes the actor of the episode.
+    /// The probability that, after a broadcast, another sender takes over as the acting process.
     pub switch_actor: u16,
-    /// The probability that the actor takes another action in the same group.
+    /// The probability that the acting process takes another action in the same group.
     pub act_again: u16,
-    /// The probability that a wave contains a forged message.
+    /// The probability that a batch of delivered messages contains a forged one.
     pub forgery: u16,
-    /// The probability that a finished episode is continued by a stale message.
+    /// The probability that a delayed or duplicated message is delivered after an action's own
+    /// messages.
     pub stale_message: u16,
     /// The probability that delivering a message on a FIFO link drops those ahead of it.
     pub loss: u16,
-    /// The probability that a kind of action is disabled for the whole rollout; `omit_seed` selects
-    /// the kinds.
+    /// The probability that a kind of action is disabled for the whole random run; `omit_seed`
+    /// selects the kinds.
     omit: u16,
     omit_seed: u32,
 }
@@ -77,7 +80,7 @@ impl SwarmConfig {
         }
     }
 
-    /// True if actions of this kind are enabled in this rollout.
+    /// True if actions of this kind are enabled in this random run.
     pub fn allows(&self, kind: u64) -> bool {
         digest_of(&(self.omit_seed, kind)) as u64 % 100 >= self.omit.into()
     }

@@ -1,5 +1,5 @@
 //! The form for a question about what happens next: its answers, their feedback and the run's
-//! actual outcome.
+//! actual result.
 
 use super::fields::{OPTIONAL, checkbox, on_input_value, result, signature, text_field};
 use crate::context::{PageContext, use_page};
@@ -71,7 +71,7 @@ impl QuestionDraft {
         Question { signed: self.signed.clone(), ..question }
     }
 
-    /// Returns a warning if the run's outcome matches an answer that is not marked correct.
+    /// Returns a warning if the run's actual result matches an answer that is not marked correct.
     fn outcome_warning(&self, outcome: &RunOutcomeView, language: Language) -> Option<String> {
         let same = |option: &&AnswerOption, fact: &String| option.text.trim() == fact;
         let mut facts = [&outcome.decided, &outcome.first].into_iter().flatten();

@@ -32,7 +32,8 @@ pub fn text_field(title: &str, placeholder_text: &str, oninput: Callback<String>
     }
 }
 
-/// Returns a callback that changes the form's draft by applying `set` to its argument.
+/// Returns a callback that updates the form's draft by calling `set` with the draft and the
+/// callback's argument.
 pub fn edit<D: Clone + 'static, T>(
     draft: &UseStateHandle<D>,
     set: impl Fn(&mut D, T) + 'static,
@@ -45,7 +46,7 @@ pub fn edit<D: Clone + 'static, T>(
     })
 }
 
-/// Adapts a callback to receive the value of an `<input>`.
+/// Wraps `then` in an input event handler that passes it the value of the `<input>`.
 pub fn on_input_value(then: Callback<String>) -> Callback<InputEvent> {
     Callback::from(move |event: InputEvent| {
         if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
@@ -64,7 +65,8 @@ pub fn checkbox(title: &str, is_on: bool, onset: Callback<bool>) -> Html {
     }
 }
 
-/// The option that requires solvers to sign, and the label of their signature field.
+/// Renders the checkbox that requires students to sign their solutions, and the field for the label
+/// that they will see.
 pub fn signature(
     language: Language,
     signed: Option<&String>,
@@ -83,7 +85,8 @@ pub fn signature(
     }
 }
 
-/// The link with the question, or the message `missing` if the question is incomplete.
+/// Renders the shareable URL that contains the question, or the message `missing` if the question
+/// is incomplete.
 pub fn result(given: &ShareTarget, question: Question, start: &str, missing: &'static str) -> Html {
     match question.in_link(start) {
         Some(link) => html! {

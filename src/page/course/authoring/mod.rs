@@ -1,4 +1,5 @@
-//! The "Make this a question" form, in which an author attaches a question or a task to a link.
+//! The "Make this a question" form, in which an author attaches a question or a task to a scenario
+//! URL.
 
 mod answers;
 mod fields;
@@ -22,7 +23,8 @@ pub struct QuestionFormProps {
     pub given: ShareTarget,
 }
 
-/// The form for a question or a task. The link appears below it once the form is complete.
+/// The form in which an author writes a question or a task. Its shareable URL appears once the form
+/// is complete.
 #[component]
 pub fn QuestionForm(props: &QuestionFormProps) -> Html {
     let language = use_page().language;

@@ -1,5 +1,5 @@
-//! The form for a programming task. Solvers start from the open program. The author's solution is
-//! checked before the link appears, and is not part of the link.
+//! The form for a programming task. Students start from the open program. The author's solution is
+//! checked before the task's URL appears, and is not part of that URL.
 
 use super::fields::{
     HINT, OPTIONAL, TASK, checkbox, edit, on_input_value, result, signature, text_field,
@@ -34,7 +34,8 @@ const INCOMPLETE: Phrase = phrase!(
     "写好任务并给出解答，链接就会出现在这里。"
 );
 
-/// The length of the ordinary run that determines which properties the solution satisfies.
+/// The number of steps for which the author's solution is run to find out which properties it
+/// satisfies.
 const ORDINARY_RUN_STEPS: u32 = 300;
 
 #[derive(Clone, Default, PartialEq)]
@@ -177,7 +178,8 @@ fn use_goal(solution: Option<String>, language: Language) -> Option<Result<Strin
     (*goal).clone()
 }
 
-/// Checks whether the program of a link solves a task. Returns `None` until the result is known.
+/// Checks whether the program encoded in the URL `program` solves a task. Returns `None` until the
+/// result is known.
 #[hook]
 fn use_attempt_result(
     program: Option<String>,

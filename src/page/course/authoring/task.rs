@@ -51,7 +51,8 @@ const INCOMPLETE: Phrase =
 struct TaskDraft {
     text: String,
     hint: String,
-    /// The checked goal conditions. `None` selects the first goal that needs an intervention.
+    /// The ticked goal conditions. `None` selects the first goal that is not reached without user
+    /// action.
     goals: Option<BTreeSet<String>>,
     means: TaskRestrictions,
     from: Option<u32>,
@@ -137,7 +138,8 @@ pub fn TaskForm(props: &TaskFormProps) -> Html {
     }
 }
 
-/// Asks the engine which tasks the document at `link` solves if they start at `from`.
+/// Asks the engine for the goals that the document at URL `link` reaches, for a task that starts at
+/// `from`.
 #[hook]
 fn use_task_options(
     link: &AttrValue,
@@ -190,7 +192,7 @@ fn goal_fields(
     }
 }
 
-/// The checkboxes for the interventions and tools that a solver may use.
+/// Renders the checkboxes for the actions (such as crashes) and tools that a student may use.
 fn means_fields(
     language: Language,
     draft: &UseStateHandle<TaskDraft>,

@@ -85,8 +85,8 @@ fn continue_next_frame(session: &SessionHandle, answers: &AnswerKey) {
     browser::next_frame(move |_| continue_after_answer(&session, &answers));
 }
 
-/// Plays the run to the step that shows the answer. For other documents, applies the question's
-/// interventions.
+/// Plays the run to the step that shows the answer. For an overlay network or a history, applies
+/// the question's scripted actions instead.
 fn continue_after_answer(session: &SessionHandle, answers: &AnswerKey) {
     let state = session.state();
     if state.view().is_none() {

@@ -1,4 +1,5 @@
-//! The panel for a link's question or task. It appears above the run, which waits for the answer.
+//! The panel for the question or task in a scenario URL. It appears above the run, which waits for
+//! the answer.
 
 mod answers;
 mod submission;
@@ -30,7 +31,7 @@ pub fn question_panel(state: &PageState) -> Html {
 #[derive(PartialEq, Properties)]
 struct QuestionProps {
     asked: OpenQuestion,
-    /// The link of the open document, or `None` if there is none or it is still computing.
+    /// The URL of the open document, or `None` if there is none or it is still computing.
     link: Option<AttrValue>,
     /// The navigation bar of the question's worksheet, if any.
     steps: Html,

@@ -1,4 +1,4 @@
-//! Builds the link with which a solution is submitted. The page itself sends no data anywhere.
+//! Builds the URL that a student hands in as a solution. The page itself sends no data anywhere.
 
 use crate::components::CopyField;
 use crate::context::use_page;
@@ -18,7 +18,7 @@ const SIGN_FIRST: Phrase =
 #[derive(PartialEq, Properties)]
 pub struct SubmissionProps {
     pub asked: OpenQuestion,
-    /// The link of the run that solves the task.
+    /// The URL of the run that solves the task.
     pub way: AttrValue,
 }
 

@@ -1,4 +1,4 @@
-//! Shows a task's goals and rules with their status and, once it is solved, the link to submit.
+//! Shows a task's goals and rules with their status and, once it is solved, the URL to hand in.
 
 use super::submission::Submission;
 use crate::components::{icons, success_status};
@@ -22,7 +22,7 @@ const EDIT: Phrase =
 pub struct TaskSectionProps {
     pub asked: OpenQuestion,
     pub task: TaskSpec,
-    /// The link of the open document, or `None` while it is still computing.
+    /// The URL of the open document, or `None` while it is still computing.
     pub link: Option<AttrValue>,
 }
 
@@ -98,8 +98,8 @@ fn checks(title: Phrase, checks: &[ChecklistItem], language: Language) -> Html {
     }
 }
 
-/// Checks the open document against a task whenever it changes. The first solution is recorded,
-/// regardless of later changes.
+/// Checks the open document against a task whenever the document changes. The first solution is
+/// recorded, regardless of later changes.
 #[hook]
 fn use_checklist(task: &str, link: Option<AttrValue>) -> TaskChecklist {
     let page = use_page();
@@ -115,7 +115,7 @@ fn use_checklist(task: &str, link: Option<AttrValue>) -> TaskChecklist {
             let task_link = task.clone();
             session.request_then(Command::Checklist { task: task.clone() }, move |answer| {
                 let Answer::Checklist(now) = answer else { return };
-                // Answers come in order, so the link shown now is that of the run that was judged.
+                // Responses come in order, so the current URL is that of the run that was checked.
                 if now.solved {
                     asked.dispatch(CourseAction::Solve { task: task_link, run_link: asked.link() });
                 }

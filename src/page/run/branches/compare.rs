@@ -1,4 +1,4 @@
-//! Compares two branches: where they diverge and how their outcomes differ.
+//! Compares two branches of a run: where they diverge and how their results differ.
 
 use crate::components::{ValueBadge, VerdictStrip, icons};
 use crate::context::{PageContext, use_page};
@@ -139,7 +139,7 @@ fn diverging_event(language: Language, side: &ComparedBranch) -> Html {
     }
 }
 
-/// A row with a property's verdict and strip in both branches, on the same step scale.
+/// Renders a row with a property's verdict, final and at each step, in both branches.
 fn property_row(
     language: Language,
     left: &PropertyStatus,

@@ -1,4 +1,5 @@
-//! The run's branches as a tree, with a selection of two branches to compare.
+//! The run's branches (alternative continuations from earlier steps) as a tree, from which the user
+//! selects two to compare.
 
 mod compare;
 pub mod strip;

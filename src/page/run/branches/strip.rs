@@ -1,5 +1,5 @@
-//! A small branch tree above the scrubber. Clicking a line switches to its branch. The branch
-//! dialog has the details and is keyboard accessible.
+//! A small tree of the run's branches above the timeline slider. Clicking a line switches to its
+//! branch. The branch dialog has the details and is keyboard accessible.
 
 use super::tree_order;
 use crate::components::tenths;
@@ -9,7 +9,7 @@ use crate::texts;
 use bivalent_wire::{BranchView, Command, RunView};
 use yew::prelude::*;
 
-/// The maximum number of branches that fit above the scrubber.
+/// The maximum number of branches that fit above the timeline slider.
 const MAX_BRANCHES: usize = 4;
 
 /// The height of a branch's row, in pixels.
@@ -20,7 +20,7 @@ pub struct BranchStripProps {
     pub view: IdentityRc<RunView>,
 }
 
-/// The branch tree, on the same step scale as the scrubber.
+/// A small tree of the run's branches, on the same step scale as the timeline slider.
 #[component]
 pub fn BranchStrip(props: &BranchStripProps) -> Html {
     let page = &use_page();

@@ -21,11 +21,11 @@ const ARRIVAL: Phrase = phrase!("Go to where it arrives", "转到到达的那一
 
 #[derive(PartialEq, Properties)]
 pub struct ArrowMenuProps {
-    /// The menu's element, which the scene positions at the arrowhead.
+    /// The menu's DOM element, which the diagram positions at the arrowhead.
     pub node: NodeRef,
     /// The message and its arrival.
     pub delivery: MovableDelivery,
-    /// The last known step.
+    /// The last step of the run computed so far.
     pub last: u32,
     /// Called to close the menu.
     pub onclose: Callback<()>,

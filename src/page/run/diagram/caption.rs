@@ -37,19 +37,22 @@ pub struct CaptionProps {
     /// The causal past and future of the hovered event.
     pub cone: Rc<Option<CausalCone>>,
     pub timestamps: Rc<Timestamps>,
-    /// The description of the cut, if there is one.
+    /// The description of the cut (a line that splits the events into past and future), if one is
+    /// shown.
     #[prop_or_default]
     pub cut: Option<String>,
-    /// The label and handler of the button that straightens the cut.
+    /// The label and handler of the button that reorders events so that the cut becomes a vertical
+    /// line.
     #[prop_or_default]
     pub bend: Option<(Phrase, Callback<MouseEvent>)>,
-    /// Seeks to a step.
+    /// Called with the step to jump to.
     pub go: Callback<u32>,
-    /// Selects the message that is delivered at a step.
+    /// Called with a step, to select the message delivered at that step.
     pub carry: Callback<u32>,
 }
 
-/// Describes the cut, or how the hovered event relates to the others and to the current event.
+/// The caption of the space-time diagram. It describes the cut, or how the hovered event is
+/// causally related to the others.
 #[component]
 pub fn Caption(props: &CaptionProps) -> Html {
     let page = &use_page();

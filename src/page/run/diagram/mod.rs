@@ -89,7 +89,7 @@ pub struct DiagramProps {
     pub log: IdentityRc<EventCache>,
     /// The step that is hovered or focused.
     pub hovered_step: Option<u32>,
-    /// The property whose witness is highlighted.
+    /// The property whose evidence (the events that explain its verdict) is highlighted.
     pub highlight: Option<WitnessHighlight>,
 }
 
@@ -241,7 +241,8 @@ fn axes(language: Language, axis: &UseStateHandle<DiagramAxis>) -> Html {
     }
 }
 
-/// The toggles for logical clocks, for hiding their timestamps as an exercise, and for the cut.
+/// Renders the toggles for logical clocks, for hiding their timestamps as an exercise, and for the
+/// cut (a line that splits the events into past and future).
 fn clock_toggles(
     page: &PageContext,
     clocks: &UseStateHandle<ShownClocks>,

@@ -30,7 +30,8 @@ const EACH: Phrase = phrase!(
 /// The maximum value of a forged message field.
 const MAX_FIELD_VALUE: i64 = u32::MAX as i64;
 
-/// Returns the interventions that must be checked for being possible.
+/// Returns one action per Byzantine behaviour of `process`, so that the engine can check which are
+/// possible.
 pub fn interventions_to_check(view: &RunView, process: &ProcessView) -> Vec<Action> {
     view.conducts
         .iter()
@@ -191,8 +192,8 @@ fn ReplayForm(props: &ByzantineFormProps) -> Html {
     }
 }
 
-/// The section of a Byzantine sender's message: the fields that can be forged, and those that a
-/// signature protects.
+/// Renders the menu section for a message from a Byzantine sender: the fields that can be forged,
+/// and those that a signature protects.
 pub fn forge_section(page: &PageContext, props: &MenuProps, message: &MessageView) -> Html {
     if message.parts.is_empty() {
         return html! {};

@@ -1,4 +1,4 @@
-//! The context menu of a link, for both directions.
+//! The context menu of the network link between two processes, for both directions.
 
 use super::{MenuProps, close_menu};
 use crate::components::use_field_value;
@@ -23,17 +23,19 @@ const REORDER: Phrase = phrase!("reordered, %", "乱序 %");
 const SLOW: Phrase = phrase!("extra delay, ms", "额外延迟（毫秒）");
 const SET: Phrase = phrase!("Set", "设置");
 
-/// The maximum extra delay of a link, in milliseconds.
+/// The maximum extra delay of a network link, in milliseconds.
 const MAX_DELAY_MS: u32 = 3_600_000;
 
-/// Returns the interventions that must be checked for being possible.
+/// Returns the actions that cut or restore the network link between `a` and `b`, so that the engine
+/// can check which are possible.
 pub fn interventions_to_check(a: u32, b: u32) -> Vec<Action> {
     let (a, b) = (ProcessId(a), ProcessId(b));
     let directions = [(a, b), (b, a)].into_iter();
     directions.flat_map(|(a, b)| [Action::Cut(a, b), Action::Heal(a, b)]).collect()
 }
 
-/// The menu's content: both directions together, then each direction separately.
+/// Renders the menu of the network link between `a` and `b`: both directions together, then each
+/// separately.
 pub fn menu_content(page: &PageContext, props: &MenuProps, a: u32, b: u32) -> Html {
     let both = |word: Phrase, action: fn(ProcessId, ProcessId) -> Action| {
         let acts = [(a, b), (b, a)].map(|(from, to)| action(ProcessId(from), ProcessId(to)));
@@ -50,7 +52,7 @@ pub fn menu_content(page: &PageContext, props: &MenuProps, a: u32, b: u32) -> Ht
     }
 }
 
-/// A button that applies `acts`. If there are none, it is disabled and shows `reason`.
+/// A button that applies the actions `acts`. If there are none, it is disabled and shows `reason`.
 fn button(
     page: &PageContext,
     props: &MenuProps,
@@ -100,16 +102,16 @@ fn quality(view: &RunView, from: u32, to: u32) -> LinkQualityView {
 
 #[derive(PartialEq, Properties)]
 pub struct QualityFormProps {
-    /// The current settings.
+    /// The current loss, duplication, reordering and delay settings.
     pub quality: LinkQualityView,
-    /// The sender and receiver of the link, or `None` for all links.
+    /// The sender and receiver of the network link, or `None` for all network links.
     pub link: Option<(u32, u32)>,
-    /// The menu's target, which gets the focus afterwards.
+    /// The item that the menu was opened for, which gets the focus when the menu closes.
     pub thing: Selection,
 }
 
-/// A form for the loss, duplication and reordering probabilities and the extra delay of one link or
-/// all links.
+/// A form for the loss, duplication and reordering probabilities and the extra delay of one network
+/// link or all of them.
 #[component]
 pub fn QualityForm(props: &QualityFormProps) -> Html {
     let page = &use_page();
@@ -183,7 +185,7 @@ fn read([loss, duplicate, reorder, slow]: &[NodeRef; 4]) -> LinkQualityView {
     }
 }
 
-/// Returns the interventions for the settings that differ between `before` and `after`.
+/// Returns the actions that change a network link's settings from `before` to `after`.
 fn quality_interventions(
     link: Option<(u32, u32)>,
     before: LinkQualityView,

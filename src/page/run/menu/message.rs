@@ -18,10 +18,10 @@ const DELAY: Phrase = phrase!("Later", "推迟");
 const HURRY: Phrase = phrase!("Earlier", "提前");
 const SAME_LINK: Phrase = phrase!("On the same link", "同一链路上的消息");
 
-/// The maximum delay, in milliseconds.
+/// The maximum time by which the user can move a message's arrival, in milliseconds.
 const MAX_DELAY_MS: i64 = 3_600_000;
 
-/// Returns the menu items that take no argument.
+/// Returns the menu items that hold, release, drop, duplicate or deliver a message.
 pub fn menu_items(message: &MessageView) -> Vec<MenuItem> {
     let Some(id) = MessageId::parse(&message.id) else { return Vec::new() };
     let hold = MenuItem::new(texts::HOLD, Action::Hold(id), "H");
@@ -36,8 +36,8 @@ pub fn menu_items(message: &MessageView) -> Vec<MenuItem> {
     ]
 }
 
-/// The menu's content: the message's route, its interventions and the other messages on the same
-/// link.
+/// Renders the menu of a message: its sender and receiver, the actions on it, and the other
+/// messages between the same processes.
 pub fn menu_content(page: &PageContext, props: &MenuProps, message: &MessageView) -> Html {
     let Some(id) = MessageId::parse(&message.id) else { return html! {} };
     let language = page.language;
@@ -64,7 +64,8 @@ pub fn menu_content(page: &PageContext, props: &MenuProps, message: &MessageView
     }
 }
 
-/// Lists the other messages on the same link, which this one may hide on the stage.
+/// Lists the other messages with the same sender and receiver, since `message` may cover them in
+/// the drawing.
 fn same_link_messages(page: &PageContext, props: &MenuProps, message: &MessageView) -> Html {
     let is_beside = |other: &&MessageView| {
         (other.from, other.to) == (message.from, message.to) && other.id != message.id

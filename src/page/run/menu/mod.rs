@@ -1,6 +1,6 @@
-//! The context menus of processes, messages, links and the network.
+//! The context menus of processes, messages, network links and the whole network.
 //!
-//! Interventions that are currently impossible are shown too, with the engine's reason.
+//! Actions that are currently impossible are shown too, each with the reason.
 
 mod byzantine;
 mod link;
@@ -28,23 +28,23 @@ const NETWORK: Phrase = phrase!("The network", "网络");
 /// The minimum distance between the menu and the edges, in pixels.
 const MARGIN: f64 = 8.0;
 
-/// The distance between the menu and the centre of its target, in pixels.
+/// The distance between the menu and the centre of the item it was opened for, in pixels.
 const TARGET_OFFSET: f64 = 48.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct MenuProps {
     pub view: IdentityRc<RunView>,
-    /// The reasons why interventions are currently impossible.
+    /// For each user action checked: why it is currently impossible, if it is.
     pub refusals: Refusals,
     pub thing: Selection,
-    /// The target's position on the stage, in pixels.
+    /// The position in the network view of the item that the menu was opened for, in pixels.
     pub at: (f64, f64),
-    /// The size of the stage, in pixels.
+    /// The size of the network view, in pixels.
     pub room: (f64, f64),
 }
 
 impl MenuProps {
-    /// Returns the reason why an intervention is currently impossible, if one is known.
+    /// Returns the reason why an action is currently impossible, if one is known.
     fn refusal(&self, act: &Action) -> Option<&str> {
         self.refusals.get(&act.to_string())?.as_deref()
     }
@@ -53,7 +53,7 @@ impl MenuProps {
         self.view.name(id)
     }
 
-    /// Returns a callback that applies the interventions and closes the menu.
+    /// Returns a callback that applies the actions to the run and closes the menu.
     fn on_apply(&self, page: &PageContext, acts: Vec<Action>) -> Callback<()> {
         let session = page.session.clone();
         let thing = self.thing.clone();
@@ -63,7 +63,7 @@ impl MenuProps {
         })
     }
 
-    /// Returns a callback that applies the intervention built from an entered number and closes the
+    /// Returns a callback that builds an action from an entered number, applies it and closes the
     /// menu.
     fn on_apply_with(
         &self,
@@ -79,7 +79,7 @@ impl MenuProps {
     }
 }
 
-/// Closes the menu and returns the focus to its target.
+/// Closes the menu and returns the focus to the item it was opened for.
 fn close_menu(session: &SessionHandle, thing: &Selection) {
     session.dispatch(match thing {
         Selection::Network => SelectionAction::Deselect,
@@ -88,7 +88,7 @@ fn close_menu(session: &SessionHandle, thing: &Selection) {
     browser::focus(&thing.focus_selector());
 }
 
-/// A menu entry: its label, its intervention and its shortcut key.
+/// A menu entry: its label, its action and its shortcut key.
 struct MenuItem {
     label: Phrase,
     intervention: Action,
@@ -101,7 +101,7 @@ impl MenuItem {
     }
 }
 
-/// A popup menu next to its target, or at the bottom of the page in the narrow layout.
+/// A popup menu next to the selected item, or at the bottom of the page on narrow screens.
 #[component]
 pub fn ContextMenu(props: &MenuProps) -> Html {
     let page = &use_page();
@@ -175,8 +175,8 @@ pub fn ContextMenu(props: &MenuProps) -> Html {
     }
 }
 
-/// Applies a shortcut key to the menu's target, unless it is typed into a field. Impossible
-/// interventions are ignored, since the menu shows the reason.
+/// Applies a shortcut key to the item that the menu was opened for, unless the key is typed into a
+/// field. Impossible actions are ignored, since the menu shows the reason.
 fn handle_shortcut(page: &PageContext, props: &MenuProps, event: &KeyboardEvent) {
     let is_bare = !event.ctrl_key() && !event.alt_key() && !event.meta_key();
     if !is_bare || !page.session.state().shortcuts || keys::is_handled_by_target(event) {
@@ -226,7 +226,7 @@ fn content(page: &PageContext, props: &MenuProps) -> Option<(String, Html)> {
     })
 }
 
-/// Returns the interventions of a target's menu that must be checked for being possible.
+/// Returns the actions in an item's menu that may be impossible, so that the engine can check them.
 fn interventions_to_check(view: &RunView, thing: &Selection) -> Vec<Action> {
     let acts = |deeds: Vec<MenuItem>| deeds.into_iter().map(|deed| deed.intervention).collect();
     match thing {
@@ -242,8 +242,8 @@ fn interventions_to_check(view: &RunView, thing: &Selection) -> Vec<Action> {
     }
 }
 
-/// Positions the menu beside its target, within the stage horizontally and within the viewport
-/// vertically.
+/// Positions the menu beside the point `at`, within the network view horizontally and within the
+/// viewport vertically.
 fn position_menu(menu: &HtmlElement, at: (f64, f64), room: (f64, f64)) {
     let width = f64::from(menu.offset_width());
     let height = f64::from(menu.offset_height());
@@ -282,7 +282,7 @@ fn menu_button(page: &PageContext, props: &MenuProps, deed: &MenuItem) -> Html {
     }
 }
 
-/// A collapsible group of less common entries.
+/// A collapsible group of menu entries.
 fn group(title: String, content: Html) -> Html {
     let ontoggle = Callback::from(|event: Event| browser::reveal_opened(&event, ".menu"));
     html! {
@@ -306,7 +306,7 @@ struct NumberFormProps {
     deeds: Vec<(AttrValue, Callback<i64>)>,
 }
 
-/// A number field with buttons that use it. Enter triggers the first button.
+/// A number field with buttons that submit its value. Enter triggers the first button.
 #[component]
 fn NumberForm(props: &NumberFormProps) -> Html {
     let field = use_field_value(props.value.to_string());

@@ -72,7 +72,7 @@ pub struct NetworkFormProps {
     pub view: IdentityRc<RunView>,
 }
 
-/// Returns a callback that applies an intervention and closes the menu.
+/// Returns a callback that applies an action to the run and closes the menu.
 fn intervene_and_close(page: &PageContext) -> Callback<Action> {
     let session = page.session.clone();
     Callback::from(move |act: Action| {
@@ -82,7 +82,8 @@ fn intervene_and_close(page: &PageContext) -> Callback<Action> {
     })
 }
 
-/// The interventions that affect the whole system.
+/// A form for system-wide changes: partitions, network quality, scheduling, crash semantics and the
+/// number of processes.
 #[component]
 pub fn NetworkForm(props: &NetworkFormProps) -> Html {
     let page = &use_page();
@@ -143,7 +144,7 @@ struct PartitionProps {
     doing: Callback<Action>,
 }
 
-/// A form that partitions the network, as an alternative to drawing a line on the stage.
+/// A form that partitions the network, as an alternative to drawing a line between the processes.
 #[component]
 fn PartitionForm(props: &PartitionProps) -> Html {
     let page = &use_page();

@@ -38,13 +38,15 @@ const OPEN: Phrase = phrase!("Open", "打开");
 /// The maximum clock drift, in parts per million.
 const MAX_DRIFT_PPM: i64 = 500_000;
 
-/// The maximum number of protocol inputs shown directly. More are collapsed into a group.
+/// The maximum number of protocol inputs, such as client requests, shown directly in the menu. More
+/// are collapsed into a group.
 const MAX_INLINE_INPUTS: usize = 3;
 
-/// The maximum number of links or receivers that get a button each.
+/// The maximum number of network links or receivers that get a button each.
 const MAX_BUTTONS: usize = 12;
 
-/// Returns the menu items that suit the process's status, and the remaining ones.
+/// Returns two lists of menu items: those that apply to the process's status (up, paused or
+/// crashed), and those that do not.
 fn menu_items(process: &ProcessView) -> (Vec<MenuItem>, Vec<MenuItem>) {
     let id = ProcessId(process.id);
     let crash = MenuItem::new(CRASH, Action::Crash(id), "C");
@@ -66,7 +68,8 @@ fn input_intervention(id: u32, input: &InputView) -> Action {
     Action::Input(ProcessId(id), format!("{}{number}", input.name))
 }
 
-/// Returns the interventions that must be checked for being possible.
+/// Returns the actions in a process's menu that may be impossible, so that the engine can check
+/// them.
 pub fn interventions_to_check(view: &RunView, process: &ProcessView) -> Vec<Action> {
     let (first, rest) = menu_items(process);
     let deeds = first.into_iter().chain(rest).map(|deed| deed.intervention);
@@ -79,8 +82,8 @@ pub fn interventions_to_check(view: &RunView, process: &ProcessView) -> Vec<Acti
         .collect()
 }
 
-/// The menu's content: the protocol's inputs, the common interventions, the groups, and last the
-/// items that do not suit the status.
+/// Renders the menu of a process: protocol inputs first, then faults and settings, and last the
+/// actions that its status rules out.
 pub fn menu_content(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     let (first, rest) = menu_items(process);
     html! {
@@ -99,7 +102,7 @@ pub fn menu_content(page: &PageContext, props: &MenuProps, process: &ProcessView
     }
 }
 
-/// Buttons that fix the outcome of the process's next random choice.
+/// Buttons that set the result of the process's next random choice.
 fn choices(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     if process.choices.is_empty() {
         return html! {};
@@ -113,7 +116,7 @@ fn choices(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html
     html! { <div class="deeds">{ for (0..).zip(&process.choices).map(choice) }</div> }
 }
 
-/// Renders `content`, or instead the reason if `act` is impossible.
+/// Renders `content` if the action `act` is possible, and otherwise the reason why it is not.
 fn unless_refused(props: &MenuProps, act: &Action, content: impl FnOnce() -> Html) -> Html {
     match props.refusal(act) {
         Some(reason) => html! { <p class="reason">{ reason.to_owned() }</p> },
@@ -274,8 +277,8 @@ fn links(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     group(LINKS.say(page.language).to_owned(), content)
 }
 
-/// Buttons that select the process's failure model. Interventions that it forbids are disabled with
-/// that reason.
+/// Buttons that select the process's failure model, which limits the faults that the user can
+/// inject into it.
 fn failures(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     let act = |model: FailureModel| Action::SetFailures(ProcessId(process.id), model);
     let model = |model: FailureModel| {
@@ -299,7 +302,7 @@ struct LinkSelectProps {
     others: Vec<u32>,
 }
 
-/// A selector for one of a process's links, used if there are too many for buttons.
+/// A drop-down list of a process's network links, used if there are too many for buttons.
 #[component]
 fn LinkSelect(props: &LinkSelectProps) -> Html {
     let page = use_page();

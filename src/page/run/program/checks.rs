@@ -1,5 +1,5 @@
-//! Checks a user's program in stages: an ordinary run, the portfolio search, and then the link's
-//! task if there is one.
+//! Checks a user's program in stages: one simulated run, a counterexample search, and then the
+//! exercise's own check if there is one.
 
 use crate::components::icons;
 use crate::context::{PageContext, use_page};
@@ -28,8 +28,8 @@ const SEARCH: Phrase = phrase!("The search", "搜索");
 const OTHERS: Phrase = phrase!("Other properties", "其他性质");
 const TASK: Phrase = phrase!("The task", "这道题");
 
-/// The fault budgets that a task's author can choose from. All allow timeouts, without which most
-/// programs do nothing.
+/// The fault limits that an exercise's author can choose from, with their labels. All allow
+/// timeouts, without which most programs do nothing.
 pub const FAULTS: [(Phrase, FaultBudget); 3] = [
     (
         phrase!("Delayed or lost messages", "消息延迟或丢失"),
@@ -46,7 +46,7 @@ pub const FAULTS: [(Phrase, FaultBudget); 3] = [
 ];
 const NO_FAULTS: FaultBudget = FaultBudget { crashes: 0, timeouts: 0, duplicates: 0, lies: 0 };
 
-/// The length of the ordinary run, in steps after the last intervention.
+/// The length of the simulated run that precedes the search, in steps after the last user action.
 const ORDINARY_RUN_STEPS: u32 = 300;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -54,14 +54,14 @@ struct CheckResult {
     title: Phrase,
     status: VerdictStatus,
     text: String,
-    /// The step at which a replayable trace starts, and that trace.
+    /// A trace that shows the problem, with the step at which it starts.
     run: Option<(u32, Replay)>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 enum Replay {
     Counterexample(Counterexample),
-    /// The interventions that lead to a run without progress.
+    /// The actions that lead to a run that makes no progress.
     Stuck(String),
 }
 
@@ -74,13 +74,14 @@ impl CheckResult {
 #[derive(Clone, Debug, Default, PartialEq)]
 struct CheckReport {
     rows: Vec<CheckResult>,
-    /// The title of the stage that is running.
+    /// The title of the check that is in progress.
     running_stage: Option<Phrase>,
     /// The step at which the running search started, and its state.
     search: Option<(u32, SearchPortfolio)>,
 }
 
-/// The task that a program is written for.
+/// The exercise that a program is written for: its URL and the faults that the program must
+/// tolerate.
 #[derive(Clone, Debug, PartialEq)]
 struct CheckedTask {
     link: String,
@@ -95,7 +96,7 @@ impl CheckedTask {
     }
 }
 
-/// The workers of the running stage. Dropping this stops them.
+/// The web workers of the check that is in progress. Dropping this stops them.
 enum RunningStage {
     Engine { _engine: WorkerConnection },
     Search { _pool: WorkerPool },
@@ -104,7 +105,7 @@ enum RunningStage {
 #[derive(Clone)]
 struct CheckRun {
     page: PageContext,
-    /// The link of the run. `from` is the step of its last intervention.
+    /// The scenario URL of the run. `from` is the step of its last user action.
     link: String,
     from: u32,
     task: Option<CheckedTask>,
@@ -122,7 +123,7 @@ pub struct ProgramCheckProps {
     pub source: String,
 }
 
-/// A button that checks the program, and the results.
+/// A button that checks the user's program for property violations, and the list of results.
 #[component]
 pub fn ProgramCheck(props: &ProgramCheckProps) -> Html {
     let page = &use_page();
@@ -222,8 +223,8 @@ fn result_row(page: &PageContext, row: &CheckResult) -> Html {
     }
 }
 
-/// Returns the step of the last intervention in a readable link. An intervention without a step
-/// number takes the step after the previous one.
+/// Returns the step of the last user action in an uncompressed scenario URL. An action without a
+/// step number takes the step after the previous one.
 fn last_intervention_step(link: &str) -> u32 {
     let Ok(fragment) = LinkFragment::read(link) else { return 0 };
     let acts = fragment.fields().filter(|(key, _)| *key == "do");
@@ -298,7 +299,7 @@ impl CheckRun {
         Some(RunningStage::Search { _pool: WorkerPool::start(request, on_progress) })
     }
 
-    /// Checks the task in the same way as grading does.
+    /// Checks whether the program solves the exercise, in the same way as grading does.
     fn check_task(self) -> Option<RunningStage> {
         let task = self.task.as_ref()?.link.clone();
         self.run_command(TASK, Command::Attempt { task }, |mut check, answer| {
@@ -343,13 +344,13 @@ impl CheckRun {
     }
 }
 
-/// Returns `Holds` only for a search that explored every run within its bounds.
+/// Returns `Holds` if the search explored every run within its bounds, and `Unknown` otherwise.
 fn search_status(is_complete: bool) -> VerdictStatus {
     if is_complete { VerdictStatus::Holds } else { VerdictStatus::Unknown }
 }
 
-/// Returns the result of the ordinary run: its first violated, unsatisfiable or pending property,
-/// if any.
+/// Returns the result of the single simulated run: the first property that is violated,
+/// unsatisfiable or not yet satisfied, if any.
 fn ordinary_run_result(view: &RunView, language: Language) -> CheckResult {
     let with = |status| view.lanes.iter().find(|property| property.verdict == status);
     let bad = with(VerdictStatus::Violated)

@@ -12,21 +12,21 @@ use yew::prelude::*;
 /// The pause in typing after which the program is run, in milliseconds.
 const PAUSE_MS: i32 = 200;
 
-/// The longest chain of per-tab drafts that is followed.
+/// The maximum number of successive edits followed in `sessionStorage` when recovering a draft.
 const MAX_CHAIN: usize = 1000;
 
-/// The task for which a program is written.
+/// The exercise for which a program is written.
 #[derive(Clone, PartialEq)]
 pub struct ProgramTask {
-    /// The link that was opened.
+    /// The URL of the exercise.
     pub link: String,
-    /// The program that this link contains.
+    /// The starter program contained in the exercise's URL.
     pub original: String,
 }
 
 #[derive(Default)]
 pub struct EditState {
-    /// The program that runs.
+    /// The source of the program that the simulation currently runs.
     running: String,
     /// The text last sent to the engine or put into the field.
     last: Option<String>,
@@ -52,7 +52,7 @@ impl ProgramEditor {
         self.field.cast::<HtmlTextAreaElement>().map(|field| field.value())
     }
 
-    /// Stores the field's text at once, and runs it after a pause.
+    /// Saves the editor's text as a draft at once, and runs it after a pause in typing.
     pub fn edited(&self) {
         if let Some((task, text)) = self.task.as_ref().zip(self.text()) {
             self.is_saved.set(progress::save_draft(&task.link, &text));
@@ -60,7 +60,7 @@ impl ProgramEditor {
         self.run_later(PAUSE_MS, false);
     }
 
-    /// Replaces the text as if it had been typed.
+    /// Replaces the editor's text as if `text` had been typed.
     pub fn replace(&self, text: &str) {
         self.show(text);
         self.edited();
@@ -75,14 +75,15 @@ impl ProgramEditor {
         }
     }
 
-    /// Sends the text to a new worker, which may have started from another program.
+    /// Sends the editor's text to a restarted worker, which may have started from another program.
     pub fn resend(&self) {
         if !self.session.state().course.awaits_answer() {
             self.run_later(0, true);
         }
     }
 
-    /// Updates the field after the running program changed: at first, by an undo, or with another run.
+    /// Updates the text field after the running program changed, for example on load or after an
+    /// undo.
     pub fn sync_with_running(&self, source: &str) {
         let last = {
             let mut edits = self.edits.borrow_mut();
@@ -161,8 +162,8 @@ impl ProgramEditor {
     }
 }
 
-/// Returns the `sessionStorage` key for an edit of a program outside a task. The edit is saved
-/// there until the URL contains it.
+/// Returns the `sessionStorage` key for an edit of `program` made outside an exercise. The edit is
+/// saved there until the URL contains it.
 fn tab_key(program: &str) -> String {
     format!("bivalent.program.{program}")
 }
@@ -171,7 +172,8 @@ fn tab_draft(program: &str) -> Option<String> {
     browser::load_session(&tab_key(program)).filter(|text| !text.is_empty())
 }
 
-/// Stores the last of this tab's successive edits of the task's program as its draft.
+/// Finds this tab's latest edit of the exercise's program, saves it as the exercise's draft and
+/// returns it.
 fn adopt_tab_draft(task: &ProgramTask) -> Option<String> {
     let chain = std::iter::successors(tab_draft(&task.original), |text| tab_draft(text));
     let draft = chain.take(MAX_CHAIN).last()?;

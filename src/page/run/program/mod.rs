@@ -40,8 +40,10 @@ pub struct ProgramPanelProps {
     pub restarts: u32,
 }
 
-/// The program's source and its diagnostics. A plain textarea suffices. Where supported,
-/// `www/editor.js` replaces it with an editor that has line numbers and keeps the textarea in sync.
+/// The editor for a user-written protocol, with its errors and warnings.
+///
+/// Where supported, `www/editor.js` replaces the textarea with an editor that has line numbers and
+/// keeps the textarea in sync.
 #[component]
 pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
     let page = &use_page();
@@ -122,7 +124,8 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
     }
 }
 
-/// A button that restores the task's original program, and then offers the student's text again.
+/// A button that restores the exercise's original program. A second click brings back the student's
+/// version.
 fn reset_button(
     editor: &ProgramEditor,
     task: &ProgramTask,

@@ -1,4 +1,4 @@
-//! The step-by-step account below a replicated log.
+//! The summary of the protocol's current activity, shown below the replicated log.
 
 use crate::components::{ValueBadge, icons};
 use crate::context::PageContext;

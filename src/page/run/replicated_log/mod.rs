@@ -30,7 +30,8 @@ const ABOUT: Phrase = phrase!(
     "每行是一个序号，每列是一个副本；竖条表示阶段。带阴影的序号在该副本的水位之外。"
 );
 
-/// Shows the selected log slot, the log table and the summary.
+/// Shows the votes for the selected log slot, the replicas' logs and a summary of the protocol's
+/// activity.
 #[component]
 pub fn LogPanel(props: &LogPanelProps) -> Html {
     let page = &use_page();

@@ -13,7 +13,7 @@ const OTHER_PROTOCOL: Phrase =
     phrase!("The same scenario under other rules: ", "同一场景，换一种规则：");
 const EMPTY: Phrase = phrase!("The logs are empty.", "日志都是空的。");
 
-/// Returns the caption that explains the table.
+/// Returns the caption that explains how to read the table of logs.
 pub fn caption(ledger: &ReplicatedLogView, language: Language) -> String {
     if ledger.rows.is_empty() {
         return EMPTY.say(language).to_owned();
@@ -26,7 +26,7 @@ pub fn caption(ledger: &ReplicatedLogView, language: Language) -> String {
     )
 }
 
-/// The logs of all servers, with the protocol's summary.
+/// Renders the panel with every server's log, for protocols such as Raft whose logs can diverge.
 pub fn diverging_logs(
     page: &PageContext,
     props: &LogPanelProps,
@@ -47,7 +47,8 @@ pub fn diverging_logs(
     }
 }
 
-/// The table of logs. `name` renders a server's name.
+/// Renders a table with a row per server and a column per log index. `name` renders a server's
+/// name.
 pub fn table(ledger: &ReplicatedLogView, name: &dyn Fn(u32) -> Html, language: Language) -> Html {
     let index = |row: &LogRowView| html! { <th scope="col" key={row.place}>{ row.place }</th> };
     let line = |(nth, server): (usize, &ReplicaView)| {

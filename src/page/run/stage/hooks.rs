@@ -1,4 +1,4 @@
-//! Hooks of the stage: its layout, the motion of messages, and the keyboard focus.
+//! Yew hooks of the network view: its layout, the motion of messages, and the keyboard focus.
 
 use super::motion;
 use super::pointer::{self, DragPreview};
@@ -12,7 +12,8 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Lays out the stage, and again only when the view, the frame or a dragged process changes.
+/// Computes the layout of the network view, and recomputes it only when the run, the viewport or a
+/// dragged process changes.
 #[hook]
 pub fn use_picture(
     view: &IdentityRc<RunView>,
@@ -45,8 +46,8 @@ fn button_areas(panel: &NodeRef, zoom: f64) -> Vec<Rect> {
     motion::query_all(&place, ".stage-tools .chip, .alone-button").iter().map(area).collect()
 }
 
-/// Lets playback move the messages in the SVG elements `drawing` and `crowd` without a render.
-/// `roving` is the message in the tab order.
+/// Lets playback move the messages in the SVG elements `drawing` and `crowd` without a Yew render.
+/// `roving` is the one message that the Tab key reaches.
 #[hook]
 pub fn use_motion(
     picture: &Rc<StageLayout>,
@@ -75,8 +76,10 @@ pub fn use_motion(
     });
 }
 
-/// Keeps the keyboard focus on the stage while messages come and go. Returns a flag that makes the
-/// next `roving` message take the focus, and the stage's `focusin` handler.
+/// Keeps the keyboard focus in the network view while messages come and go.
+///
+/// Returns a flag that makes the next `roving` message (the one that the Tab key reaches) take the
+/// focus, and the `focusin` handler.
 #[hook]
 pub fn use_focus(
     view: &IdentityRc<RunView>,

@@ -1,7 +1,8 @@
-//! The stage: an interactive drawing of the processes and the messages in flight.
+//! The network view, or "stage": an interactive drawing of the processes and the messages in
+//! flight.
 //!
 //! `draw::stage` defines its appearance. This module re-renders the parts that changed, animates
-//! them with the playhead, and turns pointer and keyboard input into interventions.
+//! them during playback, and turns pointer and keyboard input into actions on the run.
 
 mod hooks;
 mod motion;
@@ -41,7 +42,8 @@ const DRAW_HINT: Phrase = phrase!(
 const ONE_SIDE: Phrase =
     phrase!("All processes are on one side of the line.", "所有进程都在线的同一侧。");
 
-/// The stage for the state of the page. `throttled` is the throttled view that the caption describes.
+/// Renders the drawing of the processes and messages in flight. The caption describes `throttled`,
+/// a copy of `view` that updates less often during playback.
 pub fn stage(
     state: &PageState,
     view: &IdentityRc<RunView>,
@@ -63,11 +65,11 @@ pub struct StageProps {
     pub selected: Option<Selection>,
     /// True if the menu of the selected item is open.
     pub menu: bool,
-    /// The reasons why interventions are currently impossible.
+    /// For each user action checked: why it is currently impossible, if it is.
     pub refusals: Refusals,
     /// The step that is hovered or focused.
     pub hovered_step: Option<u32>,
-    /// The property whose witness is highlighted.
+    /// The property whose supporting events are highlighted.
     pub highlight: Option<WitnessHighlight>,
     /// The id of the current error toast. A new one resets a drag that the engine rejected.
     pub toast_id: Option<u32>,
@@ -189,7 +191,8 @@ fn tools(page: &PageContext, props: &StageProps, armed: &UseStateHandle<bool>) -
     }
 }
 
-/// The caption: the current step's event, with notes, assumptions and warnings.
+/// The caption below the network drawing: the current step's event, with notes, assumptions and
+/// warnings.
 fn caption(view: &RunView, language: Language) -> Html {
     html! {
         <div class="caption">
@@ -225,7 +228,7 @@ fn assumptions_line(view: &RunView) -> Html {
     }
 }
 
-/// The context for one render of the stage.
+/// The context for one render of the network view.
 struct StageRenderer<'a> {
     page: &'a PageContext,
     props: &'a StageProps,
@@ -244,7 +247,7 @@ impl StageRenderer<'_> {
         }
     }
 
-    /// Returns the processes at which the highlighted witness's events happened.
+    /// Returns the processes involved in the events that prove the highlighted property's verdict.
     fn witness_processes(&self) -> BTreeSet<u32> {
         let steps = self.props.highlight.iter().flat_map(|lit| &lit.witness);
         steps.filter_map(|step| self.props.log.get(step)?.process).collect()

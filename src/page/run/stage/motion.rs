@@ -1,5 +1,5 @@
-//! Animates messages and timer hands with the playhead by setting DOM attributes directly, without
-//! a Yew render.
+//! Animates messages and timer icons during playback by setting DOM attributes directly, without a
+//! Yew render.
 
 use crate::session::PlayheadListener;
 use bivalent_draw::stage::{PreviousFrame, StageLayout, batch_paths, tenths};
@@ -9,10 +9,12 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 
-/// The total duration of each pending timer as far as observed, in microseconds, by timer id.
+/// The longest remaining time seen for each running timer, in microseconds, by timer id. It stands
+/// in for the timer's full duration.
 pub type TimerDurations = BTreeMap<String, f64>;
 
-/// Returns a callback that positions messages and timer hands for a playhead position.
+/// Returns a callback that moves the messages and the timers' clock hands to a given playback
+/// position.
 pub fn playhead_listener(
     drawing: &Element,
     crowd: Option<Element>,

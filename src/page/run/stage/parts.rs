@@ -1,4 +1,4 @@
-//! The components of the stage that change with every step.
+//! The components of the network view that change with every step: processes and messages.
 
 use crate::components::drawing;
 use crate::context::use_page;
@@ -32,7 +32,7 @@ impl PartialEq for ProcessNodeProps {
     }
 }
 
-/// A process with its decorations.
+/// Draws one process in the network view, with its state and timers.
 #[component]
 pub fn ProcessNode(props: &ProcessNodeProps) -> Html {
     let scene = props.scene(use_page().language);
@@ -45,11 +45,12 @@ pub fn ProcessNode(props: &ProcessNodeProps) -> Html {
 pub struct MessageTokensProps {
     pub picture: Rc<StageLayout>,
     pub marks: Rc<StageHighlights>,
-    /// The id of the message that is in the tab order.
+    /// The id of the one message that the Tab key reaches.
     pub roving: Option<String>,
 }
 
-/// The messages in flight. On a crowded stage, only the one in the tab order.
+/// Draws the messages in flight. If there are too many to draw individually, draws only the one
+/// that the Tab key reaches.
 #[component]
 pub fn MessageTokens(props: &MessageTokensProps) -> Html {
     let language = use_page().language;

@@ -1,4 +1,4 @@
-//! Pointer and keyboard input on the stage.
+//! Pointer and keyboard input in the network view.
 
 use crate::platform::browser;
 use crate::run::shortcuts::{interventions_for_key, partition_intervention};
@@ -19,11 +19,11 @@ use yew::prelude::*;
 /// The distance that an arrow key moves a process, in layout units.
 const KEY_STEP: i32 = 25;
 
-/// The distance at which a press becomes a drag.
+/// The distance that a pressed pointer must move to start a drag, in drawing coordinates.
 const DRAG_THRESHOLD: f64 = 5.0;
 
-/// The distance from a process's centre, in radii, within which another process counts as dropped
-/// on it.
+/// The distance from a process's centre, in multiples of its radius, within which a dragged process
+/// counts as dropped on it.
 const DROP_RADIUS: f64 = 1.3;
 
 /// The preview of the drag in progress.
@@ -89,7 +89,8 @@ pub fn is_dragging(drag: &SharedDrag) -> bool {
     drag.borrow().as_ref().is_some_and(DragState::is_dragging)
 }
 
-/// The roving tabindex: setters for the one message and the one link that are in the tab order.
+/// Setters for the one message and the one network link that the Tab key reaches (a roving
+/// tabindex).
 #[derive(Clone)]
 pub struct RovingFocus {
     pub message: UseStateSetter<Option<String>>,
@@ -98,7 +99,7 @@ pub struct RovingFocus {
     pub link: UseStateSetter<Option<(u32, u32)>>,
 }
 
-/// Turns pointer and keyboard events on the stage into interventions.
+/// Turns pointer and keyboard events in the network view into selections and actions on the run.
 #[derive(Clone)]
 pub struct PointerController {
     pub session: SessionHandle,
@@ -115,7 +116,7 @@ pub struct PointerController {
     pub roving: RovingFocus,
 }
 
-/// The target of a DOM event on the stage.
+/// The item in the network view that a DOM event targets.
 enum StageTarget {
     Thing(Selection),
     Timer(TimerId),
@@ -206,14 +207,16 @@ impl PointerController {
         Some((drag.source, drag.start))
     }
 
-    /// On a crowded stage, messages are not elements. This makes the hovered one an element.
+    /// Gives the hovered message its own DOM element when there are too many messages to draw
+    /// individually.
     fn hover_message(&self, at: Point) {
         if let Some(id) = self.crowded_message_at(at) {
             self.roving.message.set(Some(id));
         }
     }
 
-    /// Returns the message at a point if the stage is crowded, so that messages are not elements.
+    /// Returns the message at a point, but only if there are too many messages to give each a DOM
+    /// element.
     fn crowded_message_at(&self, at: Point) -> Option<String> {
         self.picture.is_crowded().then(|| self.message_at(at)).flatten()
     }
@@ -226,7 +229,8 @@ impl PointerController {
         Some(picture.view.messages[index].id.clone())
     }
 
-    /// Returns the `pointerup` handler, which applies the drag.
+    /// Returns the `pointerup` handler, which ends a drag by moving a process, sending a message or
+    /// partitioning the network.
     pub fn on_pointer_up(&self) -> Callback<PointerEvent> {
         let controller = self.clone();
         Callback::from(move |event: PointerEvent| {
@@ -366,8 +370,8 @@ impl PointerController {
         cyclic_neighbour(&all, |other| *other == link, by).copied().unwrap_or(link)
     }
 
-    /// Returns the target of an event, also on a canvas. Where processes or messages overlap, it is
-    /// the nearest one.
+    /// Returns the item that an event targets, even if it has no DOM element. Where processes or
+    /// messages overlap, returns the nearest.
     fn target(&self, event: &Event, at: Point) -> Option<StageTarget> {
         match target_of(event) {
             Some(StageTarget::Thing(Selection::Process(id))) => {
@@ -436,7 +440,7 @@ fn cyclic_neighbour<T>(all: &[T], is: impl Fn(&T) -> bool, by: i32) -> Option<&T
     all.get(next)
 }
 
-/// Returns the process, message or link that a DOM event targets.
+/// Returns the process, message or network link that a DOM event targets.
 pub fn thing_of(event: &Event) -> Option<Selection> {
     match target_of(event)? {
         StageTarget::Thing(thing) => Some(thing),

@@ -11,14 +11,15 @@ use bivalent_wire::{phrase, say};
 /// The display names of the properties, processes, values and message kinds of the open document.
 struct Vocabulary {
     language: Language,
-    /// (name in conditions, title)
+    /// Each property's name in conditions, and its display title.
     properties: Vec<(String, String)>,
-    /// Empty for an overlay or a history.
+    /// The view of the run. Empty for an overlay network or an operation history.
     view: RunView,
 }
 
 impl Condition {
-    /// Describes each clause and says whether it holds. `facts` are those of `opened`.
+    /// Describes each clause of the condition and whether it holds. `facts` must be a snapshot of
+    /// the document `opened`.
     pub fn checklist(
         &self,
         facts: &ConditionFacts,
@@ -197,7 +198,8 @@ fn title<'a>(titles: &'a [(String, String)], name: &'a str) -> &'a str {
     titles.iter().find(|(known, _)| known == name).map_or(name, |(_, title)| title)
 }
 
-/// Returns the predicate for a state of a process, and its negation.
+/// Returns the phrases for being and for not being in a process state, such as "is paused" and "is
+/// not paused".
 fn process_state(state: &str) -> [Phrase; 2] {
     match state {
         "up" => [phrase!("is up", "正常运行"), phrase!("is not up", "不在运行")],

@@ -65,7 +65,8 @@ use std::str::FromStr;
 /// The maximum length of a condition, in bytes.
 const MAX_LENGTH: usize = 500;
 
-/// A parsed condition on a run at one step, or on an overlay's current state.
+/// A parsed condition, such as `decided >= 3`, on a run at one step or on an overlay network's
+/// current state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Condition(Vec<Clause>);
 
@@ -95,7 +96,8 @@ struct Clause {
 enum Fact {
     Property(String, VerdictStatus),
     Process(u32, String),
-    /// The latest manual lookup has ended, at the correct node (`true`) or elsewhere (`false`).
+    /// The user's latest key lookup in an overlay network has ended, at the correct node (`true`)
+    /// or elsewhere (`false`).
     Lookup(bool),
     Compare(Quantity, Relation, Quantity),
 }
@@ -348,13 +350,14 @@ impl FromStr for Condition {
     }
 }
 
-/// A snapshot of a run, an overlay or a history, against which conditions are evaluated.
+/// A snapshot of a run, an overlay network or an operation history, against which conditions are
+/// evaluated.
 pub struct ConditionFacts(Subject);
 
 enum Subject {
     Run(Box<RunFacts>),
     Overlay(Box<OverlayView>),
-    /// Only the status of each property, as for a history.
+    /// Only the status of each property, which is all that an operation history offers.
     Properties(Vec<(String, VerdictStatus)>),
 }
 
@@ -365,7 +368,7 @@ struct RunFacts {
 }
 
 impl ConditionFacts {
-    /// Collects the facts of an open run.
+    /// Takes a snapshot of a run at its current step, for evaluating conditions.
     pub fn of(session: &mut Session) -> Self {
         let language = Language::English;
         let view = session.view(language);
@@ -373,12 +376,12 @@ impl ConditionFacts {
         Self(Subject::Run(Box::new(RunFacts { view, events })))
     }
 
-    /// Collects the facts of an overlay.
+    /// Takes a snapshot of an overlay network, for evaluating conditions.
     pub fn of_overlay(view: OverlayView) -> Self {
         Self(Subject::Overlay(Box::new(view)))
     }
 
-    /// Creates facts that consist only of the status of each property.
+    /// Creates a snapshot that holds only each property's name and status.
     pub fn of_lanes(properties: Vec<(String, VerdictStatus)>) -> Self {
         Self(Subject::Properties(properties))
     }
@@ -438,7 +441,7 @@ impl ConditionFacts {
     }
 }
 
-/// Returns a quantity of an overlay, or `None` if it is undefined.
+/// Returns the value of a named quantity in an overlay network, or `None` if it is undefined.
 fn overlay_quantity(view: &OverlayView, name: NamedQuantity) -> Option<u64> {
     let measured = &view.measured;
     Some(match name {
@@ -505,8 +508,8 @@ impl RunFacts {
         stamps.iter().enumerate().map(after).sum()
     }
 
-    /// Returns a filter for the events of a process. With logical clocks only those with a timestamp count, so that
-    /// dragging or pausing a process is no event of it.
+    /// Returns a filter for the events of process `p`. If the run has logical clocks, only events
+    /// with a timestamp pass, which excludes user actions such as pausing the process.
     fn is_event_of(&self, p: u32) -> impl Fn(&&EventView) -> bool {
         let has_clocks = self.events.iter().any(|event| event.clock.is_some());
         move |event| event.process == Some(p) && (event.clock.is_some() || !has_clocks)
@@ -521,7 +524,7 @@ impl RunFacts {
         of.filter_map(|event| event.clock).next()
     }
 
-    /// Counts the events of `whose` that happened before the latest event of `of`.
+    /// Counts the events of process `whose` that happened before the latest event of process `of`.
     fn past(&self, of: u32, whose: u32) -> usize {
         let Some(latest) = self.latest(of) else { return 0 };
         let mut past = BTreeSet::new();
@@ -605,8 +608,8 @@ impl Condition {
         self.0.iter().all(|clause| facts.holds(&clause.fact) != clause.negated)
     }
 
-    /// Evaluates the condition. For a single `>=` clause it also reports the progress towards the
-    /// bound.
+    /// Evaluates the condition. If it is a single `>=` clause, also reports the current and the
+    /// required value.
     pub fn judge(&self, facts: &ConditionFacts) -> ConditionResult {
         let met = self.holds(facts);
         let progress = match &self.0[..] {

@@ -23,7 +23,7 @@ pub fn check(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<String> {
     problems
 }
 
-/// The non-textual parts of a section, which must be equal in both languages.
+/// The parts of a lesson section other than its text, which must be equal in both languages.
 #[derive(Debug, PartialEq)]
 struct SectionStructure<'a> {
     id: &'a str,
@@ -92,8 +92,8 @@ fn linked_steps(beat: &LessonSection) -> Vec<u32> {
     steps
 }
 
-/// Returns the facts about a link: its run at `step`, its overlay after the interventions `does`,
-/// or its history.
+/// Opens a scenario URL and returns a snapshot: of a run at `step`, of an overlay network after the
+/// actions `does`, or of an operation history.
 fn facts(link: &str, step: Option<u32>, does: Option<&str>) -> Result<ConditionFacts, String> {
     if let Some(fragment) = LinkFragment::read(link).ok().filter(|it| it.name() == lab::NAME) {
         let editor =
@@ -143,14 +143,14 @@ fn overlay_facts(link: &str, does: Option<&str>) -> Result<ConditionFacts, Strin
     Ok(ConditionFacts::of_overlay(session.view(Language::English)))
 }
 
-/// Runs the overlay until it is idle.
+/// Runs the overlay network until it has no work left.
 fn run_until_idle(session: &mut OverlaySession) {
     while !session.is_idle() {
         session.advance(STEPS_PER_BATCH);
     }
 }
 
-/// The number of overlay steps per call of `advance`.
+/// The number of overlay network steps per call of `advance`.
 const STEPS_PER_BATCH: u64 = 100_000;
 
 fn holds(condition: &str, facts: &ConditionFacts) -> Result<bool, String> {

@@ -46,7 +46,8 @@ pub fn html(text: &str, line: usize) -> Result<String, LessonError> {
 /// Renders a single paragraph of Markdown without the enclosing `<p>`.
 ///
 /// # Errors
-/// As for [`html`], and if the text is not a paragraph (`5.` is a list, for example).
+/// Returns an error if [`markdown_to_html`] does, or if the text is not a paragraph (`5.` is a
+/// list, for example).
 pub fn inline_html(text: &str, line: usize) -> Result<String, LessonError> {
     let whole = html(text, line)?;
     let inner = whole.strip_prefix("<p>").and_then(|rest| rest.strip_suffix("</p>"));

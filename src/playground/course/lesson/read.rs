@@ -4,8 +4,8 @@ use super::error::LessonError;
 use super::markdown::{html, inline_html};
 use bivalent_wire::{AnswerOption, Lesson, LessonSection, LessonTask, Prediction, TaskGoal};
 
-/// The maximum line width in columns (a Chinese character takes two). Lines with a run's link are
-/// exempt.
+/// The maximum line width of a lesson file, in columns (a Chinese character takes two). Lines with
+/// a scenario URL are exempt.
 const MAX_COLUMNS: usize = 100;
 
 /// A parsed lesson, with the data that only the build needs.

@@ -1,5 +1,5 @@
-//! Proposes tasks to an author. The open document solves each of them, so every task is known to be
-//! solvable.
+//! Proposes tasks that a teacher can set from the open document. That document solves each of them,
+//! so every task is known to be solvable.
 
 use super::goals::candidate_goals;
 use super::interventions::{self, LinkInterventions};
@@ -14,16 +14,18 @@ use bivalent_wire::{GoalCandidate, TaskSuggestions};
 
 /// The maximum number of starting points offered for a task.
 const MAX_STARTING_POINTS: usize = 20;
-/// The number of steps run without interventions, to see which goals are met by themselves.
+/// The number of steps run without user actions, to see which goals are met without the student's
+/// help.
 const IDLE_STEPS: u32 = 500;
-/// Overlays with more nodes are not rebuilt to evaluate goals at the start.
+/// The largest overlay network, in nodes, that is rebuilt to check which goals already hold at a
+/// task's start.
 const MAX_NODES: u32 = 20_000;
 
-/// Returns the goals that a task can set if it starts after `from` steps (for overlays and
-/// histories: interventions).
+/// Returns the goals that a task can set if it starts after `from` steps of the open run, or after
+/// `from` user actions in an overlay network or operation history.
 ///
 /// # Errors
-/// Returns an error if the document's own link cannot be parsed.
+/// Returns an error if the document's own URL cannot be parsed.
 pub fn propose_tasks(
     opened: &mut Document,
     from: Option<u32>,
@@ -82,7 +84,7 @@ pub fn propose_tasks(
     })
 }
 
-/// Returns the link truncated to its first `from` steps or interventions.
+/// Returns the scenario URL `link` truncated to its first `from` steps or user actions.
 fn starting_link(link: &str, from: u32) -> Result<String, crate::OpenError> {
     let fragment = LinkFragment::read(link).map_err(crate::LinkError::from)?;
     if fragment.name() == lab::NAME {
@@ -102,8 +104,8 @@ fn starting_link(link: &str, from: u32) -> Result<String, crate::OpenError> {
     Ok(Link { scenario, checks: Vec::new() }.write())
 }
 
-/// Returns the facts at the task's start and, for a run without further interventions, at step `at`
-/// and `IDLE_STEPS` later.
+/// Returns snapshots at the task's start and, for a run without further user actions, at step `at`
+/// and `IDLE_STEPS` steps later.
 fn facts_without_interventions(
     start: &str,
     at: u32,

@@ -21,12 +21,14 @@ const SAME_PROPERTIES: Phrase = phrase!(
     "never_、always_ 和 eventually_ 函数保持不变"
 );
 
-/// Lists the conditions of the task in a link, with their status in the open document.
+/// Lists the conditions of the task with the URL `task`, and whether each holds in the open
+/// document.
 ///
-/// This runs no search, so it never reports a programming task as solved; [`super::attempt`] does.
+/// This runs no counterexample search, so it never reports a programming task as solved;
+/// [`super::attempt`] does.
 ///
 /// # Errors
-/// Returns an error if the link has no task or its task cannot be parsed.
+/// Returns an error if the URL has no task or its task cannot be parsed.
 pub fn checklist(
     task: &str,
     opened: &mut Document,

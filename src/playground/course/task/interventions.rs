@@ -1,4 +1,5 @@
-//! The interventions in the link of a run, an overlay or a history, as text.
+//! Extracts the user actions (interventions), such as injected faults, from a scenario link as
+//! text.
 
 use crate::{Link, LinkError, OpenError};
 use bivalent_engine::run::Scenario;
@@ -8,15 +9,16 @@ use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 
-/// A link's settings, and its interventions up to the step at which it opens.
+/// A scenario link's settings, and its user actions (such as injected faults) up to the step at
+/// which it opens.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkInterventions {
     /// The name and the parameters of the document, in a canonical form.
     pub settings: String,
-    /// Each intervention with its step. For overlays and histories, which have no steps, with its
-    /// position from 1.
+    /// Each user action with its step, or with its 1-based position for overlay networks and
+    /// histories, which have no steps.
     pub acts: Vec<(u32, String)>,
-    /// The number of leading interventions that a task starting here must keep.
+    /// The number of actions at the start of `acts` that a student's solution must not remove.
     fixed: usize,
 }
 
@@ -25,7 +27,7 @@ const TIMING_VERBS: [&str; 12] = [
     "clock", "move",
 ];
 
-/// The categories of interventions, by their verbs.
+/// The categories of user actions: the command words in each category, and its label.
 const KINDS: [(&[&str], Phrase); 11] = [
     (&TIMING_VERBS, phrase!("timing", "时间")),
     (&["crash", "crashduring", "kill", "fail"], phrase!("crashes", "崩溃")),
@@ -44,7 +46,7 @@ fn verb(act: &str) -> &str {
     act.split('.').next().unwrap_or_default()
 }
 
-/// True if an intervention changes only the timing of events.
+/// True if a user action changes only the timing of events, as a delay or a pause does.
 pub fn is_timing(act: &str) -> bool {
     TIMING_VERBS.contains(&verb(act))
 }
@@ -53,7 +55,7 @@ pub fn is_crash(act: &str) -> bool {
     matches!(verb(act), "crash" | "crashduring")
 }
 
-/// Counts the interventions of each category.
+/// Counts the user actions in each category, such as crashes or partitions.
 pub fn count_by_category(acts: &[(u32, String)], language: Language) -> Vec<(String, u32)> {
     let count = |verbs: &[&str]| acts.iter().filter(|(_, act)| verbs.contains(&verb(act))).count();
     let mut all: Vec<(String, u32)> = KINDS
@@ -71,7 +73,7 @@ pub fn count_by_category(acts: &[(u32, String)], language: Language) -> Vec<(Str
 }
 
 impl LinkInterventions {
-    /// Extracts the settings and interventions of a link.
+    /// Extracts the settings and user actions from a scenario link.
     ///
     /// # Errors
     /// Returns an error if the link cannot be parsed.
@@ -102,8 +104,8 @@ impl LinkInterventions {
         Ok(Self { settings, fixed: acts.len(), acts })
     }
 
-    /// Returns the interventions added since `start`, or `None` if one that `start` requires is
-    /// missing.
+    /// Returns the user actions that are in `self` but not in `start`, or `None` if a mandatory
+    /// action of `start` is missing.
     pub fn since(&self, start: &Self) -> Option<Vec<(u32, String)>> {
         let mut own = self.acts.clone();
         for (index, act) in start.acts.iter().enumerate() {
@@ -117,7 +119,7 @@ impl LinkInterventions {
     }
 }
 
-/// Returns the entries of a link's field, numbered from 1.
+/// Returns the `;`-separated entries of one field of a scenario link, numbered from 1.
 fn numbered(link: &str, field: &str) -> Result<Vec<(u32, String)>, OpenError> {
     let fragment = LinkFragment::read(link).map_err(LinkError::from)?;
     let texts =

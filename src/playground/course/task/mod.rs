@@ -1,4 +1,4 @@
-//! Tasks embedded in links: grading a solution, and proposing tasks to an author.
+//! Student tasks embedded in scenario links: grading a solution, and proposing tasks to an author.
 
 mod authoring;
 mod checklist;
@@ -29,10 +29,10 @@ const SETTINGS_CHANGED: Phrase = phrase!(
 const PREFIX_CHANGED: Phrase =
     phrase!("The interventions given with the task were changed.", "题目已有的干预被改动了。");
 
-/// Grades the open document as a solution of the task in the link `task`.
+/// Grades the open document as a solution of the task embedded in the URL `task`.
 ///
 /// # Errors
-/// Returns an error if the link has no task or its task cannot be parsed.
+/// Returns an error if the URL has no task or its task cannot be parsed.
 pub fn attempt(
     task: &str,
     opened: &mut Document,
@@ -42,7 +42,8 @@ pub fn attempt(
     grade(&set, &start, opened, language)
 }
 
-/// Parses the task that a link sets or solves, and returns it with its starting link.
+/// Parses the task embedded in a task or solution URL, and returns it with the URL of its starting
+/// scenario.
 fn assignment(task: &str, language: Language) -> Result<(TaskSpec, String), String> {
     let question = Question::of_link(task).map_err(|error| error.explain(language))?;
     let Some(Question { asks: QuestionKind::Task(assignment), solution, .. }) = question else {
@@ -51,10 +52,11 @@ fn assignment(task: &str, language: Language) -> Result<(TaskSpec, String), Stri
     Ok((assignment, solution.map_or_else(|| without_question(task).to_owned(), |it| it.start)))
 }
 
-/// Grades the open document as a solution of a task that starts at the link `start`.
+/// Grades the open document as a solution of `assignment`, whose starting scenario is the URL
+/// `start`.
 ///
 /// # Errors
-/// Returns an error if the task's condition or link cannot be parsed.
+/// Returns an error if the task's condition or URL cannot be parsed.
 pub fn grade(
     assignment: &TaskSpec,
     start: &str,
@@ -83,7 +85,8 @@ pub fn grade(
     Ok(grade_run(assignment.means, judgement, &begin, now, opened, language))
 }
 
-/// Combines the result of a task's condition with its restrictions on interventions.
+/// Grades a run by whether it meets the task's goal and uses only the user actions that the task
+/// allows.
 fn grade_run(
     means: TaskRestrictions,
     ConditionResult { met, progress }: ConditionResult,
@@ -111,7 +114,7 @@ fn grade_run(
     }
 }
 
-/// Describes the first restriction of the task that the interventions violate, if any.
+/// Describes the first restriction of the task that the student's actions violate, if any.
 fn violated_restriction(
     means: TaskRestrictions,
     own: &[(u32, String)],

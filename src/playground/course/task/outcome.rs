@@ -1,5 +1,5 @@
-//! The outcome of a run that continues without interventions, against which an author checks the
-//! answers of a quiz.
+//! Computes how a run ends if the user does nothing more, so that a quiz author can check the
+//! answers.
 
 use crate::{Document, recent_events};
 use bivalent_wire::fragment::LinkEncoding;
@@ -11,11 +11,11 @@ use std::collections::BTreeSet;
 /// The maximum number of steps for which the run continues.
 const MAX_STEPS_AHEAD: u32 = 1000;
 
-/// Returns the outcome of a copy of the open run at step `until`, or at its end. Empty for overlays
-/// and histories.
+/// Simulates a copy of the open run to step `until`, or to its end, and returns the decisions and
+/// property verdicts. Empty for overlay networks and histories.
 ///
 /// # Errors
-/// Returns an error if the document's own link does not open.
+/// Returns an error if the document's own scenario link does not open.
 pub fn outcome(
     opened: &Document,
     until: Option<u32>,

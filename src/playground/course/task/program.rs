@@ -1,6 +1,6 @@
-//! Grades programming tasks. An ordinary run of the program must reach the goal, and the portfolio
-//! search must find no counterexample within the stated fault budget. Both are checked with the
-//! settings of the task's link and with the defaults of its starter program.
+//! Grades programming tasks. An ordinary run of the program must reach the goal, and the model
+//! checker must find no counterexample with the allowed faults. Both are checked with the task's
+//! settings and with the defaults of its starter program.
 
 use super::NO_TASK;
 use crate::{Condition, Document, Link, Session};
@@ -11,10 +11,12 @@ use bivalent_wire::words::{Language, LocalizedError, Phrase, list};
 use bivalent_wire::{FaultBudget, SearchAssumptions, SearchBounds, SearchTarget, TaskAttempt};
 use bivalent_wire::{phrase, say};
 
-/// The number of steps of the ordinary run, after the task's given interventions.
+/// The number of steps in which a submitted program must reach the goal, counted from the task's
+/// starting step.
 const STEPS: u32 = 300;
 
-/// The bounds of a search without a counterexample, or the reason to refuse the program.
+/// The limits of a search that found no counterexample, or the reason to reject the submitted
+/// program.
 type Checked = Result<SearchBounds, String>;
 
 const NO_PROGRAM: Phrase = phrase!(
@@ -31,7 +33,8 @@ const SETTINGS_REMOVED: Phrase =
 const GOAL_NOT_REACHED: Phrase =
     phrase!("An ordinary run does not reach the goal.", "普通的运行没有达到目标。");
 
-/// Grades the program in the link `solution` against a task that starts at the link `start`.
+/// Grades the program in the URL `solution` against the task whose starting scenario is the URL
+/// `start`.
 pub fn grade(
     condition: &Condition,
     faults: FaultBudget,
@@ -85,7 +88,8 @@ pub fn grade(
     Ok(TaskAttempt { solved: true, bounds: Some(bounds), ..TaskAttempt::default() })
 }
 
-/// Checks the program of a link with these settings.
+/// Checks that the program in `link`, run with `settings`, reaches the goal and has no
+/// counterexample.
 fn check(
     mut link: Link,
     settings: &[(&str, String)],
@@ -115,7 +119,7 @@ fn check(
     }
 }
 
-/// Searches for a counterexample within these faults, for a fixed amount of work.
+/// Searches for a counterexample with at most `faults`, for a fixed amount of work.
 fn search(run: &mut Session, faults: FaultBudget, language: Language) -> Result<Checked, String> {
     run.assume(SearchAssumptions::of_task(faults));
     let mut search =

@@ -42,9 +42,9 @@ pub(super) const FIGURES: &[PaperFigure] = &[
 const JOINS: [JoinMode; 3] =
     [JoinMode::SingleLevel, JoinMode::WholeTables, JoinMode::WholeTablesAndFetch];
 
-/// Returns the settings for one join method. Under SL and WT, the nodes to which a newcomer
-/// announces itself learn only the newcomer. Otherwise the announcements would supply the state
-/// that these methods do not fetch.
+/// Returns the settings for one join method. Under the single-level and whole-tables methods, the
+/// nodes to which a newcomer announces itself learn only the newcomer. Otherwise the announcements
+/// would supply the state that these methods do not fetch.
 fn join_settings(join: JoinMode, seed: u64) -> Settings {
     let uptake = match join {
         JoinMode::WholeTablesAndFetch => Uptake::All,

@@ -1,8 +1,8 @@
 //! The figures of the Pastry paper.
 //!
-//! Each experiment is a script of tasks that is applied to a sequence of overlays, plus a function
-//! that tabulates the results. The published values are printed in the paper, or were read off its
-//! plots to about a hundredth of the axis unit.
+//! Each experiment is a script of tasks that is applied to a sequence of Pastry networks, plus a
+//! function that tabulates the results. The published values are printed in the paper, or were read
+//! off its plots to about a hundredth of the axis unit.
 
 mod cost;
 mod failures;
@@ -13,15 +13,15 @@ mod sizes;
 use super::PaperFigure;
 use bivalent_overlay::pastry::{Contact, Settings};
 
-/// The citation.
+/// The citation of the Pastry paper.
 const PAPER: &str = "Rowstron and Druschel, Pastry, Middleware 2001";
 
 /// All figures, in the order of the paper.
 pub(super) const FIGURES: [&[PaperFigure]; 4] =
     [sizes::FIGURES, joins::FIGURES, failures::FIGURES, cost::FIGURES];
 
-/// A joining node's contact is nearby but not the nearest. This choice reproduces the WTF results
-/// of figure 7.
+/// The node that a joining node contacts first: the nearest of four random ones. This reproduces
+/// figure 7 for the paper's "whole tables and fetch" (WTF) join method.
 const CONTACT: Contact = Contact::NearestOf(4);
 
 /// Returns the settings of most of the paper's experiments.

@@ -11,7 +11,7 @@ use bivalent_overlay::{Node, Progress, Work};
 
 /// One step of an experiment's script.
 pub(super) enum ScriptTask {
-    /// Starts a new overlay with the given number of nodes, all down.
+    /// Starts a new Pastry network with the given number of nodes, all down.
     Start(Box<Settings>, u32),
     /// Brings all nodes up with ideal tables.
     Build,
@@ -49,7 +49,7 @@ enum RunningTask {
     Joins(Joins),
     Lookups(Box<Lookups>),
     Upkeep(Upkeep),
-    /// Builds ideal tables in a copy of the overlay, for comparison.
+    /// Builds ideal routing tables in a copy of the network, for comparison.
     Compare(Box<Pastry>, Ideal, u32, bool),
 }
 

@@ -91,7 +91,8 @@ fn stretch(outcome: &Outcome) -> u64 {
     ratio(outcome.travelled, outcome.direct, 10_000)
 }
 
-/// Runs figure 4 or 6: one value per network size.
+/// Runs the experiment of the Pastry paper's figure 4 or 6, which measures one value per network
+/// size.
 fn sizes(
     size: ExperimentSize,
     seed: u64,
@@ -124,7 +125,7 @@ fn sizes(
     })
 }
 
-/// Figure 5's printed values, in ten-thousandths.
+/// The share of lookups with 0 to 6 hops in the Pastry paper's figure 5, in ten-thousandths.
 const SHARES: [i64; 7] = [0, 6, 156, 1643, 6449, 1745, 0];
 
 fn figure_5(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {

@@ -36,7 +36,7 @@ pub struct DiagramData {
     pub index: Rc<LayoutCache>,
     /// The causal past and future of the hovered event.
     pub cone: Rc<Option<CausalCone>>,
-    /// The highlighted steps of a property's witness.
+    /// The highlighted steps that explain a property's verdict.
     pub witness: Vec<u32>,
     /// The id of the selected message.
     pub selected_message: Option<String>,
@@ -45,7 +45,7 @@ pub struct DiagramData {
     pub cut: Option<Cut>,
     /// The event order in which the cut is a vertical line, if the user has straightened it.
     pub straight: Rc<Option<CutReordering>>,
-    /// The progress of the animation to that order, from 0 to 1.
+    /// The progress of the animation that straightens the cut, from 0 to 1.
     pub slide_progress: f64,
 }
 
@@ -122,7 +122,7 @@ impl DiagramCanvas {
         self.request_frame();
     }
 
-    /// Requests a frame unless one is pending.
+    /// Requests an animation frame unless one is already requested.
     fn request_frame(&self) {
         if std::mem::replace(&mut self.0.borrow_mut().is_frame_requested, true) {
             return;
@@ -142,7 +142,7 @@ impl DiagramCanvas {
         });
     }
 
-    /// Zooms around the centre.
+    /// Zooms the diagram by `factor` around its centre.
     pub fn zoom(&self, factor: f64) {
         self.update_camera(|camera, extent| {
             let middle = camera.margins.names + camera.plot_width() * 0.5;

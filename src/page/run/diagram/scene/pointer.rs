@@ -35,13 +35,13 @@ pub(super) enum PointerMode {
     Pan(Point),
     /// Pinch zooming, with the previous distance and midpoint of the two fingers.
     Pinch(f64, Point),
-    /// Dragging along the axis to seek.
+    /// Dragging along the time axis to move to another step.
     Scrub,
     /// Dragging an arrowhead to move a delivery.
     DragArrow(MovableDelivery),
-    /// Drawing a message from this process, starting at this x coordinate.
+    /// Drawing a new message: the sending process, and the x coordinate at which the drag began.
     Send(u32, f64),
-    /// Dragging the cut along this process's line.
+    /// Dragging the cut along the line of the given process.
     DragCut(u32),
 }
 
@@ -118,7 +118,6 @@ impl DiagramCanvas {
         self.request_frame();
     }
 
-    /// Handles `pointercancel`.
     pub fn cancel(&self, event: &PointerEvent) {
         let mut state = self.0.borrow_mut();
         state.release(event.pointer_id());
@@ -127,7 +126,6 @@ impl DiagramCanvas {
         self.request_frame();
     }
 
-    /// Handles `pointerleave`.
     pub fn leave(&self, event: &PointerEvent) {
         let state = self.0.borrow();
         if matches!(state.gesture, PointerMode::None) && event.pointer_type() == "mouse" {
@@ -334,7 +332,7 @@ impl CanvasState {
         }
     }
 
-    /// Returns the process at whose line the pointer is on the cut.
+    /// Returns the process whose line the cut crosses under the pointer, if any.
     fn cut_handle_at(&self, at: Point, is_touch: bool) -> Option<u32> {
         let data = self.data.as_ref()?;
         let camera = self.camera.as_ref()?;
