@@ -4,7 +4,8 @@
 use bivalent::history::{DEFAULT_LIMIT, RecordedHistory, read};
 use bivalent_consistency::{
     Bag, ConsistencyVerdict, DataModel, History, Lock, LockAction, Operation, OwnedLock, Queue,
-    QueueAction, Register, RegisterAction, Value, linearizable, sequential,
+    QueueAction, Register, RegisterAction, Value, check_linearizability,
+    check_sequential_consistency,
 };
 use std::collections::VecDeque;
 use std::fs;
@@ -164,7 +165,7 @@ fn concurrent_history<O: DataModel>(
 }
 
 fn time_check<O: DataModel>(what: &str, clients: u64, history: &History<O>) {
-    let (took, verdict) = time(|| linearizable(history, DEFAULT_LIMIT));
+    let (took, verdict) = time(|| check_linearizability(history, DEFAULT_LIMIT));
     let answer = match verdict {
         ConsistencyVerdict::Yes { .. } => "yes".to_owned(),
         ConsistencyVerdict::No(conflict) => {
@@ -250,7 +251,7 @@ fn main() {
     data_models();
 
     let million = history(1_000_000, |number| number as i64);
-    let (took, verdict) = time(|| linearizable(&million, DEFAULT_LIMIT));
+    let (took, verdict) = time(|| check_linearizability(&million, DEFAULT_LIMIT));
     assert!(matches!(verdict, ConsistencyVerdict::Yes { .. }));
     print("a million operations on a register", took, 1.0);
 
@@ -258,8 +259,8 @@ fn main() {
     let last = hundred.operations.iter().filter_map(|operation| operation.end).max();
     type Judge = fn(&History<Register>, usize) -> ConsistencyVerdict;
     let judges: [(&str, Judge); 2] = [
-        ("a step of a run with 100 operations, the slowest", linearizable),
-        ("the same, sequential consistency", sequential),
+        ("a step of a run with 100 operations, the slowest", check_linearizability),
+        ("the same, sequential consistency", check_sequential_consistency),
     ];
     for (name, judge) in judges {
         let steps = (0..=last.unwrap_or(0)).map(|now| {

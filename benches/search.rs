@@ -93,7 +93,7 @@ fn find_bug_on_two_cores(protocol: &str, bug: &str) -> usize {
     let work = || {
         let run = variants::open_with_bug(protocol, bug);
         loop {
-            let Some((nth, round)) = search().next_round() else { return };
+            let Some((nth, round)) = search().assign_next_search() else { return };
             let searched = run.search(SearchTarget::Violation, round, Language::English);
             search().record_result(nth, searched.expect("there is something to judge"));
             if search().counterexample().is_some() {
@@ -105,7 +105,7 @@ fn find_bug_on_two_cores(protocol: &str, bug: &str) -> usize {
         scope.spawn(work);
         scope.spawn(work);
     });
-    search().configurations() as usize
+    search().visited_state_count() as usize
 }
 
 /// Prints the time to find each seeded bug, and how many are found within one and five seconds.
@@ -117,8 +117,8 @@ fn find_all_bugs() {
         let alone = Cost::of(|| {
             let run = variants::open_with_bug(protocol, bug);
             let portfolio = variants::run_portfolio(&run, variants::max_states(protocol, bug));
-            samples = portfolio.samples();
-            portfolio.configurations() as usize
+            samples = portfolio.random_search_count();
+            portfolio.visited_state_count() as usize
         });
         let together = Cost::of(|| find_bug_on_two_cores(protocol, bug));
         let both = [alone.seconds, together.seconds];
@@ -160,13 +160,13 @@ fn main() {
         let mut search = ModelChecker::<Paxos>::new(machine.state(), FaultCounts::default(), false)
             .expect("agreement can be judged");
         if is_merged {
-            search.reduce(Reductions::MERGING, usize::MAX);
+            search.apply_reductions(Reductions::MERGING, usize::MAX);
         }
         assert_eq!(
             (search.advance(usize::MAX >> 1), search.reductions().merging),
             (SearchStatus::Exhausted, is_merged)
         );
-        search.visited()
+        search.visited_count()
     };
     let merged = Cost::of(|| search(true));
     merged.print("merged");

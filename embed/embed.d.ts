@@ -150,7 +150,7 @@ declare global {
 /** A short text summary of the protocol's progress across all processes. */
 export interface AccountView {
   title: string;
-  /** The sections. */
+  /** The sections of the summary. */
   parts: Array<ChapterView>;
 }
 
@@ -159,9 +159,9 @@ export interface Aim {
   condition: string;
   /** A description of the condition. */
   title: string;
-  /** True if it already holds when the task begins. */
+  /** True if the condition already holds when the task begins. */
   at_start: boolean;
-  /** True if it also becomes true without any intervention. */
+  /** True if the condition also becomes true without any user action. */
   by_itself: boolean;
 }
 
@@ -200,24 +200,27 @@ export type Answer =
   | "nothing"
   | { mistakes: Array<MistakeView> };
 
-/** A unit of a slice of One-Hop's ring. */
+/**
+ * A segment of One-Hop's identifier ring. The ring is divided into slices, and each slice into
+ * such units.
+ */
 export interface ArcView {
   slice: number;
-  /** Its number within the slice. */
+  /** The unit's index within its slice. */
   unit: number;
-  /** Its first node. */
+  /** The first node of the unit. */
   first: number;
-  /** The number of its nodes, up or down. */
+  /** The number of nodes in the unit, up or down. */
   count: number;
-  /** The unit leader. */
+  /** The node that leads this unit of the ring, if any. */
   leader: number | null;
-  /** The slice leader. */
+  /** The node that leads the slice containing this unit, if any. */
   slice_leader: number | null;
 }
 
 /** Assumptions that restrict the runs of a search, besides its fault budget. */
 export interface Assumed {
-  /** True if FIFO links lose no message, unless the run gives them a loss rate. */
+  /** True if FIFO network links lose no message, unless the run gives them a loss rate. */
   lossless_fifo: boolean;
 }
 
@@ -225,13 +228,13 @@ export interface Assumed {
 export interface Attempt {
   /** True if the goal is reached and no restriction is violated. */
   solved: boolean;
-  /** For a task that counts: (current number, required number). */
+  /** For a task whose goal is a count, such as `decided >= 3`: (current number, required number). */
   progress: [number, number] | null;
   /** A description of the violated restriction; null if there is none. */
   refused: string | null;
-  /** The number of interventions since the task began. */
+  /** The number of user actions since the task began. */
   acts: number;
-  /** Those interventions by kind: (display name, count). */
+  /** The user's actions since the task began, by kind: (display name, count). */
   means: Array<[string, number]>;
   /** For a program that solves its task: the bounds of the search that found no counterexample. */
   bounds: Bounds | null;
@@ -246,7 +249,7 @@ export interface Beside {
   protocol: string;
   /** The run's display name. */
   title: string;
-  /** Its link. */
+  /** The run's scenario URL. */
   link: string;
 }
 
@@ -260,15 +263,15 @@ export interface Bounds {
 
 /** A branch of the tree of runs. */
 export interface BranchView {
-  /** Its number. */
+  /** The branch's number. */
   id: number;
-  /** The branch that it forked from. */
+  /** The branch that this one forked from. */
   parent: number | null;
-  /** The step at which it forked. */
+  /** The step at which the branch forked from its parent. */
   at: number;
-  /** A description of its interventions. */
+  /** A description of the user actions that created the branch. */
   title: string;
-  /** Its known length. */
+  /** The number of steps simulated so far on the branch. */
   steps: number;
   /** True for the branch that is shown. */
   current: boolean;
@@ -293,15 +296,15 @@ export interface Cell {
   from: number;
   /** The receiver. */
   to: number;
-  /** An index in `kinds`. */
+  /** The kind of message, as an index into the matrix's `kinds`. */
   kind: number;
-  /** The number sent, excluding duplicates made by the network. */
+  /** The number of messages sent, excluding duplicates made by the network. */
   sent: number;
-  /** The number delivered, including duplicates. */
+  /** The number of messages delivered, including duplicates. */
   delivered: number;
-  /** The number lost, including duplicates. */
+  /** The number of messages lost, including duplicates. */
   lost: number;
-  /** The total size of their contents, in bytes. */
+  /** The total size of the sent messages' contents, in bytes. */
   bytes: number;
 }
 
@@ -311,9 +314,12 @@ export interface ChapterView { title: string; lines: Array<LineView> }
 /** One condition of a task. */
 export interface Check {
   text: string;
-  /** `holds` if it is met, `pending` if it is not met yet, `violated` for a violated restriction. */
+  /**
+   * The state of the condition: `holds` if it is met, `pending` if it is not met yet, `violated`
+   * for a violated restriction.
+   */
   status: VerdictName;
-  /** The current value of the quantity that it constrains, if any. */
+  /** The current value of the quantity that the condition constrains, if any. */
   current: number | null;
 }
 
@@ -323,18 +329,21 @@ export interface Checklist {
   goals: Array<Check>;
   /** The restrictions on how the goals are reached. */
   rules: Array<Check>;
-  /** True if the task is solved. Always false for a program task, which needs a search. */
+  /**
+   * True if the task is solved. Always false for a programming task, which only the model
+   * checker can grade.
+   */
   solved: boolean;
   /**
-   * An explanation of the first violated restriction; null if there is none, and for a program
-   * task.
+   * An explanation of the first violated restriction; null if there is none, and for a
+   * programming task.
    */
   refused: string | null;
 }
 
 /**
- * The logical clocks whose timestamps are shown at the events of a run. In a link:
- * `lamport.vector.hidden`.
+ * The logical clocks whose timestamps are shown at the events of a run. Written in a scenario URL
+ * as `lamport.vector.hidden`.
  */
 export interface Clocks {
   lamport?: boolean;
@@ -346,29 +355,30 @@ export interface Clocks {
 
 /** A column heading. */
 export interface ColumnView {
-  /** A word or a digit. */
+  /** The text of the column heading: a word or a digit. */
   title: string;
 }
 
 /** A preview of the next step. */
 export interface Coming {
-  /** Virtual time, in microseconds. */
+  /** The virtual time of the next step, in microseconds. */
   time: number;
   /** The message that will be delivered, or lost at its receiver. */
   message: string | null;
   /** The timer that will fire. */
   timer: string | null;
-  /** The process at which it will happen. */
+  /** The process at which the next step will happen. */
   process: number | null;
-  /** False if it changes nothing, like a message that is ignored. */
+  /** False if the next step changes nothing, like the delivery of a message that is ignored. */
   matters: boolean;
-  /** True if it violates a property that holds so far. */
+  /** True if the next step violates a property that holds so far. */
   violates: boolean;
 }
 
 /**
- * A command for the open run, overlay or history, sent by the page, the embed's script interface
- * or a test. Every action of the user interface has a command.
+ * A command for the open session: a protocol run, an overlay network or a history of operations.
+ * It is sent by the page, a script of an embedding page or a test. Every action of the user
+ * interface has a command.
  */
 export type Command =
   | { open: { link: string } }
@@ -383,7 +393,7 @@ export type Command =
     }
   | {
       act: {
-        /** The intervention, without a step number. */
+        /** The action to apply, such as `crash.0`, without a step number. */
         act: string;
       };
     }
@@ -405,7 +415,7 @@ export type Command =
         sought?: Sought;
         /** The fault budget. */
         faults: Faults;
-        /** The number of further configurations to visit before answering. */
+        /** The number of further global states to visit before answering. */
         more: number;
       };
     }
@@ -414,13 +424,13 @@ export type Command =
   | { fail: { row: number } }
   | {
       foresee: {
-        /** True to look for a choice that keeps the run undecided. */
+        /** True to also look for a next step that keeps the run undecided. */
         advise: boolean;
       };
     }
   | {
       retry: {
-        /** The property's name in scripts. */
+        /** The property's identifier, such as `agreement`. */
         property: string;
         step: number;
       };
@@ -428,7 +438,7 @@ export type Command =
   | {
       redeliver: {
         message: string;
-        /** The new step of its arrival. */
+        /** The step at which the message should now arrive. */
         step: number;
       };
     }
@@ -436,36 +446,39 @@ export type Command =
       send: {
         from: number;
         to: number;
-        /** The step that sends it. Any number beyond the last step means the end of the run. */
+        /**
+         * The step that sends the message. Any number beyond the last step means the end of the
+         * run.
+         */
         sent: number;
-        /** The step in which it arrives, numbered after the sending step is inserted. */
+        /** The step in which the message arrives, numbered after the sending step is inserted. */
         arrival: number;
       };
     }
   | {
       possible: {
-        /** The interventions, as `act` takes them. */
+        /** The actions to check, such as `crash.0`, in the syntax of the `act` command. */
         acts: Array<string>;
       };
     }
   | { judge: { conditions: Array<string> } }
   | {
       attempt: {
-        /** The link that contains the task. */
+        /** The URL that encodes the task. */
         task: string;
       };
     }
   | {
       checklist: {
-        /** The link that contains the task. */
+        /** The URL that encodes the task. */
         task: string;
       };
     }
   | {
       pose: {
         /**
-         * The step after which the task begins; for an overlay, the number of interventions before
-         * it. Null means the step before the first intervention.
+         * The step after which the task begins; for an overlay network, the number of user actions
+         * before it. Null means the step before the first user action.
          */
         from: number | null;
       };
@@ -489,7 +502,7 @@ export type Command =
   | "keep"
   | {
       restore: {
-        /** The answer to `keep`. */
+        /** The serialized tree of branches, as returned by the `keep` command. */
         kept: string;
       };
     }
@@ -497,7 +510,7 @@ export type Command =
   | { note: { text: string } }
   | {
       set: {
-        /** The parameter's name in a link. */
+        /** The parameter's key in a scenario URL, such as `seed`. */
         parameter: string;
         value: string;
       };
@@ -512,9 +525,9 @@ export type Command =
     }
   | {
       draw: {
-        /** The link of the run to draw; null for the open run. */
+        /** The scenario URL of the run to draw; null for the open run. */
         link: string | null;
-        /** The last step to draw, if `link` is given; null for the step in the link. */
+        /** The last step to draw, if `link` is given; null for the step that the URL names. */
         step: number | null;
         /** The drawing options. */
         figure: Figure;
@@ -523,8 +536,8 @@ export type Command =
   | {
       link: {
         /**
-         * True for the compressed form, which is shorter after many interventions; false for the
-         * readable form.
+         * True for the compressed form of the URL, which is shorter after many user actions; false
+         * for the readable form.
          */
         packed: boolean;
       };
@@ -543,9 +556,9 @@ export type Command =
   | { overlay: OverlayCommand }
   | { program: { source: string } };
 
-/** Statistics of one of the overlays that are compared. */
+/** Statistics of one overlay network in a comparison. */
 export interface ComparedView {
-  /** Its name in links. */
+  /** The overlay network's identifier in URLs, such as `chord`. */
   name: string;
   /** The display name. */
   title: string;
@@ -561,23 +574,23 @@ export interface ComparedView {
   state: number;
   /** The mean number of messages per lookup, in thousandths. */
   messages: number;
-  /** Lookups that met a dead node. */
+  /** The number of lookups that tried to contact a failed node. */
   delayed: number;
   /** Lookups that did not find the live owner of the key. */
   failed: number;
   /** Maintenance traffic under churn, in thousandths of a byte per node and second. */
   upkeep: number;
-  /** Lookup traffic, in the same unit. */
+  /** Lookup traffic, in thousandths of a byte per node and second. */
   looking: number;
   /** The simulator's memory for the tables without churn, in bytes. */
   bytes: number;
-  /** The route of the open lookup's key in this overlay. */
+  /** The nodes that a lookup for the user's last key visits in this network. */
   path: Array<number>;
 }
 
 /** Two branches compared after the same number of steps. The shorter one is extended to be compared. */
 export interface Comparison {
-  /** The last step that they have in common; null if they begin differently. */
+  /** The last step that the two branches have in common; null if they begin differently. */
   same_until: number | null;
   /** The first branch. */
   left: Side;
@@ -614,19 +627,19 @@ export type Deed =
   | "acquire"
   | "release";
 
-/** An entry of a table. */
+/** An entry of a node's routing table. */
 export interface EntryView {
-  /** The node that it names; null if it is empty. */
+  /** The node that the entry points to; null if the entry is empty. */
   node: number | null;
-  /** The prefix of the identifier that it shares with the owner of the table. */
+  /** The prefix that the entry's identifier shares with that of the table's owner. */
   shared: string;
-  /** The first digit that differs. */
+  /** The first digit of the entry's identifier that differs from that of the table's owner. */
   digit: string;
-  /** Some of the following digits. */
+  /** The next few digits of the entry's identifier, after `digit`. */
   rest: string;
-  /** True if the named node is up. */
+  /** True if the node that the entry points to is up. */
   up: boolean;
-  /** True in the column of the owner's own digit, which needs no entry. */
+  /** True if this cell is in the column of the table owner's own digit, and so needs no entry. */
   own: boolean;
 }
 
@@ -635,12 +648,12 @@ export type EventKind = "start" | "deliver" | "lost" | "timer" | "choose" | "act
 
 /** The event of one step. */
 export interface EventView {
-  /** The step. */
+  /** The number of the step in which the event happened. */
   step: number;
   /** Virtual time, in microseconds. */
   time: number;
   kind: EventKind;
-  /** The process at which it happened. */
+  /** The process at which the event happened. */
   process: number | null;
   /** A one-sentence description. */
   text: string;
@@ -655,19 +668,25 @@ export interface EventView {
   /** The reason why the process ignored the event, if it did. */
   ignored: string | null;
   /**
-   * Its direct predecessors in the happened-before order: the last step of the same process, and the one that sent
-   * the message.
+   * The steps that directly precede the event in the happened-before order: the last step of the
+   * same process, and the one that sent the message.
    */
   causes: Array<number>;
-  /** Its Lamport time. */
+  /** The event's Lamport timestamp. */
   lamport: number;
-  /** Its timestamp, if the protocol has logical clocks. */
+  /** The event's timestamp, if the protocol has its own logical clocks. */
   clock: number | null;
-  /** The reading of its process's clock, in microseconds, if that is not the virtual time. */
+  /**
+   * The reading of the process's local clock at the event, in microseconds, if it differs from
+   * virtual time.
+   */
   reading: number | null;
   /** The change of the process's status, if there was one. */
   turn: Turn | null;
-  /** The processes that were partitioned from all others; empty if all links were healed. */
+  /**
+   * The processes that this event partitioned from all others; empty if it healed all network
+   * links.
+   */
   cut_off: Array<number> | null;
   /** The processes that became Byzantine. */
   turned: Array<number>;
@@ -694,13 +713,13 @@ export interface Expectation {
 
 /** The progress of a search, or its result. */
 export interface Explored {
-  /** The number of configurations visited. */
+  /** The number of global states visited. */
   configurations: number;
   /** The depth that was reached, in steps. */
   steps: number;
   /** A description of the result; null while the search is running. */
   told: string | null;
-  /** The trace that was found, as interventions in the syntax of `act`. */
+  /** The trace that was found, as user actions in the syntax of the `act` command. */
   way: string | null;
   /** True if the trace violates no property but ends in a state that cannot make progress. */
   is_stuck: boolean;
@@ -719,7 +738,7 @@ export interface FailureCell {
   fate: VerdictName | null;
   /** A description of the experiment and its result. */
   told: string;
-  /** The link to a run that shows the result. */
+  /** The scenario URL of a run that shows the result. */
   link: string;
 }
 
@@ -756,11 +775,11 @@ export interface Field {
   name: string;
   /** The current value. */
   value: string;
-  /** The proposed value in it, which determines its colour and shape. */
+  /** The proposed value that the field holds, if any, which determines its colour and shape. */
   mark: number | null;
-  /** True if this step changed it. */
+  /** True if the current step changed the value. */
   changed: boolean;
-  /** Its value before this step, if that changed it. */
+  /** The value before the current step, if that step changed it. */
   was: string | null;
 }
 
@@ -792,11 +811,11 @@ export type FileContent = { text: string } | { bytes: Array<number> };
 
 /** A counterexample that a search found. */
 export interface Finding {
-  /** A description of the finding. */
+  /** A description of the counterexample, for display. */
   told: string;
-  /** The trace, as interventions in the syntax of `act`. */
+  /** The counterexample's trace, as user actions in the syntax of the `act` command. */
   way: string;
-  /** The number of interventions in the trace. */
+  /** The number of actions in the counterexample's trace. */
   steps: number;
   /** An explanation of why the property is violated. */
   why: string;
@@ -812,15 +831,15 @@ export interface Finding {
 /** The format of an exported file. */
 export type Format = "json" | "text" | "mermaid" | "plantuml" | "svg" | "png" | "html" | "edn";
 
-/** The decision reached if one process stays silent and there are no further interventions. */
+/** The decision that a run reaches if one process stays silent and the user does nothing further. */
 export interface Future {
   /** The silent process; null if there is none. */
   silent: number | null;
   /** The first value decided; null if there is no decision within the look-ahead. */
   value: number | null;
   /**
-   * The interventions that cause this continuation, in the syntax of `act`; null if none are
-   * needed.
+   * The user actions that lead to this decision, in the syntax of the `act` command; null if
+   * none are needed.
    */
   act: string | null;
 }
@@ -831,11 +850,11 @@ export interface Gallery {
   start: Array<[string, string]>;
   /** The protocols. */
   protocols: Array<ProtocolView>;
-  /** The overlays, which are opened by links as runs are. */
+  /** The peer-to-peer overlay networks and their scenarios. */
   overlays: Array<ProtocolView>;
-  /** Histories of operations, which are opened by links as well. */
+  /** The built-in histories of operations, listed like the scenarios of a protocol. */
   histories: ProtocolView;
-  /** Search terms. */
+  /** The topics by which the gallery can be searched. */
   subjects: Array<Subject>;
 }
 
@@ -847,7 +866,7 @@ export interface Gathering {
   have: Array<number>;
   /** The size of the quorum. */
   need: number;
-  /** The proposed value that they support. */
+  /** The proposed value that the replies support. */
   mark: number | null;
 }
 
@@ -861,7 +880,7 @@ export interface HandView {
   next: string;
   /** True if the lookup has ended. */
   over: boolean;
-  /** The number of hops that the overlay's own routing takes from the same start. */
+  /** The number of hops that automatic routing takes from the same start node. */
   usual: number;
 }
 
@@ -870,13 +889,16 @@ export type HistoryObject = "register" | "queue" | "lock";
 
 /** A replica of the log. */
 export interface HolderView {
-  /** The process. */
+  /** The id of the replica's process. */
   process: number;
-  /** The display name of its role. */
+  /** The display name of the replica's role, such as leader. */
   part: string;
   /** True for the leader. */
   leads: boolean;
-  /** Its low and high water marks: it accepts entries above the first and up to the second. */
+  /**
+   * The replica's low and high water marks: it accepts log indexes above the first and up to the
+   * second.
+   */
   room: [number, number];
 }
 
@@ -888,9 +910,9 @@ export interface HoldingView {
   mark: number | null;
   /** The term of the entry, if logs can diverge. */
   term: number | null;
-  /** The number of stages that the entry has passed. */
+  /** The number of phases, such as stored and committed, that the entry has passed. */
   stage: number;
-  /** The quorums being gathered: (index of the stage, votes). */
+  /** The quorums being gathered for the entry: (index of the phase, votes so far). */
   votes: Array<[number, Gathering]>;
   /** An optional remark for display. */
   note: string | null;
@@ -902,32 +924,35 @@ export interface HopView {
   from: number;
   /** The receiver. */
   to: number;
-  /** The routing rule, as in code: `table`, `leaf-set`, `rare`, `finger`, `bucket`, ... */
+  /**
+   * The identifier of the routing rule that chose this hop: `table`, `leaf-set`, `rare`,
+   * `finger`, `bucket`, ...
+   */
   rule: string;
-  /** The rule and its reason, in a sentence. */
+  /** A sentence that explains why this hop was chosen. */
   why: string;
   /**
-   * The length of the prefix that the receiver shares with the key, in digits (bits if the
-   * overlay has no digits).
+   * The length of the prefix that the receiver shares with the key, in digits (bits if
+   * identifiers have no digits).
    */
   shared: number;
   /** The entry that was used in the sender's tables: (table, row, column). */
   used: [number, number, number] | null;
-  /** The distance, in thousandths of a unit. */
+  /** The distance from sender to receiver, in thousandths of a unit. */
   distance: number;
 }
 
 /** A kind of client request that a process accepts. */
 export interface InputView {
-  /** Its verb in links: `propose`. */
+  /** The request's identifier in scenario URLs: `propose`. */
   name: string;
   /** The display name. */
   title: string;
-  /** The label of its argument, if it takes one. */
+  /** The label of the request's argument, if it takes one. */
   number: string | null;
-  /** The maximum of its argument. */
+  /** The maximum value of the request's argument. */
   high: number;
-  /** True if its argument is a process. */
+  /** True if the request's argument is a process. */
   is_process: boolean;
 }
 
@@ -936,9 +961,9 @@ export type Item = "nothing" | { number: number } | { text: string };
 
 /** The result of evaluating a condition. */
 export interface Judgement {
-  /** True if it holds. */
+  /** True if the condition holds. */
   met: boolean;
-  /** For a condition that counts: (current number, required number). */
+  /** For a condition on a count, such as `decided >= 3`: (current number, required number). */
   progress: [number, number] | null;
 }
 
@@ -948,17 +973,17 @@ export interface LabView {
   about: string;
   /** The name of the built-in history, until it is edited. */
   scenario: string | null;
-  /** The link to exactly this state: the URL fragment, including `#`. */
+  /** The URL fragment, including `#`, that reopens exactly this history. */
   link: string;
   object: HistoryObject;
   /** The initial value of each register. */
   initial: Item;
   operations: Array<OperationView>;
-  /** The names of the clients that have one. */
+  /** The names of the clients, for those that are named. */
   clients: Array<string>;
   /**
-   * False for imported files that are too large to draw or use other data types. Only their
-   * verdicts are shown.
+   * True if the history is drawn as a timeline. False for imported files that are too large or
+   * use other data types; only their verdicts are shown.
    */
   is_drawn: boolean;
   /** Descriptions of the conflicting operations, if `is_drawn` is false. */
@@ -970,7 +995,10 @@ export interface LabView {
   zones: Array<ZoneView>;
   /** A prefix of the linearization that the user proposes, as indexes into `operations`. */
   proposed: Array<number>;
-  /** The verdicts. The last one is on the proposed order. */
+  /**
+   * The consistency verdicts on the history. The last one judges the order that the user
+   * proposes.
+   */
   lanes: Array<OrderView>;
   /** Verdicts on weaker consistency models, for registers. */
   weaker: Array<OrderView>;
@@ -989,15 +1017,15 @@ export interface Lane {
   verdict_title: string;
   /** The reason for the verdict, in one sentence. */
   why: string;
-  /** The evidence: steps that prove the verdict. */
+  /** The numbers of the steps that are evidence for the verdict. */
   witness: Array<number>;
-  /** The changes of the verdict: (first step, verdict). */
+  /** The verdict's history in the run: (step at which it changed, new verdict). */
   strip: Array<[number, VerdictName]>;
-  /** A link that opens the checked history of operations in the history editor. */
+  /** A URL that opens the checked history of operations in the history editor. */
   history: string | null;
 }
 
-/** A property of the overlay with its verdict. */
+/** A correctness property of an overlay network, with its verdict. */
 export interface LaneView {
   /** The property's name in code. */
   name: string;
@@ -1006,24 +1034,27 @@ export interface LaneView {
   status: VerdictName;
   /** The reason for the verdict, in one sentence. */
   why: string;
-  /** An intervention that demonstrates the verdict: `route.3.9f2c...`. */
+  /** A user action that demonstrates the verdict, such as the lookup `route.3.9f2c...`. */
   witness: string | null;
 }
 
 /** A language of the user interface. */
 export type Language = "en" | "zh-Hans";
 
-/** A replicated log as each replica holds it. Every entry advances through the same stages. */
+/**
+ * A replicated log as each replica holds it. Every entry advances through the same phases, such as
+ * stored and committed.
+ */
 export interface LedgerView {
   /** The display name of the log. */
   title: string;
-  /** The display names of the stages, in order. */
+  /** The display names of the phases that a log entry goes through, in order. */
   stages: Array<string>;
   /** The replicas. */
   holders: Array<HolderView>;
   /** The entries in order. */
   rows: Array<RowView>;
-  /** The index of the entry in progress. */
+  /** The log index that the replicas are currently working on. */
   focus: number | null;
   /** True if the logs can diverge. They are compared by the terms of their entries. */
   parts: boolean;
@@ -1051,7 +1082,7 @@ export interface LinkView {
 
 /** Message counts by sender, receiver and kind, up to one step. */
 export interface Matrix {
-  /** The step. */
+  /** The last step whose messages are counted. */
   step: number;
   /** The kinds of message: (name in code, display name). */
   kinds: Array<[string, string]>;
@@ -1065,11 +1096,11 @@ export interface Matrix {
 export interface MeasureView {
   /** The number of lookups. */
   lookups: number;
-  /** Delivered to the owner of the key. */
+  /** The number of lookups delivered to the node responsible for the key. */
   right: number;
-  /** Delivered to another node. */
+  /** The number of lookups delivered to a node that is not responsible for the key. */
   wrong: number;
-  /** Dropped, lost or given up. */
+  /** The number of lookups that were dropped, lost or given up. */
   failed: number;
   /** A histogram: the number of lookups that took 0, 1, 2, ... hops. */
   hops: Array<number>;
@@ -1083,7 +1114,7 @@ export interface MeasureView {
   timeouts: number;
   /** The mean number of entries in a node's tables, in thousandths, from a sample. */
   state: number;
-  /** Messages by kind. */
+  /** The number and size of the messages sent, by kind. */
   traffic: Array<TrafficView>;
   /** Bandwidth of a node, by role. */
   rates: Array<RateView>;
@@ -1097,9 +1128,9 @@ export interface Memento {
   from: number;
   /** The receiver. */
   to: number;
-  /** The display name of its kind. */
+  /** The display name of the message's kind. */
   title: string;
-  /** A description of its content. */
+  /** A description of the message's content. */
   text: string;
 }
 
@@ -1111,39 +1142,39 @@ export interface MessageView {
   from: number;
   /** The receiver. */
   to: number;
-  /** Its kind, as in code: `prepare`. */
+  /** The identifier of the message's kind: `prepare`. */
   kind: string;
-  /** The display name of its kind. */
+  /** The display name of the message's kind. */
   title: string;
-  /** A description of its content. */
+  /** A description of the message's content. */
   text: string;
-  /** The proposed value that it carries. */
+  /** The proposed value that the message carries, if any. */
   mark: number | null;
   /** The send time, in microseconds. */
   sent: number;
   /** The arrival time, in microseconds. */
   due: number;
-  /** True if an intervention holds it back. */
+  /** True if the user is holding the message back. */
   held: boolean;
-  /** The step that sent it. */
+  /** The step that sent the message. */
   sent_step: number;
-  /** True if a Byzantine process forged it or sent it outside the protocol. */
+  /** True if a Byzantine process forged the message or sent it outside the protocol. */
   forged: boolean;
-  /** The fields that can be forged, if its sender is Byzantine. */
+  /** The message's fields that can be forged, if its sender is Byzantine. */
   parts: Array<Part>;
 }
 
 /** A strategy of randomized search. */
 export type Method = "beam" | "walks" | "episodes";
 
-/** A paper in the timeline of the field. */
+/** A paper in the timeline of distributed computing. */
 export interface MilestoneView {
   year: number;
   /** The paper's question or result, in one sentence. */
   idea: string;
-  /** Its authors and its title. */
+  /** The paper's authors and title. */
   paper: string;
-  /** The lesson or run that illustrates it. */
+  /** The lesson or run that illustrates the paper. */
   play: Play;
 }
 
@@ -1159,23 +1190,23 @@ export interface MistakeView {
 
 /** The state of a node. */
 export interface NodeView {
-  /** Its number. */
+  /** The node's index in ring order. */
   node: number;
-  /** Its identifier, in hexadecimal. */
+  /** The node's identifier, in hexadecimal. */
   id: string;
-  /** Its position, in thousandths of a unit. */
+  /** The node's (x, y) position, in thousandths of a distance unit. */
   place: [number, number];
-  /** True if it is up. */
+  /** True if the node is up. */
   up: boolean;
-  /** The display names of its roles: joined, joining, unit leader, ... */
+  /** The display names of the node's roles: joined, joining, unit leader, ... */
   roles: Array<string>;
-  /** Its tables, as the paper draws them. */
+  /** The node's routing tables, laid out as in the protocol's paper. */
   tables: Array<TableView>;
 }
 
 /** A user's note attached to a step. */
 export interface Note {
-  /** The step. */
+  /** The step that the note is attached to. */
   step: number;
   /** The text as its author typed it, never markup. */
   text: string;
@@ -1188,24 +1219,27 @@ export interface Note {
 export interface OperationView {
   client: number;
   start: number;
-  /** The time at which it returned; null if its outcome is unknown. */
+  /** The time at which the operation returned; null if it is unknown whether it took effect. */
   end: number | null;
-  /** The index of its object. */
+  /** The index of the object that the operation acts on. */
   of: number;
   deed: Deed;
-  /** The value that it wrote or returned. */
+  /** The value that the operation wrote or returned. */
   value: Item;
   /** The expected value of a compare-and-set. */
   expected: Item;
   /** A description of the operation. */
   told: string;
-  /** The results with which the history stays linearizable, in increasing order. */
+  /**
+   * The values that the operation could return with the history staying linearizable, in
+   * increasing order.
+   */
   may_return: Array<Item>;
 }
 
 /** A verdict on a history under one consistency model. */
 export interface OrderView {
-  /** The model's name in conditions. */
+  /** The identifier of the consistency model, as used in task conditions. */
   name: string;
   title: string;
   status: VerdictName;
@@ -1216,7 +1250,7 @@ export interface OrderView {
   conflict: Array<number>;
 }
 
-/** The outcome of continuing a run without further interventions. */
+/** The decisions and verdicts that a run reaches if it continues without further user actions. */
 export interface Outcome {
   /** The step that was reached. */
   step: number;
@@ -1232,15 +1266,18 @@ export interface Outcome {
 export interface OutlineView {
   /** The 32 highest bits of the identifiers. */
   ids: Array<number>;
-  /** The horizontal positions, in thousandths of a unit. */
+  /** The nodes' horizontal positions, in thousandths of a distance unit. */
   xs: Array<number>;
-  /** The vertical positions. */
+  /** The nodes' vertical positions, in thousandths of a distance unit. */
   ys: Array<number>;
 }
 
 /** The valence of a run: for each process, the value decided if it is silent from now on. */
 export interface Outlook {
-  /** The possible continuations. Empty once a process has decided, or if none ever will. */
+  /**
+   * The decision reached for each choice of silent process. Empty once a process has decided, or
+   * if none ever will.
+   */
   futures: Array<Future>;
   /**
    * The number of fair rounds without a decision. In a fair round, every message that was in
@@ -1249,16 +1286,19 @@ export interface Outlook {
   rounds: number;
   /** The step at which the silent process must next be chosen, or a process decides. */
   until: number;
-  /** True if the values are a store's next response instead of a decision. */
+  /**
+   * True if the predicted values are a storage protocol's next response instead of a consensus
+   * decision.
+   */
   is_answer: boolean;
   /**
-   * The index in `futures` of the choice that keeps the run bivalent, if it was requested and
-   * exists.
+   * The index in `futures` of the choice that keeps both decisions reachable, if it was
+   * requested and exists.
    */
   advice: number | null;
 }
 
-/** The answer to a command for an overlay. */
+/** The answer to a command for an overlay network. */
 export type OverlayAnswer =
   | { view: OverlayView }
   | { outline: OutlineView }
@@ -1266,14 +1306,17 @@ export type OverlayAnswer =
   | {
       compared: {
         work: WorkView | null;
-        /** The number of nodes in each overlay. */
+        /** The number of nodes in each compared network. */
         nodes: number;
-        /** The measurements so far, one entry per overlay. */
+        /** The measurements so far, one entry per compared network. */
         overlays: Array<ComparedView>;
       };
     };
 
-/** A command for an open overlay. Those of `Command` work for overlays too. */
+/**
+ * A command specific to an open overlay network. The general `Command`s work for overlay networks
+ * too.
+ */
 export type OverlayCommand =
   | { advance: { budget: number } }
   | "cancel"
@@ -1284,16 +1327,16 @@ export type OverlayCommand =
         /** The fraction of nodes that fail before the lookups, in thousandths. */
         dead: number;
         lookups: number;
-        /** The mean session length under churn, in seconds; 0 for no churn. */
+        /** The mean time that a node stays online under churn, in seconds; 0 for no churn. */
         session?: number;
         /** The duration of the churn, in seconds of virtual time. */
         time?: number;
       };
     };
 
-/** The current state of an overlay. */
+/** The current state of a peer-to-peer overlay network. */
 export interface OverlayView {
-  /** The overlay's name in links: `pastry`, `one-hop`, `chord`, `kademlia`. */
+  /** The overlay network's identifier in URLs: `pastry`, `one-hop`, `chord`, `kademlia`. */
   name: string;
   /** The display name. */
   title: string;
@@ -1301,11 +1344,11 @@ export interface OverlayView {
   about: string;
   /** The seeded bugs that are enabled. */
   broken_rules: Array<BrokenRule>;
-  /** The paper that describes it. */
+  /** The paper that describes the overlay network. */
   paper: string;
-  /** The link to exactly this state: the URL fragment, including `#`. */
+  /** The URL fragment, including `#`, that reopens exactly this state. */
   link: string;
-  /** Warnings about the link that opened the overlay, if only part of it could be read. */
+  /** Warnings about the URL that opened the network, if only part of it could be read. */
   warnings: Array<string>;
   parameters: Array<ParameterView>;
   /** The number of nodes, including those that are down. */
@@ -1316,9 +1359,12 @@ export interface OverlayView {
   up: Array<number>;
   /** The nodes that drop messages instead of forwarding them. */
   droppers: Array<number>;
-  /** The progress of the current job, if it is a long one. */
+  /** The progress of the current long-running job, such as building the network, if there is one. */
   work: WorkView | null;
-  /** True if a comparison is also running. `advance` continues both. */
+  /**
+   * True if a comparison of overlay networks is running. `advance` continues it along with the
+   * current job.
+   */
   comparing: boolean;
   /** Virtual time, in microseconds. */
   now: number;
@@ -1326,29 +1372,32 @@ export interface OverlayView {
   events: number;
   /** The simulator's memory for all routing tables, in bytes. */
   bytes: number;
-  /** True if there is an intervention to undo. */
+  /** True if there is a user action to undo. */
   can_undo: boolean;
-  /** True if there is an intervention to redo. */
+  /** True if there is a user action to redo. */
   can_redo: boolean;
-  /** The kinds of intervention that this overlay supports: `kill`, `move`, ... */
+  /** The kinds of user action that this overlay network supports: `kill`, `move`, ... */
   verbs: Array<string>;
   /** The properties with their verdicts. */
   lanes: Array<LaneView>;
   /** The last lookup that the user started. */
   route: RouteView | null;
-  /** The state of that lookup, if the user forwards it hop by hop. */
+  /** The state of the user's last lookup, if the user forwards it hop by hop. */
   hand: HandView | null;
-  /** Statistics of all lookups since the last change. */
+  /** Statistics of all lookups since the network last changed. */
   measured: MeasureView;
-  /** The same statistics over virtual time, the oldest first. */
+  /** Lookup statistics for successive intervals of virtual time, oldest first. */
   samples: Array<SampleView>;
-  /** The slices and units of the ring, in One-Hop. */
+  /**
+   * In One-Hop, the parts into which the identifier ring is divided: slices, and units within
+   * them.
+   */
   arcs: Array<ArcView>;
-  /** The messages that disseminated the last membership event, in overlays that notify all nodes. */
+  /** The messages that announced the last join or departure, in networks that notify all nodes. */
   wave: Array<WaveView>;
   /**
-   * The fewest adjacent nodes whose simultaneous failure may break delivery, if the paper gives a bound: half of
-   * `|L|` in Pastry.
+   * The fewest adjacent nodes whose simultaneous failure may break delivery, if the paper gives
+   * a bound: half the leaf set size in Pastry.
    */
   breaking: number | null;
 }
@@ -1358,42 +1407,48 @@ export type ParameterGroup = "basics" | "algorithm" | "lookups" | "network" | "t
 
 /** A parameter of the scenario. */
 export interface ParameterView {
-  /** Its name in links. */
+  /** The parameter's key in scenario URLs. */
   name: string;
   /** The display name. */
   title: string;
-  /** A description of its effect. */
+  /** A description of the parameter's effect. */
   help: string;
   group: ParameterGroup;
-  /** Its value as in a link. */
+  /** The parameter's current value, as written in a scenario URL. */
   value: string;
-  /** Its default value. */
+  /** The parameter's default value. */
   usual: string;
-  /** The allowed values: (name in links, display name). Empty for a number. */
+  /** The allowed values: (value in URLs, display name). Empty for a numeric parameter. */
   options: Array<[string, string]>;
-  /** True for a switch: `options` has its two values, off first. */
+  /** True for an on/off parameter; `options` then has its two values, off first. */
   flag: boolean;
-  /** The minimum, for a number. */
+  /** The minimum value of a numeric parameter. */
   low: number;
-  /** The maximum, for a number. */
+  /** The maximum value of a numeric parameter. */
   high: number;
   /** True if the number is in thousandths. It is displayed and typed as a percentage. */
   per_mille: boolean;
-  /** True for a text. */
+  /** True if the parameter's value is free text. */
   text: boolean;
 }
 
 /** A field of a message that a Byzantine sender can forge. */
 export interface Part {
-  /** Its name in links. */
+  /** The field's identifier in URLs. */
   name: string;
   /** The display name. */
   title: string;
-  /** Its current value, if that is a number. */
+  /** The field's current value, if that is a number. */
   value: number | null;
-  /** The values that it can take, by number; empty if it takes any number. */
+  /**
+   * The display names of the values that the field can take, by number; empty if it takes any
+   * number.
+   */
   options: Array<string>;
-  /** The signer, if that is not the sender. Then it cannot be forged. */
+  /**
+   * The process that signed the field, if that is not the sender. The field then cannot be
+   * forged.
+   */
   sealed: number | null;
 }
 
@@ -1405,36 +1460,39 @@ export interface Passage {
   from: number;
   /** The receiver. */
   to: number;
-  /** Its kind, as in code. */
+  /** The identifier of the message's kind: `prepare`. */
   kind: string;
-  /** A description of its content. */
+  /** A description of the message's content. */
   text: string;
-  /** The proposed value that it carries. */
+  /** The proposed value that the message carries, if any. */
   mark: number | null;
-  /** The step that sent it. */
+  /** The step that sent the message. */
   sent_step: number;
-  /** The reason why it was lost at this end, if it was. */
+  /** The reason why the message was lost in this event, if it was. */
   lost: string | null;
-  /** True if a Byzantine process forged it or sent it outside the protocol. */
+  /** True if a Byzantine process forged the message or sent it outside the protocol. */
   forged: boolean;
 }
 
-/** The lesson or link that a milestone opens. */
+/** The lesson or scenario that illustrates a paper in the timeline. */
 export type Play = { lesson: string } | { link: string };
 
 /** A draft of a task that the open run solves, offered to its author. */
 export interface Posed {
-  /** The link at which the task begins. */
+  /** The scenario URL at which the task begins. */
   start: string;
-  /** The number of steps before the task begins; for an overlay, the number of interventions. */
+  /**
+   * The number of steps before the task begins; for an overlay network, the number of user
+   * actions.
+   */
   from: number;
   /** The possible starting points: (value of `from`, description). */
   begins: Array<[number, string]>;
-  /** The number of interventions in the solution. */
+  /** The number of user actions in the author's solution. */
   acts: number;
-  /** The number of crashes among them. */
+  /** The number of crashes in the author's solution. */
   crashes: number;
-  /** True if the interventions change only the timing. */
+  /** True if the author's solution changes only the timing of events. */
   only_timing: boolean;
   /** The conditions that hold now and could serve as goals. */
   aims: Array<Aim>;
@@ -1443,57 +1501,63 @@ export interface Posed {
 /** The state of a process: up, paused or crashed. */
 export type ProcessStatus = "up" | "paused" | "crashed" | "stopped";
 
-/** A process. */
+/** The state of one process at a step, as the page displays it. */
 export interface ProcessView {
-  /** Its number. */
+  /** The process's number, from 0. */
   id: number;
-  /** Its name. */
+  /** The process's display name, such as `p0`. */
   name: string;
   status: ProcessStatus;
-  /** The display name of its status. */
+  /** The display name of the process's status. */
   status_title: string;
-  /** Its horizontal position, 0 to 1000. */
+  /** The process's horizontal position in the drawing, 0 to 1000. */
   x: number;
-  /** Its vertical position, 0 to 1000. */
+  /** The process's vertical position in the drawing, 0 to 1000. */
   y: number;
-  /** The reading of its clock, in microseconds. */
+  /** The reading of the process's local clock, in microseconds. */
   clock: number;
-  /** The offset of that clock, in microseconds. */
+  /** The offset of the process's clock from virtual time, in microseconds. */
   clock_offset: number;
-  /** The drift of that clock, in parts per million. */
+  /** The drift of the process's clock, in parts per million. */
   clock_drift: number;
-  /** The most important values of its state. */
+  /** The most important values of the process's state. */
   glance: Array<Field>;
-  /** Its volatile state. */
+  /** The process's volatile state, which a crash erases. */
   state: Array<Field>;
-  /** Its stable state. */
+  /** The process's state in stable storage. */
   stable: Array<Field>;
-  /** Its pending timers. */
+  /** The timers that the process has set and that have not fired yet. */
   timers: Array<TimerView>;
-  /** Descriptions of the possible outcomes of its next random choice; empty if it makes none. */
+  /** Descriptions of the options of the process's next random choice; empty if it makes none. */
   choices: Array<string>;
-  /** The quorum that it is gathering. */
+  /** The process's progress towards the quorum that it is waiting for, if any. */
   gathering: Gathering | null;
-  /** The value that it decided. */
+  /** The value that the process decided, if any. */
   decided: number | null;
-  /** If it will crash during its next event: the number of effects that happen before the crash. */
+  /**
+   * If the process will crash during its next event: the number of effects, such as sends, that
+   * happen before the crash.
+   */
   doomed: number | null;
-  /** Its failure model. */
+  /** The ways in which the process is allowed to fail. */
   fails: FailureModel;
-  /** True if it is or was Byzantine. No property covers it. */
+  /**
+   * True if the process is or was Byzantine. The properties make no guarantee about such a
+   * process.
+   */
   traitor: boolean;
-  /** Its current Byzantine behaviour: (name in links, display name). */
+  /** The process's current Byzantine behaviour: (identifier, display name). */
   conduct: [string, string] | null;
-  /** The messages that it can replay, the oldest first. */
+  /** The messages that the process can replay if it is Byzantine, oldest first. */
   seen: Array<Memento>;
 }
 
 /** The editable program that the processes run. */
 export interface ProgramView {
   source: string;
-  /** The errors that prevent it from running. */
+  /** The errors that prevent the program from running. */
   mistakes: Array<MistakeView>;
-  /** Probable errors that do not prevent it from running. */
+  /** Probable errors that do not prevent the program from running. */
   warnings: Array<MistakeView>;
   /** The first and last line (from 1) that the last step executed. */
   ran: [number, number] | null;
@@ -1501,19 +1565,19 @@ export interface ProgramView {
 
 /** One protocol of the gallery. */
 export interface ProtocolView {
-  /** Its name in links. */
+  /** The protocol's identifier in URLs. */
   name: string;
   /** The display name. */
   title: string;
-  /** Its purpose, in a sentence. */
+  /** The protocol's purpose, in a sentence. */
   about: string;
-  /** The paper that it follows. */
+  /** The paper that the implementation follows. */
   paper: string;
-  /** Its scenarios. */
+  /** The protocol's built-in scenarios. */
   scenarios: Array<ScenarioView>;
-  /** Its papers' entries in the timeline of the field. */
+  /** The protocol's papers, as entries in the timeline of distributed computing. */
   milestones: Array<MilestoneView>;
-  /** The link to an exercise: the protocol as a user-written program with one idea left out. */
+  /** The URL of an exercise: the protocol as a user-written program with one idea left out. */
   exercise: string | null;
 }
 
@@ -1525,15 +1589,15 @@ export interface PublishedView {
   values: Array<number>;
 }
 
-/** The configured quality of a network link. Probabilities are in thousandths. */
+/** The fault rates and extra delay of a network link. Probabilities are in thousandths. */
 export interface QualityView {
   /** The probability that a message is lost. */
   loss: number;
   /** The probability that a message arrives twice. */
   duplicate: number;
-  /** The probability that later messages overtake one. */
+  /** The probability that a message is delayed so that later ones overtake it. */
   reorder: number;
-  /** The latency added to that of the distance, in milliseconds. */
+  /** The latency added on top of the distance-based latency, in milliseconds. */
   slow: number;
 }
 
@@ -1542,15 +1606,15 @@ export interface RateView {
   /** The display name of the role. */
   role: string;
   measured: number;
-  /** The paper's prediction. */
+  /** The bandwidth that the paper predicts, in thousandths of a byte per second. */
   formula: number;
-  /** The formula of that prediction. */
+  /** The formula for the predicted bandwidth, as text. */
   text: string;
 }
 
 /**
- * One round of the search portfolio. Its result depends only on the state in which the search
- * starts.
+ * One bounded search for a counterexample, exhaustive or randomized. Its result depends only on
+ * the state in which it starts.
  */
 export type Round =
   | { exhaustive: { faults: Faults; most: number } }
@@ -1558,7 +1622,7 @@ export type Round =
 
 /** A lookup, hop by hop. */
 export interface RouteView {
-  /** The node that started it. */
+  /** The node that started the lookup. */
   from: number;
   /** The key, in hexadecimal. */
   key: string;
@@ -1570,11 +1634,11 @@ export interface RouteView {
   shared: number;
   /** The hops in order. */
   hops: Array<HopView>;
-  /** The node at which it ended. */
+  /** The node at which the lookup ended. */
   end: number;
-  /** A description of how it ended. */
+  /** A description of how the lookup ended. */
   outcome: string;
-  /** True if it ended at the owner of the key. */
+  /** True if the lookup ended at the node responsible for the key. */
   right: boolean;
   /** The owner of the key: the live node that is responsible for it. */
   owner: number | null;
@@ -1601,7 +1665,10 @@ export interface SampleView {
   /** The end of the interval, in microseconds. */
   until: number;
   lookups: number;
-  /** Lookups that failed or were delivered to another node. In One-Hop, those whose first attempt failed. */
+  /**
+   * The number of lookups that failed or reached the wrong node. In One-Hop, those whose first
+   * attempt failed.
+   */
   failed: number;
   /** The mean number of hops, in thousandths. */
   hops: number;
@@ -1613,21 +1680,21 @@ export interface SampleView {
 
 /** One scenario of the gallery. */
 export interface ScenarioView {
-  /** Its name in scripts. */
+  /** The scenario's identifier. */
   name: string;
   /** The display name. */
   title: string;
   /** A one-sentence description. */
   about: string;
-  /** The idea that it illustrates. */
+  /** The idea that the scenario illustrates. */
   idea: string;
-  /** The link to its first step: the URL fragment, including `#`. */
+  /** The URL fragment, including `#`, that opens the scenario at its first step. */
   link: string;
   /** The step at which the expected verdicts hold. */
   until: number;
-  /** The verdicts expected at that step. */
+  /** The verdicts expected at step `until`. */
   expect: Array<Expectation>;
-  /** The seeded bugs that are enabled: (parameter, value), as in a link. */
+  /** The seeded bugs that are enabled: (parameter, value), as written in a scenario URL. */
   broken: Array<[string, string]>;
 }
 
@@ -1635,16 +1702,19 @@ export interface ScenarioView {
 export interface SceneView {
   /** The caption. */
   about: string;
-  /** The link to the run at this point. */
+  /** The scenario URL of the run at this point. */
   link: string;
   ledger: LedgerView;
 }
 
-/** The runs and properties that a round covers, besides its fault budget. */
+/** The runs and properties that a search covers, besides its fault budget. */
 export interface Scope {
   /** True if the processes run a user's program. */
   is_program: boolean;
-  /** True if that program has buttons, which only random rounds press. */
+  /**
+   * True if the user's program defines buttons (client requests), which only randomized searches
+   * press.
+   */
   has_buttons: boolean;
   /** True if no message is lost. */
   is_lossless: boolean;
@@ -1652,11 +1722,11 @@ export interface Scope {
   unchecked: string;
 }
 
-/** The result of a round. */
+/** The result of one bounded search for a counterexample ([`SearchRound`]). */
 export interface Searched {
-  /** The number of configurations visited. */
+  /** The number of global states visited. */
   configurations: number;
-  /** The number of randomized searches. */
+  /** The number of randomized searches that were run. */
   samples: number;
   /**
    * For an exhaustive search: the largest fault budget within which no violation exists. 255
@@ -1669,9 +1739,12 @@ export interface Searched {
   is_full: boolean;
   /** The properties that were checked, as a list for display. */
   properties: string;
-  /** A description of other findings of an exhaustive search that found no violation. */
+  /**
+   * Other findings, such as a deadlock, of an exhaustive search that found no violation, as text
+   * for display.
+   */
   besides: string;
-  /** The interventions that lead to a stuck state, if `besides` reports one. */
+  /** The user actions that lead to a state that cannot make progress, if the search found one. */
   stuck: string | null;
   finding: Finding | null;
   /** For a randomized search: its fault budget. 255 marks a kind of fault that cannot occur. */
@@ -1689,34 +1762,34 @@ export interface Side {
   branch: BranchView;
   /** The first event that differs, in a sentence; null if the branch ends before. */
   parts_with: string | null;
-  /** The step at which it is compared. */
+  /** The step at which the branch is compared. */
   step: number;
-  /** Virtual time at that step, in microseconds. */
+  /** The virtual time at the compared step, in microseconds. */
   time: number;
   /** The number of messages sent. */
   messages: number;
-  /** The properties with their verdicts at that step. */
+  /** The properties with their verdicts at the compared step. */
   lanes: Array<Lane>;
-  /** The decisions up to that step: (process, value). */
+  /** The decisions up to the compared step: (process, value). */
   decided: Array<[number, number]>;
 }
 
-/** The target of a search. */
+/** The kind of state that the model checker searches for. */
 export type Sought = "violation" | { decision_other_than: number };
 
 /** A topic in the gallery's search index. */
 export interface Subject {
-  /** Its names and abbreviations in both languages, in lower case. */
+  /** The topic's names and abbreviations in both languages, in lower case. */
   names: Array<string>;
-  /** The runs that illustrate it: protocol names, or `protocol/scenario`. */
+  /** The runs that illustrate the topic: protocol names, or `protocol/scenario`. */
   runs: Array<string>;
-  /** The lessons about it, by name. */
+  /** The names of the lessons about the topic. */
   lessons: Array<string>;
   /** If the gallery does not cover the topic: a note that says so and names the closest match. */
   missing: string | null;
 }
 
-/** A row of a table. */
+/** A row of a node's routing table. */
 export interface TableRowView {
   /** The row heading. */
   title: string;
@@ -1725,11 +1798,14 @@ export interface TableRowView {
 
 /** A routing table. */
 export interface TableView {
-  /** Its name, as in code: `leaf-set`, `routing-table`, `neighbourhood`, `fingers`, `buckets`, ... */
+  /**
+   * The table's identifier: `leaf-set`, `routing-table`, `neighbourhood`, `fingers`, `buckets`,
+   * ...
+   */
   name: string;
   /** The display name. */
   title: string;
-  /** Its purpose, in a sentence. */
+  /** The table's purpose, in a sentence. */
   about: string;
   /** The column headings. */
   columns: Array<ColumnView>;
@@ -1740,7 +1816,7 @@ export interface TableView {
 export interface TariffView {
   /** For each kind of message: (index in `kinds`, formula, value of the formula in this run). */
   prices: Array<[number, string, number]>;
-  /** The formula of the total. */
+  /** The formula for the total number of messages per request. */
   formula: string;
   /** The number of requests up to this step. */
   requests: number;
@@ -1750,23 +1826,23 @@ export interface TariffView {
 export interface Telling {
   /** The protocol's display name. */
   title: string;
-  /** The scenes. Every run of a comparison has the same number. */
+  /** The run at each compared point. Every run of a comparison has the same number of points. */
   scenes: Array<SceneView>;
 }
 
-/** A pending timer. */
+/** A timer that is set and has not fired yet. */
 export interface TimerView {
   /** The timer ID: `2-4`. */
   id: string;
-  /** A description of its purpose. */
+  /** A description of the timer's purpose. */
   title: string;
-  /** The time at which it fires, in microseconds. */
+  /** The virtual time at which the timer fires, in microseconds. */
   due: number;
 }
 
-/** The messages of one kind. */
+/** The number and total size of the messages of one kind. */
 export interface TrafficView {
-  /** The display name of the kind. */
+  /** The display name of the message kind. */
   kind: string;
   messages: number;
   bytes: number;
@@ -1781,7 +1857,7 @@ export type Until =
   | "violation"
   | {
       message: {
-        /** The kind, as in code: `prepare`. */
+        /** The identifier of the message kind, such as `prepare`. */
         kind: string;
       };
     }
@@ -1800,7 +1876,7 @@ export type VerdictName = "holds" | "pending" | "violated" | "impossible" | "unk
 
 /** The state of a run at one step, as the page displays it. */
 export interface View {
-  /** The protocol's name in links. */
+  /** The protocol's identifier in URLs. */
   protocol: string;
   /** The name of the lesson about this protocol. */
   lesson: string | null;
@@ -1818,17 +1894,20 @@ export interface View {
   program: ProgramView | null;
   /** The step that is shown. */
   step: number;
-  /** The known length of this branch. The run may go on. */
+  /** The number of steps simulated so far on this branch. The run may go on. */
   steps: number;
-  /** The step that the link asked for. */
+  /** The step at which the scenario URL asked to open the run. */
   target: number;
   /** Virtual time at this step, in microseconds. */
   now: number;
   /** The next step, if there is one. */
   coming: Coming | null;
-  /** True if pending events happen in the order of their due times. In an asynchronous schedule any may be next. */
+  /**
+   * True if events happen in the order of their due times. In an asynchronous schedule any
+   * waiting event may be next.
+   */
   timed: boolean;
-  /** True if nothing more happens without an intervention. */
+  /** True if nothing more happens without a user action. */
   quiescent: boolean;
   /** A digest of everything up to this step, 16 hexadecimal digits. */
   digest: string;
@@ -1840,13 +1919,16 @@ export interface View {
   messages: Array<MessageView>;
   /** The number of messages in transit, including unlisted ones. */
   under_way: number;
-  /** The links that the protocol uses, (from, to); empty if each process sends to all others. */
+  /**
+   * The network links that the protocol uses, as (from, to); empty if each process sends to all
+   * others.
+   */
   topology: Array<[number, number]>;
-  /** The links that are cut, (from, to). */
+  /** The network links that are cut, as (from, to). */
   cuts: Array<[number, number]>;
-  /** The default quality of a link. */
+  /** The default fault rates and extra delay of a network link. */
   quality: QualityView;
-  /** The links that have a quality of their own. */
+  /** The network links that have their own fault rates or delay. */
   links: Array<LinkView>;
   /**
    * True for a manual run: nothing happens by itself, so the user can draw messages anywhere in
@@ -1855,37 +1937,43 @@ export interface View {
   by_hand: boolean;
   /** The clocks whose timestamps are shown at events. */
   clocks: Clocks;
-  /** The minimum latency of a link, in microseconds. */
+  /** The minimum latency of a network link, in microseconds. */
   base: number;
   /** The latency per unit of distance, in microseconds. */
   per_unit: number;
   /** The maximum random latency, in milliseconds. */
   jitter: number;
-  /** True if links are FIFO. */
+  /** True if network links deliver messages in the order sent. */
   fifo: boolean;
   /** A one-sentence description of this step. */
   happened: string;
   /** The branches in the order in which they were made. */
   branches: Array<BranchView>;
-  /** True if there is an intervention to undo. */
+  /** True if there is a user action to undo. */
   can_undo: boolean;
-  /** True if there is an intervention to redo. */
+  /** True if there is a user action to redo. */
   can_redo: boolean;
-  /** The link to exactly this run and step: the URL fragment, including `#`. */
+  /** The URL fragment, including `#`, that reopens exactly this run and step. */
   link: string;
-  /** Warnings, such as an intervention that did not apply or a link from another version. */
+  /**
+   * Warnings for the user, such as an action that could not be applied or a URL from another
+   * version.
+   */
   warnings: Array<string>;
-  /** The notes that the link carries. */
+  /** The user's notes on steps, which are stored in the scenario URL. */
   notes: Array<Note>;
   /** The parameters of the scenario. */
   parameters: Array<ParameterView>;
   /** The requests that a process accepts. */
   inputs: Array<InputView>;
-  /** The timing model as in a link: `timed`, `async`, `gst.300`. */
+  /** The timing model, as written in a scenario URL: `timed`, `async`, `gst.300`. */
   schedule: string;
   /** A description of the timing model. */
   schedule_title: string;
-  /** The crash semantics (which state a crash erases), as in a link: `stable.lost.kept.lost`. */
+  /**
+   * The crash semantics (which state a crash erases), as written in a scenario URL:
+   * `stable.lost.kept.lost`.
+   */
   crashes: string;
   /** A description of the crash semantics. */
   crashes_title: string;
@@ -1894,8 +1982,8 @@ export interface View {
   /** The names of proposed values, by number; empty if they are shown as numbers. */
   values: Array<string>;
   /**
-   * The Byzantine behaviours that a process can be given: (name in links, display name). Empty
-   * if the protocol has no Byzantine faults.
+   * The Byzantine behaviours that a process can be given: (identifier, display name). Empty if
+   * the protocol has no Byzantine faults.
    */
   conducts: Array<[string, string]>;
   /** The number of Byzantine processes tolerated, if the protocol has such faults. */
@@ -1904,11 +1992,11 @@ export interface View {
   ledger: LedgerView | null;
   /** A summary of the protocol's progress, if it provides one. */
   account: AccountView | null;
-  /** A time series, if a property bounds one. */
+  /** A quantity plotted over time, if one of the properties sets a bound on it. */
   curve: CurveView | null;
 }
 
-/** A message that disseminated a membership event. */
+/** A message that announced a node's join or departure. */
 export interface WaveView {
   from: number;
   to: number;
@@ -1916,11 +2004,11 @@ export interface WaveView {
   sent: number;
   /** The arrival time, in microseconds. */
   arrived: number;
-  /** Its purpose, as in code: `report`, `across`, `to unit`, `keep-alive`. */
+  /** The identifier of the message's purpose: `report`, `across`, `to unit`, `keep-alive`. */
   kind: string;
 }
 
-/** The progress of a job. */
+/** The progress of a long-running job, such as building a network or running many lookups. */
 export interface WorkView {
   /** A description of the job. */
   what: string;
@@ -1932,7 +2020,7 @@ export interface WorkView {
   can_cancel: boolean;
 }
 
-/** An interval during which a value had to be current. */
+/** An interval during which a register must have held a value for the history to be linearizable. */
 export interface ZoneView {
   value: Item;
   from: number;

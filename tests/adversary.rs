@@ -3,7 +3,7 @@
 
 use bivalent::check::Value;
 use bivalent::flp::{
-    FlpAdversary, GameRecord, GameStatus, Valence, pause_only, run_to_critical_step,
+    FlpAdversary, GameRecord, GameStatus, Valence, actions_to_pause_only, run_to_critical_step,
     suggest_silent_process,
 };
 use bivalent::protocols::attempts::Attempts;
@@ -31,12 +31,12 @@ fn paxos_never_decides_if_the_adversary_picks_the_silent_process() {
         let mut engine = start::<Paxos>(&[("n", "3"), ("jitter", "0"), ("seed", seed)]);
         for _ in 0..30 {
             let silent = suggest_silent_process(&Paxos, &engine, 0).expect("there always is a way");
-            let acts = pause_only(&engine, silent);
+            let acts = actions_to_pause_only(&engine, silent);
             acts.into_iter().for_each(|action| engine.intervene(action, &mut NullObserver));
             assert!(
                 run_to_critical_step(&Paxos, &mut engine),
                 "seed {seed}, step {}",
-                engine.steps()
+                engine.step_count()
             );
         }
     }
@@ -45,7 +45,7 @@ fn paxos_never_decides_if_the_adversary_picks_the_silent_process() {
 #[test]
 fn appointed_decider_blocks_all_when_silent() {
     let engine = start::<Attempts>(&[("n", "3"), ("rule", "appointed")]);
-    let values = Valence::of(&Attempts, &engine).0;
+    let values = Valence::estimate(&Attempts, &engine).0;
     let is_blocked = |silent| {
         let mut futures = values.iter().filter(|future| future.silent == silent);
         futures.all(|future| future.value.is_none())
@@ -153,7 +153,11 @@ fn bivalent_initial_configuration_lies_between_univalent_ones() {
                 &mut NullObserver,
             );
         }
-        Valence::of(&Paxos, &engine).0.iter().map(|it| it.value.map(|value| value.0)).collect()
+        Valence::estimate(&Paxos, &engine)
+            .0
+            .iter()
+            .map(|it| it.value.map(|value| value.0))
+            .collect()
     };
     let only = |value| vec![Some(value); 4];
     let either = vec![Some(2), Some(2), Some(2), Some(1)];

@@ -239,7 +239,7 @@ fn diagram_timestamps_only_the_events_that_processes_count() {
     let timestamps = Timestamps::new(&event_log, 3, clocks);
     let of = |p| -> Vec<String> {
         let events = event_log.values().filter(|event| event.process == Some(p));
-        events.filter_map(|event| timestamps.text(event)).collect()
+        events.filter_map(|event| timestamps.format_label(event)).collect()
     };
     assert_eq!(of(0), ["1 · (1,0,0)", "2 · (2,0,0)", "3 · (3,0,0)", "4 · (4,0,0)"]);
     assert_eq!(of(1), ["1 · (0,1,0)", "2 · (1,2,0)", "3 · (1,3,0)", "4 · (2,4,0)"]);

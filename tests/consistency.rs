@@ -452,8 +452,8 @@ fn checkers_agree_with_stateright() {
         let history = History { object: Register::new(Value::from(0)), operations };
         let theirs = [real_time.is_consistent(), program.is_consistent()];
         let ours = [
-            bivalent_consistency::linearizable(&history, DEFAULT_LIMIT),
-            bivalent_consistency::sequential(&history, DEFAULT_LIMIT),
+            bivalent_consistency::check_linearizability(&history, DEFAULT_LIMIT),
+            bivalent_consistency::check_sequential_consistency(&history, DEFAULT_LIMIT),
         ];
         let ours = ours.map(|verdict| matches!(verdict, ConsistencyVerdict::Yes { .. }));
         assert_eq!(ours, theirs, "{history:?}");

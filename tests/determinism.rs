@@ -164,7 +164,7 @@ impl<P: Process> Observer<P> for Recorder {
 
 /// Runs a scenario. Returns all random draws, and each step's digest and configuration fingerprint.
 fn record(scenario: &Scenario) -> (Vec<String>, Vec<(u64, u128)>) {
-    let protocol = AnyProtocol::named(scenario.protocol).expect("it is registered");
+    let protocol = AnyProtocol::from_name(scenario.protocol).expect("it is registered");
     let (mut recorder, n) = (Recorder::default(), scenario.processes);
     let processes = scenario.ids().map(|p| protocol.process(p, n, &scenario.settings));
     let mut engine: Engine<AnyProcess> =
@@ -176,11 +176,11 @@ fn record(scenario: &Scenario) -> (Vec<String>, Vec<(u64, u128)>) {
     for step in 1..=STEPS {
         match faults.remove(&step) {
             Some(action) => {
-                let action = action.try_map(|text| protocol.parse_input(&text));
+                let action = action.try_map_input(|text| protocol.parse_input(&text));
                 engine.intervene(action.expect("a storm asks nothing"), &mut recorder);
             }
             None if engine.step(&mut recorder) => {}
-            None => engine.idle(&mut recorder),
+            None => engine.take_idle_step(&mut recorder),
         }
         steps.push((engine.digest(), engine.configuration().fingerprint()));
     }

@@ -3,7 +3,7 @@
 use bivalent::draw::{
     Camera, CausalCone, CausalRelation, DeliveryObstacle, DiagramHighlights, DiagramHit,
     DiagramInput, EventCache, LayoutCache, MovableDelivery, NavigationDirection, Primitive, Shape,
-    ShapeRole, ShapeTone, diagram, hit_test, neighbour,
+    ShapeRole, ShapeTone, draw_diagram, find_neighbour_event, hit_test,
 };
 use bivalent::export::{link_svg, session_svg};
 use bivalent::session::{Session, open};
@@ -53,7 +53,7 @@ impl RunFixture {
     }
 
     fn shapes(&self, axis: DiagramAxis, marks: &DiagramHighlights<'_>) -> Vec<Shape> {
-        diagram(self.run(), &self.camera(axis), marks)
+        draw_diagram(self.run(), &self.camera(axis), marks)
     }
 }
 
@@ -76,7 +76,7 @@ fn deliveries_are_drawn_at_their_step_and_process() {
     let shapes = fixture.shapes(DiagramAxis::Order, &plain());
     for event in fixture.event_log.values().filter(|event| event.kind.name() == "deliver") {
         let process = event.process.expect("a delivery is somewhere");
-        let at = (camera.x(f64::from(event.step)), camera.y(process as usize));
+        let at = (camera.axis_to_x(f64::from(event.step)), camera.row_to_y(process as usize));
         let is_there = |shape: &Shape| match &shape.form {
             Primitive::Circle(centre, _) => *centre == at,
             _ => event.decided.is_some() || event.turn.is_some(),
@@ -105,9 +105,9 @@ fn faults_are_drawn_with_their_own_shapes() {
         })
     };
     let paused: Vec<_> = spans(ShapeRole::Pause).collect();
-    assert_eq!(paused, [(camera.x(5.0), camera.x(20.0), camera.y(1))]);
+    assert_eq!(paused, [(camera.axis_to_x(5.0), camera.axis_to_x(20.0), camera.row_to_y(1))]);
     let dead: Vec<_> = spans(ShapeRole::ProcessDown).collect();
-    assert_eq!(dead, [(camera.x(31.0), camera.x(36.0), camera.y(4))]);
+    assert_eq!(dead, [(camera.axis_to_x(31.0), camera.axis_to_x(36.0), camera.row_to_y(4))]);
     assert_eq!(
         of_role(&shapes, ShapeRole::Partition),
         2,
@@ -128,7 +128,7 @@ fn decisions_are_drawn_as_rings_at_every_zoom_level() {
     let mut camera = fixture.camera(DiagramAxis::Order);
     for per in [30.0, 10.0, 1.0] {
         camera.scale = per;
-        let shapes = diagram(fixture.run(), &camera, &plain());
+        let shapes = draw_diagram(fixture.run(), &camera, &plain());
         assert_eq!(of_role(&shapes, ShapeRole::Ring), decided, "at {per} pixels a step");
     }
 }
@@ -178,9 +178,9 @@ fn long_run_is_drawn_with_few_shapes() {
         RunFixture::new("#v1/paxos?n=5&learn=off&retry=45&spread=0&jitter=0", 10_000, 10_000);
     assert_eq!(fixture.event_log.len(), 10_001);
     let mut camera = fixture.camera(DiagramAxis::Order);
-    let near = diagram(fixture.run(), &camera, &plain()).len();
-    camera.fit(10_000.0, fixture.run().extent(DiagramAxis::Order));
-    let far = diagram(fixture.run(), &camera, &plain());
+    let near = draw_diagram(fixture.run(), &camera, &plain()).len();
+    camera.zoom_to_fit(10_000.0, fixture.run().extent(DiagramAxis::Order));
+    let far = draw_diagram(fixture.run(), &camera, &plain());
     let arrows = of_role(&far, ShapeRole::ThinArrow);
     assert!((200..1000).contains(&arrows), "{arrows} arrows");
     assert!(far.len() < 5000 && near < 2000, "{} and {near} shapes", far.len());
@@ -190,14 +190,15 @@ fn long_run_is_drawn_with_few_shapes() {
 fn hit_test_finds_events_and_arrows() {
     let fixture = RunFixture::new("#v1/paxos?do=14:crash.0;30:recover.0", 43, 43);
     let camera = fixture.camera(DiagramAxis::Order);
-    let at = |step: f64, row| (camera.x(step), camera.y(row));
+    let at = |step: f64, row| (camera.axis_to_x(step), camera.row_to_y(row));
     assert_eq!(hit_test(fixture.run(), &camera, at(27.0, 1), 12.0), Some(DiagramHit::Event(27)));
     let (x, y) = at(24.0, 4);
     assert_eq!(
         hit_test(fixture.run(), &camera, (x - 9.0, y - 9.0), 8.0),
         Some(DiagramHit::Tip("1-11".to_owned()))
     );
-    let halfway = (camera.x((15.0 + 24.0) / 2.0), (camera.y(1) + camera.y(4)) / 2.0);
+    let halfway =
+        (camera.axis_to_x((15.0 + 24.0) / 2.0), (camera.row_to_y(1) + camera.row_to_y(4)) / 2.0);
     assert_eq!(
         hit_test(fixture.run(), &camera, halfway, 12.0),
         Some(DiagramHit::Arrow("1-11".to_owned()))
@@ -209,7 +210,7 @@ fn hit_test_finds_events_and_arrows() {
 fn arrow_keys_move_along_and_between_process_lines() {
     let fixture = RunFixture::new("#v1/paxos?do=14:crash.0;30:recover.0", 43, 43);
     let camera = fixture.camera(DiagramAxis::Order);
-    let lead = |step, direction| neighbour(fixture.run(), &camera, step, direction);
+    let lead = |step, direction| find_neighbour_event(fixture.run(), &camera, step, direction);
     assert_eq!(lead(27, NavigationDirection::Forward), Some(28));
     assert_eq!(lead(27, NavigationDirection::Back), Some(26));
     assert_eq!(lead(27, NavigationDirection::Down), Some(29));
@@ -231,12 +232,13 @@ fn arrow_keys_move_along_and_between_process_lines() {
 /// redelivered. Returns the number of rejected steps.
 fn assert_preview_matches_engine(link: &str, steps: u32, message: &str) -> usize {
     let fixture = RunFixture::new(link, steps, steps);
-    let delivery = MovableDelivery::of(fixture.run(), message).expect("the message is known");
+    let delivery =
+        MovableDelivery::from_message_id(fixture.run(), message).expect("the message is known");
     let mut refused = 0;
     for step in 0..=steps + 1 {
         let mut session = open(link).expect("it was opened before");
         session.seek(steps);
-        let said = delivery.obstacle(fixture.run(), step);
+        let said = delivery.find_obstacle(fixture.run(), step);
         let done = session.redeliver(message, step);
         assert_eq!(said.is_none(), done.is_ok(), "{message} as step {step}: {said:?}, {done:?}");
         refused += u32::from(done.is_err()) as usize;
@@ -259,9 +261,9 @@ fn arrow_drag_preview_matches_the_engine() {
         assert_preview_matches_engine("#v1/paxos?fifo=1", 60, &second.id)
             > second.sent_step as usize + 1
     );
-    let delivery = MovableDelivery::of(fixture.run(), &second.id).expect("it arrives");
+    let delivery = MovableDelivery::from_message_id(fixture.run(), &second.id).expect("it arrives");
     assert!(matches!(
-        delivery.obstacle(fixture.run(), second.sent_step + 1),
+        delivery.find_obstacle(fixture.run(), second.sent_step + 1),
         Some(DeliveryObstacle::Overtakes(_)) | None
     ));
 }
@@ -341,7 +343,7 @@ fn events_show_timestamps_only_with_logical_clocks() {
     let stamped: Vec<(u32, u64)> = stamped.collect();
     assert!(stamped.len() > 5, "{stamped:?}");
     for (step, clock) in stamped {
-        let x = layout.x(f64::from(step));
+        let x = layout.axis_to_x(f64::from(step));
         let is_it = |shape: &Shape| match &shape.form {
             Primitive::Text { at, text, .. } => {
                 shape.role == ShapeRole::Label

@@ -65,7 +65,7 @@ fn every_seeded_paxos_bug_is_found_and_replays() {
         let scenario = scenario::<Paxos>(&[("n", "3"), ("learn", "off"), ("bug", bug)]);
         let mut search = search::<Paxos>(&scenario, budget, true);
         let SearchStatus::Violation(to) = search.advance(20_000_000) else {
-            panic!("{bug}: not among {} configurations", search.visited())
+            panic!("{bug}: not among {} configurations", search.visited_count())
         };
         let found = search.counterexample_to(to).expect("an ordinary run does the same");
         assert_eq!(found.trace.len(), steps, "{bug}");
@@ -141,7 +141,7 @@ fn both_exhaust<P: Protocol + Default, D: PartialEq + Debug + 'static>(
     let theirs = rival::exhaust::<P, D>(scenario, 1, decision);
     let mut ours = search::<P>(scenario, FaultCounts::NONE, false);
     let progress = ours.advance(usize::MAX >> 1);
-    assert_eq!((ours.visited(), progress), (theirs.configurations, SearchStatus::Exhausted));
+    assert_eq!((ours.visited_count(), progress), (theirs.configurations, SearchStatus::Exhausted));
     assert!(theirs.agrees);
 }
 
@@ -245,7 +245,7 @@ fn outcome<P: Protocol + Default>(mut search: ModelChecker<P>) -> (Option<u32>, 
         SearchStatus::Exhausted => None,
         SearchStatus::InProgress => panic!("this is no small model"),
     };
-    (depth, search.visited())
+    (depth, search.visited_count())
 }
 
 const SYMMETRY: Reductions = Reductions { symmetry: true, ..Reductions::NONE };
@@ -269,7 +269,7 @@ impl ReductionCounts {
         self.unreduced += count;
         for (fewer, reductions) in self.reduced.iter_mut().zip(Self::BY) {
             let mut search = search::<P>(&scenario, budget, false);
-            search.reduce(reductions, 400_000);
+            search.apply_reductions(reductions, 400_000);
             let found = outcome(search);
             let description = format!("{settings:?} within {budget:?}, with {reductions:?}");
             match reductions.order {
@@ -532,7 +532,7 @@ fn distributed_search_matches_single_process_search() {
     for bug in ["none", "stale-replies"] {
         let scenario = scenario::<Paxos>(&[("n", "3"), ("learn", "off"), ("bug", bug)]);
         let mut alone = search::<Paxos>(&scenario, TIMEOUT, false);
-        alone.reduce(Reductions::MERGING, 400_000);
+        alone.apply_reductions(Reductions::MERGING, 400_000);
         let progress = alone.advance(usize::MAX >> 1);
 
         // Binding both at once guarantees distinct ports.
@@ -554,7 +554,9 @@ fn distributed_search_matches_single_process_search() {
         let description: serde_json::Value =
             serde_json::from_slice(&outputs[0][json..]).expect("and no more");
         match progress {
-            SearchStatus::Exhausted => assert_eq!(description["configurations"], alone.visited()),
+            SearchStatus::Exhausted => {
+                assert_eq!(description["configurations"], alone.visited_count())
+            }
             _ => {
                 assert_eq!(description["steps"], alone.depth() + 1, "{description}");
                 assert!(description["link"].is_string(), "{description}");

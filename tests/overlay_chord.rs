@@ -2,17 +2,18 @@
 //! message-based protocol. `bivalent figures` runs the full versions.
 
 use bivalent::overlay::chord::{Live, Settings};
-use bivalent::papers::{ExperimentSize, ResultTable, all};
+use bivalent::papers::{ExperimentSize, ResultTable, all_figures};
 use bivalent::sim::{KeyedRng, Time};
 
 /// Runs the small version of a figure and asserts that it is within its tolerances.
 fn figure(name: &str) -> ResultTable {
-    let figure = all().find(|figure| figure.name == name).expect("the figure is in the list");
+    let figure =
+        all_figures().find(|figure| figure.name == name).expect("the figure is in the list");
     let mut experiment = (figure.start)(ExperimentSize::Small, 1);
     experiment.finish();
     let table = experiment.table();
     assert!(!table.rows.is_empty(), "{name} measures nothing");
-    assert_eq!(table.disagreements(), [], "{name} is too far from the paper's");
+    assert_eq!(table.cells_outside_tolerance(), [], "{name} is too far from the paper's");
     assert!(table.rows.iter().any(|row| row.cells.iter().any(|cell| cell.tolerance.is_some())));
     table
 }

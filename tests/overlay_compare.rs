@@ -1,10 +1,11 @@
 //! Tests small versions of the comparison of four overlays on the same nodes, keys, churn and
 //! failures. `bivalent figures compare` runs the full versions.
 
-use bivalent::papers::{ExperimentSize, ResultTable, all};
+use bivalent::papers::{ExperimentSize, ResultTable, all_figures};
 
 fn figure(name: &str) -> ResultTable {
-    let figure = all().find(|figure| figure.name == name).expect("the figure is in the list");
+    let figure =
+        all_figures().find(|figure| figure.name == name).expect("the figure is in the list");
     let mut experiment = (figure.start)(ExperimentSize::Small, 1);
     experiment.finish();
     experiment.table()

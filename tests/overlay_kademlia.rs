@@ -2,15 +2,16 @@
 
 use bivalent::overlay::id::Id;
 use bivalent::overlay::kademlia::{Live, Settings, bucket};
-use bivalent::papers::{ExperimentSize, ResultTable, all};
+use bivalent::papers::{ExperimentSize, ResultTable, all_figures};
 use bivalent::sim::Time;
 
 fn figure(name: &str) -> ResultTable {
-    let figure = all().find(|figure| figure.name == name).expect("the figure is in the list");
+    let figure =
+        all_figures().find(|figure| figure.name == name).expect("the figure is in the list");
     let mut experiment = (figure.start)(ExperimentSize::Small, 1);
     experiment.finish();
     let table = experiment.table();
-    assert_eq!(table.disagreements(), [], "{name} is too far from what is known");
+    assert_eq!(table.cells_outside_tolerance(), [], "{name} is too far from what is known");
     assert!(!table.rows.is_empty());
     table
 }

@@ -2,14 +2,15 @@
 //! events.
 
 use bivalent::overlay::one_hop::{Kind, NONE, OneHop, Role, Settings, Variant, formula, told};
-use bivalent::papers::{ExperimentSize, ResultRow, ResultTable, all};
+use bivalent::papers::{ExperimentSize, ResultRow, ResultTable, all_figures};
 use bivalent::sim::Time;
 
 fn figure(name: &str) -> ResultTable {
-    let figure = all().find(|figure| figure.name == name).expect("the figure is in the list");
+    let figure =
+        all_figures().find(|figure| figure.name == name).expect("the figure is in the list");
     let mut experiment = (figure.start)(ExperimentSize::Small, 1);
     experiment.finish();
-    assert_eq!(experiment.table().disagreements(), []);
+    assert_eq!(experiment.table().cells_outside_tolerance(), []);
     experiment.table()
 }
 

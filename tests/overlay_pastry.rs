@@ -8,20 +8,21 @@ use bivalent::overlay::pastry::{
     LifeSettings, Lookups, Pastry, Rule, Settings, Side, Step, Upkeep, Variant,
 };
 use bivalent::overlay::plane::Spot;
-use bivalent::papers::{ExperimentSize, ResultTable, all};
+use bivalent::papers::{ExperimentSize, ResultTable, all_figures};
 use bivalent::sim::{KeyedRng, Time};
 use proptest::prelude::*;
 
 /// Runs the small version of a figure and asserts that it is within its tolerances.
 fn figure(name: &str) -> ResultTable {
-    let figure = all().find(|figure| figure.name == name).expect("the figure is in the list");
+    let figure =
+        all_figures().find(|figure| figure.name == name).expect("the figure is in the list");
     let mut experiment = (figure.start)(ExperimentSize::Small, 1);
     experiment.finish();
     let table = experiment.table();
     assert!(!table.rows.is_empty(), "{name} measures nothing");
     let measured = table.rows.iter().flat_map(|row| &row.cells).all(|cell| cell.measured.is_some());
     assert!(measured, "{name} leaves something out");
-    assert_eq!(table.disagreements(), [], "{name} is too far from the paper's");
+    assert_eq!(table.cells_outside_tolerance(), [], "{name} is too far from the paper's");
     table
 }
 

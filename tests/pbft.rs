@@ -3,10 +3,10 @@
 
 use crate::sweep::{EventCounts, catch_panic, sweep};
 use bivalent::check::{ReplicationEvent, VerdictStatus};
-use bivalent::protocols::pbft::byzantine::NAMES;
+use bivalent::protocols::pbft::byzantine::BEHAVIOUR_NAMES;
 use bivalent::protocols::pbft::messages::{Message, Output, ReplyResult, View};
 use bivalent::protocols::pbft::state::ReplicaState;
-use bivalent::protocols::pbft::{Pbft, READS};
+use bivalent::protocols::pbft::{Pbft, READ_ONLY_REQUESTS_PARAMETER};
 use bivalent::run::{LoggedEffect, Protocol, ProtocolText, Scenario, TimeMachine};
 use bivalent::session::{Link, Session, open, open_at_start};
 use bivalent::sim::{Action, Event, KeyedRng, LinkQuality, MessageId, ProcessId, RngStream};
@@ -41,13 +41,13 @@ fn status(machine: &TimeMachine<Pbft>, property: &str) -> VerdictStatus {
 /// Returns the state of replica `p`.
 fn memory(machine: &TimeMachine<Pbft>, p: u32) -> &ReplicaState {
     let process = &machine.engine().configuration().state_of(ProcessId(p)).process;
-    &process.replica().expect("it is a replica").state
+    &process.as_replica().expect("it is a replica").state
 }
 
 /// Counts the sent messages by kind.
 fn sent(machine: &TimeMachine<Pbft>) -> BTreeMap<&'static str, u32> {
     let mut kinds = BTreeMap::new();
-    for step in 0..=machine.log().last() {
+    for step in 0..=machine.log().last_step() {
         for happening in machine.log().effects(step) {
             if let LoggedEffect::Sent { message, .. } = happening {
                 *kinds.entry(Pbft.kind(message).0).or_default() += 1;
@@ -59,7 +59,7 @@ fn sent(machine: &TimeMachine<Pbft>) -> BTreeMap<&'static str, u32> {
 
 /// Returns the replica and client events of a run: (step, process, event).
 fn outputs(machine: &TimeMachine<Pbft>) -> Vec<(u32, ProcessId, ReplicationEvent)> {
-    let steps = 0..=machine.log().last();
+    let steps = 0..=machine.log().last_step();
     let done = steps.flat_map(|step| machine.log().effects(step).iter().map(move |it| (step, it)));
     let event = |(step, happening): (u32, &LoggedEffect<_>)| match happening {
         LoggedEffect::Output(p, Output::Event(event)) => Some((step, *p, *event)),
@@ -99,8 +99,8 @@ fn request_with_one_silent_backup_of_four_takes_22_messages() {
 /// Returns the number of message delays before a client accepts its first result.
 fn delays(machine: &TimeMachine<Pbft>) -> u32 {
     let (mut at, mut in_flight) = (BTreeMap::new(), BTreeMap::<MessageId, u32>::new());
-    for step in 0..=machine.log().last() {
-        let record = machine.log().record(step).expect("the step is known");
+    for step in 0..=machine.log().last_step() {
+        let record = machine.log().step_record(step).expect("the step is known");
         if let Event::Deliver { id, to, .. } = &record.event {
             let here: &mut u32 = at.entry(*to).or_default();
             *here = (*here).max(in_flight[id] + 1);
@@ -136,7 +136,7 @@ fn request_takes_five_message_delays_four_if_tentative_and_two_if_read_only() {
 fn all_replicas_but_one_reply_with_a_digest() {
     let machine = machine(&scenario(&[("digests", "on")], ""), 1000);
     let (mut full, mut digests) = (0, 0);
-    for step in 0..=machine.log().last() {
+    for step in 0..=machine.log().last_step() {
         for happening in machine.log().effects(step) {
             if let LoggedEffect::Sent { message: Message::Reply(reply), .. } = happening {
                 match reply.outcome {
@@ -236,7 +236,7 @@ fn every_bug_has_a_scenario_that_terminates_without_the_bug() {
             };
             assert_eq!(first(&stuck), None, "{bug}: the first client has no answer");
             let answered = first(&fixed).expect("it has one without the bug");
-            let when = fixed.log().record(answered).expect("the step is known").time;
+            let when = fixed.log().step_record(answered).expect("the step is known").time;
             assert!(when < ends(&stuck), "{bug}: at a time when it still waited with the bug");
         }
     }
@@ -527,10 +527,10 @@ fn faulty_scenario(seed: u64) -> Scenario {
 fn add_byzantine_behaviours(scenario: &mut Scenario, rng: &mut KeyedRng, byzantine: &[ProcessId]) {
     let mut step = 1;
     while step < FAULTS_END {
-        let of_replicas = NAMES.len() as u32 - 1;
+        let of_replicas = BEHAVIOUR_NAMES.len() as u32 - 1;
         let behaviour = match rng.below(of_replicas + 1) {
             index if index == of_replicas => "honest",
-            index => NAMES[index as usize],
+            index => BEHAVIOUR_NAMES[index as usize],
         };
         let group = match rng.chance(500) {
             true => byzantine.to_vec(),
@@ -554,10 +554,11 @@ fn add(sums: &mut EventCounts<&'static str>, name: &'static str, count: u64) {
 
 fn count(machine: &TimeMachine<Pbft>, sums: &mut EventCounts<&'static str>) {
     let log = machine.log();
-    add(sums, "steps", log.last().into());
+    add(sums, "steps", log.last_step().into());
     let mut view: View = 0;
-    for step in 0..=log.last() {
-        if let Some(Event::Intervention(action)) = log.record(step).map(|record| &record.event) {
+    for step in 0..=log.last_step() {
+        if let Some(Event::Intervention(action)) = log.step_record(step).map(|record| &record.event)
+        {
             match **action {
                 Action::SetBehaviour(..) => add(sums, "turns", 1),
                 Action::Crash(_) => add(sums, "crashes", 1),
@@ -614,7 +615,7 @@ fn check_scenario(scenario: &Scenario, sums: &mut EventCounts<&'static str>) -> 
     count(&machine, sums);
     for property in machine.properties(Language::English) {
         // With read-only requests, one Byzantine replica is enough to void the liveness guarantee.
-        let is_guaranteed = !scenario.settings.is_on(&READS);
+        let is_guaranteed = !scenario.settings.is_on(&READ_ONLY_REQUESTS_PARAMETER);
         let is_bad = match property.name {
             "termination" => property.verdict.status != VerdictStatus::Holds && is_guaranteed,
             "assumptions" => property.verdict.status == VerdictStatus::Impossible && is_guaranteed,

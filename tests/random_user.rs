@@ -6,7 +6,7 @@
 //! view.
 
 use crate::sweep::{EventCounts, catch_panic, sweep};
-use bivalent::run::verbs;
+use bivalent::run::action_verb_list;
 use bivalent::session::gallery;
 use bivalent::sim::{KeyedRng, RngStream};
 use bivalent::wire::overlay::{OverlayAnswer, OverlayCommand, OverlayView};
@@ -535,7 +535,7 @@ fn random_commands_preserve_all_invariants() {
         Ok(())
     });
     println!("{users} people: {done:#?}");
-    let verbs = verbs();
+    let verbs = action_verb_list();
     let never = verbs.split(", ").filter(|verb| !done.contains_key(&format!("Act {verb}")));
     let never: Vec<&str> = never.collect();
     assert!(never.is_empty() || users < USERS, "nobody ever tried {never:?}");

@@ -219,13 +219,13 @@ fn reason_names_a_seeded_bug_only_if_there_is_one() {
 /// Continues a run without interventions, and returns the monitors' predictions that prove false.
 fn false_predictions(link: &str) -> Vec<String> {
     let scenario = Link::read(link).expect("a good link").scenario;
-    let protocol = AnyProtocol::named(scenario.protocol).expect("a protocol");
+    let protocol = AnyProtocol::from_name(scenario.protocol).expect("a protocol");
     let mut machine = TimeMachine::new(protocol, &scenario).expect("a good scenario");
     machine.seek(scenario.at);
     let state = machine.state();
     let decided = |engine: &Engine<AnyProcess>, p: ProcessId| {
         let slot = engine.configuration().state_of(p);
-        let n = engine.configuration().processes();
+        let n = engine.configuration().process_count();
         protocol.process_summary(&slot.process, &slot.stable, n, English).decided
     };
     let properties = machine.properties(English);
@@ -242,7 +242,8 @@ fn false_predictions(link: &str) -> Vec<String> {
                         future.step();
                     }
                     let engine = future.engine();
-                    let all = engine.configuration().ids().filter_map(|p| decided(engine, p));
+                    let all =
+                        engine.configuration().process_ids().filter_map(|p| decided(engine, p));
                     if all.into_iter().any(|other| other != value) {
                         wrong.push(format!("{claim:?}, but another was decided"));
                     }

@@ -175,7 +175,8 @@ fn settings_tables(
     settings: &ProtocolSettings,
     needs: impl Fn(&str, &str) -> &'static [(&'static str, &'static str)],
 ) -> String {
-    let parameters: Vec<&Parameter> = settings.all().map(|(parameter, _)| parameter).collect();
+    let parameters: Vec<&Parameter> =
+        settings.all_values().map(|(parameter, _)| parameter).collect();
     let mut bugs = Vec::new();
     for parameter in &parameters {
         let ParameterKind::Variant(options) = parameter.kind else { continue };
@@ -226,12 +227,12 @@ fn protocol_section(protocol: AnyProtocol, title: &str) -> String {
 
 #[test]
 fn intervention_table_is_current() {
-    assert_describes_all(RUN_VERBS, &run::verbs());
+    assert_describes_all(RUN_VERBS, &run::action_verb_list());
     let rows = RUN_VERBS.iter().map(|(syntax, example, effect)| {
         let text = format!("1:{example}");
         let parsed: Intervention = text.parse().expect("the example is valid");
         assert_eq!(parsed.to_string(), text);
-        let letter = run::letter_of(verb_name(syntax)).expect("every verb has a letter");
+        let letter = run::letter_for_verb(verb_name(syntax)).expect("every verb has a letter");
         [code(syntax), (*effect).to_owned(), code(example), format!("`{letter}`")]
     });
     let text = table(["Syntax", "Effect", "Example", "Packed"], rows);
@@ -242,7 +243,7 @@ fn intervention_table_is_current() {
 fn protocol_tables_are_current() {
     assert_eq!(TITLES.len(), AnyProtocol::ALL.len(), "every protocol needs a title in this file");
     let section = |(name, title): &(&str, &str)| {
-        protocol_section(AnyProtocol::named(name).expect("the protocol is registered"), title)
+        protocol_section(AnyProtocol::from_name(name).expect("the protocol is registered"), title)
     };
     assert_current("parameters.md", "protocols", &TITLES.iter().map(section).collect::<String>());
 }

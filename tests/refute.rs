@@ -1,7 +1,7 @@
 //! Tests that the refuter finds no wrong verdict.
 
 use crate::sweep::{EventCounts, catch_panic, sweep};
-use bivalent::refute::{refute, refute_scenario, refute_until};
+use bivalent::refute::{check_random_run, check_random_run_until, check_scenario_verdicts};
 use bivalent::session::Link;
 use std::sync::atomic::{AtomicU32, Ordering};
 
@@ -60,7 +60,7 @@ const REGRESSIONS: &[&str] = &[
 #[test]
 fn no_verdict_of_a_random_run_is_refuted() {
     let (total, _) = sweep(400, |seed, _: &mut EventCounts<&str>| {
-        catch_panic(|| refute(seed))?.map_err(|found| {
+        catch_panic(|| check_random_run(seed))?.map_err(|found| {
             let link = Link { scenario: found.scenario, checks: Vec::new() }.write();
             format!("{}: {}\n{link}", found.claim, found.description)
         })
@@ -72,7 +72,8 @@ fn no_verdict_of_a_random_run_is_refuted() {
 fn regression_cases_are_not_refuted() {
     for link in REGRESSIONS {
         let scenario = Link::read(link).expect("a good link").scenario;
-        let found = refute_scenario(&scenario).err().map(|found| (found.claim, found.description));
+        let found =
+            check_scenario_verdicts(&scenario).err().map(|found| (found.claim, found.description));
         assert_eq!(found, None, "{link}");
     }
 }
@@ -82,7 +83,7 @@ fn refuter_stops_mid_run_at_the_deadline() {
     let mut stopped = 0;
     for seed in 0..20 {
         let asked = AtomicU32::new(0);
-        let result = refute_until(seed, &|| asked.fetch_add(1, Ordering::Relaxed) >= 5);
+        let result = check_random_run_until(seed, &|| asked.fetch_add(1, Ordering::Relaxed) >= 5);
         assert!(asked.into_inner() <= 6, "seed {seed} went on");
         stopped += u32::from(result.is_none());
     }

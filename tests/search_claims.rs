@@ -4,7 +4,7 @@ use bivalent::check::VerdictStatus;
 use bivalent::protocols::own;
 use bivalent::session::task::grade;
 use bivalent::session::{Document, Session, open};
-use bivalent::widening::{PROGRAM_ROUNDS, SearchPortfolio};
+use bivalent::widening::{SEARCHES_PER_PROGRAM_CHECK, SearchPortfolio};
 use bivalent::wire::fragment::{pack, unpack};
 use bivalent::wire::{
     ExplorationStatus, FaultBudget, SearchTarget, TaskAttempt, TaskRestrictions, TaskSpec,
@@ -34,8 +34,8 @@ fn session(source: &str, parameters: &str) -> Box<Session> {
 
 /// Runs `rounds` rounds of the portfolio search, as the page does.
 fn run_portfolio(run: &Session, rounds: u32) -> SearchPortfolio {
-    let mut search = SearchPortfolio::new(SearchTarget::Violation, None).with_rounds(rounds);
-    while let Some((nth, round)) = search.next_round() {
+    let mut search = SearchPortfolio::new(SearchTarget::Violation, None).with_max_searches(rounds);
+    while let Some((nth, round)) = search.assign_next_search() {
         search.record_result(
             nth,
             run.search(SearchTarget::Violation, round, English).expect("it is searched"),
@@ -83,7 +83,7 @@ fn wrong_programs_are_refuted_within_the_rounds_of_the_page() {
         (include_str!("programs/ricart_button-tie.py"), "&crashes=stop", "ask"),
     ] {
         let run = session(source, parameters);
-        let search = run_portfolio(&run, PROGRAM_ROUNDS);
+        let search = run_portfolio(&run, SEARCHES_PER_PROGRAM_CHECK);
         let trace = &search.counterexample().unwrap_or_else(|| panic!("{needs}: not found")).way;
         assert!(trace.contains(needs), "{trace}");
         assert_violates(run, trace);
@@ -95,9 +95,9 @@ fn truncated_search_is_not_reported_as_a_proof() {
     let run = session(include_str!("programs/alternating_bit.py"), "&fifo=1&crashes=stop");
     let search = run_portfolio(&run, 3);
     assert!(search.counterexample().is_none() && !search.is_exhausted());
-    let bounds = search.bounds(English);
+    let bounds = search.summarize_bounds(English);
     assert!(!bounds.is_complete);
-    for description in [search.safety(English), bounds.told] {
+    for description in [search.describe_safety_result(English), bounds.told] {
         assert!(description.starts_with("No counterexample within "), "{description}");
         assert!(
             description.contains("30 timeouts") && description.contains("not a proof"),
@@ -129,7 +129,9 @@ fn buttons_are_pressed_with_and_without_limits() {
     let twice = source.replace("> 1", "> 3");
     let description = exhaust(&mut session(&twice, "")).told.unwrap_or_default();
     assert!(description.contains("at most one button press at each process"), "{description}");
-    assert!(run_portfolio(&session(&twice, ""), PROGRAM_ROUNDS).counterexample().is_some());
+    assert!(
+        run_portfolio(&session(&twice, ""), SEARCHES_PER_PROGRAM_CHECK).counterexample().is_some()
+    );
     let search = run_portfolio(&session(&source.replace("> 1", "> 6"), ""), 2);
     let description = search.describe(English);
     assert!(
@@ -194,7 +196,7 @@ fn explore_reports_a_violation_at_the_start_and_exits_with_1() {
 #[test]
 fn wrong_paxos_acceptors_do_not_solve_the_task() {
     let start = own::exercise_on("paxos").expect("there is one").scenario;
-    let start = link(&unpack(start.settings.text(&own::CODE)).expect("it is a program"), "");
+    let start = link(&unpack(start.settings.text_value(&own::CODE)).expect("it is a program"), "");
     let right = include_str!("../src/language/programs/paxos.py");
     for (old, new) in [
         ("        promised = number\n        accepted", "        accepted"),

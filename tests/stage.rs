@@ -25,7 +25,7 @@ fn assert_clickable(picture: &StageLayout, playhead: f64, context: &str) {
     let panel = Rect { min: (0.0, 0.0), max: (picture.viewport.width, picture.viewport.height) };
     for &index in &drawn {
         let (at, id) = (positions[index], &picture.view.messages[index].id);
-        let centre = Rect::around(at, 1.0, 1.0);
+        let centre = Rect::from_centre(at, 1.0, 1.0);
         assert!(panel.contains(&centre), "{context}: {id} is outside the panel");
         assert!(
             !picture.buttons.iter().any(|it| it.intersects(&centre)),

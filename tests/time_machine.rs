@@ -353,12 +353,12 @@ fn long_run<P: Protocol + Default>(link: &str, steps: u32) -> TimeMachine<P> {
 
 fn stays_bounded<P: Protocol + Default>(link: &str) {
     let mut machine = long_run::<P>(link, 100_000);
-    let kept: Vec<u32> = machine.snapshots().collect();
+    let kept: Vec<u32> = machine.snapshot_steps().collect();
     assert!((16..=32).contains(&kept.len()), "{link}: {} snapshots", kept.len());
     let apart = kept.windows(2).map(|pair| pair[1] - pair[0]).max();
     assert!(apart <= Some(100_000 / 16), "{link}: {apart:?} steps between snapshots");
     let digest = machine.engine().digest();
-    let pending = machine.engine().queued();
+    let pending = machine.engine().queue_size();
     assert!(pending < 20_000, "{link}: {pending} entries are kept for what is due");
     machine.seek(1);
     machine.seek(99_999);
@@ -381,33 +381,34 @@ fn log_of_many_processes_is_compact_and_indexes_every_effect() {
     let bytes = log.bytes_per_event();
     assert!(bytes <= 160, "{bytes} bytes an event");
     let mut number = 0;
-    for step in 0..=log.last() {
+    for step in 0..=log.last_step() {
         for done in log.effects(step) {
-            assert_eq!(log.step_of(number), step);
+            assert_eq!(log.step_of_effect(number), step);
             let passage = log.sent_message(number).map(|passage| passage.step);
             assert_eq!(passage, matches!(done, LoggedEffect::Sent { .. }).then_some(step));
             if let LoggedEffect::Sent { id, to, .. } = *done {
-                assert_eq!((log.sent(id), log.receiver(id)), (Some(step), Some(to)), "{id}");
+                assert_eq!((log.send_step(id), log.receiver(id)), (Some(step), Some(to)), "{id}");
             }
             number += 1;
         }
     }
-    assert!(log.effects(log.last() + 1).is_empty());
+    assert!(log.effects(log.last_step() + 1).is_empty());
 }
 
 fn assert_evicted_log_is_rebuilt<P: Protocol + Default>(link: &str) {
     let steps = 40_000;
     let mut machine = long_run::<P>(link, 0);
-    let mut records = vec![(machine.log().record(0).cloned(), machine.log().effects(0).to_vec())];
+    let mut records =
+        vec![(machine.log().step_record(0).cloned(), machine.log().effects(0).to_vec())];
     while machine.step() < steps && machine.advance() {
         let (log, step) = (machine.log(), machine.step());
-        records.push((log.record(step).cloned(), log.effects(step).to_vec()));
+        records.push((log.step_record(step).cloned(), log.effects(step).to_vec()));
     }
     assert!(machine.step() > 20_000, "{link} ends after {} steps", machine.step());
     let bytes = machine.log().bytes_per_event();
     for (step, (record, done)) in (0..).zip(&records) {
         let log = machine.log();
-        assert_eq!(log.record(step), record.as_ref(), "{link}, step {step}");
+        assert_eq!(log.step_record(step), record.as_ref(), "{link}, step {step}");
         assert_eq!(log.effects(step), done, "{link}, step {step}");
     }
     assert!(bytes < machine.log().bytes_per_event(), "{link}: nothing was let go");
@@ -418,7 +419,7 @@ fn assert_evicted_log_is_rebuilt<P: Protocol + Default>(link: &str) {
     for (step, (record, _)) in
         (0..).zip(&records).step_by(997).collect::<Vec<_>>().into_iter().rev()
     {
-        assert_eq!(machine.log().record(step), record.as_ref(), "{link}, step {step}");
+        assert_eq!(machine.log().step_record(step), record.as_ref(), "{link}, step {step}");
     }
 }
 

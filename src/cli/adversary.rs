@@ -19,7 +19,7 @@ pub struct Arguments {
     format: OutputFormat,
 }
 
-pub fn adversary(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn run_adversary(arguments: &Arguments, language: Language) -> CommandResult {
     let mut run = open_at_link_step(Link::read(&arguments.link)?)?;
     let resisted = run.resist(arguments.stages, language).map_err(|why| why.say(language))?;
     let AdversaryResult { stages, steps, longest_wait, told: description, way: trace } = resisted;
@@ -28,7 +28,7 @@ pub fn adversary(arguments: &Arguments, language: Language) -> CommandResult {
     }
     let link = run.link().text();
     let text = if arguments.format.json {
-        text::json(&json!({
+        text::format_json(&json!({
             "stages": stages,
             "steps": steps,
             "longestWait": longest_wait,

@@ -50,7 +50,7 @@ fn model_parser() -> impl TypedValueParser<Value = DataModelKind> {
 
 /// Runs `bivalent check`: checks the consistency of the operation history in a file or scenario
 /// URL.
-pub fn check(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn check_history(arguments: &Arguments, language: Language) -> CommandResult {
     let record = read_history(&arguments.file, arguments.model, language)?;
     let record = match &arguments.initial {
         None => record,
@@ -70,7 +70,7 @@ pub fn check(arguments: &Arguments, language: Language) -> CommandResult {
         (false, false) => 0,
     };
     let text = match arguments.format.json {
-        true => text::json(&as_json(&record, &answers, language))?,
+        true => text::format_json(&as_json(&record, &answers, language))?,
         false => answers.iter().map(|answer| format_verdict(&record, answer, language)).collect(),
     };
     let mut notices = Vec::from_iter((code == UNKNOWN).then(|| {
@@ -82,7 +82,7 @@ pub fn check(arguments: &Arguments, language: Language) -> CommandResult {
     }));
     let refused = record.refused_assumption(&conflict(&answers[0]), language);
     notices.extend(refused.map(|why| {
-        let why = text::printable(&why);
+        let why = text::replace_controls(&why);
         say!(
             language,
             "{why} If you know the initial value, give it with --initial.",
@@ -139,13 +139,13 @@ fn format_verdict(
     };
     let question = &answer.title;
     let word = word.say(language);
-    let why = text::printable(&answer.why);
+    let why = text::replace_controls(&answer.why);
     let count = group_digits(record.len() as u64);
     let row = |row: &Evidence| {
         let Evidence { client, action, key, .. } = row;
         let key = (!key.is_empty()).then(|| say!(language, "key {key}", "键 {key}"));
         let cells = row.position(language).into_iter().chain([client.clone(), action.clone()]);
-        cells.chain(key).map(|cell| text::printable(&cell)).collect()
+        cells.chain(key).map(|cell| text::replace_controls(&cell)).collect()
     };
     let evidence = record.evidence(&conflict(answer), language);
     let rows: Vec<Vec<String>> = evidence.iter().map(row).collect();
@@ -153,7 +153,7 @@ fn format_verdict(
         language,
         "{question}: {word}. {why} Operations checked: {count}.\n",
         "{question}：{word}。{why}共检查了 {count} 个操作。\n"
-    ) + &text::columns(2, &rows)
+    ) + &text::align_columns(2, &rows)
 }
 
 fn conflict(answer: &ConsistencyVerdictView) -> Vec<usize> {

@@ -61,8 +61,9 @@ impl ClusterArguments {
         let mut shared = worker_search(&*open_at_link_step(link.clone())?, faults, language)?;
         let WorkerResult { configurations, steps, counterexample } =
             run_workers(self.config()?, link, faults)?;
-        let found =
-            counterexample.map(|moves| shared.follow(&moves).ok_or(REPLAY_MISMATCH)).transpose()?;
+        let found = counterexample
+            .map(|moves| shared.replay_counterexample(&moves).ok_or(REPLAY_MISMATCH))
+            .transpose()?;
         let description = match &found {
             Some(found) => found.describe(language),
             None if self.process.is_some_and(|process| process > 0) => {
@@ -79,7 +80,7 @@ impl ClusterArguments {
                 )
             }
         };
-        let trace = found.map(|found| found.interventions_text());
+        let trace = found.map(|found| found.actions_text());
         Ok(Some(ExplorationStatus {
             configurations,
             steps,
@@ -173,7 +174,7 @@ fn build_dataflow(
     let index = worker.index();
     let peers = worker.peers() as u64;
     let searched = searched.clone();
-    let first = (index == 0).then(|| (0, WorkerMessage::Visit(shared.first())));
+    let first = (index == 0).then(|| (0, WorkerMessage::Visit(shared.initial_item())));
     worker.dataflow::<u32, _, _>(move |scope| {
         let (handle, again) = scope.feedback(1);
         let source = first.into_iter().to_stream(scope).container::<Vec<_>>();
@@ -218,7 +219,7 @@ fn build_dataflow(
                         if !seen.insert(visit.0) {
                             continue;
                         }
-                        if shared.is_broken(&visit) {
+                        if shared.is_violation(&visit) {
                             // Every worker is notified before it starts the next level.
                             for worker in 0..peers {
                                 output.give((worker, WorkerMessage::Broken(visit.1.clone())));

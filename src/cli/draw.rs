@@ -1,6 +1,6 @@
 //! `draw`: draws the space-time diagram of the run that a scenario URL describes.
 
-use super::run::{DEFAULT_STEPS, explicit_step};
+use super::run::{DEFAULT_STEP_COUNT, explicit_step};
 use super::{CommandResult, Report, text};
 use bivalent_playground::export::session_svg;
 use bivalent_playground::{Link, open_at_start};
@@ -38,9 +38,9 @@ pub struct Arguments {
 }
 
 /// Runs `bivalent draw`: writes a run's space-time diagram as SVG.
-pub fn draw(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn draw_diagram(arguments: &Arguments, language: Language) -> CommandResult {
     let link = Link::read(&arguments.link)?;
-    let at = explicit_step(&arguments.link, &link).unwrap_or(DEFAULT_STEPS);
+    let at = explicit_step(&arguments.link, &link).unwrap_or(DEFAULT_STEP_COUNT);
     let mut session = open_at_start(link)?;
     session.seek(arguments.to.unwrap_or(at));
     let Arguments { axis, theme: shade, small, .. } = *arguments;

@@ -7,7 +7,7 @@ use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 const MAX_SAMPLE: usize = 1024 * 1024;
 
 /// Decodes UTF-8, UTF-16, or a legacy encoding such as GBK, and drops a byte order mark.
-pub fn decode(bytes: Vec<u8>) -> String {
+pub fn decode_text(bytes: Vec<u8>) -> String {
     let mut text = match utf16_text(&bytes) {
         Some(text) => text,
         None => String::from_utf8(bytes).unwrap_or_else(|error| legacy(error.as_bytes())),
@@ -23,7 +23,7 @@ pub fn decode_input(bytes: Vec<u8>) -> String {
     let is_mixed = head.contains("jepsen.") || head.contains('\0');
     match is_mixed || bivalent_history::FileKind::by_signature(&head).is_some() {
         true => decode_lossy(bytes),
-        false => decode(bytes),
+        false => decode_text(bytes),
     }
 }
 

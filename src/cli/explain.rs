@@ -15,7 +15,7 @@ pub struct Arguments {
 
 /// Explains each field of a scenario URL, and reports whether a replay still matches the state
 /// digests stored in the URL.
-pub fn explain(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn explain_link(arguments: &Arguments, language: Language) -> CommandResult {
     let link = Link::read(&arguments.link)?;
     let plain = default_link(&link)?;
     let defaults = open_at_start(plain.clone())?.view(language);
@@ -99,7 +99,7 @@ fn parameters(link: &Link, plain: &Link, view: &RunView, language: Language) -> 
     };
     let rows: Vec<Vec<String>> = view.parameters.iter().map(row).collect();
     let crashes = &view.crashes_title;
-    let text = say!(language, "parameters:\n", "参数：\n") + &text::columns(2, &rows);
+    let text = say!(language, "parameters:\n", "参数：\n") + &text::align_columns(2, &rows);
     text + &say!(language, "  failure model: {crashes}\n", "  故障模型：{crashes}\n")
 }
 
@@ -123,13 +123,13 @@ fn interventions(link: &Link, session: &mut Session, language: Language) -> Stri
         .map(|intervention| vec![intervention.to_string(), describe(intervention.step)])
         .collect();
     let text = say!(language, "interventions, by step:\n", "干预（按步）：\n");
-    text + &text::columns(2, &rows)
+    text + &text::align_columns(2, &rows)
 }
 
 fn at(link: &Link, view: &RunView, language: Language) -> String {
     let at = link.scenario.at;
     let step = view.step;
-    let now = text::milliseconds(view.now);
+    let now = text::format_milliseconds(view.now);
     if step < at {
         return say!(
             language,
@@ -161,7 +161,7 @@ fn checks(link: &Link, session: &mut Session, language: Language) -> String {
         vec![say!(language, "step {step}", "第 {step} 步"), format!("{expected:04x}"), judgement]
     };
     let rows: Vec<Vec<String>> = link.checked_steps().map(row).collect();
-    say!(language, "check digests:\n", "校验摘要：\n") + &text::columns(2, &rows)
+    say!(language, "check digests:\n", "校验摘要：\n") + &text::align_columns(2, &rows)
 }
 
 fn notes(view: &RunView, language: Language) -> String {
@@ -170,10 +170,10 @@ fn notes(view: &RunView, language: Language) -> String {
     }
     let row = |note: &bivalent_wire::StepNote| {
         let step = note.step;
-        vec![say!(language, "step {step}", "第 {step} 步"), text::printable(&note.text)]
+        vec![say!(language, "step {step}", "第 {step} 步"), text::replace_controls(&note.text)]
     };
     let rows: Vec<Vec<String>> = view.notes.iter().map(row).collect();
-    say!(language, "notes:\n", "注释：\n") + &text::columns(2, &rows)
+    say!(language, "notes:\n", "注释：\n") + &text::align_columns(2, &rows)
 }
 
 fn lengths(link: &Link, language: Language) -> String {

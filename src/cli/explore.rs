@@ -1,11 +1,11 @@
 //! `explore`: model-checks a run, searching for a counterexample to a property.
 
-use super::portfolio::{DEFAULT_SECONDS, run_portfolio};
+use super::portfolio::{DEFAULT_TIME_LIMIT_SECONDS, run_portfolio_search};
 use super::seeds::{SeedRange, Shard, ShardResult};
 use super::{CommandResult, OutputFormat, Report, VIOLATED, print_notice, text};
 use bivalent_playground::{Link, Reductions, SearchStrategy, Session, open_at_link_step};
 use bivalent_wire::say;
-use bivalent_wire::widening::NO_BYZANTINE;
+use bivalent_wire::widening::NO_BYZANTINE_PROCESS_WARNING;
 use bivalent_wire::words::{Language, Phrase, group_digits};
 use bivalent_wire::{DiagnosticView, ExplorationStatus, FaultBudget, SearchTarget};
 use serde::{Deserialize, Serialize};
@@ -24,7 +24,7 @@ pub struct Arguments {
     /// Without other options, it raises the fault budget automatically
     link: String,
     /// Time limit of the automatic search, in seconds
-    #[arg(long, value_name = "N", default_value_t = DEFAULT_SECONDS)]
+    #[arg(long, value_name = "N", default_value_t = DEFAULT_TIME_LIMIT_SECONDS)]
     seconds: u32,
     /// Maximum number of crashes, each followed by recovery
     #[arg(long, value_name = "N")]
@@ -108,7 +108,7 @@ impl Arguments {
 
 /// Runs the automatic search, or the one given by the options, until a counterexample is found, the
 /// state space is exhausted or memory runs out.
-pub fn explore(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn run_model_checker(arguments: &Arguments, language: Language) -> CommandResult {
     let Arguments { crashes, timeouts, duplicates, lies, .. } = *arguments;
     let [crashes, timeouts, duplicates, lies] =
         [crashes, timeouts, duplicates, lies].map(Option::unwrap_or_default);
@@ -128,7 +128,7 @@ pub fn explore(arguments: &Arguments, language: Language) -> CommandResult {
         return explore_automatically(&link, arguments, language);
     }
     if let Some(count) = arguments.random {
-        let seeds = SeedRange::starting_at(arguments.from, count)?.shard(arguments.shard)?;
+        let seeds = SeedRange::starting_at(arguments.from, count)?.select_shard(arguments.shard)?;
         let searched = explore_randomly(&link, faults, seeds, language)?;
         let is_part = searched.seeds != seeds;
         return Ok(searched.report(&arguments.format, language)?.interrupted(is_part));
@@ -169,11 +169,11 @@ pub fn explore(arguments: &Arguments, language: Language) -> CommandResult {
 /// but are not modelled.
 fn warn(run: &Session, faults: FaultBudget, language: Language) {
     for DiagnosticView { line, text, .. } in run.program_warnings(language) {
-        let text = text::printable(&text);
+        let text = text::replace_controls(&text);
         print_notice(&say!(language, "Warning: line {line}: {text}", "警告：第 {line} 行：{text}"));
     }
     if faults.lies > 0 && !run.can_lie() {
-        print_notice(NO_BYZANTINE.say(language));
+        print_notice(NO_BYZANTINE_PROCESS_WARNING.say(language));
     }
 }
 
@@ -205,7 +205,7 @@ fn report(
         None => was_violated.then(|| run.link().text()),
     };
     let text = match (&link, format.json) {
-        (_, true) => text::json(&json!({
+        (_, true) => text::format_json(&json!({
             "configurations": configurations,
             "steps": steps,
             "told": description,
@@ -213,8 +213,8 @@ fn report(
             "stuck": is_stuck,
             "already_violated": was_violated,
         }))?,
-        (Some(link), _) => format!("{}\n{link}\n", text::printable(&description)),
-        (None, _) => format!("{}\n", text::printable(&description)),
+        (Some(link), _) => format!("{}\n{link}\n", text::replace_controls(&description)),
+        (None, _) => format!("{}\n", text::replace_controls(&description)),
     };
     let is_violated = link.is_some() && sought == SearchTarget::Violation && !is_stuck;
     let code = if is_violated || was_violated { VIOLATED } else { 0 };
@@ -223,18 +223,18 @@ fn report(
 
 /// Tries several search strategies with growing fault budgets, and reports the result.
 fn explore_automatically(link: &Link, arguments: &Arguments, language: Language) -> CommandResult {
-    let search = run_portfolio(link, arguments.seconds, language)?;
+    let search = run_portfolio_search(link, arguments.seconds, language)?;
     let finding = search.counterexample();
     let mut run = open_at_link_step(link.clone())?;
-    let trace = finding.map(|finding| &*finding.way).or(search.stuck()).map(str::to_owned);
+    let trace = finding.map(|finding| &*finding.way).or(search.stuck_trace()).map(str::to_owned);
     let description = match finding {
-        Some(finding) => finding.explained(language),
+        Some(finding) => finding.full_description(language),
         None => Some(search.describe(language))
             .filter(|description| !description.is_empty())
-            .unwrap_or_else(|| search.cut_off(language)),
+            .unwrap_or_else(|| search.describe_early_stop(language)),
     };
     let explored = ExplorationStatus {
-        configurations: search.configurations(),
+        configurations: search.visited_state_count(),
         steps: finding.map_or(0, |finding| finding.steps),
         told: Some(with_prior_violations(run.already_violated(language), &description, language)),
         is_stuck: finding.is_none() && trace.is_some(),
@@ -334,7 +334,7 @@ fn explore_randomly(
         let found = violation.is_some().into();
         Ok(RandomSearchTotals { searches: 1, steps, found, violation })
     };
-    let totals = seeds.run(
+    let totals = seeds.run_in_parallel(
         language,
         || open_at_link_step(link.clone()).ok(),
         one,
@@ -382,7 +382,7 @@ impl ShardResult for RandomSearchResult {
                 if violated.is_some() {
                     whole["already_violated"] = json!(true);
                 }
-                text::json(&whole)?
+                text::format_json(&whole)?
             }
             (Some((seed, description, link)), _) => say!(
                 language,
@@ -396,7 +396,8 @@ impl ShardResult for RandomSearchResult {
             ),
         };
         let code = if violation.is_some() || violated.is_some() { VIOLATED } else { 0 };
-        let violated = violated.filter(|_| !format.json).map(|it| text::printable(&it).to_string());
+        let violated =
+            violated.filter(|_| !format.json).map(|it| text::replace_controls(&it).to_string());
         let text = with_prior_violations(violated, &text, language);
         Ok(Report { text, notices: Vec::new(), code })
     }

@@ -1,7 +1,7 @@
 //! `export`: writes the run that a scenario URL describes to a file.
 
 use super::draw::{axis_parser, theme_parser};
-use super::run::{DEFAULT_STEPS, explicit_step};
+use super::run::{DEFAULT_STEP_COUNT, explicit_step};
 use super::{CommandResult, Report, text};
 use bivalent_playground::export::{export as file_of, rasterize};
 use bivalent_playground::{Link, open_at_start};
@@ -42,9 +42,9 @@ fn format_parser() -> impl TypedValueParser<Value = ExportFormat> {
 }
 
 /// Runs `bivalent export`: writes a run in the requested file format.
-pub fn export(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn export_run(arguments: &Arguments, language: Language) -> CommandResult {
     let link = Link::read(&arguments.link)?;
-    let at = explicit_step(&arguments.link, &link).unwrap_or(DEFAULT_STEPS);
+    let at = explicit_step(&arguments.link, &link).unwrap_or(DEFAULT_STEP_COUNT);
     let mut session = open_at_start(link)?;
     session.seek(arguments.to.unwrap_or(at));
     let Arguments { axis, theme: shade, format, .. } = *arguments;

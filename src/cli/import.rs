@@ -19,12 +19,12 @@ pub struct Arguments {
 }
 
 /// Runs `bivalent import`: loads a run from exported JSON and reports its state.
-pub fn import(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn import_run(arguments: &Arguments, language: Language) -> CommandResult {
     let name = arguments.file.display();
     let text =
         read_text(&arguments.file).map_err(|error| format!("cannot read {name}: {error}"))?;
     let mut session = read(&text).map_err(|error| error.explain(language))?;
-    run::report(&session.view(language), Vec::new(), &arguments.format, language)
+    run::report_run(&session.view(language), Vec::new(), &arguments.format, language)
 }
 
 /// Reads a file, or standard input for `-`. Input beyond `MAX_FILE_BYTES` is truncated, and the

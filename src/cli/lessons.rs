@@ -24,7 +24,7 @@ pub struct Arguments {
 }
 
 /// Validates the lessons and exercises and writes them. The error lists all problems found.
-pub fn lessons(arguments: &Arguments) -> CommandResult {
+pub fn compile_lessons(arguments: &Arguments) -> CommandResult {
     let mut lessons = read_lessons(&arguments.folder)?;
     lessons.sort_by_key(|[english, _]| english.order);
     let of = |[english, chinese]: &[ParsedLesson; 2]| {

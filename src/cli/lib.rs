@@ -170,29 +170,29 @@ type CommandResult = Result<Report, Box<dyn Error>>;
 pub fn main() -> ExitCode {
     let Arguments { lang, command } = Arguments::parse();
     let outcome = match command {
-        Command::List(arguments) => list::list(&arguments, lang),
-        Command::Run(arguments) => run::run(&arguments, lang),
-        Command::Sweep(arguments) => sweep::sweep(&arguments, lang),
-        Command::Refute(arguments) => refute::refute(&arguments, lang),
-        Command::Explore(arguments) => explore::explore(&arguments, lang),
-        Command::Merge(arguments) => merge::merge(&arguments, lang),
-        Command::Adversary(arguments) => adversary::adversary(&arguments, lang),
-        Command::Check(arguments) => check::check(&arguments, lang),
-        Command::Draw(arguments) => draw::draw(&arguments, lang),
-        Command::Export(arguments) => export::export(&arguments, lang),
-        Command::Import(arguments) => import::import(&arguments, lang),
-        Command::Program(arguments) => program::program(&arguments, lang),
-        Command::Explain(arguments) => explain::explain(&arguments, lang),
-        Command::Lessons(arguments) => lessons::lessons(&arguments),
-        Command::Mark(arguments) => mark::mark(&arguments, lang),
-        Command::Overlay(arguments) => overlay::overlay(&arguments, lang),
-        Command::Figures(arguments) => figures::figures(&arguments, lang),
-        Command::Previews(arguments) => previews::previews(&arguments),
+        Command::List(arguments) => list::list_protocols(&arguments, lang),
+        Command::Run(arguments) => run::replay_run(&arguments, lang),
+        Command::Sweep(arguments) => sweep::sweep_seeds(&arguments, lang),
+        Command::Refute(arguments) => refute::fuzz_verdicts(&arguments, lang),
+        Command::Explore(arguments) => explore::run_model_checker(&arguments, lang),
+        Command::Merge(arguments) => merge::merge_results(&arguments, lang),
+        Command::Adversary(arguments) => adversary::run_adversary(&arguments, lang),
+        Command::Check(arguments) => check::check_history(&arguments, lang),
+        Command::Draw(arguments) => draw::draw_diagram(&arguments, lang),
+        Command::Export(arguments) => export::export_run(&arguments, lang),
+        Command::Import(arguments) => import::import_run(&arguments, lang),
+        Command::Program(arguments) => program::check_program(&arguments, lang),
+        Command::Explain(arguments) => explain::explain_link(&arguments, lang),
+        Command::Lessons(arguments) => lessons::compile_lessons(&arguments),
+        Command::Mark(arguments) => mark::grade_submissions(&arguments, lang),
+        Command::Overlay(arguments) => overlay::simulate_overlay(&arguments, lang),
+        Command::Figures(arguments) => figures::reproduce_figures(&arguments, lang),
+        Command::Previews(arguments) => previews::write_previews(&arguments),
     };
     let code = match outcome {
         Ok(report) => print(&report),
         Err(error) => {
-            print_notice(&format!("error: {}", text::printable(&error.to_string())));
+            print_notice(&format!("error: {}", text::replace_controls(&error.to_string())));
             BAD_INPUT
         }
     };

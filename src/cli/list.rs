@@ -20,17 +20,21 @@ pub struct Arguments {
 }
 
 /// Lists the protocols with their built-in scenarios and the URL of each.
-pub fn list(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn list_protocols(arguments: &Arguments, language: Language) -> CommandResult {
     let gallery = gallery(language);
     let text = match (&arguments.name, arguments.format.json) {
         (Some(name), is_json) if name == EXERCISES => {
             let exercises = exercises(language);
-            if is_json { text::json(&exercises)? } else { format_exercises(&exercises, language) }
+            if is_json {
+                text::format_json(&exercises)?
+            } else {
+                format_exercises(&exercises, language)
+            }
         }
         (None, true) => {
             let mut all = serde_json::to_value(&gallery)?;
             all[EXERCISES] = serde_json::to_value(exercises(language))?;
-            text::json(&all)?
+            text::format_json(&all)?
         }
         (None, false) => {
             let protocols: Vec<String> =
@@ -49,7 +53,7 @@ pub fn list(arguments: &Arguments, language: Language) -> CommandResult {
                     "没有 `{name}`；现有：{known}"
                 )
             })?;
-            if is_json { text::json(one)? } else { format_protocol(one, language) }
+            if is_json { text::format_json(one)? } else { format_protocol(one, language) }
         }
     };
     Ok(Report { text, ..Report::default() })
@@ -69,7 +73,7 @@ fn format_exercises(exercises: &ExerciseList, language: Language) -> String {
             let minutes = say!(language, "{minutes} min", "{minutes} 分钟");
             vec![one.name.clone(), one.title.clone(), minutes, one.link.clone()]
         };
-        text += &text::columns(4, &exercises.iter().map(row).collect::<Vec<_>>());
+        text += &text::align_columns(4, &exercises.iter().map(row).collect::<Vec<_>>());
     }
     text
 }
@@ -83,7 +87,7 @@ fn format_protocol(protocol: &ProtocolView, language: Language) -> String {
     );
     // All groups of scenarios share one table, so that the links line up.
     let rows: Vec<Vec<String>> = scenarios.iter().map(row).collect();
-    let table = text::columns(4, &rows);
+    let table = text::align_columns(4, &rows);
     let mut idea = "";
     for (scenario, line) in scenarios.iter().zip(table.lines()) {
         if scenario.idea != idea {

@@ -40,7 +40,7 @@ enum MergeError {
 
 /// Merges the result files of all shards and reports what a single command over all seeds would
 /// print.
-pub fn merge(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn merge_results(arguments: &Arguments, language: Language) -> CommandResult {
     let mut swept = Vec::new();
     let mut searched = Vec::new();
     for file in &arguments.files {

@@ -16,7 +16,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 /// The default time limit, in seconds.
-pub const DEFAULT_SECONDS: u32 = 10;
+pub const DEFAULT_TIME_LIMIT_SECONDS: u32 = 10;
 
 /// The interval between checks of the deadline.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
@@ -27,7 +27,7 @@ const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 ///
 /// # Errors
 /// Returns an error if the run cannot be opened or searched.
-pub fn run_portfolio(
+pub fn run_portfolio_search(
     link: &Link,
     seconds: u32,
     language: Language,
@@ -77,7 +77,7 @@ fn run_rounds(
     language: Language,
 ) {
     loop {
-        let Some((nth, round)) = lock(shared).next_round() else { return };
+        let Some((nth, round)) = lock(shared).assign_next_search() else { return };
         let searched = run.search(SearchTarget::Violation, round, language);
         let result = searched.map(|searched| lock(shared).record_result(nth, searched));
         let is_refused = result.is_err();

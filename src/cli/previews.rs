@@ -53,7 +53,7 @@ struct Preview {
 }
 
 /// Writes a link-preview page and an image for every built-in scenario and lesson.
-pub fn previews(arguments: &Arguments) -> CommandResult {
+pub fn write_previews(arguments: &Arguments) -> CommandResult {
     let out = &arguments.out;
     fs::create_dir_all(out).map_err(|error| path_error(out, &error))?;
     let mut previews = scenarios();

@@ -4,7 +4,7 @@ use super::{BAD_INPUT, CommandResult, OutputFormat, Report, import, text};
 use bivalent_engine::run::Scenario;
 use bivalent_history::FileKind;
 use bivalent_playground::link_of;
-use bivalent_protocols::own::{ABOUT, CODE, diagnostics, warnings};
+use bivalent_protocols::own::{ABOUT, CODE, compile_errors, compile_warnings};
 use bivalent_wire::DiagnosticView;
 use bivalent_wire::fragment::pack;
 use bivalent_wire::say;
@@ -24,11 +24,11 @@ pub struct Arguments {
 }
 
 /// Checks the source of a user-defined protocol and prints a URL that runs it, or the errors found.
-pub fn program(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn check_program(arguments: &Arguments, language: Language) -> CommandResult {
     let name = arguments.file.display();
     let source = import::read_text(&arguments.file)
         .map_err(|error| format!("cannot read {name}: {error}"))?;
-    let found = diagnostics(&source, language);
+    let found = compile_errors(&source, language);
     if !found.is_empty() {
         // An invalid program may look like another file format, but those formats contain no `def`.
         if let Some(kind) = FileKind::of(&source).filter(|_| !source.contains("def ")) {
@@ -36,7 +36,7 @@ pub fn program(arguments: &Arguments, language: Language) -> CommandResult {
         }
         let messages = found.iter().map(|diagnostic| format_diagnostic(diagnostic, language));
         let (text, notices) = match arguments.format.json {
-            true => (text::json(&json!({ "mistakes": found }))?, Vec::new()),
+            true => (text::format_json(&json!({ "mistakes": found }))?, Vec::new()),
             false => (String::new(), messages.collect()),
         };
         return Ok(Report { text, notices, code: BAD_INPUT });
@@ -45,10 +45,10 @@ pub fn program(arguments: &Arguments, language: Language) -> CommandResult {
     let set =
         scenario.set("n", &arguments.n).and_then(|()| scenario.set(CODE.name, &pack(&source)));
     set.map_err(|error| error.explain(language))?;
-    let warnings = warnings(scenario.settings.text(&CODE), language);
+    let warnings = compile_warnings(scenario.settings.text_value(&CODE), language);
     let link = link_of(scenario);
     let text = match arguments.format.json {
-        true => text::json(&json!({ "link": link, "mistakes": [], "warnings": warnings }))?,
+        true => text::format_json(&json!({ "link": link, "mistakes": [], "warnings": warnings }))?,
         false => format!("{link}\n"),
     };
     let warn = |it| say!(language, "Warning: ", "警告：") + &format_diagnostic(it, language);
@@ -57,6 +57,6 @@ pub fn program(arguments: &Arguments, language: Language) -> CommandResult {
 
 fn format_diagnostic(diagnostic: &DiagnosticView, language: Language) -> String {
     let DiagnosticView { line, column, text } = diagnostic;
-    let text = text::printable(text);
+    let text = text::replace_controls(text);
     say!(language, "line {line}, column {column}: {text}", "第 {line} 行第 {column} 列：{text}")
 }

@@ -4,7 +4,7 @@
 use super::seeds::{install_seed_panic_hook, interrupt_flag, with_seed};
 use super::{CommandResult, OutputFormat, Report, VIOLATED, print_notice, text};
 use bivalent_playground::Link;
-use bivalent_validation::refute::{Refutation, refute_scenario, refute_until};
+use bivalent_validation::refute::{Refutation, check_random_run_until, check_scenario_verdicts};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use indicatif::{ProgressBar, ProgressStyle};
@@ -108,10 +108,11 @@ impl ProgressTracker {
 
 /// Checks Bivalent's verdicts on random runs until the time is up or the command is interrupted,
 /// and reports the wrong ones.
-pub fn refute(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn fuzz_verdicts(arguments: &Arguments, language: Language) -> CommandResult {
     if let Some(link) = &arguments.link {
         let scenario = Link::read(link)?.scenario;
-        let found = refute_scenario(&scenario).err().map(|refutation| (scenario.seed, refutation));
+        let found =
+            check_scenario_verdicts(&scenario).err().map(|refutation| (scenario.seed, refutation));
         return report(1, &Vec::from_iter(found), arguments, language);
     }
     install_seed_panic_hook();
@@ -127,7 +128,7 @@ pub fn refute(arguments: &Arguments, language: Language) -> CommandResult {
     let work = |_: rayon::BroadcastContext<'_>| {
         let mut found = Vec::new();
         while let Some(seed) = seeds() {
-            let result = with_seed(seed, || refute_until(seed, &|| tracker.is_over()));
+            let result = with_seed(seed, || check_random_run_until(seed, &|| tracker.is_over()));
             let Some(result) = result else { break };
             tracker.count(result.is_err());
             found.extend(result.err().map(|refutation| (seed, refutation)));
@@ -150,7 +151,7 @@ fn report(
 ) -> CommandResult {
     let code = if found.is_empty() { 0 } else { VIOLATED };
     let text = match arguments.format.json {
-        true => text::json(&as_json(runs, found))?,
+        true => text::format_json(&as_json(runs, found))?,
         false => format_refutations(runs, found, language),
     };
     Ok(Report { text, notices: Vec::new(), code })

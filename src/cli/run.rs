@@ -1,6 +1,6 @@
 //! `run`: replays the run that a scenario URL describes, up to a given step.
 
-use super::stepless::report_stepless;
+use super::stepless::report_overlay_or_history;
 use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_playground::{Document, Link, LinkError, MAX_STEPS, open_at_start};
 use bivalent_wire::fragment::LinkFragment;
@@ -11,7 +11,7 @@ use bivalent_wire::{
 };
 
 /// The number of steps to run if neither the scenario URL nor an option gives one.
-pub const DEFAULT_STEPS: u32 = 1000;
+pub const DEFAULT_STEP_COUNT: u32 = 1000;
 /// The maximum number of step numbers printed as evidence for a property's verdict.
 const MAX_WITNESS: usize = 8;
 
@@ -27,21 +27,25 @@ pub struct Arguments {
 }
 
 /// Runs `bivalent run`: replays a scenario URL and reports the state at the requested step.
-pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn replay_run(arguments: &Arguments, language: Language) -> CommandResult {
     let link = match Link::read(&arguments.link) {
         Err(LinkError::Overlay { .. } | LinkError::History) if arguments.to.is_none() => {
-            return report_stepless(Document::open(&arguments.link)?, &arguments.format, language);
+            return report_overlay_or_history(
+                Document::open(&arguments.link)?,
+                &arguments.format,
+                language,
+            );
         }
         link => link?,
     };
     let named = arguments.to.or_else(|| explicit_step(&arguments.link, &link));
-    let to = named.unwrap_or(DEFAULT_STEPS);
+    let to = named.unwrap_or(DEFAULT_STEP_COUNT);
     let asked = named.is_some();
     let mut session = open_at_start(link)?;
     session.seek(to);
     let view = session.view(language);
     let notices: Vec<String> = step_notice(&view, to, asked, language).into_iter().collect();
-    report(&view, notices, &arguments.format, language)
+    report_run(&view, notices, &arguments.format, language)
 }
 
 /// Returns the step in the `at` field of a scenario URL, if it has that field. Only the raw `text`
@@ -52,14 +56,14 @@ pub fn explicit_step(text: &str, link: &Link) -> Option<u32> {
 }
 
 /// Formats a run as text or JSON.
-pub fn report(
+pub fn report_run(
     view: &RunView,
     notices: Vec<String>,
     format: &OutputFormat,
     language: Language,
 ) -> CommandResult {
     Ok(match format.json {
-        true => Report { text: text::json(view)?, notices, code: 0 },
+        true => Report { text: text::format_json(view)?, notices, code: 0 },
         false => {
             let notices = notices.iter().map(|remark| format!("\n{remark}\n"));
             let text = notices.fold(summary(view, language), |text, remark| text + &remark);
@@ -100,7 +104,7 @@ fn step_notice(view: &RunView, to: u32, asked: bool, language: Language) -> Opti
 
 fn summary(view: &RunView, language: Language) -> String {
     let RunView { title, protocol, link, step, digest, happened, under_way, .. } = view;
-    let now = text::milliseconds(view.now);
+    let now = text::format_milliseconds(view.now);
     let rules = view.broken_rules.iter().map(|rule| format!("{}\n", rule.title));
     let rules: String = rules.collect();
     let mut text = say!(
@@ -110,10 +114,10 @@ fn summary(view: &RunView, language: Language) -> String {
     );
     let properties: Vec<Vec<String>> =
         view.lanes.iter().map(|it| property_row(it, language)).collect();
-    text += &format!("\n{}", text::columns(0, &properties));
+    text += &format!("\n{}", text::align_columns(0, &properties));
     let processes: Vec<Vec<String>> =
         view.processes.iter().map(|it| process_row(it, language)).collect();
-    text += &format!("\n{}", text::columns(0, &processes));
+    text += &format!("\n{}", text::align_columns(0, &processes));
     text += &say!(language, "messages in flight: {under_way}\n", "在途消息：{under_way}\n");
     // If logs can diverge, also print which processes could be elected and which entries can be
     // lost.

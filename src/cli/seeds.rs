@@ -90,7 +90,7 @@ impl SeedRange {
     ///
     /// # Errors
     /// Returns an error if there are more shards than seeds.
-    pub fn shard(self, shard: Option<Shard>) -> Result<Self, SeedRangeError> {
+    pub fn select_shard(self, shard: Option<Shard>) -> Result<Self, SeedRangeError> {
         let Some(Shard { nth, of }) = shard else { return Ok(self) };
         let count = self.count();
         if u128::from(of) > count {
@@ -112,7 +112,7 @@ impl SeedRange {
     ///
     /// # Errors
     /// Returns an error from `run_seed`, if any.
-    pub fn run<S, T: Default + Send, E: Send>(
+    pub fn run_in_parallel<S, T: Default + Send, E: Send>(
         self,
         language: Language,
         init: impl Fn() -> S + Sync + Send,
@@ -251,7 +251,7 @@ mod tests {
             Ok::<_, std::io::Error>(vec![seed])
         };
         let (done, mut seeds) = asked
-            .run(Language::English, || (), one, |a, b| [a, b].concat())
+            .run_in_parallel(Language::English, || (), one, |a, b| [a, b].concat())
             .expect("the signal can be sent");
         seeds.sort_unstable();
         assert!(done.last >= 500);
@@ -262,14 +262,15 @@ mod tests {
     fn shards_partition_the_seed_range() {
         for (text, parts) in [("0..10", 3), ("7..=7", 1), ("0..=18446744073709551615", 7)] {
             let all: SeedRange = text.parse().expect("a range");
-            let part = |nth| all.shard(Some(Shard { nth, of: parts })).expect("there are enough");
+            let part =
+                |nth| all.select_shard(Some(Shard { nth, of: parts })).expect("there are enough");
             let whole =
                 (2..=parts).fold(part(1), |sum, nth| sum.concat(part(nth)).expect("it follows"));
             assert_eq!(whole, all);
         }
         let one: SeedRange = "3..=3".parse().expect("a range");
         assert_eq!(
-            one.shard(Some(Shard { nth: 1, of: 2 })),
+            one.select_shard(Some(Shard { nth: 1, of: 2 })),
             Err(SeedRangeError::TooFewSeeds(1, 2))
         );
         for bad in ["", "1", "0/2", "3/2", "1/0", "a/b"] {

@@ -1,7 +1,7 @@
 //! The output of `run` for URLs that describe an overlay network or an operation history instead of
 //! a step-by-step run.
 
-use super::overlay::{decimal, run_with_progress};
+use super::overlay::{format_fixed_point, run_with_progress};
 use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_overlay::Progress;
 use bivalent_playground::Document;
@@ -12,7 +12,7 @@ use bivalent_wire::{ConsistencyVerdictView, HistoryView, OperationView};
 
 /// Reports an operation history, or an overlay network after finishing the simulation that its URL
 /// requests.
-pub fn report_stepless(
+pub fn report_overlay_or_history(
     mut opened: Document,
     format: &OutputFormat,
     language: Language,
@@ -30,13 +30,13 @@ pub fn report_stepless(
                 }
             });
             let view = overlay.view(language);
-            if format.json { text::json(&view)? } else { format_overlay(&view, language) }
+            if format.json { text::format_json(&view)? } else { format_overlay(&view, language) }
         }
         Document::Lab(lab) => {
             let view = lab.view(language);
-            if format.json { text::json(&view)? } else { format_history(&view, language) }
+            if format.json { text::format_json(&view)? } else { format_history(&view, language) }
         }
-        Document::Run(run) => text::json(&run.view(language))?,
+        Document::Run(run) => text::format_json(&run.view(language))?,
     };
     Ok(Report { text, ..Report::default() })
 }
@@ -51,9 +51,9 @@ fn format_history(view: &HistoryView, language: Language) -> String {
         let status = property.status.title().say(language).to_owned();
         vec![property.title.clone(), status, property.why.clone()]
     };
-    let operations = text::columns(0, &operations.iter().map(operation).collect::<Vec<_>>());
+    let operations = text::align_columns(0, &operations.iter().map(operation).collect::<Vec<_>>());
     let properties =
-        text::columns(0, &properties.iter().chain(weaker).map(property).collect::<Vec<_>>());
+        text::align_columns(0, &properties.iter().chain(weaker).map(property).collect::<Vec<_>>());
     format!("{title}\n{about}\n{link}\n\n{operations}\n{properties}")
 }
 
@@ -70,7 +70,7 @@ fn format_overlay(view: &OverlayView, language: Language) -> String {
         let status = property.status.title().say(language).to_owned();
         vec![property.title.clone(), status, property.why.clone()]
     };
-    text += &text::columns(0, &view.lanes.iter().map(property).collect::<Vec<_>>());
+    text += &text::align_columns(0, &view.lanes.iter().map(property).collect::<Vec<_>>());
     if let Some(route) = view.ended() {
         text += &format_route(route, language);
     }
@@ -87,7 +87,7 @@ fn format_route(route: &RouteView, language: Language) -> String {
         .iter()
         .map(|hop| vec![format!("#{} -> #{}", hop.from, hop.to), hop.why.clone()])
         .collect();
-    let hops = text::columns(2, &hops);
+    let hops = text::align_columns(2, &hops);
     say!(
         language,
         "\n#{from} looks up {key}: {outcome}\n{hops}",
@@ -99,7 +99,7 @@ fn format_lookups(measured: &LookupStatsView, language: Language) -> String {
     let LookupStatsView { lookups, right, wrong, failed, mean, .. } = measured;
     let [lookups, right, wrong, failed] =
         [lookups, right, wrong, failed].map(|it| group_digits(*it));
-    let mean = decimal(*mean, 3);
+    let mean = format_fixed_point(*mean, 3);
     say!(
         language,
         "\n{lookups} lookups, {mean} hops on average: {right} delivered correctly, {wrong} to the wrong node, {failed} not at all\n",

@@ -98,7 +98,7 @@ fn add<K: Ord>(counts: &mut BTreeMap<K, u64>, more: BTreeMap<K, u64>) {
 }
 
 /// Runs the scenario with every seed, and reports statistics and the first violation.
-pub fn sweep(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn sweep_seeds(arguments: &Arguments, language: Language) -> CommandResult {
     let link = without_seed_specifics(Link::read(&arguments.link)?);
     let steps_each = arguments.steps.unwrap_or(match link.scenario.at {
         0 => DEFAULT_STEPS,
@@ -106,11 +106,11 @@ pub fn sweep(arguments: &Arguments, language: Language) -> CommandResult {
     });
     // No run exceeds `MAX_STEPS`, so a run that reaches it must not count as ended.
     let steps_each = steps_each.min(MAX_STEPS);
-    let asked = arguments.seeds.shard(arguments.shard)?;
+    let asked = arguments.seeds.select_shard(arguments.shard)?;
     // An invalid link fails with every seed, so report it before the progress bar appears.
     open_at_start(link_with_seed(&link, asked.first))?;
     let one = |(): &mut (), seed| run_one(link_with_seed(&link, seed), steps_each, language);
-    let (seeds, totals) = asked.run(language, || (), one, SweepTotals::merge)?;
+    let (seeds, totals) = asked.run_in_parallel(language, || (), one, SweepTotals::merge)?;
     let swept = SweepResult { link: link.write(), seeds, steps_each, totals };
     Ok(swept.report(&arguments.format, language)?.interrupted(seeds != asked))
 }
@@ -135,7 +135,7 @@ impl ShardResult for SweepResult {
         };
         let code = if found.is_some() { VIOLATED } else { 0 };
         let text = match format.json {
-            true => text::json(&self.as_json(found.as_ref())?)?,
+            true => text::format_json(&self.as_json(found.as_ref())?)?,
             false => {
                 let counts = counts(&self.totals, &sample, language);
                 self.heading(language) + &counts + &conclusion(&self.totals, found, language)
@@ -252,7 +252,7 @@ fn counts(totals: &SweepTotals, sample: &RunView, language: Language) -> String 
         [title(sample, name).to_owned()].into_iter().chain(counts).collect()
     };
     let properties: Vec<Vec<String>> = totals.lanes.iter().map(property).collect();
-    format!("{}\n{}\n", text::columns(0, &tally), text::columns(0, &properties))
+    format!("{}\n{}\n", text::align_columns(0, &tally), text::align_columns(0, &properties))
 }
 
 fn conclusion(

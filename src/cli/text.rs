@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 /// Aligns rows in columns, indented by `indent` spaces. Rows may differ in length, and the last
 /// cell of a row is not padded.
-pub fn columns(indent: usize, rows: &[Vec<String>]) -> String {
+pub fn align_columns(indent: usize, rows: &[Vec<String>]) -> String {
     let widest = |column: usize| {
         let padded = rows.iter().filter(|row| column + 1 < row.len());
         padded.map(|row| width(&row[column])).max().unwrap_or(0)
@@ -32,13 +32,13 @@ fn width(text: &str) -> usize {
 }
 
 /// Formats virtual time, as in `137.250 ms`.
-pub fn milliseconds(microseconds: u64) -> String {
+pub fn format_milliseconds(microseconds: u64) -> String {
     format!("{}.{:03} ms", microseconds / 1000, microseconds % 1000)
 }
 
 /// Replaces control characters with spaces, so that untrusted text cannot move the cursor or colour
 /// the terminal.
-pub fn printable(text: &str) -> String {
+pub fn replace_controls(text: &str) -> String {
     text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
 }
 
@@ -72,7 +72,7 @@ pub fn parse_steps(text: &str) -> Result<u32, String> {
 ///
 /// # Errors
 /// Never fails for the views of `wire`, whose map keys are strings.
-pub fn json(value: &impl serde::Serialize) -> Result<String, serde_json::Error> {
+pub fn format_json(value: &impl serde::Serialize) -> Result<String, serde_json::Error> {
     serde_json::to_string_pretty(value).map(|text| text + "\n")
 }
 
@@ -87,16 +87,16 @@ mod tests {
     #[test]
     fn columns_align_wide_characters_and_short_rows() {
         let rows = [row(&["p0", "up", "a"]), row(&["协议", "b", "c"]), row(&["a long one"])];
-        assert_eq!(columns(1, &rows), " p0    up  a\n 协议  b   c\n a long one\n");
+        assert_eq!(align_columns(1, &rows), " p0    up  a\n 协议  b   c\n a long one\n");
     }
 
     #[test]
     fn printable_removes_control_characters() {
-        assert_eq!(printable("a\u{1b}[2J\n你好"), "a [2J 你好");
+        assert_eq!(replace_controls("a\u{1b}[2J\n你好"), "a [2J 你好");
     }
 
     #[test]
     fn milliseconds_are_zero_padded() {
-        assert_eq!(milliseconds(12_005), "12.005 ms");
+        assert_eq!(format_milliseconds(12_005), "12.005 ms");
     }
 }

@@ -42,7 +42,10 @@ struct Sweep<'a> {
 
 /// Returns a linearization, or the first operation that cannot be linearized. Returns `None` if a
 /// completed dequeue has an unknown result.
-pub(crate) fn check(history: &History<Bag>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
+pub(crate) fn linearize_bag(
+    history: &History<Bag>,
+    all: &[u32],
+) -> Option<Result<Vec<u32>, ConflictHint>> {
     let operations = &history.operations;
     let operation = |index: u32| &operations[index as usize];
     let value = |index: u32| match &operation(index).action {
@@ -93,8 +96,11 @@ pub(crate) fn check(history: &History<Bag>, all: &[u32]) -> Option<Result<Vec<u3
                     operation(*index).end.is_none()
                         && matches!(operation(*index).action, QueueAction::Dequeue(_))
                 });
-                let conflict_hint =
-                    if has_choice { ConflictHint::suspect(last) } else { ConflictHint::at(last) };
+                let conflict_hint = if has_choice {
+                    ConflictHint::from_suspect_operation(last)
+                } else {
+                    ConflictHint::from_failed_operation(last)
+                };
                 return Some(Err(conflict_hint));
             }
         }

@@ -4,7 +4,7 @@ use crate::conflict;
 use crate::hint::ConflictHint;
 use crate::history::{History, Operation, Subproblem};
 use crate::object::DataModel;
-use crate::search::{OrderConstraint, OrderSearch, SearchOutcome, WorkBudget};
+use crate::search::{OrderConstraint, OrderSearch, OrderSearchResult, WorkBudget};
 use crate::verdict::{Conflict, ConflictReason, ConsistencyVerdict};
 use std::collections::BTreeMap;
 
@@ -12,13 +12,16 @@ use std::collections::BTreeMap;
 /// start and its end. Operations whose intervals touch are concurrent, even those of one client.
 ///
 /// The search stores at most `limit` four-byte numbers, besides the history itself.
-pub fn linearizable<O: DataModel>(history: &History<O>, limit: usize) -> ConsistencyVerdict {
-    each_object(history, limit, |all, budget| check_object(history, all, budget))
+pub fn check_linearizability<O: DataModel>(
+    history: &History<O>,
+    limit: usize,
+) -> ConsistencyVerdict {
+    check_each_object(history, limit, |all, budget| check_object(history, all, budget))
 }
 
 /// Linearizes the operations on each object with `judge`, and merges the orders into one that
 /// respects real time.
-pub(crate) fn each_object<O: DataModel>(
+pub(crate) fn check_each_object<O: DataModel>(
     history: &History<O>,
     limit: usize,
     mut judge: impl FnMut(&[u32], &mut WorkBudget) -> Result<Vec<u32>, Option<Conflict>>,
@@ -27,7 +30,7 @@ pub(crate) fn each_object<O: DataModel>(
     let mut is_known = true;
     let mut order = Vec::with_capacity(history.operations.len());
     // A history is linearizable exactly if that of each object is (Herlihy and Wing 1990).
-    for all in history.by_object() {
+    for all in history.group_by_object() {
         match judge(&all, &mut budget) {
             Ok(found) => order.extend(linearization_points(history, found)),
             Err(Some(conflict)) => return ConsistencyVerdict::No(conflict),
@@ -61,25 +64,25 @@ pub(crate) fn check_object<O: DataModel>(
                 return Err(Some(conflict));
             }
             let part = Subproblem { history, all, kept: all };
-            if let Some(object) = O::guess_initial(history, all) {
+            if let Some(object) = O::guess_initial_state(history, all) {
                 let share = budget.left / 4;
                 let mut some = WorkBudget::new(share);
                 let found = OrderSearch::with_model(object, &part, OrderConstraint::RealTime)
                     .run(&mut some);
                 budget.left -= share - some.left;
                 budget.visited += some.visited;
-                if let SearchOutcome::Order(order) = found {
+                if let OrderSearchResult::Order(order) = found {
                     return Ok(order);
                 }
             }
             match OrderSearch::new(&part, OrderConstraint::RealTime).run(budget) {
-                SearchOutcome::Order(order) => return Ok(order),
-                SearchOutcome::NoOrder(last) => ConflictHint::at(last),
-                SearchOutcome::Unknown(last) => {
+                OrderSearchResult::Order(order) => return Ok(order),
+                OrderSearchResult::NoOrder(last) => ConflictHint::from_failed_operation(last),
+                OrderSearchResult::Unknown(last) => {
                     return Err(minimize_conflict(
                         history,
                         all,
-                        &ConflictHint::at(last),
+                        &ConflictHint::from_failed_operation(last),
                         budget.limit / 4,
                     ));
                 }
@@ -113,7 +116,7 @@ fn minimize_conflict<O: DataModel>(
         true => conflict_hint.operations.clone(),
         false => conflict::minimal_conflict(history, all, &conflict_hint.operations, &mut budget)?,
     };
-    let simple = O::reason(history, all, &operations);
+    let simple = O::explain_conflict(history, all, &operations);
     let reason = match conflict_hint.is_proven {
         true => conflict_hint.reason.clone().or(simple),
         false => simple.or_else(|| conflict_hint.reason.clone()),
@@ -130,24 +133,27 @@ fn minimize_conflict<O: DataModel>(
 /// client's program order.
 ///
 /// The search stores at most `limit` four-byte numbers.
-pub fn sequential<O: DataModel>(history: &History<O>, limit: usize) -> ConsistencyVerdict {
+pub fn check_sequential_consistency<O: DataModel>(
+    history: &History<O>,
+    limit: usize,
+) -> ConsistencyVerdict {
     let mut budget = WorkBudget::new(limit);
     let all: Vec<u32> = (0..history.operations.len() as u32).collect();
-    let mut parts = history.by_object();
+    let mut parts = history.group_by_object();
     // Check each object first: that is faster, and a violation on one object is a violation
     // overall. The converse does not hold.
     parts.sort_by_key(Vec::len);
     parts.push(all);
-    let mut found = SearchOutcome::Unknown(0);
+    let mut found = OrderSearchResult::Unknown(0);
     for all in &parts {
         found = OrderSearch::new(&Subproblem { history, all, kept: all }, OrderConstraint::Program)
             .run(&mut budget);
-        if let SearchOutcome::NoOrder(_) = found {
+        if let OrderSearchResult::NoOrder(_) = found {
             return ConsistencyVerdict::No(sequential_conflict(history, all, limit));
         }
     }
     match found {
-        SearchOutcome::Order(order) => ConsistencyVerdict::Yes {
+        OrderSearchResult::Order(order) => ConsistencyVerdict::Yes {
             order: order.into_iter().map(|index| index as usize).collect(),
         },
         _ => ConsistencyVerdict::Unknown { visited: budget.visited },
@@ -169,7 +175,7 @@ fn sequential_conflict<O: DataModel>(history: &History<O>, all: &[u32], limit: u
             let fewer = [&kept[..at], &kept[end..]].concat();
             let part = Subproblem { history, all, kept: &fewer };
             match OrderSearch::new(&part, OrderConstraint::Program).run(&mut budget) {
-                SearchOutcome::NoOrder(_) => kept = fewer,
+                OrderSearchResult::NoOrder(_) => kept = fewer,
                 _ => at = end,
             }
         }
@@ -189,12 +195,13 @@ fn sequential_conflict<O: DataModel>(history: &History<O>, all: &[u32], limit: u
     ends.sort_unstable();
     let mut budget = WorkBudget::new(limit);
     let last = ends.partition_point(|(until, _)| {
-        let known = history.until(*until);
-        let all: Vec<u32> = all.iter().copied().filter(|it| known.is_called(*it, *until)).collect();
+        let known = history.truncated_at(*until);
+        let all: Vec<u32> =
+            all.iter().copied().filter(|it| known.is_invoked_by(*it, *until)).collect();
         let part = Subproblem { history: &known, all: &all, kept: &all };
         !matches!(
             OrderSearch::new(&part, OrderConstraint::Program).run(&mut budget),
-            SearchOutcome::NoOrder(_)
+            OrderSearchResult::NoOrder(_)
         )
     });
     let last = ends[last.min(ends.len() - 1)].1 as usize;

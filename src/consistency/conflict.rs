@@ -7,7 +7,7 @@
 
 use crate::history::{History, Operation};
 use crate::object::DataModel;
-use crate::relaxed::{self, LinearizationStep, RelaxedOutcome};
+use crate::relaxed::{self, LinearizationStep, RelaxedSearchResult};
 use std::collections::BTreeMap;
 
 /// The maximum number of mutually contradictory operations that are reported. A longer list would
@@ -41,9 +41,9 @@ pub(crate) fn minimal_conflict<O: DataModel>(
     core.sort_unstable();
     core.dedup();
     loop {
-        let effects = match relaxed::order(history, all, &core, budget) {
-            RelaxedOutcome::NoOrder => break,
-            RelaxedOutcome::Order(effects) if core.len() < MAX_WORKING_SIZE => effects,
+        let effects = match relaxed::find_linearization(history, all, &core, budget) {
+            RelaxedSearchResult::NoOrder => break,
+            RelaxedSearchResult::Order(effects) if core.len() < MAX_WORKING_SIZE => effects,
             _ => return None,
         };
         let replay = OrderReplay::new(history, &object, &effects);
@@ -60,10 +60,10 @@ pub(crate) fn minimal_conflict<O: DataModel>(
     leaving.sort_by_key(|it| (!O::is_read(&operation(*it).action), operation(*it).start));
     for index in leaving {
         let fewer: Vec<u32> = core.iter().copied().filter(|it| *it != index).collect();
-        match relaxed::order(history, all, &fewer, budget) {
-            RelaxedOutcome::NoOrder => core = fewer,
-            RelaxedOutcome::Order(_) => {}
-            RelaxedOutcome::Unknown => return None,
+        match relaxed::find_linearization(history, all, &fewer, budget) {
+            RelaxedSearchResult::NoOrder => core = fewer,
+            RelaxedSearchResult::Order(_) => {}
+            RelaxedSearchResult::Unknown => return None,
         }
     }
     (core.len() <= MAX_CONFLICT_SIZE).then_some(core)

@@ -55,7 +55,7 @@ impl<'a> GreedyPass<'a> {
 }
 
 /// Returns a linearization of reads and writes, if the greedy pass finds one.
-pub(crate) fn order(history: &History<Register>, all: &[u32]) -> Option<Vec<u32>> {
+pub(crate) fn linearize_greedily(history: &History<Register>, all: &[u32]) -> Option<Vec<u32>> {
     let operation = |nth: u32| &history.operations[all[nth as usize] as usize];
     let mut events = Vec::new();
     let mut awaited = Vec::new();
@@ -77,7 +77,7 @@ pub(crate) fn order(history: &History<Register>, all: &[u32]) -> Option<Vec<u32>
     awaited.sort_unstable();
     let mut awaited = awaited.into_iter().peekable();
     let mut pass = GreedyPass {
-        current: history.object.initial(),
+        current: history.object.initial_value(),
         groups: vec![WriteGroup::default()],
         since: None,
         writes: BTreeMap::new(),

@@ -27,17 +27,20 @@ impl ConflictHint {
     }
 
     /// Creates a hint that operation `index` certainly cannot be linearized.
-    pub(crate) fn at(index: u32) -> Self {
+    pub(crate) fn from_failed_operation(index: u32) -> Self {
         let operations = vec![index];
         Self { operations, reason: None, is_certain: true, is_proven: false }
     }
 
     /// Creates an inconclusive hint: no linearization that includes operation `index` was found.
-    pub(crate) fn suspect(index: u32) -> Self {
-        Self { is_certain: false, ..Self::at(index) }
+    pub(crate) fn from_suspect_operation(index: u32) -> Self {
+        Self { is_certain: false, ..Self::from_failed_operation(index) }
     }
 
-    pub(crate) fn proven(operations: Vec<u32>, reason: Option<ConflictReason>) -> Self {
+    pub(crate) fn from_minimal_conflict(
+        operations: Vec<u32>,
+        reason: Option<ConflictReason>,
+    ) -> Self {
         Self { operations, reason, is_certain: true, is_proven: true }
     }
 

@@ -31,7 +31,7 @@ pub struct History<O: DataModel> {
 
 impl<O: DataModel> History<O> {
     /// Returns the operation indexes, grouped by object.
-    pub(crate) fn by_object(&self) -> Vec<Vec<u32>> {
+    pub(crate) fn group_by_object(&self) -> Vec<Vec<u32>> {
         let object = |index: &u32| self.operations[*index as usize].object;
         let mut indexes: Vec<u32> = (0..self.operations.len() as u32).collect();
         indexes.sort_by_key(object);
@@ -42,7 +42,7 @@ impl<O: DataModel> History<O> {
 impl<O: DataModel> History<O> {
     /// Returns the history as known at `time`: operations that return later have an unknown
     /// outcome.
-    pub(crate) fn until(&self, time: u64) -> Self {
+    pub(crate) fn truncated_at(&self, time: u64) -> Self {
         let known = |one: &Operation<O::Action>| {
             let end = one.end.filter(|end| *end <= time);
             Operation { end, ..one.clone() }
@@ -51,7 +51,7 @@ impl<O: DataModel> History<O> {
         Self { object: self.object.clone(), operations }
     }
 
-    pub(crate) fn is_called(&self, index: u32, time: u64) -> bool {
+    pub(crate) fn is_invoked_by(&self, index: u32, time: u64) -> bool {
         self.operations[index as usize].start <= time
     }
 }
@@ -70,12 +70,12 @@ pub(crate) struct Subproblem<'a, O: DataModel> {
 }
 
 impl<'a, O: DataModel> Subproblem<'a, O> {
-    pub fn kept(&self) -> impl Iterator<Item = (u32, &'a Operation<O::Action>)> {
+    pub fn kept_operations(&self) -> impl Iterator<Item = (u32, &'a Operation<O::Action>)> {
         let operations = &self.history.operations;
         self.kept.iter().map(|index| (*index, &operations[*index as usize]))
     }
 
-    pub fn others(&self) -> impl Iterator<Item = &'a Operation<O::Action>> {
+    pub fn relaxed_operations(&self) -> impl Iterator<Item = &'a Operation<O::Action>> {
         let operations = &self.history.operations;
         let kept = self.kept;
         let all = if kept.len() == self.all.len() { &[] } else { self.all };

@@ -7,7 +7,7 @@
 
 use crate::{
     ConsistencyVerdict, DataModel, History, Operation, OrderConstraint, Register, RegisterAction,
-    Value, linearizable, sequential,
+    Value, check_linearizability, check_sequential_consistency,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -59,7 +59,7 @@ impl IncrementalChecker {
     }
 
     /// Records the invocation of an operation.
-    pub fn call(&mut self, client: u32, operation: usize) {
+    pub fn record_invocation(&mut self, client: u32, operation: usize) {
         self.pending.insert(operation, false);
         self.last.insert(client, operation);
     }
@@ -69,7 +69,7 @@ impl IncrementalChecker {
     /// # Errors
     /// Returns the verdict on the whole history if no legal order was found. Later responses cannot
     /// change that verdict.
-    pub fn respond(
+    pub fn record_response(
         &mut self,
         operation: usize,
         all: &[Operation<RegisterAction>],
@@ -209,8 +209,8 @@ impl IncrementalChecker {
 
     fn judge(&self, history: &History<Register>, limit: usize) -> ConsistencyVerdict {
         match self.constraint {
-            OrderConstraint::RealTime => linearizable(history, limit),
-            OrderConstraint::Program => sequential(history, limit),
+            OrderConstraint::RealTime => check_linearizability(history, limit),
+            OrderConstraint::Program => check_sequential_consistency(history, limit),
         }
     }
 

@@ -3,12 +3,12 @@
 //! A register is taken to start empty whenever that explains the recorded results. Another initial
 //! value is assumed only otherwise, and never one that the recording rules out.
 
-use crate::check::{check_object, each_object, sequential};
+use crate::check::{check_each_object, check_object, check_sequential_consistency};
 use crate::history::{History, Subproblem};
 use crate::object::{DataModel, Register, Value, allowed_initial_values};
-use crate::search::{OrderConstraint, OrderSearch, SearchOutcome};
+use crate::search::{OrderConstraint, OrderSearch, OrderSearchResult};
 use crate::verdict::ConsistencyVerdict;
-use crate::weaker::{WeakModel, WeakVerdict, check_weak_model_allowing};
+use crate::weaker::{WeakModel, WeakVerdict, check_weak_model_with_initial_filter};
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -19,11 +19,11 @@ const MAX_RETRIES: usize = 8;
 
 /// The initial values that are ruled out for each register. The empty value is always allowed.
 #[derive(Clone, Debug, Default)]
-pub struct InitialValueExclusions(BTreeMap<u32, Excluded>);
+pub struct InitialValueExclusions(BTreeMap<u32, ExcludedValues>);
 
 /// The initial values that are ruled out for one register.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Excluded {
+pub(crate) struct ExcludedValues {
     pub all: bool,
     pub values: BTreeSet<Value>,
     /// Substrings that the initial value cannot contain.
@@ -37,7 +37,7 @@ impl InitialValueExclusions {
     }
 
     /// Rules out `value` as the initial value of register `object`.
-    pub fn exclude(&mut self, object: u32, value: Value) {
+    pub fn exclude_value(&mut self, object: u32, value: Value) {
         if value != Value::default() {
             self.0.entry(object).or_default().values.insert(value);
         }
@@ -51,36 +51,48 @@ impl InitialValueExclusions {
     }
 
     /// Returns whether a register may have started with `value`.
-    pub fn allows(&self, object: u32, value: &Value) -> bool {
-        let Some(Excluded { all, values, parts }) = self.of(object) else { return true };
+    pub fn allows_initial_value(&self, object: u32, value: &Value) -> bool {
+        let Some(ExcludedValues { all, values, parts }) = self.for_object(object) else {
+            return true;
+        };
         let has_part =
             || matches!(value, Value::Text(text) if parts.iter().any(|it| text.contains(&**it)));
         *value == Value::default() || !(*all || values.contains(value) || has_part())
     }
 
-    pub(crate) fn of(&self, object: u32) -> Option<&Excluded> {
+    pub(crate) fn for_object(&self, object: u32) -> Option<&ExcludedValues> {
         self.0.get(&object)
     }
 
     /// Returns the non-empty initial values that `order` needs to be legal, as (register, value)
     /// pairs.
-    pub fn assumed(&self, history: &History<Register>, order: &[usize]) -> Vec<(u32, Value)> {
-        let mut values = allowed_initial_values(history, order, |it, value| self.allows(it, value));
+    pub fn assumed_initial_values(
+        &self,
+        history: &History<Register>,
+        order: &[usize],
+    ) -> Vec<(u32, Value)> {
+        let mut values = allowed_initial_values(history, order, |it, value| {
+            self.allows_initial_value(it, value)
+        });
         values.retain(|(_, value)| *value != Value::default());
         values
     }
 
     /// Checks [linearizability](crate::check_linearizability), assuming a non-empty initial value
     /// only for the registers that need one.
-    pub fn linearizable(&self, history: &History<Register>, limit: usize) -> ConsistencyVerdict {
-        if history.object.initial().is_some() {
-            return crate::linearizable(history, limit);
+    pub fn check_linearizability(
+        &self,
+        history: &History<Register>,
+        limit: usize,
+    ) -> ConsistencyVerdict {
+        if history.object.initial_value().is_some() {
+            return crate::check_linearizability(history, limit);
         }
         let empty = LazyCell::new(|| starting_as(Register::default(), history));
-        let restricted = Register::excluding(self.clone());
-        each_object(history, limit, |all, budget| {
+        let restricted = Register::with_exclusions(self.clone());
+        check_each_object(history, limit, |all, budget| {
             let object = history.operations[all[0] as usize].object;
-            if self.of(object).is_some_and(|excluded| excluded.all) {
+            if self.for_object(object).is_some_and(|excluded| excluded.all) {
                 return check_object(&empty, all, budget);
             }
             // A conflict found here holds for every initial value, so most histories take a single search.
@@ -92,44 +104,50 @@ impl InitialValueExclusions {
                 Ok(order) => return Ok(order),
                 Err(conflict) => conflict,
             };
-            if self.of(object).is_none() || explains(restricted.clone(), history, &order) {
+            if self.for_object(object).is_none() || explains(restricted.clone(), history, &order) {
                 return Ok(order);
             }
             let part = Subproblem { history, all, kept: all };
             match OrderSearch::with_model(restricted.clone(), &part, OrderConstraint::RealTime)
                 .run(budget)
             {
-                SearchOutcome::Order(order) => Ok(order),
-                SearchOutcome::NoOrder(_) => Err(conflict),
-                SearchOutcome::Unknown(_) => Err(None),
+                OrderSearchResult::Order(order) => Ok(order),
+                OrderSearchResult::NoOrder(_) => Err(conflict),
+                OrderSearchResult::Unknown(_) => Err(None),
             }
         })
     }
 
     /// Checks [sequential consistency](crate::check_sequential_consistency), assuming non-empty
     /// initial values for as few registers as it can.
-    pub fn sequential(&self, history: &History<Register>, limit: usize) -> ConsistencyVerdict {
-        if history.object.initial().is_some() {
-            return sequential(history, limit);
+    pub fn check_sequential_consistency(
+        &self,
+        history: &History<Register>,
+        limit: usize,
+    ) -> ConsistencyVerdict {
+        if history.object.initial_value().is_some() {
+            return check_sequential_consistency(history, limit);
         }
-        let mut history = starting_as(Register::excluding(self.clone()), history);
-        let mut verdict = sequential(&history, limit);
+        let mut history = starting_as(Register::with_exclusions(self.clone()), history);
+        let mut verdict = check_sequential_consistency(&history, limit);
         let ConsistencyVerdict::Yes { order } = &verdict else { return verdict };
-        let assumed = self.assumed(&history, order);
+        let assumed = self.assumed_initial_values(&history, order);
         if assumed.is_empty() {
             return verdict;
         }
         history.object = Register::default();
-        if let found @ ConsistencyVerdict::Yes { .. } = sequential(&history, limit) {
+        if let found @ ConsistencyVerdict::Yes { .. } =
+            check_sequential_consistency(&history, limit)
+        {
             return found;
         }
         let mut exclusions = self.clone();
         for (object, _) in assumed.into_iter().take(MAX_RETRIES) {
             let mut stricter = exclusions.clone();
             stricter.exclude_all(object);
-            history.object = Register::excluding(stricter.clone());
+            history.object = Register::with_exclusions(stricter.clone());
             if let found @ ConsistencyVerdict::Yes { .. } =
-                sequential(&history, limit / MAX_RETRIES)
+                check_sequential_consistency(&history, limit / MAX_RETRIES)
             {
                 (verdict, exclusions) = (found, stricter);
             }
@@ -140,9 +158,9 @@ impl InitialValueExclusions {
     /// Checks a [weak consistency model](crate::check_weak_model) without assuming an excluded
     /// initial value.
     pub fn check_weak_model(&self, history: &History<Register>, promise: WeakModel) -> WeakVerdict {
-        let is_known = history.object.initial().is_some();
-        check_weak_model_allowing(history, promise, &|object, value| {
-            is_known || self.allows(object, value)
+        let is_known = history.object.initial_value().is_some();
+        check_weak_model_with_initial_filter(history, promise, &|object, value| {
+            is_known || self.allows_initial_value(object, value)
         })
     }
 }

@@ -37,7 +37,7 @@ mod zones;
 #[cfg(test)]
 mod tests;
 
-pub use check::{OrderFlaw, find_order_flaw, linearizable, sequential};
+pub use check::{OrderFlaw, check_linearizability, check_sequential_consistency, find_order_flaw};
 pub use history::{History, Operation};
 pub use incremental::IncrementalChecker;
 pub use initial::InitialValueExclusions;
@@ -49,4 +49,4 @@ pub use object::{
 pub use search::OrderConstraint;
 pub use verdict::{Conflict, ConflictReason, ConsistencyVerdict, DEFAULT_LIMIT};
 pub use weaker::{WeakModel, WeakVerdict, check_weak_model};
-pub use zones::{Zone, zones};
+pub use zones::{ValueInterval, find_value_intervals};

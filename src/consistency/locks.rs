@@ -3,14 +3,14 @@
 use crate::hint::ConflictHint;
 use crate::history::History;
 use crate::object::{Lock, LockAction, OwnedLock};
-use crate::zones::{Block, in_order};
+use crate::zones::{OperationBlock, order_blocks};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 /// Linearizes the operations on a lock that any client may release. Acquires and releases must
 /// alternate. Among the candidates, it picks the one that ends first, and one that never returned
 /// only if there is no other.
-pub(crate) fn check(
+pub(crate) fn linearize_lock(
     history: &History<Lock>,
     all: &[u32],
 ) -> Option<Result<Vec<u32>, ConflictHint>> {
@@ -39,7 +39,7 @@ pub(crate) fn check(
             let kind = usize::from(is_held);
             let next = returned[kind].pop().map(|Reverse((_, index))| index);
             let Some(next) = next.or_else(|| unknown[kind].pop()) else {
-                return Some(Err(ConflictHint::at(last)));
+                return Some(Err(ConflictHint::from_failed_operation(last)));
             };
             is_taken[next as usize] = true;
             order.push(next);
@@ -52,7 +52,7 @@ pub(crate) fn check(
 /// Linearizes the operations on a lock that only its holder may release. No other client can hold
 /// it between the end of an acquire and the start of its release. Returns `None` if a client's
 /// operations overlap, or one before its last never returned.
-pub(crate) fn check_owned(
+pub(crate) fn linearize_owned_lock(
     history: &History<OwnedLock>,
     all: &[u32],
 ) -> Option<Result<Vec<u32>, ConflictHint>> {
@@ -80,18 +80,24 @@ pub(crate) fn check_owned(
             let first = hold[0];
             let release = hold.get(1).copied();
             if operation(first).action != LockAction::Acquire {
-                return Some(Err(ConflictHint::at(first)));
+                return Some(Err(ConflictHint::from_failed_operation(first)));
             }
             if let Some(second) = release.filter(|it| operation(*it).action == LockAction::Acquire)
             {
-                return Some(Err(ConflictHint::at(second)));
+                return Some(Err(ConflictHint::from_failed_operation(second)));
             }
             let range = begin + 2 * nth..begin + 2 * nth + hold.len();
             let to = release.map_or(u64::MAX, |release| operation(release).start);
-            blocks.push(Block::hold(range, operation(first).end, to, first, release));
+            blocks.push(OperationBlock::from_lock_hold(
+                range,
+                operation(first).end,
+                to,
+                first,
+                release,
+            ));
         }
     }
-    Some(match in_order(&blocks) {
+    Some(match order_blocks(&blocks) {
         Ok(order) => Ok(order
             .into_iter()
             .flat_map(|block| &indexes[block.accesses.clone()])

@@ -19,7 +19,7 @@ struct QueueElement {
 
 /// Returns a linearization of a FIFO queue's operations, or an operation that could not be placed.
 /// A failure does not prove a violation.
-pub(crate) fn check(
+pub(crate) fn linearize_queue(
     history: &History<Queue>,
     all: &[u32],
 ) -> Option<Result<Vec<u32>, ConflictHint>> {
@@ -46,7 +46,7 @@ pub(crate) fn check(
     let mut takes = dequeue.into_iter().peekable();
     for same in added.chunk_by(|a, b| a.0 == b.0) {
         if let Some((_, _, index)) = takes.next_if(|(value, ..)| *value < same[0].0) {
-            return Some(Err(ConflictHint::suspect(index)));
+            return Some(Err(ConflictHint::from_suspect_operation(index)));
         }
         for (value, _, added) in same {
             let dequeue = takes.next_if(|(dequeue, ..)| dequeue == value).map(|(.., index)| index);
@@ -58,17 +58,17 @@ pub(crate) fn check(
         }
     }
     if let Some((.., index)) = takes.next() {
-        return Some(Err(ConflictHint::suspect(index)));
+        return Some(Err(ConflictHint::from_suspect_operation(index)));
     }
     let items = match sorted(&items, span) {
         Ok(order) => order.into_iter().map(|at| &items[at]).collect::<Vec<_>>(),
         Err(at) => {
-            return Some(Err(ConflictHint::suspect(
+            return Some(Err(ConflictHint::from_suspect_operation(
                 items[at].dequeue.unwrap_or(items[at].enqueue),
             )));
         }
     };
-    Some(merged(&items, found_empty, unknown, span).map_err(ConflictHint::suspect))
+    Some(merged(&items, found_empty, unknown, span).map_err(ConflictHint::from_suspect_operation))
 }
 
 /// Sorts the elements consistently with the real-time order of their operations, or returns one

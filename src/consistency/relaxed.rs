@@ -22,7 +22,7 @@ pub(crate) struct LinearizationStep {
     pub time: u64,
 }
 
-pub(crate) enum RelaxedOutcome {
+pub(crate) enum RelaxedSearchResult {
     /// A linearization of the required operations, including any optional (relaxed) ones that it
     /// needs.
     Order(Vec<LinearizationStep>),
@@ -52,15 +52,15 @@ const ROOT: u32 = u32::MAX;
 
 /// Looks for a linearization of `kept` (sorted indexes), where each other operation in `all` may
 /// take effect any number of times, or never. All operations are on one object.
-pub(crate) fn order<O: DataModel>(
+pub(crate) fn find_linearization<O: DataModel>(
     history: &History<O>,
     all: &[u32],
     kept: &[u32],
     budget: &mut usize,
-) -> RelaxedOutcome {
+) -> RelaxedSearchResult {
     let operation = |index: u32| &history.operations[index as usize];
     let Some(last) = kept.iter().filter_map(|it| operation(*it).end).max() else {
-        return RelaxedOutcome::Order(Vec::new());
+        return RelaxedSearchResult::Order(Vec::new());
     };
     let mut object = history.object.clone();
     let action = |index: u32| match operation(index).end {
@@ -77,15 +77,15 @@ pub(crate) fn order<O: DataModel>(
         let is_kept = kept.binary_search(index).is_ok();
         let mut can_help = || {
             let action = O::without_result(action);
-            *budget = budget.saturating_sub(object.cost(None, &action));
-            !O::is_read(&action) && object.matters(&action)
+            *budget = budget.saturating_sub(object.search_cost(None, &action));
+            !O::is_read(&action) && object.affects_results(&action)
         };
         if *start <= last && (is_kept || can_help()) {
             events.push((*start, false, *index));
             events.extend(end.filter(|_| is_kept).map(|end| (end, true, *index)));
         }
         if *budget == 0 {
-            return RelaxedOutcome::Unknown;
+            return RelaxedSearchResult::Unknown;
         }
     }
     events.sort_unstable();
@@ -107,14 +107,14 @@ pub(crate) fn order<O: DataModel>(
             sweep.relax(index, budget);
         }
         if sweep.possible.is_empty() {
-            return RelaxedOutcome::NoOrder;
+            return RelaxedSearchResult::NoOrder;
         }
         if *budget == 0 {
-            return RelaxedOutcome::Unknown;
+            return RelaxedSearchResult::Unknown;
         }
     }
     let first = sweep.possible.values().next().copied();
-    RelaxedOutcome::Order(sweep.path_to(first.unwrap_or(ROOT)))
+    RelaxedSearchResult::Order(sweep.path_to(first.unwrap_or(ROOT)))
 }
 
 impl<O: DataModel> Sweep<'_, O> {
@@ -158,7 +158,7 @@ impl<O: DataModel> Sweep<'_, O> {
         let mut new = VecDeque::new();
         let known: Vec<(Configuration<O::State>, u32)> =
             self.possible.iter().map(|(it, number)| (it.clone(), *number)).collect();
-        let size = |(done, state): &Configuration<O::State>| 1 + done.len() + O::size(state);
+        let size = |(done, state): &Configuration<O::State>| 1 + done.len() + O::state_size(state);
         *budget = budget.saturating_sub(known.iter().map(|(it, _)| size(it)).sum());
         for (configuration, number) in &known {
             if *budget == 0 {
@@ -168,20 +168,21 @@ impl<O: DataModel> Sweep<'_, O> {
                 Some(nth) => &self.relaxed[nth].2,
                 None => &self.open[self.open.len() - 1].1,
             };
-            *budget = budget.saturating_sub(self.object.cost(Some(&configuration.1), began));
+            *budget = budget.saturating_sub(self.object.search_cost(Some(&configuration.1), began));
             match relaxed {
                 Some(nth) => self.repeat(nth, configuration, *number, &mut new),
                 None => self.take(self.open.len() - 1, configuration, *number, &mut new),
             }
         }
         while let Some((configuration, number)) = new.pop_front() {
-            *budget = budget
-                .saturating_sub(self.open.len() + self.relaxed.len() + O::size(&configuration.1));
+            *budget = budget.saturating_sub(
+                self.open.len() + self.relaxed.len() + O::state_size(&configuration.1),
+            );
             if *budget == 0 {
                 return;
             }
             for nth in 0..self.relaxed.len() {
-                let effort = self.object.cost(Some(&configuration.1), &self.relaxed[nth].2);
+                let effort = self.object.search_cost(Some(&configuration.1), &self.relaxed[nth].2);
                 *budget = budget.saturating_sub(effort);
                 self.repeat(nth, &configuration, number, &mut new);
             }
@@ -210,7 +211,7 @@ impl<O: DataModel> Sweep<'_, O> {
         let index = *index;
         let action = action.clone();
         for (after, other) in all {
-            if self.object.can_help(&action, &after) {
+            if self.object.can_explain_results(&action, &after) {
                 self.add((done.clone(), after), (before, index, true, other), new);
             }
         }

@@ -26,7 +26,7 @@ pub enum OrderConstraint {
 
 /// The result of a search for a legal order.
 #[derive(Debug)]
-pub(crate) enum SearchOutcome {
+pub(crate) enum OrderSearchResult {
     Order(Vec<u32>),
     /// No legal order exists. Holds the first operation that no partial order could include.
     NoOrder(u32),
@@ -140,13 +140,15 @@ impl<O: DataModel> OrderSearch<O> {
         };
         let mut returned = Vec::new();
         let mut unknown = Vec::new();
-        for (index, operation) in part.kept() {
+        for (index, operation) in part.kept_operations() {
             match operation.end {
                 Some(_) => returned.push(step(index, operation)),
                 None => unknown.push(unanswered(step(index, operation))),
             }
         }
-        let free = part.others().map(|it| SearchOperation { start: 0, ..unanswered(step(0, it)) });
+        let free = part
+            .relaxed_operations()
+            .map(|it| SearchOperation { start: 0, ..unanswered(step(0, it)) });
         let free: Vec<_> = equal_chains::<O>(free.filter(|step| !step.is_read).collect())
             .into_iter()
             .filter_map(|mut equal| equal.pop())
@@ -179,7 +181,7 @@ impl<O: DataModel> OrderSearch<O> {
 
     /// Searches until a legal order is found, all search states are visited, or the budget runs
     /// out.
-    pub fn run(mut self, budget: &mut WorkBudget) -> SearchOutcome {
+    pub fn run(mut self, budget: &mut WorkBudget) -> OrderSearchResult {
         // Any order needs at least one row per operation, so that much work is not charged.
         let width = self.returned.len() + self.objects + self.unknown.len();
         let count: usize = self.returned.iter().map(Vec::len).sum();
@@ -190,21 +192,21 @@ impl<O: DataModel> OrderSearch<O> {
         found
     }
 
-    fn search(&mut self, limit: usize) -> SearchOutcome {
+    fn search(&mut self, limit: usize) -> OrderSearchResult {
         let (mut row, mut taken) = self.start();
-        let mut open = vec![self.rows.begin(&row)];
+        let mut open = vec![self.rows.insert_initial(&row)];
         let mut next = row.clone();
         let mut furthest = (0, 0);
         while let Some(at) = open.pop() {
             row.copy_from_slice(self.rows.get(at));
             if self.is_complete(&row) {
-                return SearchOutcome::Order(self.order(at));
+                return OrderSearchResult::Order(self.order(at));
             }
             let ends = self.next(&row).map(|step| (step.end, step.index));
             furthest = ends.min().map_or(furthest, |end| end.max(furthest));
             for choice in self.choices(&row) {
                 if self.rows.work > limit {
-                    return SearchOutcome::Unknown(furthest.1);
+                    return OrderSearchResult::Unknown(furthest.1);
                 }
                 next.copy_from_slice(&row);
                 taken.clear();
@@ -215,7 +217,7 @@ impl<O: DataModel> OrderSearch<O> {
                 }
             }
         }
-        SearchOutcome::NoOrder(furthest.1)
+        OrderSearchResult::NoOrder(furthest.1)
     }
 
     /// Returns the next operation of each chain (a list of completed operations whose order is
@@ -312,7 +314,7 @@ impl<O: DataModel> OrderSearch<O> {
         let object = self.returned.len() + step.object;
         let state = &self.states.all[row[object] as usize];
         let is_free = choice as usize >= self.returned.len() + self.unknown.len();
-        let effort = self.object.cost(Some(state), &step.action);
+        let effort = self.object.search_cost(Some(state), &step.action);
         let after = match other.checked_sub(1) {
             None if is_free => self.object.apply_relaxed(state, step.client, &step.action),
             None => self.object.apply(state, step.client, &step.action),
@@ -323,10 +325,11 @@ impl<O: DataModel> OrderSearch<O> {
         };
         let Some(after) = after else { return false };
         let is_needed = (choice as usize) < self.returned.len();
-        if !is_needed && (after == *state || !self.object.can_help(&step.action, &after)) {
+        if !is_needed && (after == *state || !self.object.can_explain_results(&step.action, &after))
+        {
             return false;
         }
-        let size = O::size(&after);
+        let size = O::state_size(&after);
         let (number, is_new) = self.states.number(after);
         self.rows.work += effort + if is_new { size } else { 0 };
         row[object] = number;
@@ -373,7 +376,7 @@ impl<O: DataModel> OrderSearch<O> {
     fn order(&mut self, to: u32) -> Vec<u32> {
         let mut choices = Vec::new();
         let mut at = to;
-        while let Some((from, choice)) = self.rows.origin(at) {
+        while let Some((from, choice)) = self.rows.predecessor(at) {
             choices.push(choice);
             at = from;
         }

@@ -7,7 +7,10 @@ use crate::object::{GrowOnlySet, SetAction, Value};
 use std::collections::BTreeSet;
 
 /// Returns a linearization, or a conflict of one or two operations.
-pub(crate) fn check(history: &History<GrowOnlySet>, all: &[u32]) -> Result<Vec<u32>, ConflictHint> {
+pub(crate) fn linearize_set(
+    history: &History<GrowOnlySet>,
+    all: &[u32],
+) -> Result<Vec<u32>, ConflictHint> {
     let operation = |index: u32| &history.operations[index as usize];
     let start = |index: u32| operation(index).start;
     let end = |index: u32| operation(index).end.unwrap_or(u64::MAX);
@@ -40,8 +43,8 @@ pub(crate) fn check(history: &History<GrowOnlySet>, all: &[u32]) -> Result<Vec<u
         _ => false,
     };
     let between = |one: u32, other: u32| match [one, other].into_iter().find(is_alone) {
-        Some(alone) => ConflictHint::proven(vec![alone], None),
-        None => ConflictHint::proven(vec![one.min(other), one.max(other)], None),
+        Some(alone) => ConflictHint::from_minimal_conflict(vec![alone], None),
+        None => ConflictHint::from_minimal_conflict(vec![one.min(other), one.max(other)], None),
     };
 
     // Reads of the same values form a stage. The reads of stage n have position 2n + 1, and the
@@ -59,7 +62,8 @@ pub(crate) fn check(history: &History<GrowOnlySet>, all: &[u32]) -> Result<Vec<u
                 return Err(between(stages[stages.len() - 1], index));
             }
             for value in values.difference(known) {
-                let add = first(value).ok_or_else(|| ConflictHint::proven(vec![index], None))?;
+                let add = first(value)
+                    .ok_or_else(|| ConflictHint::from_minimal_conflict(vec![index], None))?;
                 last_added = last_added.max(start(add));
                 needed.push((add, stages.len()));
             }
@@ -67,7 +71,7 @@ pub(crate) fn check(history: &History<GrowOnlySet>, all: &[u32]) -> Result<Vec<u
             known = values;
         }
         if end(index) < last_added {
-            return Err(ConflictHint::proven(vec![index], None));
+            return Err(ConflictHint::from_minimal_conflict(vec![index], None));
         }
         order.push((2 * stages.len() - 1, at, index));
     }

@@ -52,7 +52,8 @@ pub(crate) fn find_impossible_result(
         writes.extend(written_value(&one.action).map(|value| (value, one.start, *index)));
     }
     writes.sort_unstable();
-    let mut first: Option<(Value, u32)> = history.object.initial().map(|it| (it.clone(), u32::MAX));
+    let mut first: Option<(Value, u32)> =
+        history.object.initial_value().map(|it| (it.clone(), u32::MAX));
     for index in all.iter().copied() {
         let one = operation(index);
         let Some(value) = observed_value(one) else { continue };
@@ -72,13 +73,13 @@ pub(crate) fn find_impossible_result(
                     }
                     None => ConflictReason::NeverWritten { read },
                 };
-                return Some(ConflictHint::proven(vec![index], Some(reason)));
+                return Some(ConflictHint::from_minimal_conflict(vec![index], Some(reason)));
             }
             // One such value can be the initial value, but not two.
             Some((_, other)) => {
                 let read = index.max(*other) as usize;
                 let reason = write.is_none().then_some(ConflictReason::NeverWritten { read });
-                return Some(ConflictHint::proven(
+                return Some(ConflictHint::from_minimal_conflict(
                     vec![index.min(*other), index.max(*other)],
                     reason,
                 ));
@@ -90,7 +91,7 @@ pub(crate) fn find_impossible_result(
 
 /// Finds a read of a counter that the additions so far cannot explain.
 fn find_sum_out_of_range(history: &History<Register>, all: &[u32]) -> Option<ConflictHint> {
-    let Some(Value::Number(initial)) = history.object.initial() else { return None };
+    let Some(Value::Number(initial)) = history.object.initial_value() else { return None };
     let mut begun = Vec::new();
     let mut ended = Vec::new();
     let mut reads = Vec::new();
@@ -128,7 +129,8 @@ fn find_sum_out_of_range(history: &History<Register>, all: &[u32]) -> Option<Con
         let is_most = sum > most;
         let bound = if is_most { most } else { least };
         let reason = ConflictReason::SumOutOfRange { read: index as usize, bound, is_most };
-        (is_most || sum < least).then(|| ConflictHint::proven(vec![index], Some(reason)))
+        (is_most || sum < least)
+            .then(|| ConflictHint::from_minimal_conflict(vec![index], Some(reason)))
     })
 }
 
@@ -198,11 +200,13 @@ fn find_missing_append(history: &History<Register>, all: &[u32]) -> Option<Confl
         if let Some(append) = lost {
             let reason =
                 ConflictReason::MissingAppend { read: read as usize, append: append as usize };
-            let conflict_hint =
-                ConflictHint::proven(vec![append.min(read), append.max(read)], Some(reason));
+            let conflict_hint = ConflictHint::from_minimal_conflict(
+                vec![append.min(read), append.max(read)],
+                Some(reason),
+            );
             // An unknown initial value can explain a single read.
             return Some(ConflictHint {
-                is_proven: history.object.initial().is_none(),
+                is_proven: history.object.initial_value().is_none(),
                 ..conflict_hint
             });
         }
@@ -216,7 +220,7 @@ const MAX_APPEND_GAP: usize = 1000;
 
 /// Explains why a set of one or two register operations cannot be linearized, if there is a simple
 /// reason.
-pub(crate) fn reason(
+pub(crate) fn explain_conflict(
     history: &History<Register>,
     all: &[u32],
     conflict: &[u32],
@@ -229,7 +233,7 @@ pub(crate) fn reason(
         _ => return None,
     };
     let value = observed_value(operation(read))?;
-    let is_first = history.object.initial().is_none_or(|initial| *initial == value);
+    let is_first = history.object.initial_value().is_none_or(|initial| *initial == value);
     if known.is_none() && (is_first || has_increments(history, all)) {
         return None;
     }

@@ -37,12 +37,12 @@ impl VisitedSet {
 
     /// Returns the index of the search state from which `row` was reached, and the choice that led
     /// to it; `None` for the initial state.
-    pub fn origin(&self, row: u32) -> Option<(u32, u32)> {
+    pub fn predecessor(&self, row: u32) -> Option<(u32, u32)> {
         Some(self.origins[row as usize]).filter(|(from, _)| *from != NONE)
     }
 
     /// Adds the initial search state and returns its index.
-    pub fn begin(&mut self, row: &[u32]) -> u32 {
+    pub fn insert_initial(&mut self, row: &[u32]) -> u32 {
         self.add(row, (NONE, NONE))
     }
 

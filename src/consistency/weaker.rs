@@ -72,14 +72,14 @@ enum ReadsFrom {
 
 /// Checks whether a history satisfies a weak model for every client.
 pub fn check_weak_model(history: &History<Register>, model: WeakModel) -> WeakVerdict {
-    check_weak_model_allowing(history, model, &|_, _| true)
+    check_weak_model_with_initial_filter(history, model, &|_, _| true)
 }
 
 /// A predicate that is true if an object may have started with a value.
 type InitialValueFilter<'a> = &'a dyn Fn(u32, &Value) -> bool;
 
 /// Like [`check_weak_model`], but assumes only the initial values that `allows` accepts.
-pub(crate) fn check_weak_model_allowing(
+pub(crate) fn check_weak_model_with_initial_filter(
     history: &History<Register>,
     model: WeakModel,
     allows: InitialValueFilter,
@@ -127,7 +127,7 @@ impl<'a> WeakChecker<'a> {
         let mut sources = BTreeMap::new();
         let mut unwritten = None;
         // If the initial value is unknown, it can be one value that was never written.
-        let initial = history.object.initial();
+        let initial = history.object.initial_value();
         let known = operations.iter().filter_map(|one| Some((one.object, initial?)));
         let mut initial_values: BTreeMap<u32, &Value> = known.collect();
         for (index, one) in operations.iter().enumerate() {

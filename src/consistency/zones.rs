@@ -23,7 +23,7 @@ struct Access {
 
 /// Operations that must be adjacent in a linearization: a write and the reads of its value, or a
 /// lock's acquire and release.
-pub(crate) struct Block {
+pub(crate) struct OperationBlock {
     pub accesses: Range<usize>,
     write: Option<u32>,
     /// The earliest end time of an operation in the block; `None` for the reads of the initial
@@ -36,7 +36,7 @@ pub(crate) struct Block {
     last: u32,
 }
 
-impl Block {
+impl OperationBlock {
     fn new(accesses: &[Access], range: Range<usize>, is_initial: bool) -> Option<Self> {
         let block = &accesses[range.clone()];
         let first = block.iter().min_by_key(|it| it.end)?;
@@ -53,7 +53,7 @@ impl Block {
 
     /// Creates the block of a lock that is held, from the end of the acquire to the start of the
     /// release.
-    pub fn hold(
+    pub fn from_lock_hold(
         accesses: Range<usize>,
         from: Option<u64>,
         to: u64,
@@ -78,7 +78,7 @@ impl Block {
 
 /// An interval during which a value had to be the register's current value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Zone {
+pub struct ValueInterval {
     /// An operation that wrote or read the value.
     pub operation: usize,
     /// The start of the interval; `None` for the start of the history.
@@ -89,25 +89,29 @@ pub struct Zone {
 
 /// Returns the intervals during which a register had to hold each value. The result is empty unless
 /// there is a single register with only reads and distinct writes.
-pub fn zones(history: &History<Register>) -> Vec<Zone> {
-    let [all] = history.by_object().try_into().unwrap_or_default();
+pub fn find_value_intervals(history: &History<Register>) -> Vec<ValueInterval> {
+    let [all] = history.group_by_object().try_into().unwrap_or_default();
     let Some(mut accesses) = accesses(history, &all) else { return Vec::new() };
-    let Some(Ok(blocks)) = blocks(&mut accesses, history.object.initial()) else {
+    let Some(Ok(blocks)) = blocks(&mut accesses, history.object.initial_value()) else {
         return Vec::new();
     };
     let zones = blocks.iter().filter(|block| block.is_zone());
-    let zone = |it: &Block| Zone { operation: it.last as usize, from: it.from, to: it.to };
+    let zone = |it: &OperationBlock| ValueInterval {
+        operation: it.last as usize,
+        from: it.from,
+        to: it.to,
+    };
     zones.map(zone).collect()
 }
 
 /// Returns a linearization of a register's operations, or operations that contradict each other.
 /// Returns `None` unless there are only reads and writes of distinct values.
-pub(crate) fn check(
+pub(crate) fn linearize_distinct_writes(
     history: &History<Register>,
     all: &[u32],
 ) -> Option<Result<Vec<u32>, ConflictHint>> {
     let mut accesses = accesses(history, all)?;
-    if let Some(initial) = history.object.initial() {
+    if let Some(initial) = history.object.initial_value() {
         return check_with_initial(&mut accesses, Some(initial));
     }
     // A value that was read but never written must be the initial one. Otherwise try without an
@@ -143,7 +147,7 @@ fn check_with_initial(
         Ok(blocks) => blocks,
         Err(conflict_hint) => return Some(Err(conflict_hint)),
     };
-    Some(in_order(&blocks).map(|order| {
+    Some(order_blocks(&blocks).map(|order| {
         let accesses = order.into_iter().flat_map(|block| &accesses[block.accesses.clone()]);
         accesses.map(|access| access.place).collect()
     }))
@@ -172,7 +176,7 @@ fn accesses(history: &History<Register>, all: &[u32]) -> Option<Vec<Access>> {
 fn blocks(
     accesses: &mut [Access],
     first: Option<&Value>,
-) -> Option<Result<Vec<Block>, ConflictHint>> {
+) -> Option<Result<Vec<OperationBlock>, ConflictHint>> {
     // The earliest end of a write, or of a read of another value than the initial one.
     let others = accesses.iter().filter(|it| !it.is_read || Some(&it.value) != first);
     let changed = others.map(|it| it.end).min().unwrap_or(u64::MAX);
@@ -193,7 +197,7 @@ fn blocks(
             let early = group.iter().skip(writes).take_while(|it| it.start <= changed).count();
             group[..writes + early].rotate_left(writes);
             let reads = if writes == 0 { group.len() } else { early };
-            blocks.extend(Block::new(accesses, begin..begin + reads, true));
+            blocks.extend(OperationBlock::new(accesses, begin..begin + reads, true));
             begin += reads;
         }
         match &accesses[begin..end] {
@@ -209,7 +213,7 @@ fn blocks(
                 // A write of unknown outcome that was never read can be treated as not having
                 // happened.
                 if !reads.is_empty() || write.end < u64::MAX {
-                    blocks.extend(Block::new(accesses, begin..end, false));
+                    blocks.extend(OperationBlock::new(accesses, begin..end, false));
                 }
             }
             [read, ..] => {
@@ -223,8 +227,10 @@ fn blocks(
 
 /// Sorts blocks of adjacent operations in an order that respects real time, or returns the
 /// operations of two blocks that cannot be ordered.
-pub(crate) fn in_order(blocks: &[Block]) -> Result<Vec<&Block>, ConflictHint> {
-    let mut zones: Vec<&Block> = blocks.iter().filter(|block| block.is_zone()).collect();
+pub(crate) fn order_blocks(
+    blocks: &[OperationBlock],
+) -> Result<Vec<&OperationBlock>, ConflictHint> {
+    let mut zones: Vec<&OperationBlock> = blocks.iter().filter(|block| block.is_zone()).collect();
     zones.sort_unstable_by_key(|zone| zone.from);
     for pair in zones.windows(2) {
         let one = pair[0];
@@ -235,7 +241,7 @@ pub(crate) fn in_order(blocks: &[Block]) -> Result<Vec<&Block>, ConflictHint> {
             return Err(one.conflict_with(other, reason));
         }
     }
-    let mut order: Vec<(Option<u64>, bool, &Block)> = Vec::with_capacity(blocks.len());
+    let mut order: Vec<(Option<u64>, bool, &OperationBlock)> = Vec::with_capacity(blocks.len());
     for block in blocks {
         if block.is_zone() {
             order.push((block.from, true, block));

@@ -25,12 +25,12 @@ impl Margins {
         Self { names: 40.0, above: 20.0, below: 22.0, row_height_range: (14.0, 50.0) };
 
     /// The margins of a thumbnail.
-    pub const SMALL: Self =
+    pub const THUMBNAIL: Self =
         Self { names: 26.0, above: 10.0, below: 4.0, row_height_range: (3.0, 34.0) };
 }
 
 /// The initial distance between two steps, in pixels.
-pub const DEFAULT_SPACING: f64 = 26.0;
+pub const DEFAULT_STEP_SPACING: f64 = 26.0;
 
 /// The maximum distance between two steps, in pixels.
 const MAX_SPACING: f64 = 140.0;
@@ -70,7 +70,7 @@ impl Camera {
     /// Creates a camera that shows the start of the run.
     pub fn new(axis: DiagramAxis, size: Point, rows: usize, extent: RunExtent) -> Self {
         let margins = Margins::DEFAULT;
-        let scale = DEFAULT_SPACING / units_per_step(extent);
+        let scale = DEFAULT_STEP_SPACING / units_per_step(extent);
         let mut camera =
             Self { axis, size, margins, scale, left: 0.0, top: 0.0, row_height: 0.0, rows };
         camera.resize(size, rows);
@@ -107,17 +107,17 @@ impl Camera {
     }
 
     /// Converts a position on the time axis to an x coordinate in pixels.
-    pub fn x(&self, unit: f64) -> f64 {
+    pub fn axis_to_x(&self, unit: f64) -> f64 {
         self.origin() + unit * self.scale - self.left
     }
 
     /// Converts an x coordinate in pixels to a position on the time axis.
-    pub fn unit(&self, x: f64) -> f64 {
+    pub fn x_to_axis(&self, x: f64) -> f64 {
         (x - self.origin() + self.left) / self.scale
     }
 
     /// Returns the y coordinate of a process line.
-    pub fn y(&self, row: usize) -> f64 {
+    pub fn row_to_y(&self, row: usize) -> f64 {
         self.margins.above + (row as f64 + 0.5) * self.row_height - self.top
     }
 
@@ -128,12 +128,12 @@ impl Camera {
     }
 
     /// Returns the axis positions of the left and right edges of the view.
-    pub fn window(&self) -> (f64, f64) {
-        (self.unit(self.margins.names), self.unit(self.size.0))
+    pub fn visible_axis_range(&self) -> (f64, f64) {
+        (self.x_to_axis(self.margins.names), self.x_to_axis(self.size.0))
     }
 
     /// Returns the mean distance between two steps, in pixels.
-    pub fn spacing(&self, extent: RunExtent) -> f64 {
+    pub fn step_spacing(&self, extent: RunExtent) -> f64 {
         self.scale * units_per_step(extent)
     }
 
@@ -148,7 +148,7 @@ impl Camera {
     /// Zooms by `factor`, keeping the point at `x` fixed.
     pub fn zoom(&mut self, factor: f64, x: f64, extent: RunExtent) {
         let x = x.max(self.margins.names);
-        let unit = self.unit(x);
+        let unit = self.x_to_axis(x);
         self.scale = self.clamp_scale(self.scale * factor, extent);
         self.left = self.origin() + unit * self.scale - x;
         self.clamp(extent);
@@ -159,7 +159,7 @@ impl Camera {
         let step = units_per_step(extent);
         let farthest = self.plot_width() / f64::from(MAX_VISIBLE_STEPS);
         let fitting = (self.plot_width() - 2.0 * LEFT_PADDING).max(1.0) / extent.steps.max(1.0);
-        scale.clamp(fitting.min(DEFAULT_SPACING).max(farthest) / step, MAX_SPACING / step)
+        scale.clamp(fitting.min(DEFAULT_STEP_SPACING).max(farthest) / step, MAX_SPACING / step)
     }
 
     /// Zooms in until steps are `spacing` pixels apart, then shows the whole run or the part around
@@ -179,7 +179,7 @@ impl Camera {
     }
 
     /// Zooms out to show the whole run, or as much as possible around axis position `unit`.
-    pub fn fit(&mut self, unit: f64, extent: RunExtent) {
+    pub fn zoom_to_fit(&mut self, unit: f64, extent: RunExtent) {
         self.scale = self.clamp_scale(0.0, extent);
         self.show(unit, extent);
     }
@@ -188,13 +188,13 @@ impl Camera {
     fn show(&mut self, unit: f64, extent: RunExtent) {
         (self.left, self.top) = (0.0, 0.0);
         if extent.units * self.scale + LEFT_PADDING > self.plot_width() {
-            self.follow(unit, extent);
+            self.scroll_to_position(unit, extent);
         }
     }
 
     /// Scrolls horizontally to bring axis position `unit` into view.
-    pub fn follow(&mut self, unit: f64, extent: RunExtent) {
-        let x = self.x(unit) - self.margins.names;
+    pub fn scroll_to_position(&mut self, unit: f64, extent: RunExtent) {
+        let x = self.axis_to_x(unit) - self.margins.names;
         let available = self.plot_width();
         if x < available * 0.05 || x > available * 0.9 {
             self.left += x - available * 0.7;
@@ -203,8 +203,8 @@ impl Camera {
     }
 
     /// Scrolls vertically to bring a process line into view.
-    pub fn reveal(&mut self, row: usize, extent: RunExtent) {
-        let y = self.y(row);
+    pub fn scroll_to_row(&mut self, row: usize, extent: RunExtent) {
+        let y = self.row_to_y(row);
         let Margins { above, below, .. } = self.margins;
         let least = above + self.row_height * 0.5;
         let most = self.size.1 - below - self.row_height * 0.5;
@@ -222,8 +222,8 @@ impl Camera {
         before: RunExtent,
         extent: RunExtent,
     ) {
-        let x = self.x(was);
-        let spacing = self.spacing(before);
+        let x = self.axis_to_x(was);
+        let spacing = self.step_spacing(before);
         self.axis = axis;
         self.scale = self.clamp_scale(spacing / units_per_step(extent), extent);
         self.left = self.origin() + unit * self.scale - x;
@@ -250,20 +250,22 @@ mod tests {
     fn zoom_keeps_its_anchor_fixed() {
         let mut camera = camera();
         camera.pan((2000.0, 0.0), EXTENT);
-        let unit = camera.unit(500.0);
+        let unit = camera.x_to_axis(500.0);
         camera.zoom(1.5, 500.0, EXTENT);
-        assert!((camera.x(unit) - 500.0).abs() < 1e-9);
-        assert_eq!(camera.scale, DEFAULT_SPACING * 1.5);
+        assert!((camera.axis_to_x(unit) - 500.0).abs() < 1e-9);
+        assert_eq!(camera.scale, DEFAULT_STEP_SPACING * 1.5);
     }
 
     #[test]
     fn fit_shows_whole_run_up_to_step_limit() {
         let mut camera = camera();
-        camera.fit(1000.0, EXTENT);
-        assert!(camera.x(0.0) >= Margins::DEFAULT.names && camera.x(1000.0) <= 1040.0);
+        camera.zoom_to_fit(1000.0, EXTENT);
+        assert!(
+            camera.axis_to_x(0.0) >= Margins::DEFAULT.names && camera.axis_to_x(1000.0) <= 1040.0
+        );
         let long = RunExtent { steps: 100_000.0, units: 100_000.0 };
-        camera.fit(50_000.0, long);
-        let (from, to) = camera.window();
+        camera.zoom_to_fit(50_000.0, long);
+        let (from, to) = camera.visible_axis_range();
         assert!(to - from <= f64::from(MAX_VISIBLE_STEPS) + 1.0);
         assert!(from < 50_000.0 && to > 50_000.0);
     }
@@ -277,7 +279,7 @@ mod tests {
         camera.ensure_spacing(30.0, 18.0, short);
         assert_eq!(camera.scale, 50.0);
         camera.ensure_spacing(100.0, 18.0, short);
-        assert!(camera.left > 0.0 && camera.x(18.0) < camera.size.0, "{camera:?}");
+        assert!(camera.left > 0.0 && camera.axis_to_x(18.0) < camera.size.0, "{camera:?}");
     }
 
     #[test]
@@ -286,32 +288,35 @@ mod tests {
         camera.pan((-500.0, -500.0), EXTENT);
         assert_eq!((camera.left, camera.top), (0.0, 0.0));
         camera.pan((1e9, 1e9), EXTENT);
-        assert!(camera.x(1000.0) > Margins::DEFAULT.names && camera.x(1000.0) < camera.size.0);
+        assert!(
+            camera.axis_to_x(1000.0) > Margins::DEFAULT.names
+                && camera.axis_to_x(1000.0) < camera.size.0
+        );
         assert_eq!(camera.top, 0.0, "five lines need no scrolling");
     }
 
     #[test]
     fn followed_step_is_visible_and_stays_fixed_on_axis_switch() {
         let mut camera = camera();
-        camera.follow(400.0, EXTENT);
-        let x = camera.x(400.0);
+        camera.scroll_to_position(400.0, EXTENT);
+        let x = camera.axis_to_x(400.0);
         assert!(x > Margins::DEFAULT.names && x < 1040.0);
-        camera.follow(401.0, EXTENT);
-        assert_eq!(camera.x(400.0), x, "what is in view does not move");
+        camera.scroll_to_position(401.0, EXTENT);
+        assert_eq!(camera.axis_to_x(400.0), x, "what is in view does not move");
         let time = RunExtent { steps: 1000.0, units: 2_000_000.0 };
         camera.switch_axis(DiagramAxis::Time, 401.0, 900_000.0, EXTENT, time);
-        assert!((camera.x(900_000.0) - x - DEFAULT_SPACING).abs() < 1e-6);
-        assert!((camera.spacing(time) - DEFAULT_SPACING).abs() < 1e-9);
+        assert!((camera.axis_to_x(900_000.0) - x - DEFAULT_STEP_SPACING).abs() < 1e-6);
+        assert!((camera.step_spacing(time) - DEFAULT_STEP_SPACING).abs() < 1e-9);
     }
 
     #[test]
     fn many_rows_scroll_vertically() {
         let mut camera = Camera::new(DiagramAxis::Order, (1040.0, 300.0), 50, EXTENT);
         assert_eq!(camera.row_height, Margins::DEFAULT.row_height_range.0);
-        camera.reveal(49, EXTENT);
-        assert!(camera.y(49) < 300.0 - Margins::DEFAULT.below);
-        assert_eq!(camera.row_at(camera.y(49)), 49);
-        camera.reveal(0, EXTENT);
+        camera.scroll_to_row(49, EXTENT);
+        assert!(camera.row_to_y(49) < 300.0 - Margins::DEFAULT.below);
+        assert_eq!(camera.row_at(camera.row_to_y(49)), 49);
+        camera.scroll_to_row(0, EXTENT);
         assert_eq!(camera.top, 0.0);
     }
 }

@@ -6,7 +6,7 @@
 
 use super::event_cache::{CausalRelation, EventCache};
 use super::style::SMALL_FONT_SIZE;
-use super::wrap::width;
+use super::wrap::max_text_width;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{EventView, HybridTimestamp, ShownClocks};
 use bivalent_wire::{phrase, say};
@@ -85,19 +85,19 @@ impl Timestamps {
             uncounted,
             vectors,
             hybrids,
-            width: width(&sample.join(SEPARATOR), SMALL_FONT_SIZE),
+            width: max_text_width(&sample.join(SEPARATOR), SMALL_FONT_SIZE),
         }
     }
 
     /// Returns the distance between steps, in pixels, at which most timestamp labels fit without
     /// overlapping.
-    pub fn spacing(&self) -> f64 {
+    pub fn required_step_spacing(&self) -> f64 {
         self.width * 0.6
     }
 
     /// Returns the timestamp label of an event, or `None` if no selected clock gives it a
     /// timestamp.
-    pub fn text(&self, event: &EventView) -> Option<String> {
+    pub fn format_label(&self, event: &EventView) -> Option<String> {
         event.process?;
         let counts = !self.uncounted.contains(&event.step);
         let lamport = (counts && self.clocks.lamport).then(|| event.lamport.to_string());
@@ -269,7 +269,7 @@ mod tests {
         for (step, (lamport, vector)) in received.iter().zip(RECEIVED) {
             let event = events.get(step).expect("it is known");
             let expected = format!("{lamport} · {}", format_vector(&vector));
-            assert_eq!(both.text(event), Some(expected), "step {step}");
+            assert_eq!(both.format_label(event), Some(expected), "step {step}");
         }
     }
 

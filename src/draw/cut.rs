@@ -63,7 +63,7 @@ impl Cut {
 
     /// Reorders the run's events so that those inside the cut come first.
     pub fn reorder(&self, run: DiagramInput<'_>) -> CutReordering {
-        let steps = run.end(DiagramAxis::Order) as u32;
+        let steps = run.end_position(DiagramAxis::Order) as u32;
         let first = self.0.iter().copied().min().unwrap_or_default();
         let is_within = |step: &u32| {
             let process = run.events.get(step).and_then(|event| event.process);
@@ -79,20 +79,20 @@ impl Cut {
     }
 
     /// Returns the point at which the cut crosses a process's line.
-    pub fn crossing(&self, layout: &DiagramLayout<'_>, process: u32) -> Option<Point> {
+    pub fn crossing_point(&self, layout: &DiagramLayout<'_>, process: u32) -> Option<Point> {
         let step = *self.0.get(process as usize)?;
-        let x = layout.x(step).or_else(|| {
+        let x = layout.step_x(step).or_else(|| {
             let before = layout.run.events.range(..=step).next_back();
-            before.and_then(|(step, _)| layout.x(step))
+            before.and_then(|(step, _)| layout.step_x(step))
         })?;
         let behind = |x: f64| x + (layout.detail.spacing * 0.5).max(MIN_OFFSET);
         let x = match layout.run.reordering {
             Some((CutReordering { boundary, .. }, part)) => {
-                behind(x + (layout.camera.x(f64::from(*boundary)) - x) * part)
+                behind(x + (layout.camera.axis_to_x(f64::from(*boundary)) - x) * part)
             }
             None => behind(x),
         };
-        Some((x, layout.y(process)?))
+        Some((x, layout.process_y(process)?))
     }
 }
 

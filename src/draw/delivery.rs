@@ -33,7 +33,7 @@ pub enum DeliveryObstacle {
 
 impl MovableDelivery {
     /// Looks up a message that is in transit or arrives in a loaded step.
-    pub fn of(run: DiagramInput<'_>, message: &str) -> Option<Self> {
+    pub fn from_message_id(run: DiagramInput<'_>, message: &str) -> Option<Self> {
         let arrived = run.events.values().rev().find_map(|event| {
             let passage = event.received.as_ref().filter(|passage| passage.id == message)?;
             Some(Self {
@@ -60,7 +60,7 @@ impl MovableDelivery {
 
     /// Returns the step at which the message would arrive if its arrow were dropped at `position`
     /// on the time axis.
-    pub fn step_at(&self, run: DiagramInput<'_>, axis: DiagramAxis, position: f64) -> u32 {
+    pub fn arrival_step_at(&self, run: DiagramInput<'_>, axis: DiagramAxis, position: f64) -> u32 {
         let last = run.view.steps;
         if axis == DiagramAxis::Order {
             return (position.round().max(0.0) as u32).min(last + 1);
@@ -68,12 +68,12 @@ impl MovableDelivery {
         // Only the receiver's own events matter: the message arrives before the next one.
         let at_receiver = |process: Option<u32>| process == Some(self.to);
         let mut after = run.events.values().filter(|event| at_receiver(event.process));
-        let next = after.find(|event| run.unit_of(axis, event) >= position);
+        let next = after.find(|event| run.event_axis_position(axis, event) >= position);
         next.map_or(last + 1, |event| event.step)
     }
 
     /// Returns the reason why the message cannot arrive at `step`, if the loaded events show one.
-    pub fn obstacle(&self, run: DiagramInput<'_>, step: u32) -> Option<DeliveryObstacle> {
+    pub fn find_obstacle(&self, run: DiagramInput<'_>, step: u32) -> Option<DeliveryObstacle> {
         if step <= self.sent {
             return Some(DeliveryObstacle::BeforeSent(self.sent));
         }

@@ -8,11 +8,12 @@ use super::event_cache::{CausalCone, CausalRelation};
 use super::labels::badge_text;
 use super::layout::{ArrowEnd, DiagramInput, DiagramLayout, MessageArrow};
 use super::shape::{
-    Point, Primitive, Shape, TextAnchor, bar, baseline_offset, cross, diamond, direction, head,
-    jagged, lerp, parallel_line, short_of, square, triangle, value_shape, zigzag,
+    Point, Primitive, Shape, TextAnchor, arrowhead_shape, baseline_offset, cross, diamond,
+    end_bar_shape, jagged_outline, lerp, parallel_line, point_before_end, square, triangle,
+    unit_direction, value_shape, zigzag,
 };
 use super::style::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
-use super::wrap::width;
+use super::wrap::max_text_width;
 use bivalent_wire::{DiagramAxis, EventKind, EventView, StatusChange};
 use std::collections::BTreeMap;
 
@@ -70,7 +71,7 @@ pub struct DragPreview {
 
 /// Draws the space-time diagram of a run for the viewport `camera`. Returns the shapes in painting
 /// order.
-pub fn diagram(
+pub fn draw_diagram(
     run: DiagramInput<'_>,
     camera: &Camera,
     marks: &DiagramHighlights<'_>,
@@ -157,13 +158,13 @@ impl<'a> DiagramPainter<'a> {
             return;
         }
         let mut phases: Vec<(f64, usize)> = Vec::new();
-        for event in layout.events() {
+        for event in layout.visible_events() {
             for sent in &event.sends {
                 let kind = kinds.iter().position(|(name, _)| *name == sent.kind);
                 let last = phases.last().map(|(_, kind)| *kind);
                 let next = last.map_or(0, |kind| kind + 1);
                 let begins = kind.filter(|kind| *kind == next || (*kind == 0 && last != Some(0)));
-                phases.extend(begins.map(|kind| (layout.x_of(event), kind)));
+                phases.extend(begins.map(|kind| (layout.event_x(event), kind)));
             }
         }
         if phases.len() < 2 {
@@ -173,7 +174,7 @@ impl<'a> DiagramPainter<'a> {
         for ((x, kind), end) in phases.iter().zip(ends.collect::<Vec<_>>()) {
             let name = &kinds[*kind].1;
             let x = (x - layout.detail.spacing * 0.5).max(self.left());
-            if x + width(name, SMALL_FONT_SIZE) < end {
+            if x + max_text_width(name, SMALL_FONT_SIZE) < end {
                 self.add(ShapeRole::Rule, Primitive::Line((x, 4.0), (x, self.plot_bottom())));
                 let at = (x + 4.0, SMALL_FONT_SIZE + 1.0);
                 self.shapes.push(text(
@@ -194,12 +195,12 @@ impl<'a> DiagramPainter<'a> {
         let turns = self.status_changes();
         let byzantine_since = self.byzantine_onsets();
         self.partitions();
-        let end = self.camera().x(self.layout.run.end(self.camera().axis));
+        let end = self.camera().axis_to_x(self.layout.run.end_position(self.camera().axis));
         let first = self.shapes.len();
         for row in 0..rows {
             let Some(process) = self.layout.run.process_at(row) else { continue };
-            let y = self.camera().y(row);
-            let mut from = self.camera().x(0.0);
+            let y = self.camera().row_to_y(row);
+            let mut from = self.camera().axis_to_x(0.0);
             let mut state = LineState::Up;
             for (x, next) in turns.get(&process).into_iter().flatten() {
                 self.line_segment(state, from, *x, y);
@@ -233,7 +234,7 @@ impl<'a> DiagramPainter<'a> {
                 None => continue,
             };
             if let Some(process) = event.process {
-                turns.entry(process).or_default().push((self.layout.x_of(event), state));
+                turns.entry(process).or_default().push((self.layout.event_x(event), state));
             }
         }
         turns
@@ -244,7 +245,7 @@ impl<'a> DiagramPainter<'a> {
         let mut since = BTreeMap::new();
         for event in self.status_events() {
             for process in &event.turned {
-                since.entry(*process).or_insert(self.layout.x_of(event));
+                since.entry(*process).or_insert(self.layout.event_x(event));
             }
         }
         since
@@ -278,12 +279,12 @@ impl<'a> DiagramPainter<'a> {
 
     /// Shades the rows of partitioned processes for the duration of the partition.
     fn partitions(&mut self) {
-        let end = self.camera().x(self.layout.run.end(self.camera().axis));
+        let end = self.camera().axis_to_x(self.layout.run.end_position(self.camera().axis));
         let mut since: BTreeMap<u32, f64> = BTreeMap::new();
         let mut spans = Vec::new();
         for event in self.status_events() {
             let Some(group) = &event.cut_off else { continue };
-            let x = self.layout.x_of(event);
+            let x = self.layout.event_x(event);
             if group.is_empty() {
                 spans.extend(std::mem::take(&mut since).into_iter().map(|(p, from)| (p, from, x)));
             } else {
@@ -296,7 +297,7 @@ impl<'a> DiagramPainter<'a> {
         for (process, from, to) in spans {
             let from = from.max(self.left());
             let to = to.min(self.right());
-            let Some(y) = self.layout.y(process).filter(|_| to > from) else { continue };
+            let Some(y) = self.layout.process_y(process).filter(|_| to > from) else { continue };
             let high = self.camera().row_height;
             self.add(
                 ShapeRole::Partition,
@@ -311,7 +312,7 @@ impl<'a> DiagramPainter<'a> {
         let detail = self.layout.detail;
         let near = self.marks.cone.map(|cone| cone.step);
         let mut arrows = Vec::new();
-        for arrow in self.layout.arrows() {
+        for arrow in self.layout.visible_arrows() {
             let is_chosen = self.marks.selected == Some(arrow.id);
             let touches = near == Some(arrow.sent) || near == Some(arrow.ended) || is_chosen;
             if touches || arrow.ended % detail.arrow_stride == 0 {
@@ -345,7 +346,7 @@ impl<'a> DiagramPainter<'a> {
             ArrowEnd::LostAtReceiver => detail.dot + 5.0,
             _ => 0.0,
         };
-        let end = short_of(from, arrow.to, gap);
+        let end = point_before_end(from, arrow.to, gap);
         if is_chosen {
             add(ShapeRole::Selected, Primitive::Line(from, end));
             add(ShapeRole::Selected, Primitive::Circle(arrow.to, detail.dot + 7.0));
@@ -360,7 +361,7 @@ impl<'a> DiagramPainter<'a> {
             ShapeRole::Arrow
         };
         // End the line inside the arrowhead, so that it does not blunt the tip.
-        let neck = if lost { end } else { short_of(from, end, detail.head * 0.6) };
+        let neck = if lost { end } else { point_before_end(from, end, detail.head * 0.6) };
         if arrow.forged {
             zigzag(from, neck, ZIGZAG_SIZE * 0.75).into_iter().for_each(|tooth| add(role, tooth));
         } else if arrow.is_duplicate() {
@@ -370,9 +371,9 @@ impl<'a> DiagramPainter<'a> {
             add(role, Primitive::Line(from, neck));
         }
         if lost {
-            add(ShapeRole::Loss, bar(from, end, detail.head * 0.7));
+            add(ShapeRole::Loss, end_bar_shape(from, end, detail.head * 0.7));
         } else {
-            add(ShapeRole::Head, head(from, end, detail.head));
+            add(ShapeRole::Head, arrowhead_shape(from, end, detail.head));
         }
         if arrow.end == ArrowEnd::InTransit(true) {
             add(ShapeRole::HoldBar, hold_bar(from, end, detail.head));
@@ -403,8 +404,8 @@ impl<'a> DiagramPainter<'a> {
     /// Draws events as ticks when zoomed out. Events less than a pixel apart merge.
     fn ticks(&mut self) {
         let mut ticks: BTreeMap<(ShapeTone, u64), Vec<(f64, f64)>> = BTreeMap::new();
-        for event in self.layout.events().filter(|event| is_drawn(event)) {
-            let (x, y) = self.layout.point(event);
+        for event in self.layout.visible_events().filter(|event| is_drawn(event)) {
+            let (x, y) = self.layout.event_point(event);
             let spans = ticks.entry((self.tone(event.step, event.step), y.to_bits())).or_default();
             match spans.last_mut() {
                 Some((_, end)) if x - *end < 1.0 => *end = end.max(x),
@@ -428,18 +429,18 @@ impl<'a> DiagramPainter<'a> {
 
     fn dots(&mut self) {
         let mut dots = Vec::new();
-        for event in self.layout.events() {
+        for event in self.layout.visible_events() {
             let tone = self.tone(event.step, event.step);
             let mut add = |role, form| dots.push(Shape { role, tone, form });
             if event.kind == EventKind::Start {
-                let x = self.layout.x_of(event);
+                let x = self.layout.event_x(event);
                 let high = self.layout.detail.dot * 1.6;
                 for row in 0..self.camera().rows {
-                    let y = self.camera().y(row);
+                    let y = self.camera().row_to_y(row);
                     add(ShapeRole::Cross, Primitive::Line((x, y - high), (x, y + high)));
                 }
             } else {
-                let at = self.layout.point(event);
+                let at = self.layout.event_point(event);
                 event_symbol(event, at, self.layout.detail.dot, &mut add);
             }
         }
@@ -453,13 +454,13 @@ impl<'a> DiagramPainter<'a> {
         let detail = self.layout.detail;
         let radius = (detail.spacing * 0.45).clamp(3.2, 8.0).min(self.camera().row_height * 0.26);
         let mut badges = Vec::new();
-        for event in self.layout.events() {
+        for event in self.layout.visible_events() {
             // The start step has no badge, because several processes may propose in it.
             let proposed =
                 event.proposed.filter(|_| !detail.is_zoomed_out && event.process.is_some());
             let value = event.decided.or(proposed);
             let Some(value) = value else { continue };
-            let at = self.layout.point(event);
+            let at = self.layout.event_point(event);
             let tone = self.tone(event.step, event.step);
             let decided = event.decided.is_some();
             badge(
@@ -490,7 +491,7 @@ impl<'a> DiagramPainter<'a> {
                 self.layout.run.events.get(&step).filter(|event| event.kind != EventKind::Start);
             if let Some(event) = event {
                 let large = event.decided.map_or(0.0, |_| 6.0);
-                self.add(role, Primitive::Circle(self.layout.point(event), radius + large));
+                self.add(role, Primitive::Circle(self.layout.event_point(event), radius + large));
             }
         }
     }
@@ -508,19 +509,19 @@ impl<'a> DiagramPainter<'a> {
         // The right edge of the last label, by line and side. If two labels overlap, the first
         // wins.
         let mut ends: BTreeMap<(u32, bool), f64> = BTreeMap::new();
-        for event in layout.events() {
-            let chosen = self.marks.clocks.and_then(|clocks| clocks.text(event));
+        for event in layout.visible_events() {
+            let chosen = self.marks.clocks.and_then(|clocks| clocks.format_label(event));
             let is_chosen = chosen.is_some();
             let clock = chosen.or_else(|| event.clock.map(|clock| clock.to_string()));
             let Some((clock, process)) = clock.zip(event.process) else { continue };
             let is_hidden = self.marks.hide_timestamps && pointed != Some(event.step);
             let number = if is_hidden { HIDDEN.to_owned() } else { clock };
-            let (x, y) = layout.point(event);
-            let half = width(&number, SMALL_FONT_SIZE) * 0.5;
+            let (x, y) = layout.event_point(event);
+            let half = max_text_width(&number, SMALL_FONT_SIZE) * 0.5;
             let other = event.received.as_ref().map(|message| message.from);
             let other = other.or_else(|| event.sends.first().map(|message| message.to));
             let is_arrow_above =
-                other.and_then(|other| layout.y(other)).is_some_and(|other| other < y);
+                other.and_then(|other| layout.process_y(other)).is_some_and(|other| other < y);
             let mut fits = |is_below: bool| {
                 // The protocol's own timestamps are short and never switch sides.
                 let end = ends.entry((process, is_below && is_chosen)).or_insert(f64::MIN);
@@ -558,15 +559,15 @@ impl<'a> DiagramPainter<'a> {
         let Some(cut) = self.marks.cut else { return };
         let layout = self.layout;
         for (event, message) in cut.crossing_messages(layout.run).orphans {
-            let from = layout.x(message.sent_step).zip(layout.y(message.from));
-            let to = layout.point(event);
+            let from = layout.step_x(message.sent_step).zip(layout.process_y(message.from));
+            let to = layout.event_point(event);
             from.into_iter()
                 .for_each(|from| self.add(ShapeRole::Blocked, Primitive::Line(from, to)));
         }
         let high = self.camera().row_height * 0.3;
         let all = (0..self.camera().rows).filter_map(|row| layout.run.process_at(row));
         let mut last = None;
-        for (x, y) in all.filter_map(|process| cut.crossing(&layout, process)) {
+        for (x, y) in all.filter_map(|process| cut.crossing_point(&layout, process)) {
             let from = last.replace((x, y + high));
             from.into_iter()
                 .for_each(|from| self.add(ShapeRole::Cut, Primitive::Line(from, (x, y - high))));
@@ -585,7 +586,9 @@ impl<'a> DiagramPainter<'a> {
         };
         let left = self.left();
         let high = self.camera().row_height;
-        let Some(to) = self.layout.y(ghost.to).filter(|_| ghost.tail > left) else { return };
+        let Some(to) = self.layout.process_y(ghost.to).filter(|_| ghost.tail > left) else {
+            return;
+        };
         let corner = (left, to - high * 0.42);
         let sides = (ghost.tail - left, high * 0.84);
         self.add(ShapeRole::BlockedArea, Primitive::Box(corner, sides));
@@ -593,7 +596,7 @@ impl<'a> DiagramPainter<'a> {
 
     fn drag_preview(&mut self) {
         let Some(ghost) = self.marks.drag_preview else { return };
-        let rows = self.layout.y(ghost.from).zip(self.layout.y(ghost.to));
+        let rows = self.layout.process_y(ghost.from).zip(self.layout.process_y(ghost.to));
         let Some((from, to)) = rows else { return };
         let role = if ghost.is_blocked { ShapeRole::Blocked } else { ShapeRole::DragPreview };
         let start = (ghost.tail, from);
@@ -602,7 +605,7 @@ impl<'a> DiagramPainter<'a> {
         if ghost.is_blocked {
             cross(tip, 6.0).into_iter().for_each(|form| self.add(ShapeRole::Blocked, form));
         } else {
-            self.add(ShapeRole::CursorLabel, head(start, tip, 10.0));
+            self.add(ShapeRole::CursorLabel, arrowhead_shape(start, tip, 10.0));
         }
         let is_low = to + 22.0 > self.plot_bottom();
         let y = if is_low || from > to { to - 12.0 } else { to + 20.0 };
@@ -635,12 +638,12 @@ impl<'a> DiagramPainter<'a> {
             return;
         }
         for (row, process) in self.layout.run.view.processes.iter().enumerate() {
-            let y = self.camera().y(row);
+            let y = self.camera().row_to_y(row);
             if y > 0.0 && y < floor {
                 let at = (self.left() - size * 0.6, y + size * 0.34);
                 if process.traitor {
                     let middle = (at.0 - process.name.chars().count() as f64 * size * 0.3, y);
-                    self.add(ShapeRole::Byzantine, jagged(middle, size * 1.05));
+                    self.add(ShapeRole::Byzantine, jagged_outline(middle, size * 1.05));
                 }
                 self.shapes.push(text(
                     ShapeRole::Name,
@@ -656,13 +659,14 @@ impl<'a> DiagramPainter<'a> {
     fn axis_labels(&mut self) {
         let camera = self.camera();
         let step = round_step(MIN_AXIS_LABEL_GAP / camera.scale, camera.axis);
-        let (from, to) = camera.window();
+        let (from, to) = camera.visible_axis_range();
         let floor = self.plot_bottom();
         let first = (from.max(0.0) / step).ceil() as u64;
-        let last = (to.min(self.layout.run.end(camera.axis)) / step).floor().max(0.0) as u64;
+        let last =
+            (to.min(self.layout.run.end_position(camera.axis)) / step).floor().max(0.0) as u64;
         for nth in first..=last.min(first + 1000) {
             let unit = nth as f64 * step;
-            let x = camera.x(unit);
+            let x = camera.axis_to_x(unit);
             self.add(ShapeRole::Rule, Primitive::Line((x, floor), (x, floor + 4.0)));
             let at = (x, floor + 15.0);
             let number = format_axis_label(unit, camera.axis);
@@ -704,11 +708,11 @@ impl<'a> DiagramPainter<'a> {
 /// Returns the bar drawn in front of an arrowhead to show that the message is held back from
 /// delivery.
 fn hold_bar(from: Point, end: Point, size: f64) -> Primitive {
-    let (ux, uy) = direction(from, end);
+    let (ux, uy) = unit_direction(from, end);
     let out = size * 0.5;
     let side = size * 0.8;
     let tip = (end.0 + ux * out, end.1 + uy * out);
-    bar(from, tip, side)
+    end_bar_shape(from, tip, side)
 }
 
 /// True if the event has a mark on a process line. Idle steps and the start have none.

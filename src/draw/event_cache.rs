@@ -5,7 +5,7 @@ use std::ops::{Bound, RangeBounds};
 use std::rc::Rc;
 
 /// The number of steps in a chunk, the unit in which events are fetched, evicted and copied.
-pub const CHUNK_STEPS: u32 = 256;
+pub const STEPS_PER_CHUNK: u32 = 256;
 
 /// The loaded events of a run, by step.
 ///
@@ -36,7 +36,7 @@ pub struct EventChunk {
 impl Default for EventChunk {
     fn default() -> Self {
         Self {
-            events: vec![None; CHUNK_STEPS as usize],
+            events: vec![None; STEPS_PER_CHUNK as usize],
             earliest_send: u32::MAX,
             time_range: (u64::MAX, 0),
             lamport_range: (u32::MAX, 0),
@@ -81,7 +81,7 @@ impl FromIterator<EventView> for EventCache {
 }
 
 fn locate(step: u32) -> (usize, usize) {
-    ((step / CHUNK_STEPS) as usize, (step % CHUNK_STEPS) as usize)
+    ((step / STEPS_PER_CHUNK) as usize, (step % STEPS_PER_CHUNK) as usize)
 }
 
 impl EventCache {
@@ -92,7 +92,7 @@ impl EventCache {
     }
 
     /// True if the event of a step is loaded.
-    pub fn contains_key(&self, step: &u32) -> bool {
+    pub fn contains_step(&self, step: &u32) -> bool {
         self.get(step).is_some()
     }
 
@@ -107,7 +107,7 @@ impl EventCache {
 
     /// Returns an exclusive upper bound of the loaded steps.
     fn end(&self) -> u32 {
-        self.chunks.len() as u32 * CHUNK_STEPS
+        self.chunks.len() as u32 * STEPS_PER_CHUNK
     }
 
     /// Inserts an event, replacing any event of the same step.
@@ -185,7 +185,7 @@ impl EventCache {
 
     /// Returns the first and last step in `from..=to` that is not loaded, if any.
     pub fn missing_range(&self, from: u32, to: u32) -> Option<(u32, u32)> {
-        let mut lacking = (from..=to).filter(|step| !self.contains_key(step));
+        let mut lacking = (from..=to).filter(|step| !self.contains_step(step));
         let first = lacking.next()?;
         Some((first, lacking.next_back().unwrap_or(first)))
     }

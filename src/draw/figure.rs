@@ -1,14 +1,14 @@
 //! A run's space-time diagram as a standalone SVG, for the gallery, exports and previews.
 
-use super::camera::{Camera, DEFAULT_SPACING, LEFT_PADDING, Margins};
+use super::camera::{Camera, DEFAULT_STEP_SPACING, LEFT_PADDING, Margins};
 use super::clocks::Timestamps;
-use super::diagram::{DiagramHighlights, diagram};
+use super::diagram::{DiagramHighlights, draw_diagram};
 use super::event_cache::EventCache;
 use super::layout::{DiagramInput, DiagramLayout, LayoutCache};
 use super::shape::{Point, Primitive, Shape, TextAnchor};
 use super::style::{ShapeRole, ShapeTone};
-use super::svg::{SvgDocument, svg};
-use super::wrap::wrap;
+use super::svg::{SvgDocument, render_svg};
+use super::wrap::wrap_text;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use bivalent_wire::{EventView, FigureOptions, RunView, StepNote, title_with_bugs};
@@ -43,7 +43,7 @@ const LINE_HEIGHT: f64 = 18.0;
 
 /// Renders the space-time diagram of a run up to its current step as SVG. `events` are the last
 /// events up to that step, at most [`MAX_VISIBLE_STEPS`](crate::MAX_VISIBLE_STEPS).
-pub fn run_svg(
+pub fn render_run_svg(
     mut view: RunView,
     events: Vec<EventView>,
     figure: FigureOptions,
@@ -57,13 +57,13 @@ pub fn run_svg(
     let run = DiagramInput { view: &view, events: &story, cache: &index, reordering: None };
     let shown = if figure.clocks.any() { figure.clocks } else { view.clocks };
     let clocks = Timestamps::new(&story, view.processes.len(), shown);
-    let camera = camera(run, figure, clocks.spacing().max(DEFAULT_SPACING));
+    let camera = camera(run, figure, clocks.required_step_spacing().max(DEFAULT_STEP_SPACING));
     let marks = DiagramHighlights {
         clocks: Some(&clocks),
         hide_timestamps: shown.hidden,
         ..DiagramHighlights::default()
     };
-    let mut shapes = diagram(run, &camera, &marks);
+    let mut shapes = draw_diagram(run, &camera, &marks);
     let mut size = camera.size;
     if !figure.small {
         let heading = HEADER_HEIGHT + LINE_HEIGHT * view.broken_rules.len() as f64;
@@ -77,7 +77,7 @@ pub fn run_svg(
     let title = format!("{heading} · {}", describe_position(&view, language));
     let about = about(&view);
     let code = if language == Language::Chinese { "zh-Hans" } else { "en" };
-    svg(&SvgDocument {
+    render_svg(&SvgDocument {
         size,
         title: &title,
         description: &about,
@@ -96,7 +96,7 @@ fn camera(run: DiagramInput<'_>, figure: FigureOptions, spacing: f64) -> Camera 
     let steps = extent.steps;
     let mut camera = Camera::new(figure.axis, THUMBNAIL_SIZE, rows, extent);
     if figure.small {
-        camera.margins = Margins::SMALL;
+        camera.margins = Margins::THUMBNAIL;
         camera.resize(THUMBNAIL_SIZE, rows);
         // Centre the lines vertically.
         camera.margins.above = (THUMBNAIL_SIZE.1 - camera.row_height * rows as f64) * 0.5;
@@ -164,7 +164,7 @@ fn notes_of(view: &RunView) -> impl Iterator<Item = &StepNote> {
 fn note_markers(run: DiagramInput<'_>, camera: &Camera) -> Vec<Shape> {
     let layout = DiagramLayout::new(run, camera);
     let floor = camera.size.1 - camera.margins.below;
-    let places = notes_of(run.view).filter_map(|note| layout.x(note.step));
+    let places = notes_of(run.view).filter_map(|note| layout.step_x(note.step));
     let line = |x| Primitive::Line((x, camera.margins.above * 0.5), (x, floor));
     places
         .map(|x| Shape { role: ShapeRole::NoteMarker, tone: ShapeTone::Plain, form: line(x) })
@@ -179,7 +179,7 @@ fn notes(view: &RunView, size: Point, language: Language, shapes: &mut Vec<Shape
     let left = SIDE_PADDING + STEP_COLUMN_WIDTH;
     let mut y = size.1 - BOTTOM_PADDING + NOTES_GAP;
     for StepNote { step, text } in notes_of(view) {
-        let lines = wrap(text, FONT_SIZE, size.0 - left - SIDE_PADDING);
+        let lines = wrap_text(text, FONT_SIZE, size.0 - left - SIDE_PADDING);
         let step = say!(language, "step {step}", "第 {step} 步");
         let steps = lines
             .first()

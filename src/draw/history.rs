@@ -3,7 +3,7 @@
 
 use super::shape::{Point, Primitive, Shape, TextAnchor, baseline_offset, value_shape};
 use super::style::{ShapeRole, ShapeTone};
-use super::svg::{SvgDocument, svg};
+use super::svg::{SvgDocument, render_svg};
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     FigureOptions, HistoryValue, HistoryView, OperationKind, OperationView, object_name,
@@ -17,7 +17,7 @@ const ROW_HEIGHT: f64 = 64.0;
 const NAMES_WIDTH: f64 = 72.0;
 
 /// Renders a history of client operations as an SVG timeline.
-pub fn history_svg(view: &HistoryView, figure: FigureOptions, language: Language) -> String {
+pub fn render_history_svg(view: &HistoryView, figure: FigureOptions, language: Language) -> String {
     let clients = view.operations.iter().map(|it| it.client + 1).max().unwrap_or(1);
     let latest = view.operations.iter().map(|it| it.end.unwrap_or(it.start)).max();
     let size = if figure.small {
@@ -29,7 +29,7 @@ pub fn history_svg(view: &HistoryView, figure: FigureOptions, language: Language
     let history = HistoryLayout { size, clients, objects, latest: latest.unwrap_or(0).max(1) };
     let description: Vec<&str> = view.operations.iter().map(|it| it.told.as_str()).collect();
     let verdicts = view.lanes.iter().map(|verdict| format!("{}: {}", verdict.title, verdict.why));
-    svg(&SvgDocument {
+    render_svg(&SvgDocument {
         size,
         title: &view.title,
         description: &format!(

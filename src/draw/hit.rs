@@ -2,7 +2,7 @@
 
 use super::camera::Camera;
 use super::layout::{ArrowEnd, DiagramInput, DiagramLayout};
-use super::shape::{Point, distance, length, short_of};
+use super::shape::{Point, distance_to_segment, point_before_end, vector_length};
 use bivalent_wire::{EventKind, EventView};
 
 /// The element of the diagram under the pointer.
@@ -48,14 +48,14 @@ pub fn hit_test(
 
 fn nearest_event(layout: &DiagramLayout<'_>, at: Point) -> Option<(u32, f64)> {
     let mut nearest: Option<(u32, f64)> = None;
-    for event in layout.events().filter(|event| event.kind != EventKind::Idle) {
-        let (x, y) = layout.point(event);
+    for event in layout.visible_events().filter(|event| event.kind != EventKind::Idle) {
+        let (x, y) = layout.event_point(event);
         let y = if event.kind == EventKind::Start {
-            layout.camera.y(layout.camera.row_at(at.1))
+            layout.camera.row_to_y(layout.camera.row_at(at.1))
         } else {
             y
         };
-        let off = length((x - at.0, y - at.1));
+        let off = vector_length((x - at.0, y - at.1));
         if nearest.is_none_or(|(_, nearest)| off < nearest) {
             nearest = Some((event.step, off));
         }
@@ -65,10 +65,10 @@ fn nearest_event(layout: &DiagramLayout<'_>, at: Point) -> Option<(u32, f64)> {
 
 fn nearest_arrow(layout: &DiagramLayout<'_>, at: Point, reach: f64) -> Option<(DiagramHit, f64)> {
     let mut nearest: Option<(DiagramHit, f64)> = None;
-    for way in layout.arrows() {
-        let tip = short_of(way.from, way.to, TIP_LENGTH);
-        let at_tip = distance(at, tip, way.to);
-        let at_way = distance(at, way.from, way.to);
+    for way in layout.visible_arrows() {
+        let tip = point_before_end(way.from, way.to, TIP_LENGTH);
+        let at_tip = distance_to_segment(at, tip, way.to);
+        let at_way = distance_to_segment(at, way.from, way.to);
         let can_move = matches!(
             way.end,
             ArrowEnd::Arrives | ArrowEnd::LostAtReceiver | ArrowEnd::InTransit(_)
@@ -105,7 +105,7 @@ pub enum NavigationDirection {
 }
 
 /// Returns the step of the event that an arrow key selects, starting from the event at `step`.
-pub fn neighbour(
+pub fn find_neighbour_event(
     run: DiagramInput<'_>,
     camera: &Camera,
     step: u32,
@@ -130,10 +130,10 @@ pub fn neighbour(
         }
         // From an event of no process, move to the adjacent step of any process.
         (NavigationDirection::Back, None) => {
-            step.checked_sub(1).filter(|step| run.events.contains_key(step))
+            step.checked_sub(1).filter(|step| run.events.contains_step(step))
         }
         (NavigationDirection::Forward, None) => {
-            Some(step + 1).filter(|step| run.events.contains_key(step))
+            Some(step + 1).filter(|step| run.events.contains_step(step))
         }
         (NavigationDirection::Up, row) => {
             row?.checked_sub(1).and_then(|row| nearest_at(run, camera, step, row))
@@ -147,12 +147,12 @@ pub fn neighbour(
 
 /// Returns the event in `row` that is nearest to `step` along the axis.
 fn nearest_at(run: DiagramInput<'_>, camera: &Camera, step: u32, row: usize) -> Option<u32> {
-    let here = run.unit(camera.axis, step)?;
+    let here = run.step_axis_position(camera.axis, step)?;
     let at_row = run
         .events
         .values()
         .filter(|event| event.process.and_then(|process| run.row(process)) == Some(row));
-    let off = |event: &EventView| (run.unit_of(camera.axis, event) - here).abs();
+    let off = |event: &EventView| (run.event_axis_position(camera.axis, event) - here).abs();
     let nearest = at_row.min_by(|a, b| off(a).total_cmp(&off(b)));
     nearest.map(|event| event.step)
 }

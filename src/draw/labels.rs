@@ -4,13 +4,13 @@ use bivalent_wire::ProcessView;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 
-pub const BYZANTINE: Phrase = phrase!("Byzantine", "拜占庭");
+pub const BYZANTINE_LABEL: Phrase = phrase!("Byzantine", "拜占庭");
 const FORGED: Phrase = phrase!("forged", "伪造");
 
 /// Returns the label of a Byzantine process, with its current behaviour. `None` for other
 /// processes.
 pub fn byzantine_label(language: Language, process: &ProcessView) -> Option<String> {
-    let traitor = BYZANTINE.say(language);
+    let traitor = BYZANTINE_LABEL.say(language);
     process.traitor.then(|| match &process.conduct {
         Some((_, title)) => say!(language, "{traitor}: {title}", "{traitor}：{title}"),
         None => traitor.to_owned(),
@@ -18,7 +18,7 @@ pub fn byzantine_label(language: Language, process: &ProcessView) -> Option<Stri
 }
 
 /// Returns the label of a message kind, marked as forged if it is.
-pub fn message_kind(language: Language, title: &str, is_forged: bool) -> String {
+pub fn message_kind_label(language: Language, title: &str, is_forged: bool) -> String {
     let forged = FORGED.say(language);
     match is_forged {
         true => say!(language, "{forged} {title}", "{forged}的{title}"),
@@ -27,7 +27,7 @@ pub fn message_kind(language: Language, title: &str, is_forged: bool) -> String 
 }
 
 /// Describes a process's progress towards a quorum.
-pub fn quorum_progress(language: Language, title: &str, have: usize, need: u32) -> String {
+pub fn describe_quorum_progress(language: Language, title: &str, have: usize, need: u32) -> String {
     say!(language, "{title}: {have} of {need} needed", "{title}：需要 {need} 个，已有 {have} 个")
 }
 
@@ -43,12 +43,12 @@ pub fn badge_text(names: &[String], value: u32) -> String {
 }
 
 /// Returns the label of a decision.
-pub fn decided(language: Language, value: &str) -> String {
+pub fn decision_label(language: Language, value: &str) -> String {
     say!(language, "decided {value}", "已决定 {value}")
 }
 
 /// Returns the label of a process that will crash during its next event.
-pub fn pending_crash(language: Language, effects: u32) -> String {
+pub fn scheduled_crash_label(language: Language, effects: u32) -> String {
     say!(
         language,
         "will crash during its next event, after {effects} actions",
@@ -56,12 +56,12 @@ pub fn pending_crash(language: Language, effects: u32) -> String {
     )
 }
 
-pub fn from_to(language: Language, from: &str, to: &str) -> String {
+pub fn describe_sender_and_receiver(language: Language, from: &str, to: &str) -> String {
     say!(language, "from {from} to {to}", "从 {from} 到 {to}")
 }
 
 /// Formats a duration of virtual time, given in microseconds.
-pub fn time(language: Language, microseconds: u64) -> String {
+pub fn format_virtual_time(language: Language, microseconds: u64) -> String {
     let whole = microseconds / 1000;
     let tenths = microseconds % 1000 / 100;
     if whole < 10_000 {

@@ -108,15 +108,15 @@ impl<'a> DiagramInput<'a> {
     }
 
     /// Returns the position of a step on an axis, if it is known.
-    pub fn unit(&self, axis: DiagramAxis, step: u32) -> Option<f64> {
+    pub fn step_axis_position(&self, axis: DiagramAxis, step: u32) -> Option<f64> {
         match axis {
             DiagramAxis::Order => Some(self.order_position(step)),
-            _ => self.events.get(&step).map(|event| self.unit_of(axis, event)),
+            _ => self.events.get(&step).map(|event| self.event_axis_position(axis, event)),
         }
     }
 
     /// Returns the position of an event on an axis.
-    pub fn unit_of(&self, axis: DiagramAxis, event: &EventView) -> f64 {
+    pub fn event_axis_position(&self, axis: DiagramAxis, event: &EventView) -> f64 {
         match axis {
             DiagramAxis::Order => self.order_position(event.step),
             DiagramAxis::Lamport => f64::from(event.lamport),
@@ -135,12 +135,12 @@ impl<'a> DiagramInput<'a> {
     pub fn current_position(&self, axis: DiagramAxis) -> f64 {
         match axis {
             DiagramAxis::Time => self.view.now as f64,
-            _ => self.unit(axis, self.view.step).unwrap_or_default(),
+            _ => self.step_axis_position(axis, self.view.step).unwrap_or_default(),
         }
     }
 
     /// Returns the position of the end of the known run on an axis.
-    pub fn end(&self, axis: DiagramAxis) -> f64 {
+    pub fn end_position(&self, axis: DiagramAxis) -> f64 {
         self.extent(axis).units
     }
 
@@ -205,7 +205,7 @@ pub struct DetailLevel {
 
 impl DetailLevel {
     fn new(camera: &Camera, extent: RunExtent) -> Self {
-        let spacing = camera.spacing(extent);
+        let spacing = camera.step_spacing(extent);
         let small = camera.row_height * 0.11;
         let events = camera.plot_width() / spacing;
         // Use powers of two, so that zooming out shows a subset of the arrows shown before.
@@ -234,41 +234,41 @@ impl<'a> DiagramLayout<'a> {
     }
 
     /// Returns the x coordinate of a step.
-    pub fn x(&self, step: u32) -> Option<f64> {
-        self.run.unit(self.camera.axis, step).map(|unit| self.camera.x(unit))
+    pub fn step_x(&self, step: u32) -> Option<f64> {
+        self.run.step_axis_position(self.camera.axis, step).map(|unit| self.camera.axis_to_x(unit))
     }
 
     /// Returns the x coordinate of an event.
-    pub fn x_of(&self, event: &EventView) -> f64 {
-        self.camera.x(self.run.unit_of(self.camera.axis, event))
+    pub fn event_x(&self, event: &EventView) -> f64 {
+        self.camera.axis_to_x(self.run.event_axis_position(self.camera.axis, event))
     }
 
     /// Returns the y coordinate of a process's line.
-    pub fn y(&self, process: u32) -> Option<f64> {
-        self.run.row(process).map(|row| self.camera.y(row))
+    pub fn process_y(&self, process: u32) -> Option<f64> {
+        self.run.row(process).map(|row| self.camera.row_to_y(row))
     }
 
     /// Returns the pixel position of an event. An event that belongs to no process is in the top
     /// margin.
-    pub fn point(&self, event: &EventView) -> Point {
-        let y = event.process.and_then(|process| self.y(process));
-        (self.x_of(event), y.unwrap_or(self.camera.margins.above * 0.5))
+    pub fn event_point(&self, event: &EventView) -> Point {
+        let y = event.process.and_then(|process| self.process_y(process));
+        (self.event_x(event), y.unwrap_or(self.camera.margins.above * 0.5))
     }
 
     /// Returns the x coordinate of the current step.
     pub fn current_x(&self) -> f64 {
-        self.camera.x(self.run.current_position(self.camera.axis))
+        self.camera.axis_to_x(self.run.current_position(self.camera.axis))
     }
 
     /// Returns the minimum and maximum axis position of the events in a chunk.
     fn units(&self, number: u32, chunk: &EventChunk) -> (f64, f64) {
         match self.camera.axis {
             DiagramAxis::Order if self.run.reordering.is_some() => {
-                (0.0, self.run.end(DiagramAxis::Order))
+                (0.0, self.run.end_position(DiagramAxis::Order))
             }
             DiagramAxis::Order => {
-                let first = f64::from(number * super::event_cache::CHUNK_STEPS);
-                (first, first + f64::from(super::event_cache::CHUNK_STEPS))
+                let first = f64::from(number * super::event_cache::STEPS_PER_CHUNK);
+                (first, first + f64::from(super::event_cache::STEPS_PER_CHUNK))
             }
             DiagramAxis::Lamport => {
                 (f64::from(chunk.lamport_range.0), f64::from(chunk.lamport_range.1))
@@ -278,9 +278,9 @@ impl<'a> DiagramLayout<'a> {
     }
 
     /// Returns the visible events, plus a few just outside the view.
-    pub fn events(&self) -> impl Iterator<Item = &'a EventView> + use<'a> {
+    pub fn visible_events(&self) -> impl Iterator<Item = &'a EventView> + use<'a> {
         let layout = *self;
-        let (from, to) = layout.camera.window();
+        let (from, to) = layout.camera.visible_axis_range();
         // The ring or badge of an event just outside the view may still be visible.
         let edge = 12.0 / layout.camera.scale;
         let chunks = layout.run.events.chunks().filter(move |(number, chunk)| {
@@ -288,22 +288,22 @@ impl<'a> DiagramLayout<'a> {
             most >= from - edge && least <= to + edge
         });
         chunks.flat_map(|(_, chunk)| chunk.events()).filter(move |event| {
-            let unit = layout.run.unit_of(layout.camera.axis, event);
+            let unit = layout.run.event_axis_position(layout.camera.axis, event);
             unit >= from - edge && unit <= to + edge
         })
     }
 
     /// Returns the arrows that are visible or nearly so.
-    pub fn arrows(&self) -> impl Iterator<Item = MessageArrow<'a>> + use<'a> {
+    pub fn visible_arrows(&self) -> impl Iterator<Item = MessageArrow<'a>> + use<'a> {
         let layout = *self;
-        let (from, to) = layout.camera.window();
+        let (from, to) = layout.camera.visible_axis_range();
         let chunks = layout.run.events.chunks().filter(move |(number, chunk)| {
             let (_, most) = layout.units(*number, chunk);
             let sent = match layout.camera.axis {
                 // Lamport time does not grow with the steps.
                 DiagramAxis::Lamport => None,
                 DiagramAxis::Order if layout.run.reordering.is_some() => None,
-                axis => layout.run.unit(axis, chunk.earliest_send),
+                axis => layout.run.step_axis_position(axis, chunk.earliest_send),
             };
             chunk.earliest_send < u32::MAX && most >= from && sent.is_none_or(|sent| sent <= to)
         });
@@ -314,8 +314,8 @@ impl<'a> DiagramLayout<'a> {
             let lost = event.sends.iter().filter(|message| message.lost.is_some());
             arrived.chain(lost.filter_map(move |message| layout.loss(event, message)))
         });
-        let left = layout.camera.x(from) - 8.0;
-        let right = layout.camera.x(to) + 8.0;
+        let left = layout.camera.axis_to_x(from) - 8.0;
+        let right = layout.camera.axis_to_x(to) + 8.0;
         ended
             .chain(layout.in_transit_arrows())
             .filter(move |arrow| arrow.from.0 <= right && arrow.to.0 >= left)
@@ -325,8 +325,8 @@ impl<'a> DiagramLayout<'a> {
         if message.from == message.to {
             return None;
         }
-        let from = (self.x(message.sent_step)?, self.y(message.from)?);
-        let to = (self.x_of(event), self.y(message.to)?);
+        let from = (self.step_x(message.sent_step)?, self.process_y(message.from)?);
+        let to = (self.event_x(event), self.process_y(message.to)?);
         let fate =
             if message.lost.is_some() { ArrowEnd::LostAtReceiver } else { ArrowEnd::Arrives };
         Some(self.arrow(message, from, to, event.step, fate))
@@ -334,10 +334,10 @@ impl<'a> DiagramLayout<'a> {
 
     /// Returns the arrow of a message that was lost when sent or dropped in transit.
     fn loss(&self, event: &'a EventView, message: &'a EventMessage) -> Option<MessageArrow<'a>> {
-        let from = (self.x(message.sent_step)?, self.y(message.from)?);
-        let reach = self.x_of(event).max(from.0 + self.detail.spacing.max(4.0) * 1.5);
+        let from = (self.step_x(message.sent_step)?, self.process_y(message.from)?);
+        let reach = self.event_x(event).max(from.0 + self.detail.spacing.max(4.0) * 1.5);
         let part = if message.sent_step == event.step { 0.45 } else { 0.75 };
-        let to = lerp(from, (reach, self.y(message.to)?), part);
+        let to = lerp(from, (reach, self.process_y(message.to)?), part);
         Some(self.arrow(message, from, to, event.step, ArrowEnd::LostInTransit))
     }
 
@@ -360,8 +360,8 @@ impl<'a> DiagramLayout<'a> {
         let view = layout.run.view;
         let reach = layout.current_x() + layout.detail.spacing.clamp(6.0, 40.0) * 0.75;
         layout.run.in_transit().filter_map(move |message| {
-            let from = (layout.x(message.sent_step)?, layout.y(message.from)?);
-            let goal = (reach.max(from.0 + 6.0), layout.y(message.to)?);
+            let from = (layout.step_x(message.sent_step)?, layout.process_y(message.from)?);
+            let goal = (reach.max(from.0 + 6.0), layout.process_y(message.to)?);
             Some(MessageArrow {
                 id: &message.id,
                 from,

@@ -30,17 +30,17 @@ pub use camera::{Camera, MAX_VISIBLE_STEPS, Margins, RunExtent};
 pub use clocks::{Timestamps, hybrid_timestamps};
 pub use cut::{CrossingMessages, Cut};
 pub use delivery::{DeliveryObstacle, MovableDelivery};
-pub use diagram::{DiagramHighlights, DragPreview, diagram};
-pub use event_cache::{CHUNK_STEPS, CausalCone, CausalRelation, EventCache};
-pub use figure::run_svg;
-pub use history::history_svg;
-pub use hit::{DiagramHit, NavigationDirection, hit_test, neighbour};
+pub use diagram::{DiagramHighlights, DragPreview, draw_diagram};
+pub use event_cache::{CausalCone, CausalRelation, EventCache, STEPS_PER_CHUNK};
+pub use figure::render_run_svg;
+pub use history::render_history_svg;
+pub use hit::{DiagramHit, NavigationDirection, find_neighbour_event, hit_test};
 pub use layout::{CutReordering, DiagramInput, DiagramLayout, LayoutCache};
 pub use outline::{placeholder_svg, visible_range};
 pub use ring::ring_svg;
 pub use shape::{Point, Primitive, Shape, TextAnchor, value_shape};
-pub use stage::{Selection, StageMotion, describe_quality};
+pub use stage::{Selection, StageMotion, describe_link_quality};
 pub use style::{
     PALETTE, PaletteColour, ShapeRole, ShapeStyle, ShapeTone, VALUE_COLOUR_COUNT, VALUE_COLOURS,
-    style,
+    shape_style,
 };

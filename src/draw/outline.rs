@@ -1,6 +1,6 @@
 //! A placeholder picture of a run's processes, without text, shown while the application loads.
 
-use super::svg::number;
+use super::svg::format_number;
 use bivalent_wire::RunView;
 use std::fmt::Write;
 
@@ -22,7 +22,7 @@ pub fn placeholder_svg(view: &RunView) -> String {
         view.processes.iter().map(|process| (process.x, process.y)).collect();
     let (west, east) = visible_range(positions.iter().map(|position| position.0));
     let (north, south) = visible_range(positions.iter().map(|position| position.1));
-    let [width, height] = [east - west, south - north].map(number);
+    let [width, height] = [east - west, south - north].map(format_number);
     let mut links = String::new();
     let mut dots = String::new();
     for (nth, (x, y)) in positions.iter().enumerate() {
@@ -35,8 +35,8 @@ pub fn placeholder_svg(view: &RunView) -> String {
     format!(
         "<svg viewBox=\"{} {} {width} {height}\"><path class=\"link\" d=\"{links}\"/>\
          <path class=\"dot\" d=\"{dots}\"/></svg>\n",
-        number(west),
-        number(north)
+        format_number(west),
+        format_number(north)
     )
 }
 

@@ -1,9 +1,9 @@
 //! Draws an overlay network as SVG: its identifier ring, which nodes are up, and the path of a
 //! lookup or membership event.
 
-use super::shape::{Point, Primitive, Shape, TextAnchor, head, short_of};
+use super::shape::{Point, Primitive, Shape, TextAnchor, arrowhead_shape, point_before_end};
 use super::style::{ShapeRole, ShapeTone};
-use super::svg::{SvgDocument, svg};
+use super::svg::{SvgDocument, render_svg};
 use bivalent_wire::overlay::{NodePositionsView, OverlayView};
 use bivalent_wire::words::Language;
 use bivalent_wire::{FigureOptions, title_with_bugs};
@@ -26,7 +26,7 @@ pub fn ring_svg(
     let size = if figure.small { THUMBNAIL_SIZE } else { FULL_SIZE };
     let ring = RingLayout { view, outline, size };
     let verdicts: Vec<&str> = view.lanes.iter().map(|property| property.why.as_str()).collect();
-    svg(&SvgDocument {
+    render_svg(&SvgDocument {
         size,
         title: &title_with_bugs(&view.title, &view.broken_rules),
         description: &format!("{} {}", view.about, verdicts.join(" ")),
@@ -131,12 +131,12 @@ impl RingLayout<'_> {
         for hop in &route.hops {
             let from = self.node_position(hop.from);
             let to = self.node_position(hop.to);
-            let end = short_of(from, to, gap);
+            let end = point_before_end(from, to, gap);
             shapes.push(shape(
                 ShapeRole::Selected,
-                Primitive::Line(from, short_of(from, end, tip * 0.5)),
+                Primitive::Line(from, point_before_end(from, end, tip * 0.5)),
             ));
-            shapes.push(shape(ShapeRole::CursorLabel, head(from, end, tip)));
+            shapes.push(shape(ShapeRole::CursorLabel, arrowhead_shape(from, end, tip)));
         }
         let role = if route.right { ShapeRole::Hovered } else { ShapeRole::Witness };
         shapes.push(shape(role, Primitive::Circle(self.node_position(route.end), gap + 2.0)));

@@ -77,25 +77,25 @@ pub fn baseline_offset(value: u32, radius: f64) -> f64 {
 
 /// Returns the length of a vector. Unlike `hypot`, a square root gives the same result on every
 /// platform.
-pub fn length((dx, dy): Point) -> f64 {
+pub fn vector_length((dx, dy): Point) -> f64 {
     (dx * dx + dy * dy).sqrt()
 }
 
 /// Returns the distance from a point to a line segment.
-pub fn distance(point: Point, from: Point, to: Point) -> f64 {
+pub fn distance_to_segment(point: Point, from: Point, to: Point) -> f64 {
     let segment = (to.0 - from.0, to.1 - from.1);
     let off = (point.0 - from.0, point.1 - from.1);
     let square = segment.0 * segment.0 + segment.1 * segment.1;
     let fraction =
         if square > 0.0 { (off.0 * segment.0 + off.1 * segment.1) / square } else { 0.0 };
     let fraction = fraction.clamp(0.0, 1.0);
-    length((off.0 - segment.0 * fraction, off.1 - segment.1 * fraction))
+    vector_length((off.0 - segment.0 * fraction, off.1 - segment.1 * fraction))
 }
 
 /// Returns the unit vector from `from` towards `to`.
-pub fn direction(from: Point, to: Point) -> Point {
+pub fn unit_direction(from: Point, to: Point) -> Point {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-    let long = length((dx, dy)).max(0.1);
+    let long = vector_length((dx, dy)).max(0.1);
     (dx / long, dy / long)
 }
 
@@ -105,29 +105,29 @@ pub fn lerp(from: Point, to: Point, fraction: f64) -> Point {
 }
 
 /// Returns the point `by` pixels before `to`, but not before the middle of the segment.
-pub fn short_of(from: Point, to: Point, by: f64) -> Point {
-    let (dx, dy) = direction(from, to);
-    let by = by.min(length((to.0 - from.0, to.1 - from.1)) * 0.5);
+pub fn point_before_end(from: Point, to: Point, by: f64) -> Point {
+    let (dx, dy) = unit_direction(from, to);
+    let by = by.min(vector_length((to.0 - from.0, to.1 - from.1)) * 0.5);
     (to.0 - dx * by, to.1 - dy * by)
 }
 
 /// Returns an arrowhead that ends at `tip`.
-pub fn head(from: Point, tip: Point, size: f64) -> Primitive {
-    let (ux, uy) = direction(from, tip);
+pub fn arrowhead_shape(from: Point, tip: Point, size: f64) -> Primitive {
+    let (ux, uy) = unit_direction(from, tip);
     let (bx, by) = (tip.0 - ux * size, tip.1 - uy * size);
     let (sx, sy) = (-uy * size * 0.42, ux * size * 0.42);
     Primitive::Polygon(vec![tip, (bx + sx, by + sy), (bx - sx, by - sy)])
 }
 
 /// Returns a bar across the end of a line.
-pub fn bar(from: Point, to: Point, size: f64) -> Primitive {
-    let (ux, uy) = direction(from, to);
+pub fn end_bar_shape(from: Point, to: Point, size: f64) -> Primitive {
+    let (ux, uy) = unit_direction(from, to);
     Primitive::Line((to.0 - uy * size, to.1 + ux * size), (to.0 + uy * size, to.1 - ux * size))
 }
 
 /// Returns a line parallel to the segment from `from` to `to`, offset by `by` pixels.
 pub fn parallel_line(from: Point, to: Point, by: f64) -> Primitive {
-    let (ux, uy) = direction(from, to);
+    let (ux, uy) = unit_direction(from, to);
     let moved = |(x, y): Point| (x - uy * by, y + ux * by);
     Primitive::Line(moved(from), moved(to))
 }
@@ -157,7 +157,7 @@ const JAGS: [(i32, i32); 20] = [
 ];
 
 /// Returns the jagged outline that marks a Byzantine process or a forged message.
-pub fn jagged((x, y): Point, radius: f64) -> Primitive {
+pub fn jagged_outline((x, y): Point, radius: f64) -> Primitive {
     let fraction = radius / 1000.0;
     let corner =
         |(dx, dy): (i32, i32)| (x + f64::from(dx) * fraction, y + f64::from(dy) * fraction);
@@ -166,9 +166,9 @@ pub fn jagged((x, y): Point, radius: f64) -> Primitive {
 
 /// Returns a zigzag line with amplitude `size` and at most 400 segments.
 pub fn zigzag(from: Point, to: Point, size: f64) -> Vec<Primitive> {
-    let long = length((to.0 - from.0, to.1 - from.1));
+    let long = vector_length((to.0 - from.0, to.1 - from.1));
     let teeth = (long / (size * 2.0)).round().clamp(2.0, 400.0) as u32;
-    let (ux, uy) = direction(from, to);
+    let (ux, uy) = unit_direction(from, to);
     let corner = |nth: u32| {
         let (x, y) = lerp(from, to, f64::from(nth) / f64::from(teeth));
         let aside = match nth {
@@ -215,16 +215,21 @@ mod tests {
 
     #[test]
     fn distance_to_segment_is_clamped_to_its_ends() {
-        assert_eq!(distance((5.0, 3.0), (0.0, 0.0), (10.0, 0.0)), 3.0);
-        assert_eq!(distance((13.0, 4.0), (0.0, 0.0), (10.0, 0.0)), 5.0);
-        assert_eq!(distance((3.0, 4.0), (0.0, 0.0), (0.0, 0.0)), 5.0);
+        assert_eq!(distance_to_segment((5.0, 3.0), (0.0, 0.0), (10.0, 0.0)), 3.0);
+        assert_eq!(distance_to_segment((13.0, 4.0), (0.0, 0.0), (10.0, 0.0)), 5.0);
+        assert_eq!(distance_to_segment((3.0, 4.0), (0.0, 0.0), (0.0, 0.0)), 5.0);
     }
 
     #[test]
     fn arrowheads_and_bars_are_perpendicular() {
-        let Primitive::Polygon(corners) = head((0.0, 0.0), (10.0, 0.0), 5.0) else { panic!() };
+        let Primitive::Polygon(corners) = arrowhead_shape((0.0, 0.0), (10.0, 0.0), 5.0) else {
+            panic!()
+        };
         assert_eq!(corners, [(10.0, 0.0), (5.0, 2.1), (5.0, -2.1)]);
-        assert_eq!(bar((0.0, 0.0), (10.0, 0.0), 4.0), Primitive::Line((10.0, 4.0), (10.0, -4.0)));
+        assert_eq!(
+            end_bar_shape((0.0, 0.0), (10.0, 0.0), 4.0),
+            Primitive::Line((10.0, 4.0), (10.0, -4.0))
+        );
     }
 
     #[test]

@@ -251,7 +251,7 @@ fn takes_tint(role: ShapeRole) -> bool {
 }
 
 /// Returns the style for a role and a tone.
-pub fn style(role: ShapeRole, tone: ShapeTone) -> ShapeStyle {
+pub fn shape_style(role: ShapeRole, tone: ShapeTone) -> ShapeStyle {
     let style = plain(role);
     let tint = match tone {
         ShapeTone::Plain => return style,
@@ -296,15 +296,15 @@ mod tests {
 
     #[test]
     fn tint_applies_to_events_but_not_values() {
-        assert_eq!(style(ShapeRole::Dot, ShapeTone::Past).fill, Some(PaletteColour::Past));
+        assert_eq!(shape_style(ShapeRole::Dot, ShapeTone::Past).fill, Some(PaletteColour::Past));
         assert_eq!(
-            style(ShapeRole::Hollow, ShapeTone::Future).fill,
+            shape_style(ShapeRole::Hollow, ShapeTone::Future).fill,
             Some(PaletteColour::Background)
         );
         assert_eq!(
-            style(ShapeRole::Value(1), ShapeTone::Past),
-            style(ShapeRole::Value(1), ShapeTone::Plain)
+            shape_style(ShapeRole::Value(1), ShapeTone::Past),
+            shape_style(ShapeRole::Value(1), ShapeTone::Plain)
         );
-        assert!(style(ShapeRole::Arrow, ShapeTone::Concurrent).opacity < 0.5);
+        assert!(shape_style(ShapeRole::Arrow, ShapeTone::Concurrent).opacity < 0.5);
     }
 }

@@ -1,7 +1,7 @@
 //! Serializes shapes as SVG. The same shapes give the same bytes on every platform.
 
 use super::shape::{Point, Primitive, Shape, TextAnchor};
-use super::style::{PaletteColour, ShapeStyle, style};
+use super::style::{PaletteColour, ShapeStyle, shape_style};
 use bivalent_wire::ColourTheme;
 use std::fmt::Write;
 
@@ -20,9 +20,9 @@ pub struct SvgDocument<'a> {
 }
 
 /// Renders a document as SVG text.
-pub fn svg(picture: &SvgDocument<'_>) -> String {
-    let width = number(picture.size.0);
-    let height = number(picture.size.1);
+pub fn render_svg(picture: &SvgDocument<'_>) -> String {
+    let width = format_number(picture.size.0);
+    let height = format_number(picture.size.1);
     let title = escape(picture.title);
     let about = escape(picture.description);
     let language = escape(picture.language);
@@ -34,7 +34,7 @@ pub fn svg(picture: &SvgDocument<'_>) -> String {
          <path fill=\"{paper}\" d=\"M0 0H{width}V{height}H0z\"/>\n"
     );
     for group in picture.shapes.chunk_by(|a, b| (a.role, a.tone) == (b.role, b.tone)) {
-        let look = style(group[0].role, group[0].tone);
+        let look = shape_style(group[0].role, group[0].tone);
         let mut path = String::new();
         for shape in group {
             append_to_path(&shape.form, &mut path);
@@ -72,15 +72,15 @@ fn append_to_path(form: &Primitive, path: &mut String) {
             // Round the radius first: two half circles with differently rounded sizes would form an
             // oval.
             let radius = (radius * 10.0).round() / 10.0;
-            let r = number(radius);
-            let two = number(2.0 * radius);
+            let r = format_number(radius);
+            let two = format_number(2.0 * radius);
             let start = point((x - radius, *y));
             put(path, format_args!("M{start}a{r} {r} 0 1 0 {two} 0a{r} {r} 0 1 0 -{two} 0z"));
         }
         Primitive::Box((x, y), (width, height)) => {
-            let right = number(x + width);
-            let bottom = number(y + height);
-            put(path, format_args!("M{}H{right}V{bottom}H{}z", point((*x, *y)), number(*x)));
+            let right = format_number(x + width);
+            let bottom = format_number(y + height);
+            put(path, format_args!("M{}H{right}V{bottom}H{}z", point((*x, *y)), format_number(*x)));
         }
         Primitive::Text { .. } => {}
     }
@@ -96,9 +96,9 @@ fn write_text(form: &Primitive, look: &ShapeStyle, theme: ColourTheme, to: &mut 
     let bold = if *bold { " font-weight=\"600\"" } else { "" };
     // Paint the text's outline below its fill.
     let under = if look.stroke.is_some() { " paint-order=\"stroke\"" } else { "" };
-    let x = number(at.0);
-    let y = number(at.1);
-    let size = number(*size);
+    let x = format_number(at.0);
+    let y = format_number(at.1);
+    let size = format_number(*size);
     let look = attributes(look, theme);
     let text = escape(text);
     put(
@@ -115,11 +115,14 @@ fn attributes(look: &ShapeStyle, theme: ColourTheme) -> String {
         None => " fill=\"none\"".to_owned(),
     };
     if let Some(ink) = look.stroke {
-        let width = number(look.width);
+        let width = format_number(look.width);
         put(&mut text, format_args!(" stroke=\"{}\" stroke-width=\"{width}\"", ink.hex(theme)));
     }
     if let Some((dash, gap)) = look.dash {
-        put(&mut text, format_args!(" stroke-dasharray=\"{} {}\"", number(dash), number(gap)));
+        put(
+            &mut text,
+            format_args!(" stroke-dasharray=\"{} {}\"", format_number(dash), format_number(gap)),
+        );
     }
     if look.opacity < 1.0 {
         put(&mut text, format_args!(" opacity=\"{}\"", hundredths(look.opacity)));
@@ -128,11 +131,11 @@ fn attributes(look: &ShapeStyle, theme: ColourTheme) -> String {
 }
 
 fn point((x, y): Point) -> String {
-    format!("{} {}", number(x), number(y))
+    format!("{} {}", format_number(x), format_number(y))
 }
 
 /// Formats a number with at most one decimal place.
-pub(super) fn number(value: f64) -> String {
+pub(super) fn format_number(value: f64) -> String {
     let tenths = (value * 10.0).round() as i64;
     let sign = if tenths < 0 { "-" } else { "" };
     let whole = tenths.abs() / 10;
@@ -168,7 +171,7 @@ mod tests {
 
     #[test]
     fn numbers_have_one_decimal_place_at_most() {
-        let numbers = [0.0, -0.04, 12.34, -12.36, 5.0, 100.05].map(number);
+        let numbers = [0.0, -0.04, 12.34, -12.36, 5.0, 100.05].map(format_number);
         assert_eq!(numbers, ["0", "0", "12.3", "-12.4", "5", "100.1"]);
     }
 
@@ -194,7 +197,7 @@ mod tests {
         let title = "<t>";
         let description = "about";
         let language = "en";
-        let text = svg(&SvgDocument { size, title, description, language, theme, shapes });
+        let text = render_svg(&SvgDocument { size, title, description, language, theme, shapes });
         let lines: Vec<&str> = text.lines().collect();
         assert_eq!(
             lines[1..],

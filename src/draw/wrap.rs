@@ -2,7 +2,7 @@
 //! that hardly any font exceeds.
 
 /// Wraps a text into lines of at most `width` pixels at font size `size`.
-pub fn wrap(text: &str, size: f64, width: f64) -> Vec<String> {
+pub fn wrap_text(text: &str, size: f64, width: f64) -> Vec<String> {
     let max_width = (width / size * 100.0) as u32;
     let mut lines = Vec::new();
     let mut line = String::new();
@@ -25,7 +25,7 @@ pub fn wrap(text: &str, size: f64, width: f64) -> Vec<String> {
 }
 
 /// Returns an upper bound of a text's width at font size `size`.
-pub fn width(text: &str, size: f64) -> f64 {
+pub fn max_text_width(text: &str, size: f64) -> f64 {
     f64::from(text.chars().map(char_width).sum::<u32>()) * size / 100.0
 }
 
@@ -92,16 +92,16 @@ mod tests {
 
     #[test]
     fn lines_break_between_words_and_cjk_characters() {
-        assert_eq!(wrap("look at this one", 10.0, 60.0), ["look at", "this one"]);
-        assert_eq!(wrap("它落后了，于是重来", 10.0, 50.0), ["它落后了，", "于是重来"]);
-        assert_eq!(wrap("见 p0 的「票」", 10.0, 60.0), ["见 p0 的", "「票」"]);
-        assert_eq!(wrap("   ", 10.0, 60.0), Vec::<String>::new());
+        assert_eq!(wrap_text("look at this one", 10.0, 60.0), ["look at", "this one"]);
+        assert_eq!(wrap_text("它落后了，于是重来", 10.0, 50.0), ["它落后了，", "于是重来"]);
+        assert_eq!(wrap_text("见 p0 的「票」", 10.0, 60.0), ["见 p0 的", "「票」"]);
+        assert_eq!(wrap_text("   ", 10.0, 60.0), Vec::<String>::new());
     }
 
     #[test]
     fn wrapping_respects_width_and_keeps_all_text() {
         for text in ["W".repeat(500), "🎉".repeat(50), "a b".repeat(40), "一，".repeat(99)] {
-            let lines = wrap(&text, 12.0, 100.0);
+            let lines = wrap_text(&text, 12.0, 100.0);
             let width = |line: &str| line.chars().map(char_width).sum::<u32>();
             assert!(lines.iter().all(|line| width(line) <= 834), "{lines:?}");
             let bare = |text: &str| text.replace(' ', "");

@@ -37,7 +37,7 @@ pub struct ActionFields<'a> {
 
 impl<'a> ActionFields<'a> {
     /// Returns the value of the extra JSON field if that field is called `name`.
-    pub fn extra_named(&self, name: &str) -> Option<&EdnForm<'a>> {
+    pub fn extra_field(&self, name: &str) -> Option<&EdnForm<'a>> {
         self.extra.as_ref().filter(|(named, _)| *named == name).map(|(_, value)| value)
     }
 }
@@ -98,7 +98,7 @@ pub fn operation_names(model: DataModelKind) -> Phrase {
 }
 
 /// Returns the number of arguments of the operation with this name, or `None` if it is unknown.
-pub fn arity(name: &str) -> Option<usize> {
+pub fn argument_count(name: &str) -> Option<usize> {
     match name {
         "read" | "get" | "dequeue" | "drain" | "acquire" | "release" => Some(0),
         "write" | "put" | "append" | "add" | "enqueue" => Some(1),
@@ -115,7 +115,7 @@ pub fn parse_value(model: DataModelKind, form: &EdnForm) -> Value {
         EdnForm::Number(number) if has_string_values(model) => number.to_string().as_str().into(),
         EdnForm::Number(number) => (*number).into(),
         _ => {
-            let text = form.name().map_or_else(|| form.write("nil").into(), Cow::Borrowed);
+            let text = form.as_name().map_or_else(|| form.to_text("nil").into(), Cow::Borrowed);
             let number: Option<i64> = text.parse().ok().filter(|_| !has_string_values(model));
             let is_plain = |number: &i64| number.to_string() == text;
             number.filter(is_plain).map_or_else(|| (&*text).into(), Value::from)
@@ -127,7 +127,7 @@ fn has_string_values(model: DataModelKind) -> bool {
     matches!(model, DataModelKind::Store | DataModelKind::Versioned)
 }
 
-pub fn to_form(value: &Value) -> EdnForm<'_> {
+pub fn value_to_edn(value: &Value) -> EdnForm<'_> {
     match value {
         Value::Number(number) => EdnForm::Number(*number),
         Value::Text(text) if text.is_empty() => EdnForm::Nil,
@@ -180,7 +180,7 @@ impl FileCodec for Register {
                 }
             }
             (DataModelKind::CasRegister, "cas") => {
-                match raw.argument.as_ref().and_then(EdnForm::list) {
+                match raw.argument.as_ref().and_then(EdnForm::as_list) {
                     Some([expected, new]) => Ok(RegisterAction::CompareAndSet {
                         expected: parse_value(model, expected),
                         new: parse_value(model, new),
@@ -197,10 +197,10 @@ impl FileCodec for Register {
         let is_store = model == DataModelKind::Store;
         match action {
             RegisterAction::Read(value) => {
-                returning(if is_store { "get" } else { "read" }, value.as_ref().map(to_form))
+                returning(if is_store { "get" } else { "read" }, value.as_ref().map(value_to_edn))
             }
             RegisterAction::Write(value) => {
-                echoing(if is_store { "put" } else { "write" }, to_form(value))
+                echoing(if is_store { "put" } else { "write" }, value_to_edn(value))
             }
             RegisterAction::Append { end, before } => {
                 let asked = EdnForm::Text((&**end).into());
@@ -213,7 +213,7 @@ impl FileCodec for Register {
                 let extra = was_set.map(|was_set| ("was_set", EdnForm::Bool(was_set)));
                 ActionFields {
                     extra,
-                    ..echoing("cas", EdnForm::List(vec![to_form(expected), to_form(new)]))
+                    ..echoing("cas", EdnForm::List(vec![value_to_edn(expected), value_to_edn(new)]))
                 }
             }
         }
@@ -242,10 +242,10 @@ fn read_queue(model: DataModelKind, raw: &RawAction) -> Result<QueueAction, Phra
 
 fn write_queue(action: &QueueAction) -> ActionFields<'_> {
     match action {
-        QueueAction::Enqueue(value) => echoing("enqueue", to_form(value)),
+        QueueAction::Enqueue(value) => echoing("enqueue", value_to_edn(value)),
         QueueAction::Dequeue(taken) => returning(
             "dequeue",
-            taken.as_ref().map(|taken| taken.as_ref().map_or(EdnForm::Nil, to_form)),
+            taken.as_ref().map(|taken| taken.as_ref().map_or(EdnForm::Nil, value_to_edn)),
         ),
     }
 }
@@ -297,7 +297,7 @@ impl FileCodec for Bag {
     fn write_all<'a>(actions: &[&'a QueueAction]) -> Option<ActionFields<'a>> {
         let (last, taken) = actions.split_last()?;
         let value = |action: &&'a QueueAction| match action {
-            QueueAction::Dequeue(Some(Some(value))) => Some(to_form(value)),
+            QueueAction::Dequeue(Some(Some(value))) => Some(value_to_edn(value)),
             _ => None,
         };
         match last {
@@ -333,12 +333,12 @@ impl FileCodec for GrowOnlySet {
 
     fn write(_: DataModelKind, action: &SetAction) -> ActionFields<'_> {
         match action {
-            SetAction::Add(value) => echoing("add", to_form(value)),
+            SetAction::Add(value) => echoing("add", value_to_edn(value)),
             SetAction::Read(values) => {
                 let values = values.as_ref();
                 returning(
                     "read",
-                    values.map(|all| EdnForm::List(all.iter().map(to_form).collect())),
+                    values.map(|all| EdnForm::List(all.iter().map(value_to_edn).collect())),
                 )
             }
         }
@@ -351,13 +351,13 @@ impl FileCodec for GrowOnlySet {
 
 impl FileCodec for VersionedEntry {
     fn read(model: DataModelKind, raw: &RawAction) -> Result<VersionedAction, Phrase> {
-        let pair = |form: &EdnForm| match form.list() {
+        let pair = |form: &EdnForm| match form.as_list() {
             Some([first, EdnForm::Number(version)]) if *version >= 0 => {
                 Ok((parse_value(model, first), *version as u64))
             }
             _ => Err(VERSIONED),
         };
-        let error = raw.error.as_ref().and_then(EdnForm::name).unwrap_or_default();
+        let error = raw.error.as_ref().and_then(EdnForm::as_name).unwrap_or_default();
         match &*raw.name {
             "get" => Ok(VersionedAction::Get(match &raw.result {
                 _ if error == "ErrNoKey" => Some(None),
@@ -406,7 +406,7 @@ impl FileCodec for VersionedEntry {
 }
 
 fn versioned(value: &Value, version: u64) -> EdnForm<'_> {
-    EdnForm::List(vec![to_form(value), EdnForm::Number(version as i64)])
+    EdnForm::List(vec![value_to_edn(value), EdnForm::Number(version as i64)])
 }
 
 fn read_lock(model: DataModelKind, raw: &RawAction) -> Result<LockAction, Phrase> {

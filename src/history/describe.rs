@@ -132,7 +132,7 @@ impl RecordedHistory {
     /// `it began with 0`.
     fn assumed_initial_values(&self, order: &[usize], language: Language) -> Option<String> {
         let TypedHistory::Register(history) = &self.operations else { return None };
-        let firsts = self.exclusions.assumed(history, order);
+        let firsts = self.exclusions.assumed_initial_values(history, order);
         let first = |nth: usize, (object, value): &(u32, Value)| {
             let key = clip(&self.keys[*object as usize]);
             let value = format_value(value);
@@ -400,7 +400,7 @@ impl RecordedHistory {
     /// Returns whether registers start with `value`. Without a known initial value they start empty.
     fn is_initial(&self, value: &Value) -> bool {
         let TypedHistory::Register(history) = &self.operations else { return false };
-        value == history.object.initial().unwrap_or(&Value::default())
+        value == history.object.initial_value().unwrap_or(&Value::default())
     }
 
     /// Explains a stale read: `read` returned a value that `known` shows to have been replaced.

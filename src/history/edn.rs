@@ -36,7 +36,7 @@ pub struct EdnMap<'a> {
 
 impl<'a> EdnForm<'a> {
     /// Returns the content of a string, keyword or symbol.
-    pub fn name(&self) -> Option<&str> {
+    pub fn as_name(&self) -> Option<&str> {
         match self {
             Self::Text(text) => Some(text),
             Self::Symbol(word) => Some(word),
@@ -57,17 +57,17 @@ impl<'a> EdnForm<'a> {
     }
 
     /// Returns the value as a `u64`, if it is a non-negative integer.
-    pub fn unsigned(&self) -> Option<u64> {
+    pub fn as_u64(&self) -> Option<u64> {
         if let Self::Number(number) = self { (*number).try_into().ok() } else { None }
     }
 
-    pub fn list(&self) -> Option<&[EdnForm<'a>]> {
+    pub fn as_list(&self) -> Option<&[EdnForm<'a>]> {
         if let Self::List(all) = self { Some(all) } else { None }
     }
 
     /// Formats the value as JSON or EDN. `nil` is the spelling of the null value, in which the two
     /// differ.
-    pub fn write(&self, nil: &str) -> String {
+    pub fn to_text(&self, nil: &str) -> String {
         match self {
             Self::Nil => nil.to_owned(),
             Self::Bool(truth) => truth.to_string(),
@@ -75,12 +75,12 @@ impl<'a> EdnForm<'a> {
             Self::Text(text) => serde_json::Value::from(&**text).to_string(),
             Self::Symbol(word) => serde_json::Value::from(*word).to_string(),
             Self::List(forms) => {
-                let forms: Vec<String> = forms.iter().map(|form| form.write(nil)).collect();
+                let forms: Vec<String> = forms.iter().map(|form| form.to_text(nil)).collect();
                 format!("[{}]", forms.join(", "))
             }
             Self::Map(map) => {
                 let field = |(key, value): &(EdnForm, EdnForm)| {
-                    format!("{} {}", key.write(nil), value.write(nil))
+                    format!("{} {}", key.to_text(nil), value.to_text(nil))
                 };
                 format!("{{{}}}", map.fields.iter().map(field).collect::<Vec<_>>().join(", "))
             }
@@ -88,19 +88,19 @@ impl<'a> EdnForm<'a> {
     }
 
     /// Returns the value as an error message quotes it, shortened if long.
-    pub fn quoted(&self) -> String {
-        clip(&self.name().map_or_else(|| self.write("nil"), str::to_owned))
+    pub fn to_error_excerpt(&self) -> String {
+        clip(&self.as_name().map_or_else(|| self.to_text("nil"), str::to_owned))
     }
 }
 
 impl<'a> EdnMap<'a> {
     pub fn get(&self, name: &str) -> Option<&EdnForm<'a>> {
-        let named = |key: &EdnForm| key.name() == Some(name);
+        let named = |key: &EdnForm| key.as_name() == Some(name);
         self.fields.iter().find(|(key, _)| named(key)).map(|(_, value)| value)
     }
 
     pub fn take(&mut self, name: &str) -> Option<EdnForm<'a>> {
-        let index = self.fields.iter().position(|(key, _)| key.name() == Some(name))?;
+        let index = self.fields.iter().position(|(key, _)| key.as_name() == Some(name))?;
         Some(self.fields.swap_remove(index).1)
     }
 }
@@ -134,7 +134,7 @@ pub fn for_each_map<'a>(
         let mut map = EdnMap { line, fields: Vec::new() };
         let mut has_operations = false;
         reader.fields(0, &mut |reader, key| {
-            let is_list = matches!(key.name(), Some("operations" | "history"))
+            let is_list = matches!(key.as_name(), Some("operations" | "history"))
                 && reader.peek(1)?.and_then(closing).is_some();
             if is_list {
                 let end = if reader.rest.starts_with('[') { ']' } else { ')' };
@@ -156,7 +156,7 @@ pub fn for_each_map<'a>(
 const MAP: Phrase = phrase!("an operation in braces", "花括号中的一个操作");
 
 fn not_a_map(line: usize, found: &EdnForm) -> HistoryError {
-    HistoryError::Line { line, expected: MAP, found: found.quoted() }
+    HistoryError::Line { line, expected: MAP, found: found.to_error_excerpt() }
 }
 
 fn closing(opening: char) -> Option<char> {
@@ -249,7 +249,7 @@ impl<'a> EdnParser<'a> {
                 "nil" | "null" => Ok(EdnForm::Nil),
                 "true" => Ok(EdnForm::Bool(true)),
                 "false" => Ok(EdnForm::Bool(false)),
-                word => Ok(number(word)
+                word => Ok(parse_number(word)
                     .unwrap_or_else(|| EdnForm::Symbol(word.strip_prefix(':').unwrap_or(word)))),
             },
         }
@@ -341,11 +341,11 @@ impl<'a> EdnParser<'a> {
 }
 
 /// Parses a number. Different spellings of one number give equal results.
-pub fn number(word: &str) -> Option<EdnForm<'static>> {
+pub fn parse_number(word: &str) -> Option<EdnForm<'static>> {
     if let Ok(number) = word.parse() {
         return Some(EdnForm::Number(number));
     }
-    let text = number::canonical(word)?;
+    let text = number::canonical_spelling(word)?;
     Some(text.parse().map_or_else(|_| EdnForm::Text(text.into()), EdnForm::Number))
 }
 

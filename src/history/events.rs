@@ -42,7 +42,7 @@ const INVOKE: Phrase = phrase!("an earlier :invoke for this operation", "该操�
 
 impl EventType {
     /// Parses an event type, with or without its leading colon.
-    pub fn named(name: &str) -> Option<Self> {
+    pub fn from_name(name: &str) -> Option<Self> {
         match name.strip_prefix(':').unwrap_or(name) {
             "invoke" => Some(Self::Invoke),
             "ok" => Some(Self::Ok),
@@ -52,23 +52,26 @@ impl EventType {
         }
     }
 
-    pub fn read(name: &str, line: usize) -> Result<Self, HistoryError> {
-        Self::named(name).ok_or_else(|| line_error(line, KIND, Some(&EdnForm::Symbol(name))))
+    pub fn parse_at_line(name: &str, line: usize) -> Result<Self, HistoryError> {
+        Self::from_name(name).ok_or_else(|| line_error(line, KIND, Some(&EdnForm::Symbol(name))))
     }
 }
 
 impl<'a> JepsenEvent<'a> {
     /// Parses an event from a map.
-    pub fn of(mut map: EdnMap<'a>) -> Result<Self, HistoryError> {
+    pub fn from_map(mut map: EdnMap<'a>) -> Result<Self, HistoryError> {
         let line = map.line;
         let process = map.take("process").ok_or_else(|| line_error(line, PROCESS, None))?;
         let kind = map.take("type");
         let name = map.take("f");
         Ok(Self {
             line,
-            index: map.get("index").and_then(EdnForm::unsigned),
+            index: map.get("index").and_then(EdnForm::as_u64),
             process,
-            kind: EventType::read(kind.as_ref().and_then(EdnForm::name).unwrap_or_default(), line)?,
+            kind: EventType::parse_at_line(
+                kind.as_ref().and_then(EdnForm::as_name).unwrap_or_default(),
+                line,
+            )?,
             name: match name {
                 // Nemesis events need no `:f`.
                 None => "".into(),
@@ -106,7 +109,7 @@ impl<'a> EventPairer<'a> {
         let index = event.index.unwrap_or(self.count);
         self.count += 1;
         // The nemesis is not a client, so its events need not pair up.
-        if event.process.name() == Some("nemesis") {
+        if event.process.as_name() == Some("nemesis") {
             return Ok(());
         }
         let JepsenEvent { line, kind, name, key, value, error, .. } = event;
@@ -149,7 +152,7 @@ impl<'a> EventPairer<'a> {
         self.lines.is_empty()
     }
 
-    pub fn into_source(self) -> RawHistory<'a> {
+    pub fn into_raw_history(self) -> RawHistory<'a> {
         let Self { clients, entries, lines, indices, .. } = self;
         RawHistory { clients, entries, lines, indices, ..RawHistory::default() }
     }

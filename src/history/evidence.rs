@@ -129,7 +129,9 @@ impl RecordedHistory {
         let mut reads = conflict.iter().take(MAX_CONFLICT);
         let (read, failure) = reads.find_map(|it| Some((*it, self.failure_behind(*it)?)))?;
         let value = history.operations[read].action.observed()?;
-        if history.object.initial().is_some() || self.exclusions.allows(failure.object, &value) {
+        if history.object.initial_value().is_some()
+            || self.exclusions.allows_initial_value(failure.object, &value)
+        {
             return None;
         }
         let value = format_value(&value);
@@ -176,7 +178,8 @@ impl RecordedHistory {
         let end = (*end)?;
         let write = find_write(&history.operations, read);
         let is_written = write.is_some_and(|write| history.operations[write].start <= end);
-        if is_written || value == Value::default() || history.object.initial() == Some(&value) {
+        if is_written || value == Value::default() || history.object.initial_value() == Some(&value)
+        {
             return None;
         }
         let failures = || self.failures.iter().filter(|it| it.object == *object);

@@ -29,7 +29,7 @@ pub enum FailureKind {
 
 impl FailureKind {
     /// Returns the facts that follow from an operation's failure or error.
-    pub fn of(
+    pub fn from_operation(
         model: DataModelKind,
         raw: &RawAction,
         has_failed: bool,
@@ -38,7 +38,7 @@ impl FailureKind {
         let argument = raw.argument.as_ref().filter(|_| is_refused);
         let write =
             argument.and_then(|argument| match (&*raw.name, parse_value(model, argument)) {
-                ("cas", _) => Some(Self::Write(parse_value(model, argument.list()?.last()?))),
+                ("cas", _) => Some(Self::Write(parse_value(model, argument.as_list()?.last()?))),
                 ("append", Value::Text(part)) => Some(Self::Append(part)),
                 ("write" | "put" | "add" | "enqueue", value) => Some(Self::Write(value)),
                 _ => None,
@@ -58,11 +58,11 @@ impl FailureKind {
 }
 
 /// Collects the initial values that must not be assumed: assuming one would hide an aborted read or contradict the file.
-pub fn exclusions(failures: &[FailedOperation]) -> InitialValueExclusions {
+pub fn excluded_initial_values(failures: &[FailedOperation]) -> InitialValueExclusions {
     let mut exclusions = InitialValueExclusions::default();
     for FailedOperation { object, kind, .. } in failures {
         match kind {
-            FailureKind::Write(value) => exclusions.exclude(*object, value.clone()),
+            FailureKind::Write(value) => exclusions.exclude_value(*object, value.clone()),
             FailureKind::Append(part) => exclusions.exclude_containing(*object, part.clone()),
             FailureKind::Absent => exclusions.exclude_all(*object),
         }
@@ -82,7 +82,7 @@ fn reports_absent_key(error: &EdnForm) -> bool {
         "missingkey",
     ];
     let letters = |form: &EdnForm| {
-        let mut text = form.write("nil").to_ascii_lowercase();
+        let mut text = form.to_text("nil").to_ascii_lowercase();
         text.retain(|c| c.is_ascii_lowercase());
         text
     };

@@ -57,7 +57,7 @@ impl FileKind {
             }
             () if has("\"bivalent-run\"") => Self::Run,
             () if has("\"bivalent-history\"") || log::is_log(text) => Self::History,
-            () if has(log::TEST_BEGINS) && has("jepsen.core") => Self::JepsenLog,
+            () if has(log::TEST_START_MESSAGE) && has("jepsen.core") => Self::JepsenLog,
             () if has(":valid?") => Self::JepsenResults,
             () if has("\"#meta\"") || has_key("vars") && has_key("states") => Self::Itf,
             () if any(&["\"ClientId\"", "\"ClientID\""])

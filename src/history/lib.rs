@@ -29,7 +29,8 @@ pub use read::{is_history, read};
 use action::parse_value;
 use bivalent_consistency::{
     Bag, GrowOnlySet, History, InitialValueExclusions, Lock, Operation, OwnedLock, Queue, Register,
-    RegisterAction, Value, VersionedEntry, find_order_flaw, linearizable, sequential,
+    RegisterAction, Value, VersionedEntry, check_linearizability, check_sequential_consistency,
+    find_order_flaw,
 };
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{phrase, say};
@@ -224,9 +225,11 @@ impl RecordedHistory {
     /// Checks linearizability: whether one order that respects real time explains every response.
     pub fn linearizable(&self, limit: usize) -> ConsistencyVerdict {
         if let TypedHistory::Register(history) = &self.operations {
-            return touching::check(history, |it| self.exclusions.linearizable(it, limit));
+            return touching::check_in_program_order(history, |it| {
+                self.exclusions.check_linearizability(it, limit)
+            });
         }
-        with_history!(&self.operations, history => touching::check(history, |it| linearizable(it, limit)))
+        with_history!(&self.operations, history => touching::check_in_program_order(history, |it| check_linearizability(it, limit)))
     }
 
     /// Checks a proposed order of the operations, and returns the reason why it is not a valid
@@ -239,9 +242,9 @@ impl RecordedHistory {
     /// explains every response.
     pub fn sequential(&self, limit: usize) -> ConsistencyVerdict {
         if let TypedHistory::Register(history) = &self.operations {
-            return self.exclusions.sequential(history, limit);
+            return self.exclusions.check_sequential_consistency(history, limit);
         }
-        with_history!(&self.operations, history => sequential(history, limit))
+        with_history!(&self.operations, history => check_sequential_consistency(history, limit))
     }
 }
 

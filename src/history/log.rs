@@ -13,7 +13,7 @@
 //! from Jepsen's logger, all its other lines are skipped.
 
 use super::HistoryError;
-use super::edn::{EdnForm, number, parse_line as forms};
+use super::edn::{EdnForm, parse_line as forms, parse_number};
 use super::events::{EventPairer, EventType, JepsenEvent};
 use bivalent_wire::phrase;
 use std::borrow::Cow;
@@ -22,7 +22,7 @@ use std::borrow::Cow;
 const LOGGERS: [&str; 2] = ["jepsen.util", "jepsen.print"];
 
 /// The message with which `jepsen.core` starts a test.
-pub const TEST_BEGINS: &str = "Running test";
+pub const TEST_START_MESSAGE: &str = "Running test";
 
 /// True if any line of the text is an event.
 pub fn is_log(text: &str) -> bool {
@@ -32,7 +32,7 @@ pub fn is_log(text: &str) -> bool {
 
 /// Returns whether a line is an event without a logger's prefix.
 pub fn is_event(line: &str) -> bool {
-    EventColumns::of(line, false).is_some_and(|it| EventType::named(it.kind).is_some())
+    EventColumns::of(line, false).is_some_and(|it| EventType::from_name(it.kind).is_some())
 }
 
 /// Extracts the events of Jepsen's logger, or returns `None` if there are none. Other lines become empty, so that line
@@ -40,7 +40,7 @@ pub fn is_event(line: &str) -> bool {
 ///
 /// # Errors
 /// If the log has events of several tests, which must not be judged as one history.
-pub fn logged_events(text: &str) -> Result<Option<String>, HistoryError> {
+pub fn extract_logged_events(text: &str) -> Result<Option<String>, HistoryError> {
     if !text.contains("jepsen.") {
         return Ok(None);
     }
@@ -57,11 +57,15 @@ pub fn logged_events(text: &str) -> Result<Option<String>, HistoryError> {
                     "the log of a single test (split the file at this line)",
                     "单次测试的日志（请在这一行处拆分文件）"
                 );
-                return Err(HistoryError::Line { line, expected, found: TEST_BEGINS.to_owned() });
+                return Err(HistoryError::Line {
+                    line,
+                    expected,
+                    found: TEST_START_MESSAGE.to_owned(),
+                });
             }
             has_events = true;
             events += &event;
-        } else if has_events && line.contains(TEST_BEGINS) && line.contains("jepsen.core") {
+        } else if has_events && line.contains(TEST_START_MESSAGE) && line.contains("jepsen.core") {
             next_test = next_test.or(Some(at + 1));
         }
     }
@@ -78,7 +82,7 @@ fn message(line: &str) -> Option<String> {
     // `--logging-json` writes an object for each message.
     if before.starts_with('{') && before.ends_with('"') {
         let EdnForm::Map(mut map) = forms(&line, 1).into_iter().next()? else { return None };
-        return Some(map.take("message")?.name()?.replace('\n', " "));
+        return Some(map.take("message")?.as_name()?.replace('\n', " "));
     }
     // An EDN or JSON history may quote a log in one of its values.
     if before.contains(":process") || before.contains("\"process\"") {
@@ -111,7 +115,7 @@ fn without_colors(line: &str) -> Cow<'_, str> {
 ///
 /// # Errors
 /// Returns an error with the line number of a malformed event.
-pub fn read<'a>(
+pub fn read_events<'a>(
     text: &'a str,
     is_logged: bool,
     events: &mut EventPairer<'a>,
@@ -135,7 +139,7 @@ pub fn read<'a>(
                 (value, if error.len() > 1 { Some(EdnForm::List(error)) } else { error.pop() })
             }
         };
-        let kind = EventType::read(kind, line)?;
+        let kind = EventType::parse_at_line(kind, line)?;
         // The log of a test that was killed may end in the middle of an event.
         let is_incomplete =
             value.is_none() && (kind == EventType::Invoke || !rest.trim().is_empty());
@@ -173,7 +177,7 @@ impl<'a> EventColumns<'a> {
         let (kind, rest) = field(rest)?;
         let (name, rest) = field(rest)?;
         let is_keyword = |word: &str| word.len() > 1 && word.starts_with(':');
-        let is_process = is_logged || is_keyword(process) || number(process).is_some();
+        let is_process = is_logged || is_keyword(process) || parse_number(process).is_some();
         let is_quoted = line.trim_start().starts_with('"');
         let is_event = is_process && is_keyword(kind) && is_keyword(name);
         is_event.then_some(Self { process, kind, name, is_quoted, rest })

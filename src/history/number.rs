@@ -6,7 +6,7 @@
 const MAX_ZEROS: u64 = 40;
 
 /// Returns the canonical spelling of a JSON or EDN number, or `None` if `word` is not a number.
-pub fn canonical(word: &str) -> Option<String> {
+pub fn canonical_spelling(word: &str) -> Option<String> {
     let unsigned = word.strip_prefix(['-', '+']).unwrap_or(word);
     if !unsigned.starts_with(|c: char| c.is_ascii_digit()) {
         return None;

@@ -1,6 +1,6 @@
 //! Reads a history file: detects its format and infers its data model.
 
-use super::action::{FileCodec, arity, operation_names, parse_value};
+use super::action::{FileCodec, argument_count, operation_names, parse_value};
 use super::edn::{EdnForm, for_each_map};
 use super::events::{EventPairer, JepsenEvent};
 use super::failure::{self, FailedOperation, FailureKind};
@@ -41,13 +41,13 @@ pub fn read(text: &str, model: Option<DataModelKind>) -> Result<RecordedHistory,
         true => text.replace('\r', "\n").into(),
         false => Cow::Borrowed(text),
     };
-    let logged = log::logged_events(&text)?;
+    let logged = log::extract_logged_events(&text)?;
     let mut source = match (&logged, first_data(&text)) {
         (None, Some((line, rest))) => parse_maps(&text, rest, line)?,
         _ => {
             let mut events = EventPairer::default();
-            log::read(logged.as_deref().unwrap_or(&text), logged.is_some(), &mut events)?;
-            events.into_source()
+            log::read_events(logged.as_deref().unwrap_or(&text), logged.is_some(), &mut events)?;
+            events.into_raw_history()
         }
     };
     if source.entries.is_empty() {
@@ -59,7 +59,7 @@ pub fn read(text: &str, model: Option<DataModelKind>) -> Result<RecordedHistory,
     let named = match source.model.take() {
         None => None,
         Some(name) => {
-            let named = name.name().map(|name| name.trim().to_lowercase());
+            let named = name.as_name().map(|name| name.trim().to_lowercase());
             let model = named.as_deref().and_then(DataModelKind::named);
             Some(model.ok_or_else(|| line_error(1, DataModelKind::EXPECTED, Some(&name)))?)
         }
@@ -85,7 +85,11 @@ pub fn read(text: &str, model: Option<DataModelKind>) -> Result<RecordedHistory,
         }
         DataModelKind::Register | DataModelKind::CasRegister | DataModelKind::Store => {
             let initial = source.initial.as_ref().map(|form| parse_value(model, form));
-            build_history(initial.map_or_else(Register::unknown, Register::new), model, source)
+            build_history(
+                initial.map_or_else(Register::with_unknown_initial, Register::new),
+                model,
+                source,
+            )
         }
     }
 }
@@ -130,15 +134,15 @@ fn parse_maps<'a>(text: &str, rest: &'a str, line: usize) -> Result<RawHistory<'
         {
             Err(HistoryError::OtherKind(FileKind::Data))
         } else {
-            events.push(JepsenEvent::of(map)?)
+            events.push(JepsenEvent::from_map(map)?)
         }
     });
     // After the first operation, an error means a malformed history and not another format.
     let is_unread = events.is_empty() && own.is_empty();
     let head = head.map_err(|error| if is_unread { other_kind(text, error) } else { error })?;
     Ok(match events.is_empty() {
-        true => own.into_source(head.unwrap_or_default()),
-        false => events.into_source(),
+        true => own.into_raw_history(head.unwrap_or_default()),
+        false => events.into_raw_history(),
     })
 }
 
@@ -153,7 +157,7 @@ fn infer_model(entries: &[RawOperation]) -> Result<DataModelKind, HistoryError> 
             has.insert(&raw.name);
         }
     }
-    let known = entries.iter().find(|entry| arity(&entry.action.name).is_some());
+    let known = entries.iter().find(|entry| argument_count(&entry.action.name).is_some());
     let model = known.map(|entry| match &*entry.action.name {
         "get" | "put" | "append" if is_versioned(entries) => DataModelKind::Versioned,
         "get" | "put" | "append" => DataModelKind::Store,
@@ -166,7 +170,7 @@ fn infer_model(entries: &[RawOperation]) -> Result<DataModelKind, HistoryError> 
         _ if adds_to_a_set(entries) => DataModelKind::Set,
         _ => DataModelKind::Counter,
     });
-    let unknown = entries.iter().find(|entry| arity(&entry.action.name).is_none());
+    let unknown = entries.iter().find(|entry| argument_count(&entry.action.name).is_none());
     if let Some(RawOperation { line, action: raw, .. }) = unknown {
         const ALL: bivalent_wire::words::Phrase = phrase!(
             "read, write, cas, add, get, put, append, enqueue, dequeue, drain, acquire or release",
@@ -182,7 +186,7 @@ fn infer_model(entries: &[RawOperation]) -> Result<DataModelKind, HistoryError> 
 fn is_versioned(entries: &[RawOperation]) -> bool {
     let mut puts = entries.iter().filter(|entry| entry.action.name == "put").peekable();
     let has_version = |entry: &RawOperation| {
-        let asked = entry.action.argument.as_ref().and_then(EdnForm::list);
+        let asked = entry.action.argument.as_ref().and_then(EdnForm::as_list);
         matches!(asked, Some([_, EdnForm::Number(_)]))
     };
     puts.peek().is_some() && puts.all(has_version)
@@ -191,7 +195,7 @@ fn is_versioned(entries: &[RawOperation]) -> bool {
 /// True if an argument is not a number or a read returns a list.
 fn adds_to_a_set(entries: &[RawOperation]) -> bool {
     entries.iter().any(|RawOperation { action: raw, .. }| match &*raw.name {
-        "read" => raw.result.as_ref().and_then(EdnForm::list).is_some(),
+        "read" => raw.result.as_ref().and_then(EdnForm::as_list).is_some(),
         _ => !matches!(raw.argument, Some(EdnForm::Number(_))),
     })
 }
@@ -237,7 +241,7 @@ fn build_history<O: FileCodec>(
     {
         let key = match key {
             None | Some(EdnForm::Nil) => String::new(),
-            Some(key) => key.name().map_or_else(|| key.write("nil"), str::to_owned),
+            Some(key) => key.as_name().map_or_else(|| key.to_text("nil"), str::to_owned),
         };
         let object = *numbers.entry(key).or_insert_with_key(|key| {
             record.keys.push(key.clone());
@@ -260,7 +264,7 @@ fn build_history<O: FileCodec>(
             line_error(line, expected, found)
         })?;
         let failure = |kind| FailedOperation { line, index, client, object, start, kind };
-        record.failures.extend(FailureKind::of(model, &raw, has_failed).map(failure));
+        record.failures.extend(FailureKind::from_operation(model, &raw, has_failed).map(failure));
         if has_failed {
             continue;
         }
@@ -271,7 +275,7 @@ fn build_history<O: FileCodec>(
         let operation = |action| Operation { client, object, start, end, action };
         operations.extend(actions.into_iter().map(operation));
     }
-    record.exclusions = failure::exclusions(&record.failures);
+    record.exclusions = failure::excluded_initial_values(&record.failures);
     record.time_base = match (lines.is_empty(), shares_lines) {
         (true, _) => TimeBase::Timed(decimals),
         (false, true) => TimeBase::Indices(indices),

@@ -64,7 +64,7 @@ impl<'a> RawOperation<'a> {
     /// Describes the invocation for an error message.
     fn describe(&self) -> String {
         let value = self.action.argument.as_ref().filter(|value| **value != EdnForm::Nil);
-        let value = value.map_or(String::new(), |value| format!(" {}", value.quoted()));
+        let value = value.map_or(String::new(), |value| format!(" {}", value.to_error_excerpt()));
         format!("{}{value}", self.action.name)
     }
 }
@@ -86,7 +86,9 @@ impl ClientIds {
     ) -> Result<u32, HistoryError> {
         let name = match name {
             EdnForm::Number(number) => number.to_string(),
-            name => name.name().ok_or_else(|| line_error(line, expected, Some(name)))?.to_owned(),
+            name => {
+                name.as_name().ok_or_else(|| line_error(line, expected, Some(name)))?.to_owned()
+            }
         };
         Ok(*self.numbers.entry(name).or_insert_with_key(|name| {
             self.names.push(name.clone());
@@ -108,12 +110,12 @@ impl RawHistory<'_> {
     /// operations without an argument, and `[k [a b]]` or `[k a b]` for those with two.
     pub fn split_keys(&mut self) {
         let has_key = |entry: &RawOperation| {
-            let Some(items) = entry.action.argument.as_ref().and_then(EdnForm::list) else {
+            let Some(items) = entry.action.argument.as_ref().and_then(EdnForm::as_list) else {
                 return false;
             };
             // A versioned put has two arguments too.
             let takes_two = matches!(&*entry.action.name, "cas" | "put");
-            match (items, action::arity(&entry.action.name)) {
+            match (items, action::argument_count(&entry.action.name)) {
                 ([_, argument], Some(0)) => *argument == EdnForm::Nil,
                 ([_, _], Some(1)) | ([_, EdnForm::List(_)], Some(2)) => true,
                 ([_, _, _], _) => takes_two,
@@ -130,7 +132,7 @@ impl RawHistory<'_> {
             let (key, value) = split(argument.take());
             if result
                 .as_ref()
-                .and_then(EdnForm::list)
+                .and_then(EdnForm::as_list)
                 .is_some_and(|all| all.first() == key.as_ref())
             {
                 *result = split(result.take()).1;
@@ -176,7 +178,7 @@ pub fn overlap_error(client: &str, one: &RawOperation, other: &RawOperation) -> 
 }
 
 pub fn line_error(line: usize, expected: Phrase, found: Option<&EdnForm>) -> HistoryError {
-    let found = found.map_or_else(|| "nothing".to_owned(), EdnForm::quoted);
+    let found = found.map_or_else(|| "nothing".to_owned(), EdnForm::to_error_excerpt);
     HistoryError::Line { line, expected, found }
 }
 
@@ -240,8 +242,7 @@ impl<'a> JsonOperations<'a> {
             before: map.take("before"),
         };
         self.times.push([Some(start), end]);
-        let index =
-            map.get("index").and_then(EdnForm::unsigned).unwrap_or(self.entries.len() as u64);
+        let index = map.get("index").and_then(EdnForm::as_u64).unwrap_or(self.entries.len() as u64);
         self.entries.push(RawOperation::new(line, index, client, key, 0, raw));
         Ok(())
     }
@@ -251,7 +252,7 @@ impl<'a> JsonOperations<'a> {
     }
 
     /// Combines the operations with the file's top-level fields.
-    pub fn into_source(self, mut head: EdnMap<'a>) -> RawHistory<'a> {
+    pub fn into_raw_history(self, mut head: EdnMap<'a>) -> RawHistory<'a> {
         let Self { clients, mut entries, times } = self;
         let decimals = times.iter().flatten().flatten().map(|time| time.decimals).max();
         let decimals = decimals.unwrap_or_default();
@@ -266,7 +267,7 @@ impl<'a> JsonOperations<'a> {
 }
 
 fn map_model<'a>(head: &mut EdnMap<'a>) -> Option<EdnForm<'a>> {
-    head.take("model").filter(|model| !matches!(model.name(), None | Some("")))
+    head.take("model").filter(|model| !matches!(model.as_name(), None | Some("")))
 }
 
 /// The maximum number of decimal places that are read (nanoseconds).
@@ -285,7 +286,7 @@ impl Decimal {
             EdnForm::Number(number) => {
                 Some(Self { number: (*number).try_into().ok()?, decimals: 0 })
             }
-            _ => Self::read(form.name()?.trim()),
+            _ => Self::read(form.as_name()?.trim()),
         }
     }
 

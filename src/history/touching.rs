@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Checks linearizability, keeping a client's operations in order even if one ends at the timestamp
 /// at which the next starts.
-pub fn check<O: DataModel>(
+pub fn check_in_program_order<O: DataModel>(
     history: &History<O>,
     linearizable: impl Fn(&History<O>) -> ConsistencyVerdict,
 ) -> ConsistencyVerdict {
@@ -88,7 +88,9 @@ mod tests {
     use super::*;
     use bivalent_consistency::RegisterAction::{Read, Write};
     use bivalent_consistency::Value::Number;
-    use bivalent_consistency::{DEFAULT_LIMIT, Operation, Register, RegisterAction, linearizable};
+    use bivalent_consistency::{
+        DEFAULT_LIMIT, Operation, Register, RegisterAction, check_linearizability,
+    };
 
     /// Offsets at which doubled timestamps would not overflow, partly overflow, and all overflow.
     const OFFSETS: [u64; 3] = [0, u64::MAX / 2 - 15, u64::MAX - 100];
@@ -104,7 +106,7 @@ mod tests {
         });
         let history =
             History { object: Register::new(Number(0)), operations: operations.collect() };
-        check(&history, |it| linearizable(it, DEFAULT_LIMIT))
+        check_in_program_order(&history, |it| check_linearizability(it, DEFAULT_LIMIT))
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! Writes histories as Bivalent's JSON and as Jepsen's EDN.
 
-use super::action::{ActionFields, FileCodec, to_form};
+use super::action::{ActionFields, FileCodec, value_to_edn};
 use super::edn::EdnForm;
 use super::{DataModelKind, RecordedHistory, TimeBase, TypedHistory, with_history};
 use bivalent_consistency::{History, Operation};
@@ -10,7 +10,7 @@ impl RecordedHistory {
     /// Returns the history in Bivalent's JSON format (see `docs/histories.md`), one operation per
     /// line.
     pub fn json(&self) -> String {
-        let initial = self.initial().map(|initial| initial.write("null"));
+        let initial = self.initial().map(|initial| initial.to_text("null"));
         let initial =
             initial.map_or(String::new(), |initial| format!("  \"initial\": {initial},\n"));
         let operations = with_history!(&self.operations, history => self.json_lines(history));
@@ -31,7 +31,7 @@ impl RecordedHistory {
     /// Returns the initial value of the registers, if it is known.
     fn initial(&self) -> Option<EdnForm<'_>> {
         let TypedHistory::Register(history) = &self.operations else { return None };
-        history.object.initial().map(to_form)
+        history.object.initial_value().map(value_to_edn)
     }
 
     /// Returns the client and the key of an operation as they are written in files.
@@ -70,12 +70,12 @@ impl RecordedHistory {
 
     fn edn_events<O: FileCodec>(&self, history: &History<O>) -> String {
         let mut all = self.fields(history);
-        let returns_previous = all.iter().any(|(_, fields)| fields.extra_named("before").is_some());
+        let returns_previous = all.iter().any(|(_, fields)| fields.extra_field("before").is_some());
         let mut lines = self.initial_writes(history);
         let mut write_event = |(one, fields): &(&Operation<O::Action>, ActionFields),
                                ends: bool| {
             let (client, key) = self.client_and_key(one);
-            let before = fields.extra_named("before");
+            let before = fields.extra_field("before");
             let value = match ends {
                 true if fields.name == "append" && returns_previous => before,
                 true => fields.result.as_ref(),
@@ -85,16 +85,16 @@ impl RecordedHistory {
                 (None, value) => value,
                 (Some(key), value) => EdnForm::List(vec![key, value]),
             };
-            let error = fields.extra_named("error").filter(|_| ends);
+            let error = fields.extra_field("error").filter(|_| ends);
             let (kind, more) = match (ends, O::is_refused(&one.action), error) {
                 (false, ..) => ("invoke", String::new()),
                 (true, true, _) => ("fail", ", :was-set false".to_owned()),
                 (true, false, None) => ("ok", String::new()),
-                (true, false, Some(error)) => ("ok", format!(", :error {}", error.write("nil"))),
+                (true, false, Some(error)) => ("ok", format!(", :error {}", error.to_text("nil"))),
             };
-            let client = client.write("nil");
+            let client = client.to_text("nil");
             let name = fields.name;
-            let value = value.write("nil");
+            let value = value.to_text("nil");
             lines += &format!(
                 "{{:process {client}, :type :{kind}, :f :{name}, :value {value}{more}}}\n"
             );
@@ -143,8 +143,8 @@ impl RecordedHistory {
             _ => "write",
         };
         let value = |key: &String| match key.as_str() {
-            "" => initial.write("nil"),
-            key => EdnForm::List(vec![EdnForm::Text(key.into()), initial.clone()]).write("nil"),
+            "" => initial.to_text("nil"),
+            key => EdnForm::List(vec![EdnForm::Text(key.into()), initial.clone()]).to_text("nil"),
         };
         let event = |(key, kind): (&String, &str)| {
             let value = value(key);
@@ -163,15 +163,15 @@ impl RecordedHistory {
         let line = |(one, fields): (&Operation<O::Action>, ActionFields)| {
             let (client, key) = self.client_and_key(one);
             let field = |name: &str, value: String| format!("\"{name}\": {value}, ");
-            let key = key.map_or(String::new(), |key| field("key", key.write("null")));
+            let key = key.map_or(String::new(), |key| field("key", key.to_text("null")));
             let end = one.end.map_or(String::new(), |end| field("end", self.format_time(end)));
             let value = fields.result.or(fields.argument);
             let value = value.map(|value| ("value", value)).into_iter();
             let rest = value.chain(fields.extra);
             let rest: String = rest
-                .map(|(name, value)| format!(", \"{name}\": {}", value.write("null")))
+                .map(|(name, value)| format!(", \"{name}\": {}", value.to_text("null")))
                 .collect();
-            let client = client.write("null");
+            let client = client.to_text("null");
             let start = self.format_time(one.start);
             let name = fields.name;
             format!(

@@ -134,7 +134,7 @@ impl Operator {
 }
 
 /// The precedence of comparisons, which can be chained.
-pub const COMPARISON: u8 = 4;
+pub const COMPARISON_PRECEDENCE: u8 = 4;
 
 /// Defines an enum of functions or methods, with their names and their minimum and maximum argument
 /// counts.

@@ -8,7 +8,7 @@ use crate::references::ReferenceIndex;
 use std::sync::Arc;
 
 /// Checks messages, timers, calls and properties against the functions that they refer to.
-pub fn check(program: &Program, uses: &ReferenceIndex) -> Vec<Diagnostic> {
+pub fn check_program(program: &Program, uses: &ReferenceIndex) -> Vec<Diagnostic> {
     let functions = (0..program.functions.len()).filter_map(|index| check_function(program, index));
     let used = uses.all.iter().filter_map(|one| check_use(program, one));
     let properties = program.properties.iter().filter_map(|one| check_property(program, one, uses));

@@ -13,7 +13,7 @@ pub struct SourceLocation {
 
 impl SourceLocation {
     /// Returns the location `columns` further to the right.
-    pub(crate) fn right(self, columns: usize) -> Self {
+    pub(crate) fn shifted_right(self, columns: usize) -> Self {
         Self { line: self.line, column: self.column + columns as u32 }
     }
 }

@@ -21,7 +21,7 @@ impl Example {
 
     /// Returns the exercise version of the program, if any: one part is left out, and a comment
     /// describes it.
-    pub fn exercise(&self, language: Language) -> Option<String> {
+    pub fn exercise_source(&self, language: Language) -> Option<String> {
         self.exercise.map(|text| in_language(text, language))
     }
 }

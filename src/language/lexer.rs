@@ -190,7 +190,7 @@ impl<'a> Lexer<'a> {
         if rest.is_empty() || rest.starts_with('#') {
             return;
         }
-        let at = SourceLocation { line, column: 1 }.right(indentation.chars().count());
+        let at = SourceLocation { line, column: 1 }.shifted_right(indentation.chars().count());
         self.reject_wide_spaces(indentation, at);
         if self.open_brackets.is_empty() {
             self.indent(indentation, at);
@@ -200,7 +200,8 @@ impl<'a> Lexer<'a> {
         self.reject_braces(rest);
         if self.open_brackets.is_empty() {
             self.recovery_point = None;
-            let end = SourceLocation { line, column: 1 }.right(text.trim_end().chars().count());
+            let end =
+                SourceLocation { line, column: 1 }.shifted_right(text.trim_end().chars().count());
             // A line without tokens counts as blank.
             self.tokens.extend((self.tokens.len() > before).then_some((Token::Newline, end)));
         } else if self.recovery_point.is_none() {
@@ -321,7 +322,7 @@ impl<'a> Lexer<'a> {
             let after = rest[length..].trim_start_matches(is_blank);
             let skipped = &rest[..rest.len() - after.len()];
             self.reject_wide_spaces(&skipped[length..], at);
-            at = at.right(skipped.chars().count());
+            at = at.shifted_right(skipped.chars().count());
             rest = after;
         }
     }

@@ -90,7 +90,7 @@ mod warnings;
 
 pub use diagnostic::{Diagnostic, SourceLocation};
 pub use examples::{EXAMPLES, Example};
-pub use interpreter::{Effect, MAX_MEMORY, MAX_OPERATIONS, operations};
+pub use interpreter::{Effect, MAX_MEMORY, MAX_OPERATIONS, operation_count};
 pub use parse::{Storage, Variable};
 pub use process::{Message, Process, Quorum, Reaction, Stimulus};
 pub use program::{Handler, Program, ProgramProperty, TemporalOperator, compile};

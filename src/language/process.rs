@@ -3,7 +3,7 @@
 use crate::ast::Function;
 use crate::diagnostic::{Diagnostic, SourceLocation};
 use crate::interpreter::{Effect, EvalStop, Interpreter};
-use crate::parse::{PREDEFINED, Storage};
+use crate::parse::{PREDEFINED_VARIABLES, Storage};
 use crate::program::{Handler, Program};
 use crate::value::Value;
 use std::sync::Arc;
@@ -88,7 +88,9 @@ impl Process {
         let program = self.program.clone();
         let mut settings = settings.iter();
         let mut interpreter = Interpreter::without_effects(&program, &mut self.variables);
-        for (index, variable) in program.variables.iter().enumerate().skip(PREDEFINED.len()) {
+        for (index, variable) in
+            program.variables.iter().enumerate().skip(PREDEFINED_VARIABLES.len())
+        {
             let is_setting = variable.storage == Storage::Setting;
             let set = if is_setting { settings.next().cloned() } else { None };
             if let Err(stop) = interpreter.initialize(index, set, &variable.initializer) {
@@ -100,7 +102,7 @@ impl Process {
     }
 
     /// Returns this process after a crash, not yet restarted. `disk` is its last persisted state.
-    pub fn recovered(&self, disk: &[Value]) -> Self {
+    pub fn after_crash(&self, disk: &[Value]) -> Self {
         let number = |index: usize| match self.variables[index] {
             Value::Int(number) => number as u32,
             _ => 0,
@@ -120,7 +122,7 @@ impl Process {
     }
 
     /// Returns the number of processes in the system.
-    pub fn processes(&self) -> u32 {
+    pub fn process_count(&self) -> u32 {
         consensus_value(&self.variables[N]).unwrap_or(0)
     }
 
@@ -197,7 +199,7 @@ impl Process {
     }
 
     /// Returns the process as a property sees it (`p.leader`): a dict of the variables in `reads`.
-    pub fn view(&self, reads: &[usize]) -> Value {
+    pub fn property_view(&self, reads: &[usize]) -> Value {
         let name = |index: usize| Value::text(&self.program.variables[index].name);
         Value::dict(
             reads.iter().map(|&index| (name(index), self.variables[index].clone())).collect(),

@@ -1,7 +1,7 @@
 //! A compiled program, with its messages, timers, inputs, settings and properties.
 
 use crate::ast::{Builtin, Function};
-use crate::check::check;
+use crate::check::check_program;
 use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
 use crate::parse::{
     MAX_SOURCE_BYTES, ParsedProgram, ReferenceKind, Storage, Threshold, Variable, parse,
@@ -9,7 +9,7 @@ use crate::parse::{
 use crate::process::Process;
 use crate::references::ReferenceIndex;
 use crate::value::Value;
-use crate::warnings::warnings;
+use crate::warnings::find_warnings;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -133,11 +133,11 @@ pub fn compile(source: &str) -> Result<Arc<Program>, Vec<Diagnostic>> {
     let all = parsed.references.clone();
     let uses = ReferenceIndex::new(&all, &parsed.variables, parsed.functions.len());
     let mut program = Program::new(source, parsed, &uses);
-    let diagnostics = check(&program, &uses);
+    let diagnostics = check_program(&program, &uses);
     if !diagnostics.is_empty() {
         return Err(first_per_line(diagnostics));
     }
-    program.warnings = warnings(&program, &uses);
+    program.warnings = find_warnings(&program, &uses);
     let program = Arc::new(program);
     let failure = |n| Process::new(&program, 0, n, &[]).failure().cloned();
     match failure(3) {
@@ -274,7 +274,7 @@ impl Program {
     }
 
     /// Returns the source without comments and blank lines.
-    pub fn without_comments(&self) -> String {
+    pub fn source_without_comments(&self) -> String {
         strip_comments(self.source.lines())
     }
 
@@ -304,7 +304,7 @@ impl Program {
     /// Returns the settings with their initial values, which are non-negative integers or booleans.
     pub fn settings(&self) -> impl Iterator<Item = (&Variable, Value)> {
         let variables = self.variables.iter().filter(|one| one.storage == Storage::Setting);
-        variables.filter_map(|variable| Some((variable, variable.constant()?)))
+        variables.filter_map(|variable| Some((variable, variable.constant_initial_value()?)))
     }
 
     /// Evaluates a property in a global state.
@@ -314,7 +314,7 @@ impl Program {
     ///
     /// # Errors
     /// Returns the runtime error of the property function, if any.
-    pub fn holds(
+    pub fn property_holds(
         &self,
         property: &ProgramProperty,
         process: &Process,

@@ -1,7 +1,7 @@
 //! An index of the references in a program: which functions use which variables, messages, timers
 //! and functions.
 
-use crate::parse::{PREDEFINED, Reference, ReferenceKind, ReferenceSource, Variable};
+use crate::parse::{PREDEFINED_VARIABLES, Reference, ReferenceKind, ReferenceSource, Variable};
 use std::collections::BTreeSet;
 
 /// The predefined variables that are equal in all processes: `n`, `everyone`, `majority`.
@@ -46,7 +46,7 @@ impl<'a> ReferenceIndex<'a> {
         Self { all, sent, timers, changed, common, called, by_function }
     }
 
-    pub fn of(&self, function: usize) -> &[&'a Reference] {
+    pub fn in_function(&self, function: usize) -> &[&'a Reference] {
         &self.by_function[function]
     }
 
@@ -57,8 +57,8 @@ impl<'a> ReferenceIndex<'a> {
         let mut functions = vec![function];
         let mut all = Vec::new();
         while let Some(function) = functions.pop() {
-            all.extend(self.of(function));
-            for one in self.of(function) {
+            all.extend(self.in_function(function));
+            for one in self.in_function(function) {
                 if let ReferenceKind::Call(called, _) = one.kind
                     && !std::mem::replace(&mut is_known[called], true)
                 {
@@ -74,7 +74,7 @@ impl<'a> ReferenceIndex<'a> {
 /// variables.
 fn common(all: &[Reference], changed: &[bool]) -> Vec<bool> {
     let is_common = |index: usize| {
-        if index < PREDEFINED.len() { COMMON.contains(&index) } else { !changed[index] }
+        if index < PREDEFINED_VARIABLES.len() { COMMON.contains(&index) } else { !changed[index] }
     };
     let mut common: Vec<bool> = (0..changed.len()).map(is_common).collect();
     for one in all {

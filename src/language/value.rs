@@ -100,7 +100,7 @@ impl<T: Measure> Items<T> {
     }
 
     /// Mutates the items and recomputes the size.
-    pub fn change<R>(&mut self, change: impl FnOnce(&mut Vec<T>) -> R) -> R {
+    pub fn modify_items<R>(&mut self, change: impl FnOnce(&mut Vec<T>) -> R) -> R {
         let result = change(&mut self.all);
         self.size = measure(&self.all);
         result
@@ -152,7 +152,7 @@ impl Value {
 
     /// Returns an upper estimate of the bytes that the value takes, in memory and when displayed as
     /// text. It is the same on every platform.
-    pub fn bytes(&self) -> u64 {
+    pub fn estimated_bytes(&self) -> u64 {
         let Size { values, depth } = self.size();
         // Each nested collection is an allocation of its own.
         u64::from(values) * if depth > 1 { 80 } else { 48 }
@@ -203,7 +203,7 @@ impl Value {
     }
 
     /// Formats the value for a message, truncated to 40 characters.
-    pub fn brief(&self) -> String {
+    pub fn to_short_string(&self) -> String {
         let mut text = LimitedWriter { text: String::new(), left: 40 };
         if write!(text, "{self}").is_err() {
             text.text.push('…');
@@ -270,6 +270,6 @@ impl Write for LimitedWriter {
 }
 
 /// Binary-searches a dict for `key`. Returns the entry's index, or `Err` with the insertion point.
-pub fn find(entries: &[(Value, Value)], key: &Value) -> Result<usize, usize> {
+pub fn find_dict_entry(entries: &[(Value, Value)], key: &Value) -> Result<usize, usize> {
     entries.binary_search_by(|(known, _)| known.cmp(key))
 }

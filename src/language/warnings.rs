@@ -9,7 +9,7 @@ use crate::references::ReferenceIndex;
 use crate::value::Value;
 
 /// Warns about properties that check nothing, in source order.
-pub fn warnings(program: &Program, uses: &ReferenceIndex) -> Vec<Diagnostic> {
+pub fn find_warnings(program: &Program, uses: &ReferenceIndex) -> Vec<Diagnostic> {
     let warn = |(index, function): (usize, &Function)| match temporal_operator(&function.name) {
         Some(operator) => missing_result(function, operator),
         None => uncalled_property(function, index, uses),
@@ -62,7 +62,10 @@ fn uncalled_property(
     let lowercase = name.to_ascii_lowercase();
     let is_like_property = function.parameters == ["processes"]
         || ["never", "always", "eventually"].iter().any(|word| lowercase.starts_with(word))
-        || uses.of(index).iter().any(|one| matches!(one.kind, ReferenceKind::Attribute(_)));
+        || uses
+            .in_function(index)
+            .iter()
+            .any(|one| matches!(one.kind, ReferenceKind::Attribute(_)));
     (is_like_property && !name.starts_with("on_") && !uses.called[index]).then(|| {
         diagnostic!(
             at,

@@ -2,22 +2,22 @@
 
 use crate::context::PageContext;
 use crate::course::lesson::{LessonPanel, LessonSubject};
-use crate::course::question::question_panel;
+use crate::course::question::render_question_panel;
 use crate::history::HistoryEditor;
 use crate::overlay::OverlayPage;
 use crate::platform::browser;
-use crate::platform::viewport::use_narrow;
+use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::announcer::Narrator;
 use crate::run::flp_game::is_flp_game;
 use crate::run::suggestions::Suggestions;
 use crate::session::{SessionHandle, import};
 use crate::shell::dialogs::ActiveDialog;
 use crate::shell::engine_error::EngineFailureAlert;
-use crate::shell::header::{Header, heading};
+use crate::shell::header::{Header, current_heading};
 use crate::shell::keyboard;
-use crate::shell::preferences::{apply_preferences, language, theme};
-use crate::shell::run_layout::{RunLayout, beat_key};
-use crate::shell::toast::toast;
+use crate::shell::preferences::{apply_preferences, preferred_language, preferred_theme};
+use crate::shell::run_layout::{RunLayout, lesson_section_key};
+use crate::shell::toast::render_error_toast;
 use crate::shell::update::UpdateBanner;
 use crate::state::{Document, LayoutAction, LayoutState, PageState};
 use wasm_bindgen::{JsCast, closure::Closure};
@@ -25,7 +25,7 @@ use yew::prelude::*;
 
 #[component]
 pub fn App() -> Html {
-    let state = use_reducer(|| PageState::new(language(), theme()));
+    let state = use_reducer(|| PageState::new(preferred_language(), preferred_theme()));
     let session = use_memo((), |()| SessionHandle::start(state.clone()));
     let page = PageContext {
         session: (*session).clone(),
@@ -33,47 +33,49 @@ pub fn App() -> Html {
         values: state.value_names(),
     };
     use_effect_with(page.session.clone(), |session| {
-        keyboard::listen(session);
-        import::listen(session);
+        keyboard::install_shortcuts(session);
+        import::listen_for_drop_and_paste(session);
         listen_to_navigation(session);
         listen_to_fullscreen(session);
     });
     use_effect_with((state.language, state.theme), |(language, theme)| {
         apply_preferences(*language, *theme)
     });
-    use_effect_with(state.layout.clone(), LayoutState::save);
+    use_effect_with(state.layout.clone(), LayoutState::save_open_panes);
     let has_cover = state.selection.is_menu_open
         || state.layout.has_dialog_or_drawer()
         || state.layout.maximized.is_some();
-    use_effect_with((page.session.clone(), has_cover), |(session, is)| session.set_covered(*is));
+    use_effect_with((page.session.clone(), has_cover), |(session, is)| {
+        session.set_dialog_open(*is)
+    });
     // The header is minimal when the run is shown without panels, a lesson or a question.
-    let is_narrow = use_narrow();
+    let is_narrow = use_is_narrow_layout();
     let is_free = state.course.open_lesson.is_none()
-        && state.overlay().is_none()
+        && state.overlay_network().is_none()
         && state.course.open_question.is_none();
-    let has_program = state.view().is_some_and(|view| view.program.is_some());
+    let has_program = state.run_view().is_some_and(|view| view.program.is_some());
     let is_bare = state.layout.panes.is_empty() && !has_program;
     let is_minimal = is_free && (is_narrow || is_bare || state.layout.is_presenting());
-    let heading = heading(&state);
-    if !state.is_open() && state.toast.is_none() && state.failure.is_none() {
+    let heading = current_heading(&state);
+    if !state.has_open_document() && state.toast.is_none() && state.failure.is_none() {
         return Html::from_html_unchecked(browser::placeholder_html().trim().to_owned().into());
     }
     let session = page.session.clone();
     let light = move |_: MouseEvent| session.dispatch(LayoutAction::Blackout(false));
     html! {
         <ContextProvider<PageContext> context={page}>
-            { question_panel(&state) }
+            { render_question_panel(&state) }
             <Header theme={state.theme} {heading} {is_minimal}>
-                if let Some(view) = state.view().cloned().filter(|view| is_free && !is_flp_game(view)) {
-                    <Suggestions {view} is_found={state.finding().is_some()} playing={state.playback.playing} />
+                if let Some(view) = state.run_view().cloned().filter(|view| is_free && !is_flp_game(view)) {
+                    <Suggestions {view} is_found={state.current_counterexample().is_some()} playing={state.playback.playing} />
                 }
             </Header>
             <UpdateBanner />
             <>{ document(&state) }</>
-            if let Some(view) = state.view() {
+            if let Some(view) = state.run_view() {
                 <Narrator view={view.clone()} playing={state.playback.playing} speed={state.playback.speed} />
             }
-            if state.layout.dialog.is_none() { { toast(&state) } }
+            if state.layout.dialog.is_none() { { render_error_toast(&state) } }
             if let Some(failure) = state.failure.clone() {
                 <EngineFailureAlert {failure} link={link(&state)} />
             }
@@ -90,14 +92,14 @@ fn document(state: &PageState) -> Html {
     let course = &state.course;
     match &state.document {
         Some(Document::Overlay(overlay)) => html! {
-            <OverlayPage key={beat_key(state)} theme={state.theme} overlay={overlay.clone()}
+            <OverlayPage key={lesson_section_key(state)} theme={state.theme} overlay={overlay.clone()}
                 reading={course.open_lesson.clone()} />
         },
         Some(Document::History(view)) => html! {
             <main class="lab-places">
-                <HistoryEditor view={view.clone()} waits={course.awaits_answer() || course.awaits_prediction()} />
+                <HistoryEditor view={view.clone()} waits={course.has_unanswered_question() || course.awaits_prediction()} />
                 if let Some(reading) = course.open_lesson.clone() {
-                    <div class="reasons reading"><LessonPanel {reading} beside={LessonSubject::history(view)} /></div>
+                    <div class="reasons reading"><LessonPanel {reading} beside={LessonSubject::from_history(view)} /></div>
                 }
             </main>
         },
@@ -107,13 +109,13 @@ fn document(state: &PageState) -> Html {
 
 fn link(state: &PageState) -> AttrValue {
     // Until a run is open, the scenario that failed is the one in the URL fragment.
-    state.link().cloned().unwrap_or_else(browser::fragment).into()
+    state.scenario_url().cloned().unwrap_or_else(browser::url_fragment).into()
 }
 
 /// Handles the browser's Back and Forward buttons, and URLs entered in the address bar.
 fn listen_to_navigation(session: &SessionHandle) {
     let session = session.clone();
-    browser::on("popstate", move |_: Event| session.handle_navigation());
+    browser::add_permanent_listener("popstate", move |_: Event| session.handle_navigation());
 }
 
 /// Restores the normal layout when the user leaves full screen with the browser's own key.

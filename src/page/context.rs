@@ -19,6 +19,6 @@ pub struct PageContext {
 /// # Panics
 /// Panics if no ancestor provides a [`PageContext`].
 #[hook]
-pub fn use_page() -> PageContext {
+pub fn use_page_context() -> PageContext {
     use_context().expect("every component belongs to a page")
 }

@@ -5,20 +5,22 @@
 //! The host page configures it through the URL, which `embed/embed.js` writes. Playback pauses
 //! while the embed is out of view.
 
-use crate::components::{IconButton, icons, play_button, scrubber, speed_select, verdict_strip};
+use crate::components::{
+    IconButton, icons, play_button, render_verdict_bar, speed_select, timeline_slider,
+};
 use crate::context::PageContext;
-use crate::course::question::question_panel;
+use crate::course::question::render_question_panel;
 use crate::history::HistoryEditor;
 use crate::overlay::embedded::{self, StaticRing};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
-use crate::platform::viewport::{use_in_view, use_size};
+use crate::platform::viewport::{use_element_size, use_in_view};
 use crate::run::properties::PropertyList;
-use crate::run::stage::stage;
+use crate::run::stage::render_network_view;
 use crate::session::SessionHandle;
 use crate::shell::engine_error::EngineFailureAlert;
 use crate::shell::keyboard;
-use crate::shell::preferences::{apply_preferences, language};
+use crate::shell::preferences::{apply_preferences, preferred_language};
 use crate::shell::seeded_bugs::SeededBugList;
 use crate::state::overlay::OverlayState;
 use crate::state::{Document, IdentityRc, PageAction, PageState};
@@ -70,10 +72,11 @@ struct EmbedOptions {
 impl EmbedOptions {
     fn from_url() -> Self {
         Self {
-            controls: EmbedControls::from_name(browser::query("controls").as_deref()),
-            readonly: browser::query("readonly").is_some(),
-            autoplay: browser::query("autoplay").is_some() && !browser::prefers_reduced_motion(),
-            theme: Theme::from_name(&browser::query("theme").unwrap_or_default()),
+            controls: EmbedControls::from_name(browser::query_parameter("controls").as_deref()),
+            readonly: browser::query_parameter("readonly").is_some(),
+            autoplay: browser::query_parameter("autoplay").is_some()
+                && !browser::prefers_reduced_motion(),
+            theme: Theme::from_name(&browser::query_parameter("theme").unwrap_or_default()),
         }
     }
 }
@@ -83,13 +86,13 @@ impl EmbedOptions {
 pub fn Embed() -> Html {
     let current_options = use_state_eq(EmbedOptions::from_url);
     let options = *current_options;
-    let state = use_reducer(|| PageState::new(language(), options.theme));
+    let state = use_reducer(|| PageState::new(preferred_language(), options.theme));
     let session = use_memo((), |()| SessionHandle::start(state.clone()));
     let session = (*session).clone();
-    use_effect_with(session.clone(), keyboard::listen_for_playback);
+    use_effect_with(session.clone(), keyboard::install_playback_shortcuts);
     use_effect_with((), |()| {
         // A new `src` of a plain `<iframe>` that differs only in its fragment does not reload it.
-        browser::on("hashchange", |_: Event| browser::reload());
+        browser::add_permanent_listener("hashchange", |_: Event| browser::reload());
     });
     use_effect_with((state.language, state.theme), |(language, theme)| {
         apply_preferences(*language, *theme)
@@ -98,21 +101,21 @@ pub fn Embed() -> Html {
         let current_options = current_options.setter();
         move |session| {
             let session = session.clone();
-            browser::on(script::SETTINGS_EVENT, move |_: Event| {
+            browser::add_permanent_listener(script::RELOAD_SETTINGS_EVENT, move |_: Event| {
                 let options = EmbedOptions::from_url();
                 current_options.set(options);
                 session.dispatch(PageAction::SetTheme(options.theme));
-                if session.state().language != language() {
-                    session.set_language(language());
+                if session.state().language != preferred_language() {
+                    session.set_language(preferred_language());
                 }
             });
         }
     });
 
     let place = use_node_ref();
-    let (_, height) = use_size(&place);
+    let (_, height) = use_element_size(&place);
     // Until there is content, the host page keeps its estimated height.
-    let is_open = state.is_open();
+    let is_open = state.has_open_document();
     let settled = is_open || state.toast.is_some() || state.failure.is_some();
     use_effect_with((height, settled), |(height, settled)| {
         if *settled && *height > 0.0 {
@@ -122,7 +125,7 @@ pub fn Embed() -> Html {
     let in_view = use_in_view(&place);
     let waits = use_mut_ref(|| options.autoplay);
     let playing = state.playback.playing;
-    let is_there = state.view().is_some();
+    let is_there = state.run_view().is_some();
     let player = session.clone();
     use_effect_with((in_view, is_there), move |(in_view, is_there)| {
         if *in_view && *is_there && waits.take() {
@@ -148,22 +151,22 @@ pub fn Embed() -> Html {
         language: state.language,
         values: state.value_names(),
     };
-    let title = state.view().map(|view| view.title.clone());
+    let title = state.run_view().map(|view| view.title.clone());
     let class = classes!("embed", format!("controls-{}", options.controls.name()));
     html! {
         <ContextProvider<PageContext> context={context.clone()}>
             <main ref={place} {class} aria-label={title}>
-                { question_panel(&state) }
+                { render_question_panel(&state) }
                 if let Some(document) = &state.document {
-                    { EmbedParts::of(&context, &state, document, options).render(&state, options) }
+                    { EmbedParts::from_document(&context, &state, document, options).render(&state, options) }
                 } else if !settled {
-                    <p class="waiting" role="status">{ texts::LOADING.say(state.language) }</p>
+                    <p class="waiting" role="status">{ texts::LOADING_RUN_TEXT.say(state.language) }</p>
                 }
                 if let Some((_, message)) = &state.toast {
                     <p class="embed-error" role="alert">{ message }</p>
                 }
                 if let Some(failure) = state.failure.clone() {
-                    <EngineFailureAlert {failure} link={session.link()} />
+                    <EngineFailureAlert {failure} link={session.current_scenario_url()} />
                 }
             </main>
         </ContextProvider<PageContext>>
@@ -182,7 +185,7 @@ struct EmbedParts {
 }
 
 impl EmbedParts {
-    fn of(
+    fn from_document(
         page: &PageContext,
         state: &PageState,
         document: &Document,
@@ -201,14 +204,14 @@ impl EmbedParts {
         html! {
             <>
                 // The seeded bugs may give away the answer.
-                if !state.course.awaits_answer() && !self.bugs.is_empty() {
+                if !state.course.has_unanswered_question() && !self.bugs.is_empty() {
                     <SeededBugList rules={self.bugs} restorable={!options.readonly} />
                 }
                 { self.picture }
                 { self.last_event }
                 { for self.warnings.iter().map(|warning| html! { <p class="warning">{ warning }</p> }) }
                 { self.properties }
-                <footer class="embed-bar" role="group" aria-label={texts::TIMELINE.say(language)}>
+                <footer class="embed-bar" role="group" aria-label={texts::TIMELINE_LABEL.say(language)}>
                     { self.controls }
                     <a class="tool in-full" href={browser::page_url() + &self.link} target="_blank" rel="noopener">
                         { icons::maximize() }<span class="tool-word">{ OPEN_FULL_VERSION.say(language) }</span>
@@ -228,7 +231,7 @@ fn history_parts(
         bugs: Vec::new(),
         picture: html! {
             <div class="embed-hands" inert={options.readonly}>
-                <HistoryEditor view={lab.clone()} waits={state.course.awaits_answer()} />
+                <HistoryEditor view={lab.clone()} waits={state.course.has_unanswered_question()} />
             </div>
         },
         last_event: html! {},
@@ -249,12 +252,12 @@ fn run_parts(
     EmbedParts {
         bugs: view.broken_rules.clone(),
         picture: html! {
-            <div class="embed-hands" inert={options.readonly}>{ stage(state, view, view) }</div>
+            <div class="embed-hands" inert={options.readonly}>{ render_network_view(state, view, view) }</div>
         },
         last_event: html! {
             <>
                 <p class="embed-happened">
-                    <span class="quiet">{ texts::time(page.language, view.now) }</span>
+                    <span class="quiet">{ texts::format_virtual_time(page.language, view.now) }</span>
                     { " " }{ &view.happened }
                 </p>
                 { for notes.map(|note| html! { <p class="note">{ &note.text }</p> }) }
@@ -285,7 +288,7 @@ fn overlay_parts(
         properties: embedded::verdict_line(language, view),
         controls: html! {
             <>
-                { embedded::controls(page, overlay, options.readonly) }
+                { embedded::render_embed_controls(page, overlay, options.readonly) }
                 <p class="embed-title">{ &view.title }</p>
             </>
         },
@@ -302,7 +305,7 @@ fn controls(page: &PageContext, state: &PageState, view: &RunView, options: Embe
     let is_full = options.controls == EmbedControls::Full;
     let button = |icon: Html, word: Phrase, command: Command, disabled: bool| {
         let session = page.session.clone();
-        let onclick = Callback::from(move |()| session.execute(command.clone()));
+        let onclick = Callback::from(move |()| session.execute_command(command.clone()));
         html! { <IconButton {icon} label={word.say(language)} {disabled} {onclick} /> }
     };
     let is_first = view.step == 0;
@@ -312,20 +315,20 @@ fn controls(page: &PageContext, state: &PageState, view: &RunView, options: Embe
             { track(&page.session, language, view) }
             <div class="transport">
                 if is_full {
-                    { button(icons::start(), texts::TO_START, Command::Seek { step: 0 }, is_first) }
+                    { button(icons::skip_to_start(), texts::FIRST_STEP_LABEL, Command::Seek { step: 0 }, is_first) }
                 }
-                { button(icons::back(), texts::BACK, Command::Back { steps: 1 }, is_first) }
+                { button(icons::step_back(), texts::STEP_BACK_LABEL, Command::Back { steps: 1 }, is_first) }
                 { play_button(&page.session, language, view, state.playback.playing) }
-                { button(icons::step(), texts::STEP, Command::Step { steps: 1 }, view.quiescent) }
+                { button(icons::step_forward(), texts::STEP_FORWARD_LABEL, Command::Step { steps: 1 }, view.quiescent) }
                 if is_full {
-                    { button(icons::end(), texts::TO_END, Command::Seek { step: view.steps }, is_last) }
+                    { button(icons::skip_to_end(), texts::LATEST_STEP_LABEL, Command::Seek { step: view.steps }, is_last) }
                 }
                 if is_full && !options.readonly {
-                    { button(icons::undo(), texts::UNDO, Command::Undo, !view.can_undo) }
-                    { button(icons::redo(), texts::REDO, Command::Redo, !view.can_redo) }
+                    { button(icons::undo(), texts::UNDO_LABEL, Command::Undo, !view.can_undo) }
+                    { button(icons::redo(), texts::REDO_LABEL, Command::Redo, !view.can_redo) }
                 }
             </div>
-            <p class="where">{ texts::step_of(language, view.step, view.steps) }</p>
+            <p class="where">{ texts::format_step_of_total(language, view.step, view.steps) }</p>
             if is_full { { speed_select(&page.session, language, state.playback.speed) } }
         </>
     }
@@ -334,14 +337,14 @@ fn controls(page: &PageContext, state: &PageState, view: &RunView, options: Embe
 /// Renders the timeline slider above one thin bar per property, which shows the property's verdict
 /// at each step.
 fn track(session: &SessionHandle, language: Language, view: &RunView) -> Html {
-    let lane = |(row, lane): (usize, &PropertyStatus)| verdict_strip(row, lane, view.steps);
+    let lane = |(row, lane): (usize, &PropertyStatus)| render_verdict_bar(row, lane, view.steps);
     html! {
         <div class="track-room">
             <svg class="strips" viewBox={format!("0 0 1000 {}", view.lanes.len() * 6)}
                 preserveAspectRatio="none" aria-hidden="true">
                 { for view.lanes.iter().enumerate().map(lane) }
             </svg>
-            { scrubber(session, language, view) }
+            { timeline_slider(session, language, view) }
         </div>
     }
 }

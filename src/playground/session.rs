@@ -32,7 +32,7 @@ fn session(run: Result<Box<OpenRun>, LoadError>) -> Result<Box<Session>, OpenErr
 /// # Errors
 /// If the link is malformed or contains a request that the protocol does not accept.
 pub fn open(text: &str) -> Result<Box<Session>, OpenError> {
-    session(bivalent_session::open(text))
+    session(bivalent_session::open_url(text))
 }
 
 /// Opens a parsed scenario link at step 0.
@@ -57,7 +57,7 @@ pub fn open_at_link_step(link: Link) -> Result<Box<Session>, OpenError> {
 /// # Errors
 /// If no part can be read.
 pub fn salvage(text: &str) -> Result<Box<Session>, OpenError> {
-    session(bivalent_session::salvage(text))
+    session(bivalent_session::open_readable_part(text))
 }
 
 /// Reopens a run, with all its branches, from the text that [`Session::keep`] returned.
@@ -65,7 +65,7 @@ pub fn salvage(text: &str) -> Result<Box<Session>, OpenError> {
 /// # Errors
 /// If the text is malformed.
 pub fn restore(text: &str) -> Result<Box<Session>, OpenError> {
-    session(bivalent_session::restore(text))
+    session(bivalent_session::restore_saved_run(text))
 }
 
 /// Opens a run file written by [`json`], or a scenario link, at its saved step.
@@ -73,12 +73,12 @@ pub fn restore(text: &str) -> Result<Box<Session>, OpenError> {
 /// # Errors
 /// If the text is neither.
 pub fn import(text: &str) -> Result<Box<Session>, OpenError> {
-    session(bivalent_session::import(text))
+    session(bivalent_session::import_run(text))
 }
 
 /// Returns the run up to its current step as a JSON run file.
 pub fn json(session: &mut Session, language: Language) -> String {
-    bivalent_session::json(&mut session.run, language)
+    bivalent_session::export_run_json(&mut session.run, language)
 }
 
 /// Returns the last `most` events up to the current step.
@@ -111,13 +111,13 @@ impl Session {
     pub fn act(&mut self, text: &str) -> Result<(), RunError> {
         // A search can hold much memory, and does not apply to the new branch.
         self.exploration = None;
-        self.run.act(text)
+        self.run.parse_and_apply(text)
     }
 
     /// Applies injected faults or other user actions on a new branch of the run.
     pub(crate) fn apply(&mut self, actions: &[Action]) -> Result<(), RunError> {
         self.exploration = None;
-        self.run.apply(actions)
+        self.run.apply_actions(actions)
     }
 
     /// Checks whether a user action, such as `crash.0`, is possible now, without applying it.
@@ -125,7 +125,7 @@ impl Session {
     /// # Errors
     /// The error that [`Session::act`] would return.
     pub fn possible(&self, text: &str) -> Result<(), RunError> {
-        self.run.possible(text)
+        self.run.check_action(text)
     }
 
     /// Moves the delivery of a message to another step.
@@ -133,7 +133,7 @@ impl Session {
     /// # Errors
     /// If the message is unknown or cannot arrive then.
     pub fn redeliver(&mut self, message: &str, step: u32) -> Result<(), RunError> {
-        self.run.redeliver(message, step)
+        self.run.reschedule_delivery(message, step)
     }
 
     /// Sends a message over the network link `(from, to)`. In a run that the user draws by hand,
@@ -143,7 +143,7 @@ impl Session {
     /// If the protocol has no such request, or the steps are impossible.
     pub fn send(&mut self, link: (u32, u32), sent: u32, arrival: u32) -> Result<(), RunError> {
         self.exploration = None;
-        self.run.send(link, sent, arrival)
+        self.run.send_message(link, sent, arrival)
     }
 
     /// Sets a parameter and restarts the scenario as a new branch.
@@ -151,7 +151,7 @@ impl Session {
     /// # Errors
     /// If the parameter is unknown or the value is out of range.
     pub fn set(&mut self, parameter: &str, value: &str) -> Result<(), RunError> {
-        self.run.set(parameter, value)
+        self.run.set_parameter(parameter, value)
     }
 
     /// Replaces the source code of the user-written protocol and replays the run up to the current
@@ -160,7 +160,7 @@ impl Session {
     /// # Errors
     /// If the run is of a built-in protocol, or a recorded user action becomes impossible.
     pub fn program(&mut self, source: &str) -> Result<(), RunError> {
-        self.run.program(source)
+        self.run.set_source_code(source)
     }
 
     /// Undoes the last user action, such as an injected fault or a parameter change.
@@ -177,7 +177,7 @@ impl Session {
     /// # Errors
     /// If there is no branch with this id.
     pub fn branch(&mut self, id: u32) -> Result<(), RunError> {
-        self.run.branch(id)
+        self.run.switch_to_branch(id)
     }
 
     /// Sets the user's note on the current step. An empty text removes the note.
@@ -185,7 +185,7 @@ impl Session {
     /// # Errors
     /// If the run already has as many notes as a scenario link can carry.
     pub fn note(&mut self, text: &str) -> Result<(), RunError> {
-        self.run.note(text)
+        self.run.set_note(text)
     }
 }
 
@@ -193,7 +193,7 @@ impl Session {
 impl Session {
     /// Returns the current step.
     pub fn at(&self) -> u32 {
-        self.run.at()
+        self.run.current_step()
     }
 
     /// Returns the data that the page shows for the current step.
@@ -202,8 +202,8 @@ impl Session {
     }
 
     /// Returns only the part of [`Session::view`] that is needed to draw the network.
-    pub(crate) fn stage_view(&mut self, language: Language) -> RunView {
-        self.run.stage_view(language)
+    pub(crate) fn network_view(&mut self, language: Language) -> RunView {
+        self.run.network_view(language)
     }
 
     /// Returns the events of the steps `from..to` that have been simulated.
@@ -219,7 +219,7 @@ impl Session {
     /// Returns the name of the first property whose verdict became `status`, and the step at which
     /// it did.
     pub fn first(&self, status: VerdictStatus) -> Option<(&'static str, u32)> {
-        self.run.first(status)
+        self.run.first_property_with_status(status)
     }
 
     /// Returns the clients' operations up to the current step. Times are steps.
@@ -229,12 +229,12 @@ impl Session {
 
     /// Returns the message counts per sender and receiver up to the current step.
     pub fn matrix(&self, language: Language) -> MessageMatrix {
-        self.run.matrix(language)
+        self.run.message_matrix(language)
     }
 
     /// Returns the number of events of each kind in the simulated steps.
     pub fn tally(&self) -> Vec<(&'static str, u64)> {
-        self.run.tally()
+        self.run.event_counts()
     }
 
     /// Returns a hash of the run up to the current step, for checking that a replay is identical.
@@ -244,17 +244,17 @@ impl Session {
 
     /// Returns the scenario link (URL) that replays this run to the current step.
     pub fn link(&self) -> Link {
-        self.run.link()
+        self.run.scenario_link()
     }
 
     /// Serializes the run with all its branches, in the format that [`restore`] reads.
     pub fn keep(&self) -> String {
-        self.run.keep()
+        self.run.serialize_branches()
     }
 
     /// Returns the message to show if a memory limit ends the run at the current step.
     pub fn memory_limit(&self, language: Language) -> Option<String> {
-        self.run.memory_limit(language)
+        self.run.memory_limit_warning(language)
     }
 
     /// Compares two branches (alternative executions) of the run.
@@ -267,19 +267,19 @@ impl Session {
         right: u32,
         language: Language,
     ) -> Result<BranchComparison, RunError> {
-        self.run.compare(left, right, language)
+        self.run.compare_branches(left, right, language)
     }
 
     /// Runs this scenario and the matching scenario of another protocol, for comparison. Empty if
     /// there is no matching scenario.
     pub fn side_by_side(&self, language: Language) -> Vec<SideBySideRun> {
-        self.run.side_by_side(language)
+        self.run.run_side_by_side(language)
     }
 
     /// Reruns the simulation from `step` with several random schedules. Returns (runs that violate
     /// `property`, total runs).
     pub fn retry(&mut self, property: &str, step: u32) -> (u32, u32) {
-        self.run.retry(property, step)
+        self.run.count_violating_schedules(property, step)
     }
 
     /// Returns the warnings about the user's program, if the run has one.
@@ -310,7 +310,7 @@ impl Session {
         language: Language,
     ) -> Result<ExplorationStatus, Phrase> {
         let driver = Driver::new(&self.run, self.assumed);
-        driver.explore(&mut self.exploration, sought, faults, more, language)
+        driver.advance_exhaustive(&mut self.exploration, sought, faults, more, language)
     }
 
     /// Runs one batch of a counterexample search, with the strategy and limits given in `round`.
@@ -320,23 +320,23 @@ impl Session {
         round: SearchRound,
         language: Language,
     ) -> Result<RoundResult, Phrase> {
-        self.driver().search(sought, round, language)
+        self.driver().run_search_round(sought, round, language)
     }
 
     /// Describes the properties that are already violated, which a search ignores.
     pub fn already_violated(&self, language: Language) -> Option<String> {
-        self.driver().already_violated(language)
+        self.driver().describe_existing_violations(language)
     }
 
     /// True if a search can make a process Byzantine.
     pub fn can_lie(&self) -> bool {
-        self.driver().can_lie()
+        self.driver().has_byzantine_candidate()
     }
 
     /// Predicts, for each process, which value is decided if that process goes silent. With
     /// `advise`, also returns a next step that keeps both decisions reachable (bivalent).
     pub fn foresee(&self, advise: bool) -> ValenceView {
-        flp::foresee(&self.run, advise)
+        flp::estimate_valence(&self.run, advise)
     }
 
     /// Sets the search order and the state-space reductions of the next [`Session::explore`], and
@@ -348,7 +348,7 @@ impl Session {
         faults: FaultBudget,
         plan: SearchStrategy,
     ) -> Result<Reductions, Phrase> {
-        let (exploration, reductions) = self.driver().plan(sought, faults, plan)?;
+        let (exploration, reductions) = self.driver().start_with_strategy(sought, faults, plan)?;
         self.exploration = Some(exploration);
         Ok(reductions)
     }
@@ -356,7 +356,7 @@ impl Session {
     /// Describes which of the allowed `faults` a search can inject in this run.
     #[cfg(feature = "cli")]
     pub fn search_limits(&self, faults: FaultBudget, language: Language) -> Result<String, Phrase> {
-        self.driver().search_limits(faults, language)
+        self.driver().describe_search_limits(faults, language)
     }
 
     /// Searches for a counterexample along one short random execution, determined by `seed`.
@@ -367,13 +367,13 @@ impl Session {
         seed: u64,
         language: Language,
     ) -> Result<ExplorationStatus, Phrase> {
-        self.driver().wander(faults, seed, language)
+        self.driver().run_random_walks(faults, seed, language)
     }
 
     /// Prepares an exhaustive search that several workers share.
     #[cfg(feature = "cluster")]
     pub fn share(&self, faults: FaultBudget) -> Result<Box<dyn crate::DistributedSearch>, Phrase> {
-        self.driver().share(faults)
+        self.driver().start_distributed(faults)
     }
 
     /// Simulates the adversarial scheduler of the FLP impossibility proof for up to `stages` stages
@@ -384,6 +384,6 @@ impl Session {
         stages: u32,
         language: Language,
     ) -> Result<bivalent_wire::AdversaryResult, Phrase> {
-        flp::resist(&self.run, stages, language)
+        flp::play_adversary(&self.run, stages, language)
     }
 }

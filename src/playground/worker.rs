@@ -6,7 +6,7 @@
 
 use crate::export::{Rasterizer, export, export_history, export_overlay, link_svg, session_svg};
 use crate::{Condition, Document, Link, OpenError, Session, failure_table_row, gallery, task};
-use bivalent_protocols::own::diagnostics;
+use bivalent_protocols::own::compile_errors;
 use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::overlay::OverlayCommand;
 use bivalent_wire::say;
@@ -103,7 +103,7 @@ impl Worker {
                 self.view()
             }
             Command::Program { source } => {
-                let mistakes = diagnostics(&source, language);
+                let mistakes = compile_errors(&source, language);
                 if !mistakes.is_empty() {
                     return Ok(Answer::Mistakes(mistakes));
                 }

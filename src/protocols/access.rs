@@ -17,7 +17,7 @@ pub const KEY_COUNT: usize = 2;
 pub struct OptionalKey(pub Option<StoreKey>);
 
 impl OptionalKey {
-    pub fn key(self) -> StoreKey {
+    pub fn key_or_default(self) -> StoreKey {
         self.0.unwrap_or(StoreKey(0))
     }
 
@@ -70,7 +70,7 @@ pub const INPUTS: [InputSpec; 6] = [
 ///
 /// # Errors
 /// Returns an error that lists the valid inputs if `text` matches none of `forms`.
-pub fn parse(forms: &[InputSpec], text: &str) -> Result<Input, InputError> {
+pub fn parse_input(forms: &[InputSpec], text: &str) -> Result<Input, InputError> {
     let (name, _) = InputSpec::parse(forms, text)?;
     let (verb, key) = name.split_once('-').unwrap_or((name, ""));
     let of = OptionalKey(match key {
@@ -95,8 +95,8 @@ pub struct Output(pub OptionalKey, pub ReadWriteEvent);
 
 impl Output {
     /// Converts the output to an event for the consistency checker.
-    pub fn event(self) -> (StoreKey, RegisterEvent) {
-        (self.0.key(), self.1.into())
+    pub fn to_register_event(self) -> (StoreKey, RegisterEvent) {
+        (self.0.key_or_default(), self.1.into())
     }
 
     /// Returns the value read, if this is the response to a read.
@@ -135,7 +135,10 @@ pub struct Workload {
 
 impl Workload {
     pub fn from_settings(settings: &ProtocolSettings, operations: &Parameter) -> Self {
-        Self { operations: settings.get(operations), pause: settings.get(&Parameter::PAUSE) }
+        Self {
+            operations: settings.get(operations),
+            pause: settings.get(&Parameter::OPERATION_PAUSE),
+        }
     }
 
     /// Returns the 0-based numbers of the operations still to be issued, given that `begun` have
@@ -167,15 +170,15 @@ pub fn value_to_write(cx: Context, p: ProcessId, nth: u32) -> Value {
 
 /// Returns the value that determines the display colour, or `None` for the initial value 0, which
 /// is not coloured.
-pub fn mark(value: Value) -> Option<Value> {
+pub fn colour_value(value: Value) -> Option<Value> {
     Some(value).filter(|value| value.0 > 0)
 }
 
 /// Returns a row of the process's state panel for each key of the key-value store.
-pub fn entries(values: [Value; KEY_COUNT]) -> Vec<StateEntry> {
+pub fn store_entries(values: [Value; KEY_COUNT]) -> Vec<StateEntry> {
     let names = [phrase!("a", "a"), phrase!("b", "b")];
     let entries = names.into_iter().zip(values);
     entries
-        .map(|(name, value)| StateEntry::new(name, value).with_proposed_value(mark(value)))
+        .map(|(name, value)| StateEntry::new(name, value).with_proposed_value(colour_value(value)))
         .collect()
 }

@@ -13,7 +13,8 @@
 use crate::blocks::BlockList;
 use crate::service::{Client, Request, StateMachine};
 use bivalent_engine::check::{
-    Invariant, Monitor, PropertyVerdict, VerdictStatus, always_eventually_together, invariant,
+    Invariant, Monitor, PropertyVerdict, VerdictStatus, batched_always_eventually_monitor,
+    invariant_monitor,
 };
 use bivalent_engine::sim::{
     GlobalState, LocalState, Process, ProcessId, ProcessSet, ProcessStatus, digest_of,
@@ -82,14 +83,14 @@ pub const NO_QUORUM: Phrase = phrase!(
 pub fn broadcast_monitors<P: AtomicBroadcast>() -> [Box<dyn Monitor<P>>; 3] {
     let is_answered = |it: LocalState<'_, P>| it.process.client().operation.is_none();
     [
-        always_eventually_together(
+        batched_always_eventually_monitor(
             VALIDITY,
             phrase!("validity", "有效性"),
             is_answered,
             unanswered,
         ),
         Box::new(Agreement::default()),
-        invariant::<P, Integrity>(),
+        invariant_monitor::<P, Integrity>(),
     ]
 }
 

@@ -31,7 +31,7 @@ pub const INPUTS: [InputSpec; 2] = [
 ];
 
 /// Parses one of [`INPUTS`].
-pub(crate) fn parse(text: &str) -> Result<Input, InputError> {
+pub(crate) fn parse_input(text: &str) -> Result<Input, InputError> {
     Ok(match InputSpec::parse(&INPUTS, text)? {
         ("send", to) => Input::Send(ProcessId(to)),
         _ => Input::Event,

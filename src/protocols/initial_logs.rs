@@ -15,15 +15,15 @@ const MAX_TERM: u32 = 9999;
 
 /// Returns the entry terms of each initial log in `text`, or no logs if it is malformed. 0 marks a
 /// missing entry.
-pub fn read(text: &str) -> Vec<Vec<u32>> {
-    parse(text).map(|(_, logs)| logs).unwrap_or_default()
+pub fn parse_or_empty(text: &str) -> Vec<Vec<u32>> {
+    parse_logs(text).map(|(_, logs)| logs).unwrap_or_default()
 }
 
 /// Parses initial logs in URL syntax (`112/9.10`) or as the page displays them (`1 1 2 / 9 10`,
 /// also with commas). Returns the text in URL syntax and the entry terms of each log.
-pub fn parse(text: &str) -> Result<(String, Vec<Vec<u32>>), TextError> {
+pub fn parse_logs(text: &str) -> Result<(String, Vec<Vec<u32>>), TextError> {
     if text.split('/').count() > MAX_PROCESSES as usize {
-        return Err(TextError::rule(|language| {
+        return Err(TextError::from_constraint(|language| {
             say!(
                 language,
                 "at most {MAX_PROCESSES} initial logs are allowed",
@@ -59,7 +59,7 @@ fn parse_terms(p: ProcessId, text: &str, is_separated: bool) -> Result<Vec<u32>,
         text.split_inclusive(|_| true).take(MAX_ENTRIES + 1).collect()
     };
     if words.len() > MAX_ENTRIES {
-        return Err(TextError::rule(|language| {
+        return Err(TextError::from_constraint(|language| {
             say!(
                 language,
                 "the log of {p} has more than {MAX_ENTRIES} entries",
@@ -72,7 +72,7 @@ fn parse_terms(p: ProcessId, text: &str, is_separated: bool) -> Result<Vec<u32>,
         let number = if word == "·" { Some(0) } else { word.parse().ok() };
         number.filter(|number| *number <= MAX_TERM).ok_or_else(|| {
             let word = clip(word);
-            TextError::rule(|language| {
+            TextError::from_constraint(|language| {
                 say!(
                     language,
                     "{p} has `{word}` at index {index}, where a whole number up to {MAX_TERM} is expected, as in 112/13 or 1 1 2 / 1 3",
@@ -108,7 +108,7 @@ pub fn extra_logs_warning(logs: &[Vec<u32>], n: u32, language: Language) -> Opti
 
 /// Returns the command of an initial entry, which encodes its term and index: 203 is entry 3 of
 /// term 2.
-pub fn command(number: u32, index: u32) -> Value {
+pub fn entry_command(number: u32, index: u32) -> Value {
     Value(number * 100 + index)
 }
 
@@ -118,13 +118,13 @@ mod tests {
 
     #[test]
     fn multi_digit_terms_are_separated_by_dots() {
-        assert_eq!(read("9.10.0/12/12."), [vec![9, 10, 0], vec![1, 2], vec![12]]);
-        assert_eq!(read("//1"), [vec![], vec![], vec![1]]);
+        assert_eq!(parse_or_empty("9.10.0/12/12."), [vec![9, 10, 0], vec![1, 2], vec![12]]);
+        assert_eq!(parse_or_empty("//1"), [vec![], vec![], vec![1]]);
         for wrong in ["1..2", "1a", "-1", "1.99999999999", "2.10000"] {
-            assert!(parse(wrong).is_err(), "{wrong}");
+            assert!(parse_logs(wrong).is_err(), "{wrong}");
         }
-        assert!(parse(&"1".repeat(MAX_ENTRIES + 1)).is_err());
-        assert!(parse(&"/".repeat(MAX_PROCESSES as usize)).is_err());
+        assert!(parse_logs(&"1".repeat(MAX_ENTRIES + 1)).is_err());
+        assert!(parse_logs(&"/".repeat(MAX_PROCESSES as usize)).is_err());
     }
 
     #[test]
@@ -139,8 +139,8 @@ mod tests {
             (&empty, "102//1"),
             ("1.1.2/11", "1.1.2/11"),
         ] {
-            let (text, logs) = parse(typed).expect(typed);
-            assert_eq!((&*text, logs), (link, read(link)), "{typed}");
+            let (text, logs) = parse_logs(typed).expect(typed);
+            assert_eq!((&*text, logs), (link, parse_or_empty(link)), "{typed}");
         }
     }
 }

@@ -7,10 +7,10 @@ use bivalent_wire::words::Phrase;
 pub const NO_BUG: Phrase = phrase!("none, as in the paper", "无，与论文一致");
 
 /// The heading of the scenarios in which the protocol has an injected bug.
-pub const RULES: Phrase = phrase!("Injected bugs", "注入的缺陷");
+pub const INJECTED_BUGS_HEADING: Phrase = phrase!("Injected bugs", "注入的缺陷");
 
 /// The label of the timer that starts a client's next operation.
-pub const NEXT_OPERATION: Phrase = phrase!("next operation", "下一次操作");
+pub const NEXT_OPERATION_TIMER: Phrase = phrase!("next operation", "下一次操作");
 
 /// The label of the timer that resends a request.
-pub const RETRY: Phrase = phrase!("client retry", "客户端重试");
+pub const RETRY_TIMER: Phrase = phrase!("client retry", "客户端重试");

@@ -95,7 +95,7 @@ registry! {
 
 impl AnyProtocol {
     /// Looks up a protocol by the name used in scenario URLs, such as `raft`.
-    pub fn named(name: &str) -> Option<Self> {
+    pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|one| one.info().name == name)
     }
 }

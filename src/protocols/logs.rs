@@ -67,7 +67,11 @@ pub struct LogRow<'a> {
 
 /// Builds the table that shows the last entries of all servers' logs side by side. `number` is the
 /// protocol's word for an entry's number, such as "term".
-pub fn side_by_side(number: Phrase, logs: &[LogRow<'_>], language: Language) -> ReplicatedLogView {
+pub fn log_table_view(
+    number: Phrase,
+    logs: &[LogRow<'_>],
+    language: Language,
+) -> ReplicatedLogView {
     let last = logs.iter().map(|log| log.length).max().unwrap_or_default();
     let held = |cell: LogCell| LogEntryView {
         what: Some(cell.label),

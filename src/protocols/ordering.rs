@@ -121,7 +121,7 @@ impl<B: Clone> Peer<B> {
     }
 
     /// True if no message from `q` that is ordered before `stamp` can still arrive.
-    pub fn is_past(&self, q: ProcessId, stamp: Timestamp) -> bool {
+    pub fn has_heard_past(&self, q: ProcessId, stamp: Timestamp) -> bool {
         Timestamp { clock: self.latest_timestamps[q.0 as usize], process: q } >= stamp
     }
 }
@@ -149,13 +149,13 @@ impl Reason {
         let text = match self {
             Self::Busy => busy,
             Self::Duplicate => phrase!("the message is a duplicate", "这条消息已经收到过"),
-            Self::LostState => LOST_STATE,
+            Self::LostState => LOST_STATE_REASON,
         };
         text.say(language).to_owned()
     }
 }
 
-pub const LOST_STATE: Phrase = phrase!(
+pub const LOST_STATE_REASON: Phrase = phrase!(
     "it crashed and lost its state, and the paper defines no recovery",
     "它崩溃后丢失了状态，而论文没有给出恢复的办法"
 );
@@ -165,7 +165,7 @@ pub const LOST_STATE: Phrase = phrase!(
 const MAX_PROCESSES_FOR_SCAN: u32 = 20;
 
 /// Returns the processes whose messages may never arrive.
-pub fn suspects<P: FifoProcess>(all: &dyn GlobalState<P>) -> ProcessSet {
+pub fn unreliable_senders<P: FifoProcess>(all: &dyn GlobalState<P>) -> ProcessSet {
     let is_gone = |q: &ProcessId| {
         let it = all.state_of(*q);
         it.status.is_down() || it.process.peer().has_restarted

@@ -31,7 +31,7 @@ pub trait LogReplica: Process {
 }
 
 /// Returns the monitor that checks that every member eventually commits its whole log.
-pub fn monitor<P: LogReplica>() -> Box<dyn Monitor<P>> {
+pub fn progress_monitor<P: LogReplica>() -> Box<dyn Monitor<P>> {
     Box::new(Progress::default())
 }
 

@@ -5,22 +5,22 @@ use bivalent_engine::sim::ProcessId;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 
-pub fn already_decided(value: Value, language: Language) -> String {
+pub fn describe_already_decided(value: Value, language: Language) -> String {
     say!(language, "it has decided {value}", "它已决定 {value}")
 }
 
-pub fn round_is_over(round: u32, language: Language) -> String {
+pub fn describe_finished_round(round: u32, language: Language) -> String {
     say!(language, "it has finished round {round}", "它已结束第 {round} 轮")
 }
 
-pub fn already_received(p: ProcessId, language: Language) -> String {
+pub fn describe_already_received(p: ProcessId, language: Language) -> String {
     say!(language, "it has already received this from {p}", "它已收到过 {p} 的这条消息")
 }
 
-pub fn operation_pending(language: Language) -> String {
+pub fn describe_operation_in_progress(language: Language) -> String {
     say!(language, "another operation is in progress", "它正在进行另一个操作")
 }
 
-pub fn stale_reply(language: Language) -> String {
+pub fn describe_stale_reply(language: Language) -> String {
     say!(language, "it no longer needs this reply", "它已不需要这个应答")
 }

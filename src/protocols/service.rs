@@ -74,12 +74,12 @@ pub struct Client {
 
 impl Client {
     /// Returns the client's state after a crash of its server. Serial numbers are not reused.
-    pub fn rebooted(self) -> Self {
+    pub fn after_reboot(self) -> Self {
         Self { begun: self.begun, ..Self::default() }
     }
 
     /// Returns the two rows that show the register's value and the client's current operation.
-    pub fn summary(self, store: &StateMachine, language: Language) -> [StateEntry; 2] {
+    pub fn state_entries(self, store: &StateMachine, language: Language) -> [StateEntry; 2] {
         let does = match self.operation {
             Some(Some(value)) => say!(language, "writes {value}", "写入 {value}"),
             Some(None) => say!(language, "reads", "读取"),
@@ -107,8 +107,8 @@ pub enum ServerOutput {
 
 impl ServerOutput {
     /// Converts the output to an event for the consistency checker.
-    pub fn event(&self) -> Option<(StoreKey, RegisterEvent)> {
-        if let Self::Client(output) = self { Some(output.event()) } else { None }
+    pub fn to_register_event(&self) -> Option<(StoreKey, RegisterEvent)> {
+        if let Self::Client(output) = self { Some(output.to_register_event()) } else { None }
     }
 
     pub fn describe(&self, language: Language) -> Option<String> {
@@ -249,7 +249,7 @@ pub trait ClientHost: Process {
 }
 
 /// The input that submits a command directly to the leader, for runs without clients.
-pub const COMMAND: InputSpec = InputSpec {
+pub const SUBMIT_COMMAND_INPUT: InputSpec = InputSpec {
     name: "command",
     title: phrase!("submit a command", "发送一条命令"),
     number: Some(phrase!("command", "命令")),

@@ -10,8 +10,8 @@ const MAX_STEPS_PER_RUN: u32 = 300;
 impl OpenRun {
     /// Continues the run from `step` under other random schedules. Returns (runs that violate the
     /// property, runs in total).
-    pub fn retry(&mut self, property: &str, step: u32) -> (u32, u32) {
-        let machine = self.tree.machine_mut();
+    pub fn count_violating_schedules(&mut self, property: &str, step: u32) -> (u32, u32) {
+        let machine = self.tree.current_run_mut();
         let here = machine.step();
         machine.seek(step.min(here));
         let then = machine.state().clone();

@@ -55,7 +55,7 @@ impl EventCounts {
     }
 
     /// Returns the counts with their names.
-    pub fn named(&self) -> Vec<(&'static str, u64)> {
+    pub fn named_counts(&self) -> Vec<(&'static str, u64)> {
         vec![
             ("delivered", self.delivered),
             ("lost", self.lost),

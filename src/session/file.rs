@@ -110,11 +110,11 @@ struct FileBody {
 }
 
 /// Returns the open run up to its current step as JSON, one event per line.
-pub fn json(session: &mut OpenRun, language: Language) -> String {
+pub fn export_run_json(session: &mut OpenRun, language: Language) -> String {
     let view = session.view(language);
     let events = recent_events(session, MAX_EVENTS, language);
     let RunView { title, about, broken_rules, link, step, now, digest, lanes, .. } = &view;
-    let stored = to_scenario_json(&session.link());
+    let stored = to_scenario_json(&session.scenario_link());
     let line = |name: &str, value: &dyn Fn() -> String| format!("  \"{name}\": {}", value());
     let fields = [
         line("format", &|| to_json(FORMAT)),
@@ -137,7 +137,7 @@ pub fn json(session: &mut OpenRun, language: Language) -> String {
 
 /// Returns the last `max_events` events up to the current step.
 pub fn recent_events(session: &OpenRun, max_events: u32, language: Language) -> Vec<EventView> {
-    let end = session.at() + 1;
+    let end = session.current_step() + 1;
     let first = end.saturating_sub(max_events);
     let batches = (first..end).step_by(EVENTS_PER_BATCH as usize);
     batches
@@ -149,7 +149,7 @@ pub fn recent_events(session: &OpenRun, max_events: u32, language: Language) -> 
 ///
 /// # Errors
 /// Returns an error that says what is wrong and what was expected.
-pub fn import(text: &str) -> Result<Box<OpenRun>, LoadError> {
+pub fn import_run(text: &str) -> Result<Box<OpenRun>, LoadError> {
     let text = text.trim_start_matches('\u{feff}').trim();
     if text.is_empty() {
         return Err(RunFileError::Empty.into());
@@ -261,7 +261,7 @@ fn to_link(stored: &ScenarioJson) -> Result<Link, LinkError> {
     let mut link =
         Link::from_fields(&stored.protocol, fields.iter().map(|(k, v)| (*k, v.as_str())))?;
     for StepNote { step, text } in &stored.notes {
-        link.note(*step, text)?;
+        link.add_note(*step, text)?;
     }
     Ok(link)
 }

@@ -16,11 +16,11 @@ mod saved;
 mod until;
 mod view;
 
-pub use file::{RunFileError, import, json, recent_events};
+pub use file::{RunFileError, export_run_json, import_run, recent_events};
 pub use link::{Link, LinkError, built_in_link, built_in_link_at};
 pub use rounds::fair_rounds;
 pub use run::OpenRun;
-pub use salvage::salvage;
+pub use salvage::open_readable_part;
 pub use saved::SavedTreeError;
 pub use view::{describe, process_summaries};
 
@@ -49,7 +49,7 @@ pub enum LoadError {
 ///
 /// # Errors
 /// Returns an error that says what is wrong with the URL and what was expected.
-pub fn open(text: &str) -> Result<Box<OpenRun>, LoadError> {
+pub fn open_url(text: &str) -> Result<Box<OpenRun>, LoadError> {
     open_at_start(Link::read(text)?)
 }
 
@@ -82,7 +82,7 @@ pub fn open_at_link_step(link: Link) -> Result<Box<OpenRun>, LoadError> {
 fn open_link(link: Link, damage: Option<LoadError>) -> Result<Box<OpenRun>, LoadError> {
     let name = link.scenario.protocol;
     let unknown = || LoadError::Link(LinkError::Protocol { name: name.to_owned() });
-    let protocol = AnyProtocol::named(name).ok_or_else(unknown)?;
+    let protocol = AnyProtocol::from_name(name).ok_or_else(unknown)?;
     Ok(Box::new(OpenRun::new(protocol, link, damage)?))
 }
 
@@ -91,10 +91,10 @@ fn open_link(link: Link, damage: Option<LoadError>) -> Result<Box<OpenRun>, Load
 /// # Errors
 /// Returns an error if the text is malformed or contains an input that the protocol does not
 /// accept.
-pub fn restore(text: &str) -> Result<Box<OpenRun>, LoadError> {
-    let saved = SavedTree::read(text)?;
+pub fn restore_saved_run(text: &str) -> Result<Box<OpenRun>, LoadError> {
+    let saved = SavedTree::parse(text)?;
     let name = saved.protocol();
     let unknown = || LoadError::Link(LinkError::Protocol { name: name.to_owned() });
-    let protocol = AnyProtocol::named(name).ok_or_else(unknown)?;
+    let protocol = AnyProtocol::from_name(name).ok_or_else(unknown)?;
     Ok(Box::new(OpenRun::restored(protocol, saved)?))
 }

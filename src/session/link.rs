@@ -24,7 +24,7 @@
 
 use bivalent_engine::run::{
     BuiltInScenario, Intervention, InterventionError, MAX_INTERVENTIONS, MAX_STEPS, Protocol,
-    Scenario, ScenarioError, letter_of, verb_of,
+    Scenario, ScenarioError, letter_for_verb, verb_for_letter,
 };
 use bivalent_history::lab;
 use bivalent_protocols::{AnyProtocol, own};
@@ -131,7 +131,7 @@ impl Link {
     }
 
     /// Adds a note at a step, truncated to the length that a scenario URL allows.
-    pub(super) fn note(&mut self, at: u32, text: &str) -> Result<(), LinkError> {
+    pub(super) fn add_note(&mut self, at: u32, text: &str) -> Result<(), LinkError> {
         let notes = &mut self.scenario.notes;
         if at > MAX_STEPS {
             return Err(LinkError::Number {
@@ -213,7 +213,7 @@ fn write_intervention(before: u32, intervention: &Intervention, form: LinkEncodi
     let action = intervention.action.to_string();
     let since = intervention.step.saturating_sub(before);
     let (verb, arguments) = action.split_once('.').unwrap_or((&action, ""));
-    match (form, letter_of(verb)) {
+    match (form, letter_for_verb(verb)) {
         (LinkEncoding::Packed, Some(letter)) => format!("{since}{letter}{arguments}"),
         (LinkEncoding::Readable, _) if since == 1 => action,
         _ => intervention.to_string(),
@@ -222,7 +222,7 @@ fn write_intervention(before: u32, intervention: &Intervention, form: LinkEncodi
 
 /// Parses an injected fault or other user action from a scenario URL. `before` is the step of the
 /// previous action.
-pub(super) fn read_intervention(
+pub(super) fn parse_intervention(
     before: u32,
     text: &str,
     form: LinkEncoding,
@@ -238,7 +238,7 @@ pub(super) fn read_intervention(
     let mut arguments = rest.chars();
     let letter = arguments.next().ok_or(FragmentError::Damaged)?;
     let since: u32 = since.parse().map_err(|_| FragmentError::Damaged)?;
-    let verb = verb_of(letter).ok_or(FragmentError::Damaged)?;
+    let verb = verb_for_letter(letter).ok_or(FragmentError::Damaged)?;
     let arguments = arguments.as_str();
     let dot = if arguments.is_empty() { "" } else { "." };
     Ok(format!("{}:{verb}{dot}{arguments}", before.saturating_add(since)).parse()?)
@@ -263,7 +263,7 @@ pub(super) fn default_link(name: &str) -> Result<Link, LinkError> {
         None if name == lab::NAME => LinkError::History,
         None => LinkError::Protocol { name: clip(name) },
     };
-    let scenario = AnyProtocol::named(name).ok_or_else(unknown)?.default_scenario();
+    let scenario = AnyProtocol::from_name(name).ok_or_else(unknown)?.default_scenario();
     Ok(Link { scenario, checks: Vec::new() })
 }
 
@@ -304,7 +304,7 @@ const NOTE_SYNTAX_ERROR: LinkError =
 fn parse_interventions(text: &str, form: LinkEncoding) -> Result<Vec<Intervention>, LinkError> {
     let mut all: Vec<Intervention> = Vec::new();
     for intervention in entries("do", text, MAX_INTERVENTIONS)? {
-        let one = read_intervention(all.last().map_or(0, |last| last.step), intervention, form)?;
+        let one = parse_intervention(all.last().map_or(0, |last| last.step), intervention, form)?;
         if one.step > MAX_STEPS {
             return Err(LinkError::Number {
                 field: "do",

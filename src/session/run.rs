@@ -3,7 +3,7 @@
 use super::event_counts::EventCounts;
 use super::link::{self, Link, MAX_NOTES};
 use super::saved::SavedTree;
-use super::view::matrix::matrix;
+use super::view::matrix::count_messages;
 use super::{LoadError, describe};
 use bivalent_engine::check::{PropertyVerdict, VerdictStatus};
 use bivalent_engine::run::{Intervention, MAX_STEPS, Protocol, RunError, RunTree, Scenario};
@@ -53,8 +53,8 @@ impl OpenRun {
         let current = kept.current;
         let step = kept.step;
         let mut tree = RunTree::from_branches(protocol, kept.branches, current)?;
-        tree.machine_mut().seek(step);
-        let target = tree.current().scenario.at;
+        tree.current_run_mut().seek(step);
+        let target = tree.current_branch().scenario.at;
         Ok(Self { tree, target, previous: None, damage: None })
     }
 
@@ -62,12 +62,12 @@ impl OpenRun {
     /// possible.
     fn advance(&mut self) -> bool {
         self.remember_previous();
-        self.tree.machine_mut().advance()
+        self.tree.current_run_mut().advance()
     }
 
     pub(crate) fn remember_previous(&mut self) {
-        let branch = self.tree.current().id;
-        let machine = self.tree.machine();
+        let branch = self.tree.current_branch().id;
+        let machine = self.tree.current_run();
         let configuration = machine.engine().configuration().clone();
         self.previous = Some(PreviousState { branch, step: machine.step(), configuration });
     }
@@ -82,7 +82,7 @@ impl OpenRun {
     }
 
     pub fn scenario(&self) -> &Scenario {
-        &self.tree.current().scenario
+        &self.tree.current_branch().scenario
     }
 }
 
@@ -116,7 +116,7 @@ impl OpenRun {
     ///
     /// # Errors
     /// Returns the reason if it is not.
-    pub fn possible(&self, text: &str) -> Result<(), RunError> {
+    pub fn check_action(&self, text: &str) -> Result<(), RunError> {
         self.tree.check_intervention(&text.parse()?)
     }
 
@@ -124,10 +124,10 @@ impl OpenRun {
     ///
     /// # Errors
     /// Returns the reason if that is not possible. The run is then unchanged.
-    pub fn redeliver(&mut self, message: &str, step: u32) -> Result<(), RunError> {
+    pub fn reschedule_delivery(&mut self, message: &str, step: u32) -> Result<(), RunError> {
         let id = MessageId::parse(message);
         let id = id.ok_or_else(|| RunError::NotAMessage(message.chars().take(40).collect()))?;
-        self.tree.redeliver(id, step)
+        self.tree.reschedule_delivery(id, step)
     }
 
     /// Makes one process send a message to another, given as `(from, to)`. In a hand-drawn diagram
@@ -135,16 +135,21 @@ impl OpenRun {
     ///
     /// # Errors
     /// Returns the reason if that is not possible. The run is then unchanged.
-    pub fn send(&mut self, link: (u32, u32), sent: u32, arrival: u32) -> Result<(), RunError> {
-        self.tree.send(link, sent, arrival)
+    pub fn send_message(
+        &mut self,
+        link: (u32, u32),
+        sent: u32,
+        arrival: u32,
+    ) -> Result<(), RunError> {
+        self.tree.send_message(link, sent, arrival)
     }
 
     /// Sets a parameter of the scenario, which restarts the run as a new branch.
     ///
     /// # Errors
     /// Returns an error that names the parameter and its allowed values. The run is then unchanged.
-    pub fn set(&mut self, parameter: &str, value: &str) -> Result<(), RunError> {
-        self.tree.set(parameter, value)
+    pub fn set_parameter(&mut self, parameter: &str, value: &str) -> Result<(), RunError> {
+        self.tree.set_parameter(parameter, value)
     }
 
     /// Replaces the source of a user-written protocol and goes to the same step of the resulting
@@ -153,36 +158,36 @@ impl OpenRun {
     /// # Errors
     /// Returns an error if the run is of a built-in protocol, or a recorded user action becomes
     /// impossible.
-    pub fn program(&mut self, source: &str) -> Result<(), RunError> {
-        let step = self.at();
-        self.set(own::CODE.name, &pack(source))?;
+    pub fn set_source_code(&mut self, source: &str) -> Result<(), RunError> {
+        let step = self.current_step();
+        self.set_parameter(own::CODE.name, &pack(source))?;
         self.seek(step);
         Ok(())
     }
 
     /// Returns the message counts between each pair of processes, up to the current step.
-    pub fn matrix(&self, language: Language) -> MessageMatrix {
-        matrix(self.tree.machine(), language)
+    pub fn message_matrix(&self, language: Language) -> MessageMatrix {
+        count_messages(self.tree.current_run(), language)
     }
 
     /// Serializes the tree of branches for saving.
-    pub fn keep(&self) -> String {
-        SavedTree::write(&self.tree)
+    pub fn serialize_branches(&self) -> String {
+        SavedTree::serialize(&self.tree)
     }
 
     /// Goes to a step, simulating new steps if needed.
     pub fn seek(&mut self, step: u32) {
-        self.tree.machine_mut().seek(step);
+        self.tree.current_run_mut().seek(step);
     }
 
-    pub fn at(&self) -> u32 {
-        self.tree.machine().step()
+    pub fn current_step(&self) -> u32 {
+        self.tree.current_run().step()
     }
 
     /// Returns a message if the run cannot continue past the current step because of a memory
     /// limit.
-    pub fn memory_limit(&self, language: Language) -> Option<String> {
-        self.tree.machine().memory_limit(language)
+    pub fn memory_limit_warning(&self, language: Language) -> Option<String> {
+        self.tree.current_run().describe_memory_limit(language)
     }
 
     /// Parses user actions, such as injected faults, in the syntax of scenario URLs and applies
@@ -190,21 +195,21 @@ impl OpenRun {
     ///
     /// # Errors
     /// Returns the reason if one is not possible. The run is then unchanged.
-    pub fn act(&mut self, text: &str) -> Result<(), RunError> {
+    pub fn parse_and_apply(&mut self, text: &str) -> Result<(), RunError> {
         let actions: Vec<Action> = text.split(';').map(str::parse).collect::<Result<_, _>>()?;
-        self.apply(&actions)
+        self.apply_actions(&actions)
     }
 
     /// Applies user actions, such as injected faults, one per step. A single undo reverts them all.
     ///
     /// # Errors
     /// Returns an error if one of them is not possible. The run is then unchanged.
-    pub fn apply(&mut self, actions: &[Action]) -> Result<(), RunError> {
+    pub fn apply_actions(&mut self, actions: &[Action]) -> Result<(), RunError> {
         self.remember_previous();
-        let at = self.tree.machine().step();
+        let at = self.tree.current_run().step();
         self.tree.intervene(actions)?;
         // The remembered configuration still precedes this step, which now belongs to a new branch.
-        let branch = self.tree.current().id;
+        let branch = self.tree.current_branch().id;
         self.previous = self.previous.take().filter(|earlier| earlier.step == at);
         self.previous.iter_mut().for_each(|earlier| earlier.branch = branch);
         Ok(())
@@ -223,7 +228,7 @@ impl OpenRun {
     ///
     /// # Errors
     /// Returns an error if there is no branch with this id.
-    pub fn branch(&mut self, id: u32) -> Result<(), RunError> {
+    pub fn switch_to_branch(&mut self, id: u32) -> Result<(), RunError> {
         self.tree.switch_to(id)
     }
 
@@ -232,9 +237,10 @@ impl OpenRun {
     ///
     /// # Errors
     /// Returns an error if the run already has the maximum number of notes.
-    pub fn note(&mut self, text: &str) -> Result<(), RunError> {
+    pub fn set_note(&mut self, text: &str) -> Result<(), RunError> {
         let notes = &self.scenario().notes;
-        let fits = notes.len() < MAX_NOTES || notes.contains_key(&self.at()) || text.is_empty();
+        let fits =
+            notes.len() < MAX_NOTES || notes.contains_key(&self.current_step()) || text.is_empty();
         if !fits {
             return Err(RunError::TooManyNotes(MAX_NOTES));
         }
@@ -244,29 +250,29 @@ impl OpenRun {
 
     /// Returns the events of steps `from..to` that have been simulated, at most 5,000.
     pub fn events(&self, from: u32, to: u32, language: Language) -> EventBatch {
-        let log = self.tree.machine().log();
+        let log = self.tree.current_run().log();
         let to = to.min(from.saturating_add(MAX_EVENTS));
         let events: Vec<EventView> =
-            (from..to).map_while(|step| describe::event(log, step, language)).collect();
-        EventBatch { branch: self.tree.current().id, from, events }
+            (from..to).map_while(|step| describe::event_view(log, step, language)).collect();
+        EventBatch { branch: self.tree.current_branch().id, from, events }
     }
 
     /// Returns each property's name and verdict at the current step.
     pub fn verdicts(&self, language: Language) -> Vec<(&'static str, PropertyVerdict)> {
-        let machine = self.tree.machine();
+        let machine = self.tree.current_run();
         machine.verdict_timelines().map(|(name, _)| name).zip(machine.verdicts(language)).collect()
     }
 
     /// Returns the clients' operations up to the current step, with steps as timestamps. Empty if
     /// there are no clients.
     pub fn history(&self) -> Vec<OperationView> {
-        self.tree.machine().history()
+        self.tree.current_run().operation_history()
     }
 
     /// Returns the first property to reach `status`, and the step at which it did. `None` if no
     /// property ever reached it.
-    pub fn first(&self, status: VerdictStatus) -> Option<(&'static str, u32)> {
-        let first = self.tree.machine().verdict_timelines().filter_map(|(name, strip)| {
+    pub fn first_property_with_status(&self, status: VerdictStatus) -> Option<(&'static str, u32)> {
+        let first = self.tree.current_run().verdict_timelines().filter_map(|(name, strip)| {
             let (at, _) = strip.iter().find(|(_, found)| *found == status)?;
             Some((name, *at))
         });
@@ -275,28 +281,28 @@ impl OpenRun {
 
     /// Returns a digest of the whole run up to the current step.
     pub fn digest(&self) -> u64 {
-        self.tree.machine().engine().digest()
+        self.tree.current_run().engine().digest()
     }
 
     /// Returns (name, count) for each kind of event in all simulated steps.
-    pub fn tally(&self) -> Vec<(&'static str, u64)> {
-        let log = self.tree.machine().log();
+    pub fn event_counts(&self) -> Vec<(&'static str, u64)> {
+        let log = self.tree.current_run().log();
         let mut counts = EventCounts::default();
-        for step in 0..=log.last() {
-            if let Some(record) = log.record(step) {
+        for step in 0..=log.last_step() {
+            if let Some(record) = log.step_record(step) {
                 counts.count_event(&record.event);
             }
             log.effects(step)
                 .iter()
                 .for_each(|happening| counts.count_effect(self.protocol(), happening));
         }
-        counts.named()
+        counts.named_counts()
     }
 
     /// Returns the scenario link (the content of a shareable URL) that reopens this run at the
     /// current step.
-    pub fn link(&self) -> Link {
-        let machine = self.tree.machine();
+    pub fn scenario_link(&self) -> Link {
+        let machine = self.tree.current_run();
         let at = machine.step();
         let scenario = Scenario { at, ..self.scenario().clone() };
         let digest = |step| machine.log().digest(step);

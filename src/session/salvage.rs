@@ -3,7 +3,7 @@
 //! The part before the damage still describes a prefix of the intended run, which is more useful
 //! than an error.
 
-use crate::link::{Link, LinkError, default_link, read_intervention, set_field};
+use crate::link::{Link, LinkError, default_link, parse_intervention, set_field};
 use crate::{LoadError, OpenRun, open_link};
 use bivalent_engine::run::{MAX_INTERVENTIONS, MAX_STEPS};
 use bivalent_wire::fragment::{FragmentError, LinkEncoding, LinkFragment, without_last_part};
@@ -13,7 +13,7 @@ use bivalent_wire::fragment::{FragmentError, LinkEncoding, LinkFragment, without
 ///
 /// # Errors
 /// Returns the original error if no part of the URL can be opened.
-pub fn salvage(text: &str) -> Result<Box<OpenRun>, LoadError> {
+pub fn open_readable_part(text: &str) -> Result<Box<OpenRun>, LoadError> {
     let error = match Link::read(text) {
         Ok(link) => match open_link(link.clone(), None) {
             Ok(mut session) => {
@@ -84,7 +84,7 @@ fn read_valid_interventions(link: &mut Link, value: &str, form: LinkEncoding) {
     let acts = &mut link.scenario.interventions;
     for text in value.split(';').take(MAX_INTERVENTIONS) {
         let before = acts.last().map(|intervention| intervention.step);
-        match read_intervention(before.unwrap_or(0), text, form) {
+        match parse_intervention(before.unwrap_or(0), text, form) {
             Ok(intervention)
                 if before.is_none_or(|before| intervention.step > before)
                     && intervention.step <= MAX_STEPS =>

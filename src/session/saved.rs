@@ -46,9 +46,9 @@ pub struct SavedTree {
 
 impl SavedTree {
     /// Serializes a run's tree of branches as text.
-    pub fn write<P: Protocol>(tree: &RunTree<P>) -> String {
-        let current = tree.current().id;
-        let step = tree.machine().step();
+    pub fn serialize<P: Protocol>(tree: &RunTree<P>) -> String {
+        let current = tree.current_branch().id;
+        let step = tree.current_run().step();
         let mut text = format!("v1\t{current}\t{step}\n");
         for branch in tree.branches() {
             let parent = branch.parent.map_or_else(|| "-".to_owned(), |parent| parent.to_string());
@@ -65,7 +65,7 @@ impl SavedTree {
     ///
     /// # Errors
     /// Returns an error with the number of the malformed line.
-    pub fn read(text: &str) -> Result<Self, SavedTreeError> {
+    pub fn parse(text: &str) -> Result<Self, SavedTreeError> {
         let mut lines = text.lines();
         let head = lines.next().filter(|_| text.len() <= MAX_LENGTH);
         let (current, step) = head.and_then(parse_header).ok_or(SavedTreeError::Form(1))?;

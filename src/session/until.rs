@@ -11,7 +11,7 @@ use bivalent_wire::words::Language;
 impl OpenRun {
     /// True if the stop condition was met in the current step.
     pub(super) fn is_stop_condition_met(&self, until: &StopCondition, language: Language) -> bool {
-        let machine = self.tree.machine();
+        let machine = self.tree.current_run();
         let log = machine.log();
         let step = machine.step();
         match until {
@@ -22,12 +22,14 @@ impl OpenRun {
             StopCondition::Violation => machine.verdict_timelines().any(|(_, strip)| {
                 strip.iter().any(|(at, status)| *at == step && *status == VerdictStatus::Violated)
             }),
-            StopCondition::Message { kind } => match log.record(step).map(|record| &record.event) {
-                Some(Event::Deliver { origin, .. }) => log
-                    .sent_message(*origin)
-                    .is_some_and(|sent| self.protocol().kind(sent.message).0 == kind),
-                _ => false,
-            },
+            StopCondition::Message { kind } => {
+                match log.step_record(step).map(|record| &record.event) {
+                    Some(Event::Deliver { origin, .. }) => log
+                        .sent_message(*origin)
+                        .is_some_and(|sent| self.protocol().kind(sent.message).0 == kind),
+                    _ => false,
+                }
+            }
             StopCondition::Field { process, field, value } => {
                 self.field_became(ProcessId(*process), field, value.as_deref(), language)
             }
@@ -41,11 +43,11 @@ impl OpenRun {
         value: Option<&str>,
         language: Language,
     ) -> bool {
-        let now = self.tree.machine().engine().configuration();
+        let now = self.tree.current_run().engine().configuration();
         let Some(earlier) = &self.previous else { return false };
         let read = |configuration: &Configuration<AnyProcess>| {
             let slot = configuration.get(p)?;
-            let n = configuration.processes();
+            let n = configuration.process_count();
             let ProcessSummary { highlights, state, stable, .. } =
                 self.protocol().process_summary(&slot.process, &slot.stable, n, language);
             let mut all = highlights.into_iter().chain(state).chain(stable);

@@ -107,15 +107,15 @@ impl Explorer {
         let mut origins = Vec::new();
         while origins.len() < beam.depth
             && !level.starts.is_empty()
-            && tables.evaluations() < beam.max_evaluations
+            && tables.evaluation_count() < beam.max_evaluations
         {
             let mut next = Level::default();
             let mut candidates = Vec::new();
             for before in 0..level.starts.len() {
-                if model.is_full() {
+                if model.is_at_resource_limit() {
                     return WalkResult { steps, trace: None };
                 }
-                let row = StateVector::of(&level.row(before)[1..], self.processes);
+                let row = StateVector::from_words(&level.row(before)[1..], self.processes);
                 row.enabled_moves(model, tables, true, &mut enabled);
                 let fingerprint = row.fingerprint(tables);
                 for (by, one) in enabled.iter().enumerate() {

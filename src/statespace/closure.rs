@@ -76,7 +76,7 @@ pub(crate) struct MessageSets(Vec<Vec<u64>>);
 
 impl MessageSets {
     /// Creates an empty set of messages for each local state in `tables`.
-    pub fn of(tables: &TransitionTables) -> Self {
+    pub fn new(tables: &TransitionTables) -> Self {
         let words = tables.message_count().div_ceil(64) as usize;
         Self(vec![vec![0; words]; tables.state_count() as usize])
     }
@@ -182,7 +182,7 @@ impl TransitionTables {
                         it.reactions.push(Reaction { state, message, outcomes });
                     }
                 }
-                if asked > max_calls || model.is_full() {
+                if asked > max_calls || model.is_at_resource_limit() {
                     return None;
                 }
                 state += 1;
@@ -226,7 +226,8 @@ impl TransitionTables {
             if self.is_violation(monitor_state) {
                 continue;
             }
-            if known.len() * heard.len() > max_calls.min(MAX_MONITOR_TRANSITIONS) || model.is_full()
+            if known.len() * heard.len() > max_calls.min(MAX_MONITOR_TRANSITIONS)
+                || model.is_at_resource_limit()
             {
                 return;
             }

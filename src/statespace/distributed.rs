@@ -11,7 +11,7 @@ impl Explorer {
     /// Returns the initial global state as the first work item of a distributed search.
     pub fn initial_item(&self, tables: &TransitionTables) -> WorkItem {
         (
-            StateVector::of(&self.start, self.processes).fingerprint(tables),
+            StateVector::from_words(&self.start, self.processes).fingerprint(tables),
             Vec::new(),
             self.start.clone(),
         )
@@ -19,7 +19,7 @@ impl Explorer {
 
     /// True if a property is violated in the global state of the work item.
     pub fn is_violation(&self, tables: &TransitionTables, (_, _, row): &WorkItem) -> bool {
-        tables.is_violation(StateVector::of(row, self.processes).monitor_state)
+        tables.is_violation(StateVector::from_words(row, self.processes).monitor_state)
     }
 
     /// Passes every successor state to `emit`.
@@ -30,7 +30,7 @@ impl Explorer {
         (fingerprint, moves, here): &WorkItem,
         emit: &mut dyn FnMut(WorkItem),
     ) {
-        let row = StateVector::of(here, self.processes);
+        let row = StateVector::from_words(here, self.processes);
         let mut enabled = Vec::new();
         row.enabled_moves(model, tables, false, &mut enabled);
         for (nth, one) in enabled.iter().enumerate() {

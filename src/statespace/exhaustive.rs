@@ -80,7 +80,7 @@ impl Explorer {
         let start: Vec<u32> =
             states.into_iter().chain([budget.pack(), monitor_state]).chain(messages).collect();
         let mut visited = VisitedSet::default();
-        visited.insert(StateVector::of(&start, processes).canonical_fingerprint(tables));
+        visited.insert(StateVector::from_words(&start, processes).canonical_fingerprint(tables));
         Self {
             processes,
             own_first,
@@ -98,12 +98,12 @@ impl Explorer {
 
     /// Switches to depth-first search, which finds deep violations sooner but not by a shortest
     /// trace.
-    pub fn depth_first(self) -> Self {
+    pub fn into_depth_first(self) -> Self {
         Self { frontier: Frontier::new(&self.start, true), ..self }
     }
 
     /// The number of visited states.
-    pub fn visited(&self) -> usize {
+    pub fn visited_count(&self) -> usize {
         self.visited.len()
     }
 
@@ -114,14 +114,14 @@ impl Explorer {
 
     /// True if the search is incomplete because it has skipped runs in which a process's messages
     /// to itself are delayed.
-    pub fn omits_runs(&self) -> bool {
+    pub fn has_skipped_runs(&self) -> bool {
         self.omits_runs
     }
 
     /// The memory used by the visited set, the frontier and the back pointers, in bytes.
-    pub fn bytes(&self) -> usize {
+    pub fn memory_bytes(&self) -> usize {
         let rows = self.frontier.capacity() * size_of::<u32>();
-        self.visited.bytes() + rows + (self.parents.capacity() + self.moves.capacity()) * 4
+        self.visited.memory_bytes() + rows + (self.parents.capacity() + self.moves.capacity()) * 4
     }
 
     /// Visits about `more` further states; fewer if they are large or the model reaches its
@@ -134,11 +134,11 @@ impl Explorer {
     ) -> SearchStatus {
         let until = self.visited.len() + more;
         let mut words_left = more.saturating_mul(TYPICAL_STATE_WORDS);
-        while self.visited.len() < until && words_left > 0 && !model.is_full() {
+        while self.visited.len() < until && words_left > 0 && !model.is_at_resource_limit() {
             let Some(number) = self.frontier.pop(&mut self.current) else {
                 return SearchStatus::Exhausted;
             };
-            let row = StateVector::of(&self.current, self.processes);
+            let row = StateVector::from_words(&self.current, self.processes);
             self.omits_runs |= row.enabled_moves(model, tables, self.own_first, &mut self.enabled);
             let last = self.enabled.len().saturating_sub(1);
             if self.frontier.is_depth_first() {
@@ -212,7 +212,7 @@ impl Explorer {
         let mut here = self.start.clone();
         let mut enabled = Vec::new();
         let step = |nth: &u32| {
-            let row = StateVector::of(&here, self.processes);
+            let row = StateVector::from_words(&here, self.processes);
             row.enabled_moves(model, tables, own_first, &mut enabled);
             let one = &enabled[*nth as usize];
             let step = row.trace_step(one, tables);
@@ -234,7 +234,7 @@ pub(crate) struct StateVector<'a> {
 }
 
 impl<'a> StateVector<'a> {
-    pub fn of(row: &'a [u32], processes: usize) -> Self {
+    pub fn from_words(row: &'a [u32], processes: usize) -> Self {
         let (states, rest) = row.split_at(processes);
         Self { states, budget_left: rest[0], monitor_state: rest[1], messages: &rest[2..] }
     }
@@ -442,7 +442,7 @@ impl<'a> StateVector<'a> {
     ) -> StateVector<'b> {
         to.clear();
         self.write_successor(one, tables, to);
-        StateVector::of(&to[1..], self.states.len())
+        StateVector::from_words(&to[1..], self.states.len())
     }
 
     /// Appends the successor state to `to`, prefixed by its length.

@@ -53,7 +53,7 @@ impl Explorer {
         let mut trace = Vec::new();
         let mut visited = BTreeMap::new();
         while trace.len() < MAX_RUN_LENGTH {
-            let row = StateVector::of(&here, self.processes);
+            let row = StateVector::from_words(&here, self.processes);
             row.enabled_moves(model, tables, false, &mut enabled);
             if let Some(since) = visited.insert(row.fingerprint(tables), trace.len())
                 && row.is_fair_cycle(tables, &enabled, &trace[since..])
@@ -84,7 +84,7 @@ impl Explorer {
         tables: &mut TransitionTables,
         max_states: usize,
     ) -> LivenessResult {
-        let first = StateVector::of(&self.start, self.processes).fingerprint(tables);
+        let first = StateVector::from_words(&self.start, self.processes).fingerprint(tables);
         let mut known = BTreeMap::from([(first, 0)]);
         // Per state: its vector with its predecessor and the move from there, its successors, and
         // its in-degree.
@@ -95,7 +95,7 @@ impl Explorer {
         while next.len() < rows.len() {
             let from = next.len();
             let here = rows[from].0.clone();
-            let row = StateVector::of(&here, self.processes);
+            let row = StateVector::from_words(&here, self.processes);
             if rows.len() > max_states || row.has_timer(model, tables) {
                 return LivenessResult::Unknown;
             }
@@ -173,7 +173,7 @@ mod tests {
     struct SelfSender(bool);
 
     impl Model for SelfSender {
-        fn react(
+        fn compute_steps(
             &mut self,
             _: &mut TransitionTables,
             _: Id,

@@ -23,8 +23,12 @@ pub(crate) struct Dependencies {
 
 impl TransitionTables {
     /// Computes which steps depend on each other, which enables partial-order reduction.
-    pub fn find_dependencies(&mut self, model: &mut dyn Model, closure: &ReachableSet) {
-        let mut handled = MessageSets::of(self);
+    pub fn enable_partial_order_reduction(
+        &mut self,
+        model: &mut dyn Model,
+        closure: &ReachableSet,
+    ) {
+        let mut handled = MessageSets::new(self);
         for Reaction { state, message, .. } in &closure.reactions {
             if let Some(message) =
                 message.filter(|_| !self.react(model, *state, *message).is_empty())
@@ -37,7 +41,7 @@ impl TransitionTables {
             let can_be = |reaction: &Reaction| {
                 reaction.message.is_none_or(|message| self.link(message).0 != unheard)
             };
-            let mut sent = MessageSets::of(self);
+            let mut sent = MessageSets::new(self);
             for reaction in closure.reactions.iter().filter(|reaction| can_be(reaction)) {
                 let all = closure.outcomes(reaction).iter().flat_map(|outcome| self.sent(*outcome));
                 all.for_each(|message| sent.add(reaction.state, *message));

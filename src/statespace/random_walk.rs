@@ -169,7 +169,7 @@ impl Explorer {
         let mut steps = 0;
         let mut phase = None;
         let mut taken = OutcomeCounts::default();
-        while steps < max_steps && !model.is_full() {
+        while steps < max_steps && !model.is_at_resource_limit() {
             if phase.is_none() || trace.len() == config.max_length {
                 here.clone_from(&self.start);
                 trace.clear();
@@ -177,7 +177,7 @@ impl Explorer {
             let is_over = rng.below(MEAN_PHASE_LENGTH) == 0;
             let now =
                 phase.take().filter(|_| !is_over).unwrap_or_else(|| NetworkPhase::random(&mut rng));
-            let row = StateVector::of(&here, self.processes);
+            let row = StateVector::from_words(&here, self.processes);
             steps += 1;
             let chosen = match config.prefers_rare {
                 true => {

@@ -66,7 +66,7 @@ impl Permutation {
 
 impl TransitionTables {
     /// Detects interchangeable processes, which enables symmetry reduction.
-    pub fn find_symmetry(
+    pub fn enable_symmetry_reduction(
         &mut self,
         model: &mut dyn Model,
         initial_state: &InitialState,

@@ -14,7 +14,7 @@ pub type Id = u32;
 pub trait Model {
     /// Returns the possible results of delivering `message` to a process in `state`, or of its
     /// spontaneous steps if `message` is `None`. Results that change nothing are omitted.
-    fn react(
+    fn compute_steps(
         &mut self,
         tables: &mut TransitionTables,
         state: Id,
@@ -26,7 +26,7 @@ pub trait Model {
     fn observation(&self, transition: Id) -> u64;
 
     /// True if the model has reached its resource limit, so that the search must stop.
-    fn is_full(&self) -> bool {
+    fn is_at_resource_limit(&self) -> bool {
         false
     }
 
@@ -157,7 +157,7 @@ impl TransitionTables {
 
     /// Returns the number of transitions that the model has computed so far. Each takes far longer
     /// than a cache hit.
-    pub fn evaluations(&self) -> u64 {
+    pub fn evaluation_count(&self) -> u64 {
         self.evaluations
     }
 
@@ -236,7 +236,7 @@ impl TransitionTables {
         message: Option<Id>,
         column: u32,
     ) -> Range<u32> {
-        let outcomes = model.react(self, state, message);
+        let outcomes = model.compute_steps(self, state, message);
         self.evaluations += outcomes.len().max(1) as u64;
         let first = self.outcomes.len() as u32;
         for StepOutcome { after, mut sent, cost, transition } in outcomes {

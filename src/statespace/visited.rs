@@ -53,7 +53,7 @@ impl VisitedSet {
     }
 
     /// The allocated memory, in bytes.
-    pub fn bytes(&self) -> usize {
+    pub fn memory_bytes(&self) -> usize {
         self.segments.iter().map(|segment| segment.slots.capacity() * size_of::<u64>()).sum()
     }
 }

@@ -71,8 +71,8 @@ pub fn open_with_bug(protocol: &str, bug: &str) -> Box<Session> {
 pub fn run_portfolio(run: &Session, max_states: u64) -> SearchPortfolio {
     let mut portfolio = SearchPortfolio::new(SearchTarget::Violation, None);
     while portfolio.counterexample().is_none()
-        && portfolio.configurations() <= max_states
-        && let Some((index, round)) = portfolio.next_round()
+        && portfolio.visited_state_count() <= max_states
+        && let Some((index, round)) = portfolio.assign_next_search()
     {
         let result = run.search(SearchTarget::Violation, round, Language::English);
         portfolio.record_result(index, result.expect("the protocol has a property to check"));

@@ -6,7 +6,7 @@ mod plot;
 use super::overlay::run_with_progress;
 use super::{CommandResult, OutputFormat, Report, VIOLATED, text};
 use bivalent_validation::papers::{
-    ExperimentSize, PaperFigure, ResultCell, ResultRow, ResultTable, all,
+    ExperimentSize, PaperFigure, ResultCell, ResultRow, ResultTable, all_figures,
 };
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, clip};
@@ -33,7 +33,7 @@ pub struct Arguments {
 }
 
 /// Runs the experiments and reports where they differ from the papers by more than the tolerance.
-pub fn figures(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn reproduce_figures(arguments: &Arguments, language: Language) -> CommandResult {
     let prefix = arguments.name.as_deref().unwrap_or_default();
     let size = if arguments.small { ExperimentSize::Small } else { ExperimentSize::Full };
     let mut report = Report::default();
@@ -41,24 +41,27 @@ pub fn figures(arguments: &Arguments, language: Language) -> CommandResult {
     if let Some(folder) = &arguments.out {
         fs::create_dir_all(folder)?;
     }
-    for figure in all().filter(|figure| figure.name.starts_with(prefix)) {
+    for figure in all_figures().filter(|figure| figure.name.starts_with(prefix)) {
         let mut experiment = (figure.start)(size, arguments.seed);
         let took = run_with_progress(figure.name, |budget| experiment.advance(budget.min(5_000)));
         let table = experiment.table();
         let name = figure.name;
         report.notices.push(say!(language, "{name}: {took:.1} s", "{name}：{took:.1} 秒"));
-        if !table.disagreements().is_empty() {
+        if !table.cells_outside_tolerance().is_empty() {
             report.code = VIOLATED;
         }
         if let Some(folder) = &arguments.out {
-            fs::write(folder.join(format!("{name}.svg")), plot::svg(figure, &table, language))?;
+            fs::write(
+                folder.join(format!("{name}.svg")),
+                plot::render_svg(figure, &table, language),
+            )?;
         }
         report.text += &as_text(figure, &table, language);
         values.push(as_json(figure, &table));
     }
     if values.is_empty() {
         let prefix = clip(prefix);
-        let known = all().map(|figure| figure.name);
+        let known = all_figures().map(|figure| figure.name);
         let known = known.collect::<Vec<_>>().join(", ");
         return Err(say!(
             language,
@@ -68,7 +71,7 @@ pub fn figures(arguments: &Arguments, language: Language) -> CommandResult {
         .into());
     }
     if arguments.format.json {
-        report.text = text::json(&values)?;
+        report.text = text::format_json(&values)?;
     }
     Ok(report)
 }
@@ -91,7 +94,7 @@ fn format_cell(cell: &ResultCell) -> String {
     match cell.paper.map(|paper| (short_decimal(paper), cell.tolerance)) {
         None => measured,
         Some((paper, None)) => format!("{measured} [{paper}]"),
-        Some((paper, _)) if cell.agrees() => format!("{measured} ({paper})"),
+        Some((paper, _)) if cell.is_within_tolerance() => format!("{measured} ({paper})"),
         Some((paper, _)) => format!("{measured} != {paper}"),
     }
 }
@@ -116,7 +119,7 @@ fn as_text(figure: &PaperFigure, table: &ResultTable, language: Language) -> Str
         "测量值（来源值，须在容差内）[来源值，仅供对照]"
     );
     let head = format!("{}: {title}\n  {}\n  {setup}\n  {legend}\n", figure.name, figure.source);
-    head + &notes.collect::<String>() + &text::columns(2, &rows) + "\n"
+    head + &notes.collect::<String>() + &text::align_columns(2, &rows) + "\n"
 }
 
 fn as_json(figure: &PaperFigure, table: &ResultTable) -> Value {
@@ -125,7 +128,7 @@ fn as_json(figure: &PaperFigure, table: &ResultTable) -> Value {
             "measured": cell.measured.map(decimal),
             "paper": cell.paper.map(decimal),
             "within": cell.tolerance.map(decimal),
-            "agrees": cell.agrees(),
+            "agrees": cell.is_within_tolerance(),
         })
     };
     let row = |row: &ResultRow| {

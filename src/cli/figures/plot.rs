@@ -28,7 +28,7 @@ text { font: 12px system-ui, sans-serif; fill: var(--ink) }
 .mark { fill: none; stroke: var(--mark); stroke-width: 1.5 }";
 
 /// Renders a figure as SVG.
-pub fn svg(figure: &PaperFigure, table: &ResultTable, language: Language) -> String {
+pub fn render_svg(figure: &PaperFigure, table: &ResultTable, language: Language) -> String {
     let columns = table.columns.len().max(1);
     let across = columns.min(PANELS_PER_ROW);
     let down = columns.div_ceil(PANELS_PER_ROW);
@@ -286,7 +286,7 @@ fn text(out: &mut String, class: &str, anchor: &str, (x, y): (f64, f64), words: 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bivalent_validation::papers::all;
+    use bivalent_validation::papers::all_figures;
 
     #[test]
     fn ticks_are_round_numbers_within_the_range() {
@@ -300,18 +300,19 @@ mod tests {
 
     #[test]
     fn plot_has_a_dot_per_measurement_and_a_diamond_per_published_value() {
-        let figure = all().next().expect("there are figures");
+        let figure = all_figures().next().expect("there are figures");
         let cell = |paper| ResultCell { measured: Some(20_000), paper, tolerance: None };
         let row = |at, paper| ResultRow { at, cells: vec![cell(paper), cell(None)] };
         let columns = vec![figure.x_axis.label(), figure.x_axis.label()];
         let rows = vec![row(10, Some(30_000)), row(1000, None)];
         let table = ResultTable { columns, rows, notes: Vec::new() };
-        let drawn = svg(figure, &table, Language::English);
+        let drawn = render_svg(figure, &table, Language::English);
         assert_eq!(drawn.matches("<circle").count(), 4);
         assert_eq!(drawn.matches("class=\"mark\"").count(), 1);
         assert!(!drawn.contains("NaN") && !drawn.contains("inf"));
         // An empty table also renders.
-        let empty = svg(figure, &ResultTable { rows: Vec::new(), ..table }, Language::Chinese);
+        let empty =
+            render_svg(figure, &ResultTable { rows: Vec::new(), ..table }, Language::Chinese);
         assert!(!empty.contains("NaN") && !empty.contains("inf"));
     }
 

@@ -1,7 +1,7 @@
 //! Finds identical solutions across all files.
 
 use super::GradedSubmission;
-use super::names::canonical;
+use super::names::canonical_name;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
@@ -42,7 +42,8 @@ pub fn flag_duplicates(marks: &mut [GradedSubmission], language: Language) {
     let mut links: BTreeMap<&str, (&str, &str)> = BTreeMap::new();
     for mark in marks {
         let (first, name) = *links.entry(&mark.link).or_insert((&mark.place, &mark.name));
-        let is_resubmission = !name.is_empty() && canonical(name) == canonical(&mark.name);
+        let is_resubmission =
+            !name.is_empty() && canonical_name(name) == canonical_name(&mark.name);
         let is_accepted = mark.why.is_none() || mark.result == super::judge::Grade::Solved;
         if first != mark.place && !is_resubmission && !mark.signed.is_empty() && is_accepted {
             let bounds = mark.why.take().map(|it| it + language.gap()).unwrap_or_default();

@@ -4,7 +4,7 @@ use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
 /// Converts text to lower case, removes accents and normalizes full-width characters.
-pub fn fold(text: &str) -> String {
+pub fn normalize_text(text: &str) -> String {
     let mut folded = String::new();
     for c in text.nfkd().filter(|c| !is_combining_mark(*c)).flat_map(char::to_lowercase) {
         // Unicode does not decompose these letters.

@@ -59,7 +59,7 @@ impl Grade {
 
 /// The grade of a submitted solution URL, with the details shown in the report.
 #[derive(Clone, Debug)]
-pub struct GradedLink {
+pub struct GradedSolution {
     pub result: Grade,
     /// The task that the solution answers, and the URL of the task's starting scenario.
     pub task: Option<(Question, String)>,
@@ -73,8 +73,8 @@ pub struct GradedLink {
     pub why: Option<String>,
 }
 
-impl GradedLink {
-    pub fn unreadable(why: String) -> Self {
+impl GradedSolution {
+    pub fn from_parse_error(why: String) -> Self {
         let answer = String::new();
         let canonical_form = Arc::default();
         let task = None;
@@ -94,7 +94,7 @@ impl GradedLink {
 
 /// Returns the name with which a solution URL is signed, and a hash of the rest of the URL. URLs
 /// with the same hash get the same grade.
-pub fn identify(link: &str) -> (String, [u8; 32]) {
+pub fn signature_and_hash(link: &str) -> (String, [u8; 32]) {
     let mut question = Question::of_link(link);
     let solution = question.as_mut().ok().and_then(|it| it.as_mut()?.solution.as_mut());
     let signed = solution.map(|it| std::mem::take(&mut it.by)).unwrap_or_default();
@@ -102,8 +102,8 @@ pub fn identify(link: &str) -> (String, [u8; 32]) {
 }
 
 /// Grades a solution URL against the task that it contains.
-pub fn grade_link(link: &str, language: Language) -> GradedLink {
-    let unread = |why: Phrase| GradedLink::unreadable(why.say(language).to_owned());
+pub fn grade_solution(link: &str, language: Language) -> GradedSolution {
+    let unread = |why: Phrase| GradedSolution::from_parse_error(why.say(language).to_owned());
     let question = match Question::of_link(link) {
         Err(_) => return unread(TRUNCATED),
         Ok(None) => return unread(NO_QUESTION),
@@ -114,11 +114,11 @@ pub fn grade_link(link: &str, language: Language) -> GradedLink {
     };
     let asked = Question { solution: None, ..question };
     let way = without_question(link);
-    let parsed = match LinkInterventions::of(way) {
+    let parsed = match LinkInterventions::from_link(way) {
         Ok(parsed) => parsed,
-        Err(error) => return GradedLink::unreadable(error.explain(language)),
+        Err(error) => return GradedSolution::from_parse_error(error.explain(language)),
     };
-    let mut judged = GradedLink::unreadable(String::new());
+    let mut judged = GradedSolution::from_parse_error(String::new());
     judged.task = Some((asked.clone(), start.clone()));
     match &asked.asks {
         QuestionKind::Answers(answers) => {
@@ -166,7 +166,7 @@ pub fn grade_link(link: &str, language: Language) -> GradedLink {
 
 /// Returns the source of the user-defined protocol in a scenario URL, without comments.
 fn program(link: &str) -> Option<String> {
-    own::without_comments(Link::read(link).ok()?.scenario.settings.text(&own::CODE))
+    own::without_comments(Link::read(link).ok()?.scenario.settings.text_value(&own::CODE))
 }
 
 /// Opens a solution URL for grading. The error is an empty string if the run is too long.
@@ -188,7 +188,7 @@ fn open(link: &str) -> std::result::Result<Document, String> {
 
 /// Returns a remark for a solution signed with the name of the student in another `line` of the
 /// table, or with an unknown name if `line` is `None`.
-pub fn describe_foreign_signature(line: Option<&str>, signed: &str, language: Language) -> String {
+pub fn describe_signature_mismatch(line: Option<&str>, signed: &str, language: Language) -> String {
     match line {
         Some(line) => say!(
             language,

@@ -36,7 +36,7 @@ pub struct FoundLink {
 }
 
 /// Returns the distinct Bivalent URLs in `text`.
-pub fn find(text: &str) -> Vec<FoundLink> {
+pub fn find_links(text: &str) -> Vec<FoundLink> {
     if !text.contains("v1") {
         return text.split_whitespace().find_map(built_in_sheet).into_iter().collect();
     }
@@ -60,7 +60,7 @@ fn built_in_sheet(word: &str) -> Option<FoundLink> {
 
 /// True if `text` contains the URL of a solution.
 pub fn has_solution(text: &str) -> bool {
-    find(text).iter().any(|found| found.kind == LinkKind::Solution)
+    find_links(text).iter().any(|found| found.kind == LinkKind::Solution)
 }
 
 fn is_intact(found: &FoundLink) -> bool {
@@ -125,7 +125,9 @@ fn kind(link: &str) -> LinkKind {
     let is_solved = |link: &str| Some(Question::of_link(link).ok()??.solution.is_some());
     let is_solved = match Worksheet::of_link(link) {
         Ok(Some(sheet)) => Some(sheet.tasks.iter().any(|task| is_solved(task) == Some(true))),
-        _ => is_solved(link).filter(|_| LinkInterventions::of(without_question(link)).is_ok()),
+        _ => {
+            is_solved(link).filter(|_| LinkInterventions::from_link(without_question(link)).is_ok())
+        }
     };
     match is_solved {
         Some(true) => LinkKind::Solution,
@@ -241,7 +243,7 @@ mod tests {
                 format!("> {head}\n> {tail}"),
             ] {
                 let expected = FoundLink { link: link.as_str().into(), kind: LinkKind::Solution };
-                assert_eq!(find(&text), [expected], "{text}");
+                assert_eq!(find_links(&text), [expected], "{text}");
             }
         }
     }
@@ -251,7 +253,7 @@ mod tests {
         let cut = solution("Cem with a long name");
         let cut = safe_link(&cut[..cut.len() - 9]);
         let text = format!("{} {} {} {cut}", task(), solution("Ann"), safe_link(&solution("Bo")));
-        let kinds: Vec<LinkKind> = find(&text).iter().map(|found| found.kind).collect();
+        let kinds: Vec<LinkKind> = find_links(&text).iter().map(|found| found.kind).collect();
         assert_eq!(
             kinds,
             [LinkKind::Task, LinkKind::Solution, LinkKind::Solution, LinkKind::Other]

@@ -11,10 +11,10 @@ mod totals;
 mod workbook;
 
 use self::duplicates::flag_duplicates;
-use self::judge::{Grade, GradedLink};
-use self::names::{Roster, Signer};
-use self::table::{Entry, Table};
-use self::totals::{Total, totals};
+use self::judge::{Grade, GradedSolution};
+use self::names::{Roster, SignatureOwner};
+use self::table::{StudentRow, Table};
+use self::totals::{StudentTotal, count_solved_tasks};
 use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_playground::exercises;
 use bivalent_playground::task::LinkInterventions;
@@ -101,7 +101,7 @@ struct JsonOutput<'a> {
     solutions: &'a [GradedSubmission],
     tasks: &'a [TaskSummary],
     #[serde(skip_serializing_if = "Option::is_none")]
-    totals: Option<&'a [Total]>,
+    totals: Option<&'a [StudentTotal]>,
 }
 
 /// A row of an input file.
@@ -109,7 +109,7 @@ struct Row<'a> {
     file: &'a str,
     /// The line number, prefixed with the file name if there are several files.
     location: String,
-    entry: &'a Entry,
+    entry: &'a StudentRow,
     /// True if the table identifies the student.
     is_named: bool,
 }
@@ -124,7 +124,7 @@ struct TaskSummary {
 }
 
 /// Grades all submissions in the given files.
-pub fn mark(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn grade_submissions(arguments: &Arguments, language: Language) -> CommandResult {
     let mut tables = Vec::new();
     let mut empty = Vec::new();
     let mut tasks = assigned_tasks(arguments.task.as_deref(), language)?;
@@ -159,9 +159,13 @@ pub fn mark(arguments: &Arguments, language: Language) -> CommandResult {
         tasks[number - 1].of += 1;
         tasks[number - 1].solved += usize::from(mark.result == Grade::Solved);
     }
-    let totals = arguments.totals.then(|| totals(&marks, tasks.len()));
+    let totals = arguments.totals.then(|| count_solved_tasks(&marks, tasks.len()));
     let text = if arguments.format.json {
-        text::json(&JsonOutput { solutions: &marks, tasks: &tasks, totals: totals.as_deref() })?
+        text::format_json(&JsonOutput {
+            solutions: &marks,
+            tasks: &tasks,
+            totals: totals.as_deref(),
+        })?
     } else {
         let rows = table_rows(&marks, totals.as_deref(), arguments.csv, language);
         if arguments.csv { spreadsheet(rows)? } else { format_table(&tasks, rows, language) }
@@ -188,10 +192,13 @@ fn read(
             "{name} 中没有名为 `{column}` 的列；现有：{titles}"
         )
     };
-    let mut sheets = match workbook::read(&bytes) {
+    let mut sheets = match workbook::read_workbook(&bytes) {
         Err(error) => return Ok(Err(error.describe(language))),
         Ok(None) => {
-            return Ok(Ok(vec![(name.clone(), table::read(bytes, column).map_err(no_column)?)]));
+            return Ok(Ok(vec![(
+                name.clone(),
+                table::parse_submissions(bytes, column).map_err(no_column)?,
+            )]));
         }
         Ok(Some(sheets)) => sheets,
     };
@@ -204,7 +211,7 @@ fn read(
     }
     let is_single = sheets.len() == 1;
     let table = |(sheet, lines): workbook::Sheet| {
-        let table = table::of_lines(lines.into_iter(), column).map_err(no_column)?;
+        let table = table::parse_rows(lines.into_iter(), column).map_err(no_column)?;
         Ok((if is_single { name.clone() } else { format!("{name}[{sheet}]") }, table))
     };
     sheets.into_iter().map(table).collect::<std::result::Result<_, String>>().map(Ok)
@@ -228,7 +235,7 @@ fn task_key(question: &Question, start: &str) -> String {
     if let Some(name) = exercises::name_of(question, start) {
         return name.to_owned();
     }
-    let start = LinkInterventions::of(start)
+    let start = LinkInterventions::from_link(start)
         .map_or_else(|_| start.to_owned(), |parsed| format!("{parsed:?}"));
     format!("{question:?} {start}")
 }
@@ -289,14 +296,15 @@ fn grade_rows(
             all.push((nth, link));
         }
     }
-    let identities: Vec<_> = all.par_iter().map(|(_, link)| judge::identify(link)).collect();
+    let identities: Vec<_> =
+        all.par_iter().map(|(_, link)| judge::signature_and_hash(link)).collect();
     let distinct: BTreeMap<[u8; 32], &str> =
         identities.iter().zip(&all).map(|((_, hash), (_, link))| (*hash, &**link)).collect();
     let bar = ProgressBar::new(distinct.len() as u64);
-    let judged: BTreeMap<[u8; 32], (GradedLink, Option<String>)> = distinct
+    let judged: BTreeMap<[u8; 32], (GradedSolution, Option<String>)> = distinct
         .into_par_iter()
         .map(|(hash, link)| {
-            let judged = judge::grade_link(link, language);
+            let judged = judge::grade_solution(link, language);
             let key = judged.task.as_ref().map(|(question, start)| task_key(question, start));
             bar.inc(1);
             (hash, (judged, key))
@@ -304,7 +312,7 @@ fn grade_rows(
         .collect();
     bar.finish_and_clear();
     let mut marks: Vec<GradedSubmission> = Vec::with_capacity(all.len());
-    let roster = Roster::of(rows.iter().map(|row| row.entry));
+    let roster = Roster::from_entries(rows.iter().map(|row| row.entry));
     let numbered = tasks.iter().enumerate().rev();
     let mut numbers: BTreeMap<String, usize> =
         numbered.map(|(at, (key, _))| (key.clone(), at + 1)).collect();
@@ -352,16 +360,16 @@ fn grade_rows(
                 ));
             }
         }
-        match is_named.then(|| roster.signer(nth, &mark.signed)) {
-            None | Some(Signer::Own) => {}
-            Some(Signer::Other(other)) => {
+        match is_named.then(|| roster.identify_signer(nth, &mark.signed)) {
+            None | Some(SignatureOwner::Own) => {}
+            Some(SignatureOwner::Other(other)) => {
                 let location = Some(rows[other].location.as_str());
                 mark.result = Grade::Unread;
                 mark.why =
-                    Some(judge::describe_foreign_signature(location, &mark.signed, language));
+                    Some(judge::describe_signature_mismatch(location, &mark.signed, language));
             }
-            Some(Signer::Unknown) => {
-                let remark = judge::describe_foreign_signature(None, &mark.signed, language);
+            Some(SignatureOwner::Unknown) => {
+                let remark = judge::describe_signature_mismatch(None, &mark.signed, language);
                 mark.why = Some(match mark.why {
                     Some(why) => say!(language, "{why} {remark}", "{why}{remark}"),
                     None => remark,
@@ -421,14 +429,14 @@ fn cells(mark: &GradedSubmission, language: Language) -> [String; 9] {
 /// submissions.
 fn table_rows<'a>(
     marks: &'a [GradedSubmission],
-    totals: Option<&'a [Total]>,
+    totals: Option<&'a [StudentTotal]>,
     with_links: bool,
     language: Language,
 ) -> Box<dyn Iterator<Item = Vec<String>> + 'a> {
     let title = move |title: Phrase| title.say(language).to_owned();
     if let Some(all) = totals {
-        let titles = totals::TITLES.map(title).to_vec();
-        return Box::new([titles].into_iter().chain(all.iter().map(Total::cells)));
+        let titles = totals::COLUMN_TITLES.map(title).to_vec();
+        return Box::new([titles].into_iter().chain(all.iter().map(StudentTotal::to_table_row)));
     }
     let titles = TITLES
         .into_iter()
@@ -447,7 +455,7 @@ fn format_table(
     language: Language,
 ) -> String {
     let task = |TaskSummary { number, text, solved, of }: &TaskSummary| {
-        let text = text::printable(text);
+        let text = text::replace_controls(text);
         say!(
             language,
             "Task {number}: {text}\n  solved: {solved} of {of}\n",
@@ -455,9 +463,9 @@ fn format_table(
         )
     };
     let or_dash =
-        |cell: String| if cell.is_empty() { "-".to_owned() } else { text::printable(&cell) };
+        |cell: String| if cell.is_empty() { "-".to_owned() } else { text::replace_controls(&cell) };
     let rows: Vec<Vec<String>> = rows.map(|row| row.into_iter().map(or_dash).collect()).collect();
-    tasks.iter().map(task).collect::<String>() + "\n" + &text::columns(0, &rows)
+    tasks.iter().map(task).collect::<String>() + "\n" + &text::align_columns(0, &rows)
 }
 
 /// Keeps a spreadsheet from reading a cell as a formula. Where Excel splits at semicolons, each one begins a cell.
@@ -467,7 +475,7 @@ fn escape_formula(cell: String) -> String {
         let is_formula = start.starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
         if is_formula { format!("'{part}") } else { part.to_owned() }
     };
-    text::printable(&cell).split(';').map(guarded).collect::<Vec<_>>().join(";")
+    text::replace_controls(&cell).split(';').map(guarded).collect::<Vec<_>>().join(";")
 }
 
 fn spreadsheet(
@@ -519,12 +527,12 @@ mod tests {
             (solve(&other, start, "s9"), Grade::Unread),
             (String::new(), Grade::Unread),
         ];
-        let entry = |(nth, (link, _)): (usize, &(String, Grade))| Entry {
+        let entry = |(nth, (link, _)): (usize, &(String, Grade))| StudentRow {
             line: nth + 2,
             other_cells: vec![format!("s{}", nth + 1)],
             ids: vec![format!("s{}", nth + 1)],
-            links: links::find(link).into_iter().map(|found| found.link).collect(),
-            ..Entry::default()
+            links: links::find_links(link).into_iter().map(|found| found.link).collect(),
+            ..StudentRow::default()
         };
         let table =
             Table { entries: handed.iter().enumerate().map(entry).collect(), has_names: true };
@@ -540,8 +548,8 @@ mod tests {
         why.dedup();
         assert_eq!(why.len(), 8, "a sentence says two things: {why:#?}");
 
-        let alone = |entry: &Entry| {
-            let entries = vec![Entry { line: 2, ..entry.clone() }];
+        let alone = |entry: &StudentRow| {
+            let entries = vec![StudentRow { line: 2, ..entry.clone() }];
             (format!("{}.csv", entry.other_cells[0]), Table { entries, has_names: true })
         };
         let files: Vec<_> = class[0].1.entries.iter().map(alone).collect();

@@ -1,12 +1,12 @@
 //! Matches the name with which a solution is signed to a row of the class roster.
 
-use super::folding::fold;
-use super::table::Entry;
+use super::folding::normalize_text;
+use super::table::StudentRow;
 use std::collections::BTreeMap;
 
 /// The student whose name a solution is signed with.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Signer {
+pub enum SignatureOwner {
     /// The student who submitted the solution. Also used for unsigned solutions.
     Own,
     /// The signature is the full name or number of the student in the row with this index.
@@ -16,14 +16,14 @@ pub enum Signer {
 
 /// The students listed in all input files, indexed by name and student number.
 pub struct Roster<'a> {
-    entries: Vec<&'a Entry>,
+    entries: Vec<&'a StudentRow>,
     /// Maps each full name or student number to its first row.
     rows: BTreeMap<String, usize>,
 }
 
 impl<'a> Roster<'a> {
-    pub fn of(entries: impl Iterator<Item = &'a Entry>) -> Self {
-        let (entries, mut rows): (Vec<&Entry>, _) = (entries.collect(), BTreeMap::new());
+    pub fn from_entries(entries: impl Iterator<Item = &'a StudentRow>) -> Self {
+        let (entries, mut rows): (Vec<&StudentRow>, _) = (entries.collect(), BTreeMap::new());
         for (row, entry) in entries.iter().enumerate() {
             let ids =
                 entry.ids.iter().flat_map(|id| [id.as_str(), id.split('@').next().unwrap_or(id)]);
@@ -36,7 +36,7 @@ impl<'a> Roster<'a> {
 
     /// Identifies the student named by `signed`, the signature of the solution in `row`. Case,
     /// accents, separators and word order do not matter.
-    pub fn signer(&self, row: usize, signed: &str) -> Signer {
+    pub fn identify_signer(&self, row: usize, signed: &str) -> SignatureOwner {
         let own = self.entries[row];
         let signed = words(signed);
         let joined = signed.concat();
@@ -44,22 +44,22 @@ impl<'a> Roster<'a> {
         if consists_of(&joined, &identity)
             || own.other_cells.iter().any(|cell| words(cell).concat() == joined)
         {
-            return Signer::Own;
+            return SignatureOwner::Own;
         }
         let is_in_row =
             |row: usize| consists_of(&joined, &words(&self.entries[row].other_cells.join(" ")));
         let candidates = keys(&signed).chain(signed.iter().cloned());
         let mut others = candidates.filter_map(|key| self.rows.get(&key).copied());
         match others.find(|other| *other != row && is_in_row(*other)) {
-            Some(other) => Signer::Other(other),
-            None if is_in_row(row) || resembles(&signed, own, &identity) => Signer::Own,
-            None => Signer::Unknown,
+            Some(other) => SignatureOwner::Other(other),
+            None if is_in_row(row) || resembles(&signed, own, &identity) => SignatureOwner::Own,
+            None => SignatureOwner::Unknown,
         }
     }
 }
 
 /// Returns a canonical form that is equal for all spellings of one name.
-pub fn canonical(name: &str) -> String {
+pub fn canonical_name(name: &str) -> String {
     sorted(words(name).iter().map(String::as_str).collect())
 }
 
@@ -77,7 +77,7 @@ fn is_han(c: char) -> bool {
 /// `<21006>`, without leading zeros, which spreadsheets drop; the brackets keep it from matching a
 /// part of another number.
 fn words(text: &str) -> Vec<String> {
-    let chars: Vec<char> = fold(text).chars().collect();
+    let chars: Vec<char> = normalize_text(text).chars().collect();
     let class = |c: char| (c.is_alphanumeric(), c.is_ascii_digit());
     let runs = chars.chunk_by(|a, b| class(*a) == class(*b) && !is_han(*a) && !is_han(*b));
     let word = |run: &[char]| {
@@ -117,7 +117,7 @@ fn consists_of(text: &str, words: &[String]) -> bool {
 }
 
 /// True if the signature extends the row's name or number, abbreviates it, or writes `ue` for `ü`.
-fn resembles(signed: &[String], own: &Entry, identity: &[String]) -> bool {
+fn resembles(signed: &[String], own: &StudentRow, identity: &[String]) -> bool {
     let is_included = |text: &String| {
         let words = words(text);
         !words.is_empty() && words.iter().all(|word| signed.contains(word))
@@ -142,13 +142,13 @@ mod tests {
             ("José Müller", "jm@example.org"),
             ("Łukasz Groß", "s2"),
         ];
-        let entries = class.map(|(name, id)| Entry {
+        let entries = class.map(|(name, id)| StudentRow {
             name: name.to_owned(),
             ids: vec![id.to_owned()],
             other_cells: vec![name.to_owned(), id.to_owned(), "2".to_owned()],
-            ..Entry::default()
+            ..StudentRow::default()
         });
-        let roster = Roster::of(entries.iter());
+        let roster = Roster::from_entries(entries.iter());
         let own: [&[&str]; 6] = [
             &["", "Robert Lee", "robertlee", "R. Lee", "21006", "Robert Lee (group 3)"],
             &["Bob", "CHEN, Bob", "２１００７"],
@@ -159,21 +159,21 @@ mod tests {
         ];
         for (row, signatures) in own.into_iter().enumerate() {
             for signed in signatures {
-                assert_eq!(roster.signer(row, signed), Signer::Own, "{signed}");
+                assert_eq!(roster.identify_signer(row, signed), SignatureOwner::Own, "{signed}");
             }
         }
         for (row, signed, expected) in [
-            (0, "Bob", Signer::Unknown),
-            (0, "Bob Lee", Signer::Unknown),
-            (0, "2100", Signer::Unknown),
-            (0, "Bob Chen", Signer::Other(1)),
-            (0, "21007", Signer::Other(1)),
-            (0, "张三2021001", Signer::Other(2)),
-            (2, "张三丰", Signer::Other(3)),
-            (0, "muller jose", Signer::Other(4)),
-            (0, "s2", Signer::Other(5)),
+            (0, "Bob", SignatureOwner::Unknown),
+            (0, "Bob Lee", SignatureOwner::Unknown),
+            (0, "2100", SignatureOwner::Unknown),
+            (0, "Bob Chen", SignatureOwner::Other(1)),
+            (0, "21007", SignatureOwner::Other(1)),
+            (0, "张三2021001", SignatureOwner::Other(2)),
+            (2, "张三丰", SignatureOwner::Other(3)),
+            (0, "muller jose", SignatureOwner::Other(4)),
+            (0, "s2", SignatureOwner::Other(5)),
         ] {
-            assert_eq!(roster.signer(row, signed), expected, "{signed}");
+            assert_eq!(roster.identify_signer(row, signed), expected, "{signed}");
         }
     }
 }

@@ -1,9 +1,9 @@
 //! Parses files of submissions: one URL per line, or a table exported by a learning platform.
 
-use super::folding::fold;
+use super::folding::normalize_text;
 use super::links::{self, FoundLink, LinkKind};
 use super::titles::{ColumnRole, name_columns};
-use crate::encoding::decode;
+use crate::encoding::decode_text;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ const SAMPLE: usize = 100;
 
 /// One student's row in a table of submissions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Entry {
+pub struct StudentRow {
     /// The line of the file, from 1.
     pub line: usize,
     /// The student's name, if the table has one.
@@ -33,13 +33,13 @@ pub struct Entry {
 /// A parsed file of submissions.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Table {
-    pub entries: Vec<Entry>,
+    pub entries: Vec<StudentRow>,
     /// True if the table has text columns besides the submitted URLs.
     pub has_names: bool,
 }
 
 /// A raw row: its first line number and its cells.
-pub type Line = (usize, Vec<String>);
+pub type RawRow = (usize, Vec<String>);
 
 #[derive(Default)]
 struct Cell {
@@ -50,7 +50,7 @@ struct Cell {
 
 impl Cell {
     fn new(text: String) -> Self {
-        let cell = Self { links: links::find(&text), text };
+        let cell = Self { links: links::find_links(&text), text };
         if cell.has(LinkKind::Solution) { Self { text: String::new(), ..cell } } else { cell }
     }
 
@@ -107,8 +107,8 @@ fn answer_column(counts: &[ColumnCounts]) -> usize {
 ///
 /// # Errors
 /// Returns the list of column titles if `column` does not exist.
-pub fn read(bytes: Vec<u8>, column: Option<&str>) -> Result<Table, String> {
-    let mut text = decode(bytes);
+pub fn parse_submissions(bytes: Vec<u8>, column: Option<&str>) -> Result<Table, String> {
+    let mut text = decode_text(bytes);
     if !text.contains('\n') {
         text = text.replace('\r', "\n");
     }
@@ -117,8 +117,9 @@ pub fn read(bytes: Vec<u8>, column: Option<&str>) -> Result<Table, String> {
         let mut with_links = 0;
         let mut widths = BTreeMap::new();
         for (_, cells) in lines(&text, *separator) {
-            let is_intact =
-                |cell: &&String| links::find(cell).iter().any(|it| it.kind != LinkKind::Other);
+            let is_intact = |cell: &&String| {
+                links::find_links(cell).iter().any(|it| it.kind != LinkKind::Other)
+            };
             intact += cells.iter().filter(is_intact).count();
             *widths.entry(cells.len()).or_insert(0) += 1;
             with_links += usize::from(cells.iter().any(|cell| cell.contains("v1")));
@@ -130,15 +131,19 @@ pub fn read(bytes: Vec<u8>, column: Option<&str>) -> Result<Table, String> {
     };
     // On a tie, the first separator wins.
     let separator = SEPARATORS.into_iter().rev().max_by_key(rank).flatten();
-    of_lines(lines(&text, separator), column)
+    parse_rows(lines(&text, separator), column)
 }
 
 /// Builds a table of submissions from the rows of a text file or spreadsheet.
 ///
 /// # Errors
 /// Returns the list of column titles if `column`, the column of names, does not exist.
-pub fn of_lines(lines: impl Iterator<Item = Line>, column: Option<&str>) -> Result<Table, String> {
-    let row = |(line, cells): Line| Row { line, cells: cells.into_iter().map(Cell::new).collect() };
+pub fn parse_rows(
+    lines: impl Iterator<Item = RawRow>,
+    column: Option<&str>,
+) -> Result<Table, String> {
+    let row =
+        |(line, cells): RawRow| Row { line, cells: cells.into_iter().map(Cell::new).collect() };
     let is_fence = |cells: &[String]| {
         cells.len() == 1 && cells[0].starts_with("```") && !cells[0].contains("v1")
     };
@@ -147,7 +152,7 @@ pub fn of_lines(lines: impl Iterator<Item = Line>, column: Option<&str>) -> Resu
     let (head, begin) = header(&rows, answer_column(&count(&rows, width)), width);
     let texts: Vec<String> =
         head.iter().flat_map(|head| &rows[*head].cells).map(Cell::title).collect();
-    let titles: Vec<ColumnRole> = texts.iter().map(|text| ColumnRole::of(text)).collect();
+    let titles: Vec<ColumnRole> = texts.iter().map(|text| ColumnRole::from_title(text)).collect();
     rows.drain(..begin);
     for row in &mut rows {
         let cells = row.cells.iter_mut().zip(&titles);
@@ -180,7 +185,7 @@ fn header(rows: &[Row], answers: usize, width: usize) -> (Option<usize>, usize) 
     let is_personal = |cell: &Cell| {
         cell.links.is_empty()
             && !cell.text.contains('@')
-            && ColumnRole::of(&cell.text).is_personal()
+            && ColumnRole::from_title(&cell.text).identifies_student()
     };
     let is_known = |row: &Row| answer(row) && row.cells.iter().any(is_personal);
     let is_plain = |row: &Row| {
@@ -224,8 +229,9 @@ impl Columns {
         };
         let is_time =
             |text: &str| text.contains(':') && text.starts_with(|c: char| c.is_ascii_digit());
-        let id =
-            titled.iter().find(|(at, title)| title.is_personal() && self.is_id(*at, sample(*at)));
+        let id = titled
+            .iter()
+            .find(|(at, title)| title.identifies_student() && self.is_id(*at, sample(*at)));
         let other = || {
             titled.iter().find(|(at, title)| *title != ColumnRole::Time && !is_time(sample(*at)))
         };
@@ -244,10 +250,10 @@ impl Columns {
         }
     }
 
-    fn entry(&self, Row { line, cells }: Row) -> Entry {
+    fn entry(&self, Row { line, cells }: Row) -> StudentRow {
         let name = self.names.iter().filter_map(|column| cells.get(*column));
         let name: Vec<&str> = name.flat_map(|cell| cell.text.split_whitespace()).collect();
-        let mut entry = Entry { line, name: name.join(" "), ..Entry::default() };
+        let mut entry = StudentRow { line, name: name.join(" "), ..StudentRow::default() };
         let has_solution = cells.iter().any(|cell| cell.has(LinkKind::Solution));
         for (column, Cell { text, links }) in cells.into_iter().enumerate() {
             let is_answer = column == self.answers || self.counts[column].solutions > 0;
@@ -267,7 +273,7 @@ impl Columns {
 }
 
 /// Splits text into rows of cells at `separator`, skipping empty rows.
-fn lines(text: &str, separator: Option<u8>) -> Box<dyn Iterator<Item = Line> + '_> {
+fn lines(text: &str, separator: Option<u8>) -> Box<dyn Iterator<Item = RawRow> + '_> {
     let tidy = |cell: &str| cell.trim().to_owned();
     let Some(separator) = separator else {
         let lines = text
@@ -301,7 +307,8 @@ fn lines(text: &str, separator: Option<u8>) -> Box<dyn Iterator<Item = Line> + '
 }
 
 fn find_column(column: &str, titles: &[String], width: usize) -> Result<usize, String> {
-    let by_title = titles.iter().position(|title| fold(title) == fold(column.trim()));
+    let by_title =
+        titles.iter().position(|title| normalize_text(title) == normalize_text(column.trim()));
     let by_number = || column.trim().parse::<usize>().ok().and_then(|it| it.checked_sub(1));
     by_title.or_else(|| by_number().filter(|it| *it < width)).ok_or_else(|| titles.join(", "))
 }
@@ -330,7 +337,7 @@ mod tests {
         let wrapped =
             format!("<a href=\"https://example.org/{}\">x</a>", link.replace('&', "&amp;"));
         let text = format!("{link}\r\n\r\n  \"https://example.org/{link}\" \n{wrapped}\n");
-        let table = read(text.into(), None).expect("it is a list");
+        let table = parse_submissions(text.into(), None).expect("it is a list");
         assert_eq!(table.entries.iter().map(|it| it.line).collect::<Vec<_>>(), [1, 3, 4]);
         assert!(
             table.entries.iter().all(|entry| entry.links == [link.as_str().into()]),
@@ -366,7 +373,7 @@ mod tests {
                     text.replace('\n', "\r\n").into_bytes(),
                 ];
                 for (form, file) in files.into_iter().enumerate() {
-                    let table = read(file, None).expect("it is a table");
+                    let table = parse_submissions(file, None).expect("it is a table");
                     assert_eq!(names(&table), expected, "{separator:?} {title:?} {form}");
                     let line = 2 + title.lines().count();
                     assert_eq!(table.entries[0].line, line, "{separator:?} {title:?} {form}");
@@ -378,13 +385,17 @@ mod tests {
     #[test]
     fn headerless_table_keeps_its_first_row() {
         let link = solution();
-        let table = read(format!("张伟,\n李娜,{link}\n").into(), None).expect("it is a table");
+        let table =
+            parse_submissions(format!("张伟,\n李娜,{link}\n").into(), None).expect("it is a table");
         assert_eq!(names(&table), [("张伟", 0), ("李娜", 1)]);
         let text = format!("学号,姓名,答案\n1,张伟,{link}\n");
-        assert_eq!(names(&read(text.clone().into(), None).expect("a table")), [("张伟", 1)]);
+        assert_eq!(
+            names(&parse_submissions(text.clone().into(), None).expect("a table")),
+            [("张伟", 1)]
+        );
         let gbk = encoding_rs::GBK.encode(&text).0.into_owned();
-        assert_eq!(names(&read(gbk, Some("学号")).expect("a table")), [("1", 1)]);
-        assert!(read(text.into(), Some("Nobody")).is_err());
+        assert_eq!(names(&parse_submissions(gbk, Some("学号")).expect("a table")), [("1", 1)]);
+        assert!(parse_submissions(text.into(), Some("Nobody")).is_err());
     }
 
     #[test]
@@ -403,12 +414,12 @@ mod tests {
             format!("```csv\nName,Solution\nAnn,{link}\nBo,\n```\n"),
             format!("Name,Solution\rAnn,For {task} see {link}\rBo,\r"),
         ] {
-            let table = read(text.clone().into(), None).expect("it is a table");
+            let table = parse_submissions(text.clone().into(), None).expect("it is a table");
             assert_eq!(names(&table), [("Ann", 1), ("Bo", 0)], "{text}");
             assert!(!table.entries[1].has_text, "{text}");
         }
         for titles in ["", "Name,Solution\n"] {
-            let table = read(format!("{titles}Bo,{task}\nAnn,{link}\n").into(), None);
+            let table = parse_submissions(format!("{titles}Bo,{task}\nAnn,{link}\n").into(), None);
             assert_eq!(names(&table.expect("it is a table")), [("Bo", 1), ("Ann", 1)]);
         }
     }

@@ -1,6 +1,6 @@
 //! The meaning of column titles, as forms and learning platforms write them.
 
-use super::folding::fold;
+use super::folding::normalize_text;
 
 /// The role of a column, inferred from its title.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -105,8 +105,8 @@ const THINGS: &[&str] = &[
 ];
 
 impl ColumnRole {
-    pub fn of(title: &str) -> Self {
-        let folded = fold(title);
+    pub fn from_title(title: &str) -> Self {
+        let folded = normalize_text(title);
         let words: Vec<&str> =
             folded.split(|c: char| !c.is_alphabetic()).filter(|it| !it.is_empty()).collect();
         let joined = words.concat();
@@ -133,7 +133,7 @@ impl ColumnRole {
     }
 
     /// True if the column identifies the student.
-    pub fn is_personal(self) -> bool {
+    pub fn identifies_student(self) -> bool {
         !matches!(self, Self::Time | Self::RightAnswer | Self::Unknown)
     }
 }
@@ -178,7 +178,7 @@ mod tests {
             ("学号,姓,名", &[1, 2]),
             ("Timestamp,Email Address,Team name", &[]),
         ] {
-            let read: Vec<_> = titles.split(',').map(ColumnRole::of).enumerate().collect();
+            let read: Vec<_> = titles.split(',').map(ColumnRole::from_title).enumerate().collect();
             assert_eq!(name_columns(&read), expected, "{titles}");
         }
     }

@@ -2,13 +2,13 @@
 
 use super::GradedSubmission;
 use super::judge::Grade;
-use super::names::canonical;
+use super::names::canonical_name;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub const TITLES: [Phrase; 5] = [
+pub const COLUMN_TITLES: [Phrase; 5] = [
     phrase!("name", "姓名"),
     phrase!("id", "学号或账号"),
     phrase!("solved", "已解决"),
@@ -17,7 +17,7 @@ pub const TITLES: [Phrase; 5] = [
 ];
 
 #[derive(Debug, Serialize)]
-pub struct Total {
+pub struct StudentTotal {
     name: String,
     /// The student's number, user name or email address, as far as the table has them.
     id: String,
@@ -27,8 +27,8 @@ pub struct Total {
     tasks: BTreeSet<usize>,
 }
 
-impl Total {
-    pub fn cells(&self) -> Vec<String> {
+impl StudentTotal {
+    pub fn to_table_row(&self) -> Vec<String> {
         let tasks: Vec<String> = self.tasks.iter().map(ToString::to_string).collect();
         vec![
             self.name.clone(),
@@ -42,7 +42,7 @@ impl Total {
 
 /// Counts the solved tasks of each student, in row order. Rows with the same name and id are one
 /// student, and a task counts once.
-pub fn totals(marks: &[GradedSubmission], of: usize) -> Vec<Total> {
+pub fn count_solved_tasks(marks: &[GradedSubmission], of: usize) -> Vec<StudentTotal> {
     let mut totals = Vec::new();
     let mut indexes = BTreeMap::new();
     for mark in marks {
@@ -51,11 +51,11 @@ pub fn totals(marks: &[GradedSubmission], of: usize) -> Vec<Total> {
             name => name,
         };
         let index =
-            *indexes.entry((canonical(name), mark.id.to_lowercase())).or_insert(totals.len());
+            *indexes.entry((canonical_name(name), mark.id.to_lowercase())).or_insert(totals.len());
         if index == totals.len() {
             let name = name.to_owned();
             let id = mark.id.clone();
-            totals.push(Total { name, id, solved: 0, of, tasks: BTreeSet::new() });
+            totals.push(StudentTotal { name, id, solved: 0, of, tasks: BTreeSet::new() });
         }
         let total = &mut totals[index];
         total.tasks.extend(mark.task.filter(|_| mark.result == Grade::Solved));

@@ -1,7 +1,7 @@
 //! Reads Excel workbooks (`.xlsx`), and recognises other binary files.
 
 use super::links::has_solution;
-use super::{MAX_FILE_BYTES, table::Line};
+use super::{MAX_FILE_BYTES, table::RawRow};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use calamine::{DataRef, Reader, SheetType, SheetVisible, Xlsx, XlsxError};
@@ -84,10 +84,10 @@ impl WorkbookError {
 }
 
 /// A worksheet: its name and its non-empty rows.
-pub type Sheet = (String, Vec<Line>);
+pub type Sheet = (String, Vec<RawRow>);
 
 /// Reads the visible sheets of an Excel workbook. Returns `None` if the file is not binary.
-pub fn read(bytes: &[u8]) -> Result<Option<Vec<Sheet>>, WorkbookError> {
+pub fn read_workbook(bytes: &[u8]) -> Result<Option<Vec<Sheet>>, WorkbookError> {
     if bytes.starts_with(COMPOUND_FILE) {
         let stream: Vec<u8> =
             "EncryptedPackage".encode_utf16().flat_map(u16::to_le_bytes).collect();
@@ -158,7 +158,7 @@ fn lines(
     workbook: &mut Xlsx<Cursor<&[u8]>>,
     sheet: &str,
     budget: &mut Budget,
-) -> Result<Vec<Line>, WorkbookError> {
+) -> Result<Vec<RawRow>, WorkbookError> {
     let hyperlinks = workbook.hyperlinks_by_sheet_name(sheet)?;
     let mut rows: BTreeMap<u32, Vec<String>> = BTreeMap::new();
     let mut reader = workbook.worksheet_cells_reader(sheet)?;

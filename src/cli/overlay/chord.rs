@@ -21,7 +21,7 @@ pub struct Arguments {
 }
 
 /// Simulates Chord and reports its measurements.
-pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn measure_chord(arguments: &Arguments, language: Language) -> CommandResult {
     match arguments.usual.session {
         Some(session) => run_with_churn(arguments, session, language),
         None => run_static(arguments, language),
@@ -30,8 +30,9 @@ pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
 
 fn run_static(arguments: &Arguments, language: Language) -> CommandResult {
     let usual = &arguments.usual;
-    let mut ring = Ring::without_fingers(usual.ids(), arguments.list, Variant::AsDescribed);
-    let result = usual.run_static(&mut ring);
+    let mut ring =
+        Ring::without_fingers(usual.generate_node_ids(), arguments.list, Variant::AsDescribed);
+    let result = usual.run_without_churn(&mut ring);
     let mut measurements = result.node_counts();
     let hops = &result.lookups.hops;
     add_means(&mut measurements, hops.mean());
@@ -51,8 +52,8 @@ fn run_static(arguments: &Arguments, language: Language) -> CommandResult {
         phrase!("lookups by path length from 0", "按路径长度（从 0 起）的查找数"),
         hops.counts().iter().skip(1).copied().collect::<Vec<u64>>(),
     );
-    result.add_costs(&mut measurements, &ring);
-    measurements.report(&usual.format, language, result.timing_notice(language))
+    result.add_cost_measurements(&mut measurements, &ring);
+    measurements.report(&usual.format, language, result.format_elapsed_times(language))
 }
 
 /// Adds the mean hop count (`hops`, in thousandths), and the paper's mean path length, which omits
@@ -89,5 +90,9 @@ fn run_with_churn(arguments: &Arguments, session: Time, language: Language) -> C
         counts.wrong,
     );
     add_means(&mut measurements, counts.found.hops.mean());
-    measurements.report(&usual.format, language, SharedArguments::timing_notice(took, language))
+    measurements.report(
+        &usual.format,
+        language,
+        SharedArguments::format_elapsed_time(took, language),
+    )
 }

@@ -1,7 +1,7 @@
 //! `overlay compare`: runs Pastry, One-Hop, Chord and Kademlia on the same set of nodes.
 
 use super::super::{CommandResult, OutputFormat, Report, text};
-use super::{decimal, run_with_progress, seconds};
+use super::{format_fixed_point, run_with_progress, seconds};
 use bivalent_engine::sim::Time;
 use bivalent_overlay::Work;
 use bivalent_overlay::compare::{Coming, Comparison, Plan, Summary};
@@ -35,14 +35,14 @@ pub struct Arguments {
 }
 
 /// Runs the same workload on all four overlay networks and reports their measurements.
-pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn compare_overlays(arguments: &Arguments, language: Language) -> CommandResult {
     let &Arguments { nodes, dead, lookups, session, time, seed, .. } = arguments;
     let churn = session.map(|session| Coming { session, time });
     let mut comparison = Comparison::new(Plan { nodes, dead, lookups, coming: churn, seed });
     let took = run_with_progress("compare", |budget| comparison.advance(budget));
     let summaries = comparison.summaries();
     let text = match arguments.format.json {
-        true => text::json(&summaries.iter().map(as_json).collect::<Vec<_>>())?,
+        true => text::format_json(&summaries.iter().map(as_json).collect::<Vec<_>>())?,
         false => table(summaries, language),
     };
     let notices = vec![say!(language, "in {took:.1} s", "用时 {took:.1} 秒")];
@@ -54,15 +54,15 @@ fn as_json(summary: &Summary) -> Value {
     json!({
         "overlay": summary.name,
         "lookups": found.total(),
-        "mean_hops": decimal(found.hops.mean(), 3),
+        "mean_hops": format_fixed_point(found.hops.mean(), 3),
         "hops": found.hops.counts(),
-        "stretch": decimal(found.stretch(), 3),
-        "mean_messages": decimal(found.messages.mean(), 3),
-        "mean_state": decimal(summary.state.mean(), 3),
+        "stretch": format_fixed_point(found.stretch(), 3),
+        "mean_messages": format_fixed_point(found.messages.mean(), 3),
+        "mean_state": format_fixed_point(summary.state.mean(), 3),
         "met_a_dead_node": found.delayed,
         "failed": found.failed,
-        "upkeep_bytes": decimal(summary.upkeep, 3),
-        "lookup_bytes": decimal(summary.lookups, 3),
+        "upkeep_bytes": format_fixed_point(summary.upkeep, 3),
+        "lookup_bytes": format_fixed_point(summary.lookups, 3),
         "table_bytes": summary.bytes,
     })
 }
@@ -71,21 +71,21 @@ fn as_json(summary: &Summary) -> Value {
 type Measure = fn(&Summary) -> String;
 
 fn percent(part: u64, summary: &Summary) -> String {
-    decimal(ratio(part.into(), summary.found.total().into(), 10_000), 2)
+    format_fixed_point(ratio(part.into(), summary.found.total().into(), 10_000), 2)
 }
 
 const MEASURES: [(Phrase, Measure); 9] = [
     (phrase!("overlay", "覆盖网络"), |one| one.name.to_owned()),
-    (phrase!("hops", "跳数"), |one| decimal(one.found.hops.mean(), 3)),
-    (phrase!("stretch", "伸展"), |one| decimal(one.found.stretch(), 3)),
-    (phrase!("messages", "消息"), |one| decimal(one.found.messages.mean(), 3)),
-    (phrase!("state", "状态"), |one| decimal(one.state.mean(), 3)),
+    (phrase!("hops", "跳数"), |one| format_fixed_point(one.found.hops.mean(), 3)),
+    (phrase!("stretch", "伸展"), |one| format_fixed_point(one.found.stretch(), 3)),
+    (phrase!("messages", "消息"), |one| format_fixed_point(one.found.messages.mean(), 3)),
+    (phrase!("state", "状态"), |one| format_fixed_point(one.state.mean(), 3)),
     (phrase!("hit a failed node, %", "遇失效节点（%）"), |one| {
         percent(one.found.delayed, one)
     }),
     (phrase!("failed, %", "失败（%）"), |one| percent(one.found.failed, one)),
-    (phrase!("upkeep, B/s", "维护（字节/秒）"), |one| decimal(one.upkeep, 3)),
-    (phrase!("lookups, B/s", "查找（字节/秒）"), |one| decimal(one.lookups, 3)),
+    (phrase!("upkeep, B/s", "维护（字节/秒）"), |one| format_fixed_point(one.upkeep, 3)),
+    (phrase!("lookups, B/s", "查找（字节/秒）"), |one| format_fixed_point(one.lookups, 3)),
 ];
 
 fn table(summaries: &[Summary], language: Language) -> String {
@@ -94,5 +94,5 @@ fn table(summaries: &[Summary], language: Language) -> String {
     let shown = if is_alive { &MEASURES[..] } else { &MEASURES[..7] };
     let mut rows = vec![shown.iter().map(|(name, _)| name.say(language).to_owned()).collect()];
     rows.extend(summaries.iter().map(|one| shown.iter().map(|(_, value)| value(one)).collect()));
-    text::columns(0, &rows)
+    text::align_columns(0, &rows)
 }

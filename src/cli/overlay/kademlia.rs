@@ -21,7 +21,7 @@ pub struct Arguments {
 }
 
 /// Simulates Kademlia and reports its measurements.
-pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn measure_kademlia(arguments: &Arguments, language: Language) -> CommandResult {
     match arguments.usual.session {
         Some(session) => run_with_churn(arguments, session, language),
         None => run_static(arguments, language),
@@ -30,8 +30,9 @@ pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
 
 fn run_static(arguments: &Arguments, language: Language) -> CommandResult {
     let usual = &arguments.usual;
-    let mut forest = KademliaAtRest::of(usual.ids(), arguments.k, arguments.alpha, usual.seed);
-    let result = usual.run_static(&mut forest);
+    let mut forest =
+        KademliaAtRest::of(usual.generate_node_ids(), arguments.k, arguments.alpha, usual.seed);
+    let result = usual.run_without_churn(&mut forest);
     let mut measurements = result.node_counts();
     let hops = &result.lookups.hops;
     let questions = &result.lookups.messages;
@@ -56,8 +57,8 @@ fn run_static(arguments: &Arguments, language: Language) -> CommandResult {
         phrase!("mean questions", "平均询问数"),
         questions.mean(),
     );
-    result.add_costs(&mut measurements, &forest);
-    measurements.report(&usual.format, language, result.timing_notice(language))
+    result.add_cost_measurements(&mut measurements, &forest);
+    measurements.report(&usual.format, language, result.format_elapsed_times(language))
 }
 
 fn run_with_churn(arguments: &Arguments, session: Time, language: Language) -> CommandResult {
@@ -91,5 +92,9 @@ fn run_with_churn(arguments: &Arguments, session: Time, language: Language) -> C
         phrase!("silent contacts dropped", "剔除的无响应联系人"),
         counts.evicted_silent,
     );
-    measurements.report(&usual.format, language, SharedArguments::timing_notice(took, language))
+    measurements.report(
+        &usual.format,
+        language,
+        SharedArguments::format_elapsed_time(took, language),
+    )
 }

@@ -40,13 +40,13 @@ enum Overlay {
 }
 
 /// Simulates the chosen overlay network and reports its measurements.
-pub fn overlay(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn simulate_overlay(arguments: &Arguments, language: Language) -> CommandResult {
     match &arguments.overlay {
-        Overlay::Pastry(arguments) => pastry::run(arguments, language),
-        Overlay::OneHop(arguments) => one_hop::run(arguments, language),
-        Overlay::Chord(arguments) => chord::run(arguments, language),
-        Overlay::Kademlia(arguments) => kademlia::run(arguments, language),
-        Overlay::Compare(arguments) => compare::run(arguments, language),
+        Overlay::Pastry(arguments) => pastry::measure_pastry(arguments, language),
+        Overlay::OneHop(arguments) => one_hop::measure_one_hop(arguments, language),
+        Overlay::Chord(arguments) => chord::measure_chord(arguments, language),
+        Overlay::Kademlia(arguments) => kademlia::measure_kademlia(arguments, language),
+        Overlay::Compare(arguments) => compare::compare_overlays(arguments, language),
     }
 }
 
@@ -63,7 +63,7 @@ impl Measurements {
 
     /// Adds a measurement whose value is given in thousandths.
     fn add_thousandths(&mut self, key: &'static str, name: Phrase, value: u64) {
-        self.add(key, name, decimal(value, 3));
+        self.add(key, name, format_fixed_point(value, 3));
     }
 
     fn json(&self) -> Value {
@@ -75,7 +75,7 @@ impl Measurements {
         let row = |(_, name, value): &(_, Phrase, Value)| {
             vec![name.say(language).to_owned(), format_value(value)]
         };
-        text::columns(0, &self.rows.iter().map(row).collect::<Vec<_>>())
+        text::align_columns(0, &self.rows.iter().map(row).collect::<Vec<_>>())
     }
 
     fn report(
@@ -84,7 +84,7 @@ impl Measurements {
         language: Language,
         notices: Vec<String>,
     ) -> CommandResult {
-        let text = if format.json { text::json(&self.json())? } else { self.text(language) };
+        let text = if format.json { text::format_json(&self.json())? } else { self.text(language) };
         Ok(Report { text, notices, ..Report::default() })
     }
 }
@@ -98,7 +98,7 @@ fn format_value(value: &Value) -> String {
 }
 
 /// Formats a fixed-point number with `places` decimal places.
-pub(super) fn decimal(parts: u64, places: u32) -> String {
+pub(super) fn format_fixed_point(parts: u64, places: u32) -> String {
     let one = 10_u64.pow(places);
     format!("{}.{:0width$}", parts / one, parts % one, width = places as usize)
 }
@@ -158,6 +158,9 @@ mod tests {
 
     #[test]
     fn decimals_are_zero_padded() {
-        assert_eq!((decimal(19_160, 3), decimal(5, 3)), ("19.160".to_owned(), "0.005".to_owned()));
+        assert_eq!(
+            (format_fixed_point(19_160, 3), format_fixed_point(5, 3)),
+            ("19.160".to_owned(), "0.005".to_owned())
+        );
     }
 }

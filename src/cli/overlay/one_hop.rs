@@ -1,7 +1,7 @@
 //! `overlay one-hop`: measures One-Hop.
 
 use super::super::{CommandResult, OutputFormat};
-use super::{Measurements, decimal, run_with_progress, seconds};
+use super::{Measurements, format_fixed_point, run_with_progress, seconds};
 use bivalent_engine::sim::Time;
 use bivalent_overlay::one_hop::{Kind, OneHop, Role, Settings, formula};
 use bivalent_wire::words::Language;
@@ -74,7 +74,7 @@ impl Arguments {
 }
 
 /// Simulates One-Hop and reports its measurements.
-pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn measure_one_hop(arguments: &Arguments, language: Language) -> CommandResult {
     let mut system = OneHop::new(arguments.settings());
     let settings = system.settings().clone();
     // Warm up for four `t_big` plus the longest dissemination path, so that the first events have
@@ -126,13 +126,13 @@ fn measure(system: &OneHop, span: Time, events: u32) -> Measurements {
     measurements.add(
         "percent_first_try_failed",
         phrase!("first try failed, %", "首次失败（%）"),
-        decimal(lookups.failed_in_a_million(), 4),
+        format_fixed_point(lookups.failed_in_a_million(), 4),
     );
     let predicted = u128::from(rate) * u128::from(spread.mean_delay().0);
     measurements.add(
         "percent_by_formula",
         phrase!("r t / N, % (this project's formula)", "r t / N（%，本项目公式）"),
-        decimal((predicted / 1000 / u128::from(system.live().max(1))) as u64, 4),
+        format_fixed_point((predicted / 1000 / u128::from(system.live().max(1))) as u64, 4),
     );
     measurements.add(
         "hops",
@@ -241,6 +241,6 @@ fn format_event_path(system: &OneHop, event: u32, language: Language) -> String 
             ]
         })
         .collect();
-    text += &super::text::columns(2, &rows);
+    text += &super::text::align_columns(2, &rows);
     text
 }

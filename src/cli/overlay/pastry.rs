@@ -100,7 +100,7 @@ fn parse_variant(name: &str) -> Result<Variant, String> {
 }
 
 /// Simulates Pastry and reports its measurements.
-pub fn run(arguments: &Arguments, language: Language) -> CommandResult {
+pub fn measure_pastry(arguments: &Arguments, language: Language) -> CommandResult {
     let mut pastry = Pastry::new(settings(arguments), arguments.nodes);
     let mut measurements = Measurements::default();
     let mut seconds = vec![build_tables(&mut pastry, arguments)];

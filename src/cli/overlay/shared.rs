@@ -2,7 +2,7 @@
 //! churn.
 
 use super::super::OutputFormat;
-use super::{Measurements, decimal, run_with_progress, seconds};
+use super::{Measurements, format_fixed_point, run_with_progress, seconds};
 use bivalent_engine::sim::{KeyedRng, RngStream, Time};
 use bivalent_overlay::compare::{AtRest, Living};
 use bivalent_overlay::id::Id;
@@ -37,7 +37,7 @@ pub struct SharedArguments {
 }
 
 /// The measurements of an overlay network without churn.
-pub struct StaticResult {
+pub struct StaticNetworkResult {
     /// Lookup statistics.
     pub lookups: Findings,
     nodes: Node,
@@ -49,13 +49,13 @@ pub struct StaticResult {
 
 impl SharedArguments {
     /// Returns the node ids, generated from the seed.
-    pub fn ids(&self) -> Vec<Id> {
+    pub fn generate_node_ids(&self) -> Vec<Id> {
         Population::draw(self.nodes, self.seed).ids().to_vec()
     }
 
     /// Builds the routing tables, fails the requested share of nodes and runs the lookups, without
     /// churn.
-    pub fn run_static(&self, overlay: &mut dyn AtRest) -> StaticResult {
+    pub fn run_without_churn(&self, overlay: &mut dyn AtRest) -> StaticNetworkResult {
         let nodes = self.nodes;
         let build_seconds = run_with_progress(overlay.name(), |budget| overlay.build(budget));
         let mut rng = KeyedRng::keyed(self.seed, RngStream::Workload, nodes, 61);
@@ -85,7 +85,7 @@ impl SharedArguments {
             Progress { done: asked, total: self.lookups }
         });
         let dead = dead.into_iter().filter(|dead| *dead).count();
-        StaticResult { lookups, nodes, dead, timeouts, build_seconds, lookup_seconds }
+        StaticNetworkResult { lookups, nodes, dead, timeouts, build_seconds, lookup_seconds }
     }
 
     /// Simulates an overlay network under churn. Returns the measurements common to Chord and
@@ -101,7 +101,7 @@ impl SharedArguments {
         measurements.add(
             "percent_failed",
             phrase!("lookups failed, %", "失败的查找（%）"),
-            decimal(failed, 2),
+            format_fixed_point(failed, 2),
         );
         measurements.add("met_dead", phrase!("hit a failed node", "遇到失效节点"), found.delayed);
         let spent = u128::from(self.time.0) * u128::from(self.nodes);
@@ -120,12 +120,12 @@ impl SharedArguments {
     }
 
     /// Formats the elapsed time of a run under churn.
-    pub fn timing_notice(took: f64, language: Language) -> Vec<String> {
+    pub fn format_elapsed_time(took: f64, language: Language) -> Vec<String> {
         vec![say!(language, "in {took:.1} s", "用时 {took:.1} 秒")]
     }
 }
 
-impl StaticResult {
+impl StaticNetworkResult {
     /// Returns the numbers of all nodes and of failed nodes.
     pub fn node_counts(&self) -> Measurements {
         let mut measurements = Measurements::default();
@@ -136,7 +136,7 @@ impl StaticResult {
 
     /// Adds the numbers of timeouts and failed lookups, and the routing table sizes, to
     /// `measurements`.
-    pub fn add_costs(&self, measurements: &mut Measurements, overlay: &dyn AtRest) {
+    pub fn add_cost_measurements(&self, measurements: &mut Measurements, overlay: &dyn AtRest) {
         measurements.add(
             "timeouts",
             phrase!("messages without a reply", "未获答复的消息"),
@@ -155,7 +155,7 @@ impl StaticResult {
     }
 
     /// Formats the time taken to build the tables and to run the lookups.
-    pub fn timing_notice(&self, language: Language) -> Vec<String> {
+    pub fn format_elapsed_times(&self, language: Language) -> Vec<String> {
         let built = self.build_seconds;
         let took = self.lookup_seconds;
         let lookups = self.lookups.total();

@@ -65,7 +65,7 @@ impl DataModel for Bag {
     }
 
     fn without_result(action: &QueueAction) -> QueueAction {
-        action.unanswered()
+        action.with_unknown_result()
     }
 
     fn is_read(action: &QueueAction) -> bool {
@@ -84,7 +84,7 @@ impl DataModel for Bag {
         }
     }
 
-    fn matters(&self, action: &QueueAction) -> bool {
+    fn affects_results(&self, action: &QueueAction) -> bool {
         match action {
             QueueAction::Enqueue(value) => self.unknown > 0 || self.taken.contains_key(value),
             QueueAction::Dequeue(_) => true,
@@ -92,18 +92,18 @@ impl DataModel for Bag {
     }
 
     fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
-        bags::check(history, all)
+        bags::linearize_bag(history, all)
     }
 
     /// An enqueue is useless if there are then more copies of its value than dequeues that can
     /// remove one.
-    fn can_help(&self, action: &QueueAction, after: &Self::State) -> bool {
+    fn can_explain_results(&self, action: &QueueAction, after: &Self::State) -> bool {
         let QueueAction::Enqueue(value) = action else { return true };
         let taken = self.taken.get(value).copied().unwrap_or_default();
         after.get(value).is_some_and(|copies| *copies <= taken + self.unknown)
     }
 
-    fn size(state: &Self::State) -> usize {
+    fn state_size(state: &Self::State) -> usize {
         1 + 8 * state.len()
     }
 }

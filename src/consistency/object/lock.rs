@@ -37,7 +37,7 @@ impl DataModel for Lock {
     }
 
     fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
-        locks::check(history, all)
+        locks::linearize_lock(history, all)
     }
 }
 
@@ -70,6 +70,6 @@ impl DataModel for OwnedLock {
     }
 
     fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
-        locks::check_owned(history, all)
+        locks::linearize_owned_lock(history, all)
     }
 }

@@ -78,18 +78,18 @@ pub trait DataModel: Clone {
 
     /// Returns the work to charge to the search budget for applying `action` in `state`, or for
     /// calling `affects_results` if `state` is `None`.
-    fn cost(&self, _state: Option<&Self::State>, _action: &Self::Action) -> usize {
+    fn search_cost(&self, _state: Option<&Self::State>, _action: &Self::Action) -> usize {
         0
     }
 
     /// Returns a copy of the model with a likely initial state to try first, if the real one is
     /// unknown.
-    fn guess_initial(_history: &History<Self>, _all: &[u32]) -> Option<Self> {
+    fn guess_initial_state(_history: &History<Self>, _all: &[u32]) -> Option<Self> {
         None
     }
 
     /// True if `action` can affect any of the recorded results that were passed to `prepare`.
-    fn matters(&self, _action: &Self::Action) -> bool {
+    fn affects_results(&self, _action: &Self::Action) -> bool {
         true
     }
 
@@ -99,12 +99,12 @@ pub trait DataModel: Clone {
     }
 
     /// True if an optional action that leads to `after` may help to explain later results.
-    fn can_help(&self, _action: &Self::Action, _after: &Self::State) -> bool {
+    fn can_explain_results(&self, _action: &Self::Action, _after: &Self::State) -> bool {
         true
     }
 
     /// Returns the memory that a state takes, in units of four bytes.
-    fn size(_state: &Self::State) -> usize {
+    fn state_size(_state: &Self::State) -> usize {
         1
     }
 
@@ -119,7 +119,11 @@ pub trait DataModel: Clone {
 
     /// Returns a simple reason why the operations in `conflict` cannot be linearized, if there is
     /// one.
-    fn reason(_history: &History<Self>, _all: &[u32], _conflict: &[u32]) -> Option<ConflictReason> {
+    fn explain_conflict(
+        _history: &History<Self>,
+        _all: &[u32],
+        _conflict: &[u32],
+    ) -> Option<ConflictReason> {
         None
     }
 }

@@ -15,7 +15,7 @@ pub enum QueueAction {
 }
 
 impl QueueAction {
-    pub(super) fn unanswered(&self) -> Self {
+    pub(super) fn with_unknown_result(&self) -> Self {
         match self {
             Self::Enqueue(value) => Self::Enqueue(value.clone()),
             Self::Dequeue(_) => Self::Dequeue(None),
@@ -69,7 +69,7 @@ impl DataModel for Queue {
     }
 
     fn without_result(action: &QueueAction) -> QueueAction {
-        action.unanswered()
+        action.with_unknown_result()
     }
 
     fn is_read(action: &QueueAction) -> bool {
@@ -100,7 +100,7 @@ impl DataModel for Queue {
         }
     }
 
-    fn matters(&self, action: &QueueAction) -> bool {
+    fn affects_results(&self, action: &QueueAction) -> bool {
         match action {
             QueueAction::Enqueue(value) => self.unknown > 0 || self.index_of(value).is_some(),
             QueueAction::Dequeue(_) => true,
@@ -108,12 +108,12 @@ impl DataModel for Queue {
     }
 
     fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
-        queues::check(history, all)
+        queues::linearize_queue(history, all)
     }
 
     /// An enqueue is useless if there are then more copies of its value than completed operations
     /// on it.
-    fn can_help(&self, action: &QueueAction, after: &Self::State) -> bool {
+    fn can_explain_results(&self, action: &QueueAction, after: &Self::State) -> bool {
         let QueueAction::Enqueue(value) = action else { return true };
         let index = self.index_of(value);
         let copies = after.iter().filter(|it| **it == index).count();
@@ -123,7 +123,7 @@ impl DataModel for Queue {
         }
     }
 
-    fn size(state: &Self::State) -> usize {
+    fn state_size(state: &Self::State) -> usize {
         1 + 4 * state.len()
     }
 }

@@ -197,12 +197,12 @@ impl Default for Register {
 impl Register {
     /// Creates a register with the initial value `initial`.
     pub fn new(initial: Value) -> Self {
-        Self { initial: Some(initial), ..Self::unknown() }
+        Self { initial: Some(initial), ..Self::with_unknown_initial() }
     }
 
     /// Creates a register whose initial value is unknown. Each object may start with a different
     /// value.
-    pub fn unknown() -> Self {
+    pub fn with_unknown_initial() -> Self {
         Self {
             initial: None,
             exclusions: None,
@@ -214,12 +214,12 @@ impl Register {
     }
 
     /// Creates a register that may start with any value that `exclusions` allows.
-    pub(crate) fn excluding(exclusions: InitialValueExclusions) -> Self {
-        Self { exclusions: Some(Arc::new(exclusions)), ..Self::unknown() }
+    pub(crate) fn with_exclusions(exclusions: InitialValueExclusions) -> Self {
+        Self { exclusions: Some(Arc::new(exclusions)), ..Self::with_unknown_initial() }
     }
 
     /// Returns the initial value, if it is known.
-    pub fn initial(&self) -> Option<&Value> {
+    pub fn initial_value(&self) -> Option<&Value> {
         self.initial.as_ref()
     }
 
@@ -288,7 +288,7 @@ impl DataModel for Register {
     }
 
     fn initial_state_of(&self, object: u32) -> RegisterState {
-        match self.exclusions.as_ref().and_then(|all| all.of(object)) {
+        match self.exclusions.as_ref().and_then(|all| all.for_object(object)) {
             None => self.initial_state(),
             Some(excluded) if excluded.all => self.state_of(&Value::default()),
             Some(excluded) => RegisterState::UnknownInitial(Box::new(SymbolicValue {
@@ -408,7 +408,7 @@ impl DataModel for Register {
     }
 
     /// Appending to an unknown initial value requires a scan of the observed texts.
-    fn cost(&self, state: Option<&RegisterState>, action: &RegisterAction) -> usize {
+    fn search_cost(&self, state: Option<&RegisterState>, action: &RegisterAction) -> usize {
         let is_searched = matches!(state, None | Some(RegisterState::UnknownInitial(_)));
         match action {
             RegisterAction::Append { .. } if is_searched => self.length / 64,
@@ -417,7 +417,7 @@ impl DataModel for Register {
     }
 
     /// Guesses that a register with appends starts as the empty text, as most do.
-    fn guess_initial(history: &History<Self>, all: &[u32]) -> Option<Self> {
+    fn guess_initial_state(history: &History<Self>, all: &[u32]) -> Option<Self> {
         let is_append = |index: &u32| {
             matches!(history.operations[*index as usize].action, RegisterAction::Append { .. })
         };
@@ -425,7 +425,7 @@ impl DataModel for Register {
         (is_open && all.iter().any(is_append)).then(Self::default)
     }
 
-    fn matters(&self, action: &RegisterAction) -> bool {
+    fn affects_results(&self, action: &RegisterAction) -> bool {
         self.has_failed_cas
             || match action {
                 RegisterAction::Write(new) | RegisterAction::CompareAndSet { new, .. } => {
@@ -443,11 +443,11 @@ impl DataModel for Register {
         Self { initial, ..self.clone() }
     }
 
-    fn can_help(&self, _: &RegisterAction, after: &RegisterState) -> bool {
+    fn can_explain_results(&self, _: &RegisterAction, after: &RegisterState) -> bool {
         *after != RegisterState::Other || self.has_failed_cas
     }
 
-    fn size(state: &RegisterState) -> usize {
+    fn state_size(state: &RegisterState) -> usize {
         match state {
             RegisterState::UnknownInitial(first) => {
                 16 + first.suffix.len() / 4 + 6 * first.excluded.len()
@@ -459,12 +459,16 @@ impl DataModel for Register {
     fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
         let quick = stale::find_impossible_result(history, all)
             .map(Err)
-            .or_else(|| zones::check(history, all));
-        quick.or_else(|| greedy::order(history, all).map(Ok))
+            .or_else(|| zones::linearize_distinct_writes(history, all));
+        quick.or_else(|| greedy::linearize_greedily(history, all).map(Ok))
     }
 
-    fn reason(history: &History<Self>, all: &[u32], conflict: &[u32]) -> Option<ConflictReason> {
-        stale::reason(history, all, conflict)
+    fn explain_conflict(
+        history: &History<Self>,
+        all: &[u32],
+        conflict: &[u32],
+    ) -> Option<ConflictReason> {
+        stale::explain_conflict(history, all, conflict)
     }
 }
 

@@ -51,10 +51,10 @@ impl DataModel for GrowOnlySet {
     }
 
     fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
-        Some(sets::check(history, all))
+        Some(sets::linearize_set(history, all))
     }
 
-    fn size(state: &Self::State) -> usize {
+    fn state_size(state: &Self::State) -> usize {
         1 + 8 * state.len()
     }
 }

@@ -95,7 +95,7 @@ impl DataModel for VersionedEntry {
         self.named.dedup();
     }
 
-    fn matters(&self, action: &VersionedAction) -> bool {
+    fn affects_results(&self, action: &VersionedAction) -> bool {
         let VersionedAction::Put { version, .. } = action else { return false };
         self.has_refusal || self.named.binary_search(&(version + 1)).is_ok()
     }

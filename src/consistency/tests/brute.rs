@@ -41,7 +41,7 @@ impl ReferenceModel for Register {
             })
         });
         let texts = texts.chain([String::new(), "c".to_owned()]).map(|it| it.as_str().into());
-        match self.initial() {
+        match self.initial_value() {
             Some(initial) => vec![initial.clone()],
             None => NUMBERS.map(Value::from).chain(texts).collect(),
         }
@@ -246,7 +246,11 @@ impl Order {
 
 /// True if the operations in `kept` have a legal order when all others may take effect any number
 /// of times: at any point under program order, or within their own intervals under real time.
-pub fn has_order<O: ReferenceModel>(history: &History<O>, kept: &[usize], time: Order) -> bool {
+pub fn has_legal_order<O: ReferenceModel>(
+    history: &History<O>,
+    kept: &[usize],
+    time: Order,
+) -> bool {
     let operations = &history.operations;
     let is_done = |done: u32, index: usize| done >> index & 1 == 1;
     let firsts = history.object.initial_states();
@@ -300,7 +304,11 @@ pub fn has_order<O: ReferenceModel>(history: &History<O>, kept: &[usize], time: 
 }
 
 /// True if `order` is a legal order of the history.
-pub fn is_order<O: ReferenceModel>(history: &History<O>, order: &[usize], time: Order) -> bool {
+pub fn is_legal_order<O: ReferenceModel>(
+    history: &History<O>,
+    order: &[usize],
+    time: Order,
+) -> bool {
     let operations = &history.operations;
     let is_complete =
         (0..operations.len()).all(|it| operations[it].end.is_none() || order.contains(&it));

@@ -2,7 +2,7 @@
 
 use crate::{
     ConflictReason, ConsistencyVerdict, DEFAULT_LIMIT, DataModel, History, Operation, Queue,
-    QueueAction, Register, RegisterAction, linearizable, sequential,
+    QueueAction, Register, RegisterAction, check_linearizability, check_sequential_consistency,
 };
 
 /// Client, object, start, end, action.
@@ -33,7 +33,10 @@ fn read(value: i64) -> RegisterAction {
 /// Asserts the expected verdicts: (linearizable, sequentially consistent).
 fn check<O: DataModel>(name: &str, object: O, rows: Vec<Row<O::Action>>, expected: (bool, bool)) {
     let history = history(object, rows);
-    let verdicts = (linearizable(&history, DEFAULT_LIMIT), sequential(&history, DEFAULT_LIMIT));
+    let verdicts = (
+        check_linearizability(&history, DEFAULT_LIMIT),
+        check_sequential_consistency(&history, DEFAULT_LIMIT),
+    );
     let is_yes = |verdict: &ConsistencyVerdict| matches!(verdict, ConsistencyVerdict::Yes { .. });
     assert_eq!((is_yes(&verdicts.0), is_yes(&verdicts.1)), expected, "{name}: {verdicts:?}");
 }
@@ -162,7 +165,10 @@ fn porcupine_register_histories_get_known_verdicts() {
 
 #[test]
 fn conflicts_report_their_reason() {
-    let reason = |rows| match linearizable(&history(Register::new(0.into()), rows), DEFAULT_LIMIT) {
+    let reason = |rows| match check_linearizability(
+        &history(Register::new(0.into()), rows),
+        DEFAULT_LIMIT,
+    ) {
         ConsistencyVerdict::No(conflict) => (conflict.operations, conflict.reason),
         other => panic!("{other:?}"),
     };
@@ -208,14 +214,21 @@ fn appended(count: u64, lost: Option<u64>) -> History<Register> {
         let start = 2 * nth;
         Operation { client, object: 0, start, end: Some(start + 1), action }
     };
-    History { object: Register::unknown(), operations: (0..).zip(actions).map(operation).collect() }
+    History {
+        object: Register::with_unknown_initial(),
+        operations: (0..).zip(actions).map(operation).collect(),
+    }
 }
 
 #[test]
 fn long_append_history_is_checked_within_small_budget() {
     let limit = 2_000_000;
-    assert!(matches!(linearizable(&appended(20_000, None), limit), ConsistencyVerdict::Yes { .. }));
-    let ConsistencyVerdict::No(conflict) = linearizable(&appended(20_000, Some(12_345)), limit)
+    assert!(matches!(
+        check_linearizability(&appended(20_000, None), limit),
+        ConsistencyVerdict::Yes { .. }
+    ));
+    let ConsistencyVerdict::No(conflict) =
+        check_linearizability(&appended(20_000, Some(12_345)), limit)
     else {
         panic!("a part is missing");
     };
@@ -233,7 +246,7 @@ fn fully_concurrent_writes_are_linearizable_for_any_final_read() {
     let last = |client, value| (client, 0, end, Some(end), read(value));
     for value in 0..5 {
         let rows = writes.clone().chain([last(all, value), last(all + 1, value)]).collect();
-        let verdict = linearizable(&history(Register::new(0.into()), rows), DEFAULT_LIMIT);
+        let verdict = check_linearizability(&history(Register::new(0.into()), rows), DEFAULT_LIMIT);
         assert!(matches!(verdict, ConsistencyVerdict::Yes { .. }), "{value}");
     }
 }

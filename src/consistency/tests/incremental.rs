@@ -3,7 +3,7 @@
 use super::random::TestRng;
 use crate::{
     ConsistencyVerdict, DEFAULT_LIMIT, History, IncrementalChecker, Operation, OrderConstraint,
-    Register, RegisterAction, Value, linearizable, sequential,
+    Register, RegisterAction, Value, check_linearizability, check_sequential_consistency,
 };
 
 /// A store that executes each operation atomically at a random time between its invocation and
@@ -109,17 +109,19 @@ fn incremental_verdicts_match_whole_history() {
             play(seed, 150, [30, 40], |all, event| {
                 let index = match event {
                     Event::Called(index) => {
-                        incremental.call(all[index].client, index);
+                        incremental.record_invocation(all[index].client, index);
                         return true;
                     }
                     Event::Returned(index) => index,
                 };
                 let history = History { object: Register::new(0.into()), operations: all.to_vec() };
                 let whole = match order {
-                    OrderConstraint::RealTime => linearizable(&history, DEFAULT_LIMIT),
-                    OrderConstraint::Program => sequential(&history, DEFAULT_LIMIT),
+                    OrderConstraint::RealTime => check_linearizability(&history, DEFAULT_LIMIT),
+                    OrderConstraint::Program => {
+                        check_sequential_consistency(&history, DEFAULT_LIMIT)
+                    }
                 };
-                match incremental.respond(index, all, DEFAULT_LIMIT) {
+                match incremental.record_response(index, all, DEFAULT_LIMIT) {
                     Ok(()) => {
                         assert!(matches!(whole, ConsistencyVerdict::Yes { .. }), "{seed}: {all:#?}")
                     }
@@ -140,10 +142,12 @@ fn cost_per_response_is_independent_of_history_length() {
         let mut incremental = IncrementalChecker::new(OrderConstraint::RealTime, 0.into());
         play(1, events, [u64::MAX, 500], |all, event| match event {
             Event::Called(index) => {
-                incremental.call(all[index].client, index);
+                incremental.record_invocation(all[index].client, index);
                 true
             }
-            Event::Returned(index) => incremental.respond(index, all, DEFAULT_LIMIT).is_ok(),
+            Event::Returned(index) => {
+                incremental.record_response(index, all, DEFAULT_LIMIT).is_ok()
+            }
         });
         incremental.searched
     };

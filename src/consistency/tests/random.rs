@@ -1,13 +1,14 @@
 //! Compares the checkers with brute force on random histories.
 
-use super::brute::{Order, ReferenceModel, has_order, is_order};
+use super::brute::{Order, ReferenceModel, has_legal_order, is_legal_order};
 use crate::history::Subproblem;
-use crate::search::{self, OrderSearch, SearchOutcome, WorkBudget};
+use crate::search::{self, OrderSearch, OrderSearchResult, WorkBudget};
 use crate::verdict::ConflictReason;
 use crate::{
     Bag, ConsistencyVerdict, DEFAULT_LIMIT, GrowOnlySet, History, Lock, LockAction, Operation,
     OwnedLock, PutResult, Queue, QueueAction, Register, RegisterAction, SetAction, Value,
-    VersionedAction, VersionedEntry, linearizable, required_initial_values, sequential, zones,
+    VersionedAction, VersionedEntry, check_linearizability, check_sequential_consistency,
+    required_initial_values, zones,
 };
 use std::sync::Arc;
 
@@ -34,7 +35,7 @@ impl TestRng {
 
 /// Generates a history of up to six operations by up to three sequential clients. One operation in
 /// eight never returns.
-pub fn history<O: ReferenceModel>(
+pub fn random_history<O: ReferenceModel>(
     rng: &mut TestRng,
     object: O,
     objects: u64,
@@ -134,20 +135,20 @@ where
     let all: Vec<usize> = (0..history.operations.len()).collect();
     match verdict {
         ConsistencyVerdict::Yes { order } => {
-            assert!(is_order(history, order, time), "{order:?} is no order of {history:?}");
+            assert!(is_legal_order(history, order, time), "{order:?} is no order of {history:?}");
         }
         ConsistencyVerdict::No(conflict) => {
-            assert!(!has_order(history, &all, time), "there is an order of {history:?}");
+            assert!(!has_legal_order(history, &all, time), "there is an order of {history:?}");
             assert!(conflict.is_minimal, "{conflict:?} in {history:?}");
             let core = &conflict.operations;
             if let ConflictReason::SumOutOfRange { .. } = conflict.reason {
                 return false;
             }
-            assert!(!has_order(history, core, time), "{conflict:?} is none in {history:?}");
+            assert!(!has_legal_order(history, core, time), "{conflict:?} is none in {history:?}");
             for left_out in core {
                 let fewer: Vec<usize> = core.iter().copied().filter(|it| it != left_out).collect();
                 assert!(
-                    has_order(history, &fewer, time),
+                    has_legal_order(history, &fewer, time),
                     "{conflict:?} does not need {left_out} in {history:?}"
                 );
             }
@@ -170,10 +171,10 @@ fn compare<O: ReferenceModel + std::fmt::Debug>(
     for seed in 0..count {
         let mut rng = TestRng(seed);
         let objects = 1 + seed % 2;
-        let history = history(&mut rng, object.clone(), objects, action);
-        let verdict = linearizable(&history, DEFAULT_LIMIT);
+        let history = random_history(&mut rng, object.clone(), objects, action);
+        let verdict = check_linearizability(&history, DEFAULT_LIMIT);
         yes += u64::from(agrees(&history, &verdict, Order::RealTime));
-        agrees(&history, &sequential(&history, DEFAULT_LIMIT), Order::Program);
+        agrees(&history, &check_sequential_consistency(&history, DEFAULT_LIMIT), Order::Program);
     }
     assert!(yes * 10 > count && (count - yes) * 10 > count, "{yes} of {count}");
 }
@@ -196,7 +197,7 @@ fn sums_agree_with_brute_force() {
 #[test]
 fn registers_with_unknown_initial_value_agree_with_brute_force() {
     for actions in [numbers, texts, sums] {
-        compare(500, &Register::unknown(), actions);
+        compare(500, &Register::with_unknown_initial(), actions);
     }
 }
 
@@ -231,8 +232,10 @@ fn inferred_initial_values_make_the_order_legal() {
     let mut inferred = 0;
     for seed in 0..20_000 {
         let actions = [numbers, texts, sums][seed as usize % 3];
-        let mut history = history(&mut TestRng(seed), Register::unknown(), 1, actions);
-        let ConsistencyVerdict::Yes { order } = linearizable(&history, DEFAULT_LIMIT) else {
+        let mut history =
+            random_history(&mut TestRng(seed), Register::with_unknown_initial(), 1, actions);
+        let ConsistencyVerdict::Yes { order } = check_linearizability(&history, DEFAULT_LIMIT)
+        else {
             continue;
         };
         let firsts = required_initial_values(&history, &order);
@@ -242,7 +245,7 @@ fn inferred_initial_values_make_the_order_legal() {
             history.operations.iter().any(|it| matches!(it.action, RegisterAction::Add(_)));
         if !firsts.is_empty() || !has_sums {
             assert!(
-                is_order(&history, &order, Order::RealTime),
+                is_legal_order(&history, &order, Order::RealTime),
                 "{firsts:?} {order:?} {history:?}"
             );
         }
@@ -256,16 +259,24 @@ fn exclusions_agree_with_trying_each_allowed_initial_value() {
     let is_yes = |verdict: &ConsistencyVerdict| matches!(verdict, ConsistencyVerdict::Yes { .. });
     let (mut assumed, mut refused) = (0, 0);
     for seed in 0..5000 {
-        let unknown = history(&mut TestRng(seed), Register::unknown(), 1, numbers);
+        let unknown =
+            random_history(&mut TestRng(seed), Register::with_unknown_initial(), 1, numbers);
         let mut exclusions = crate::InitialValueExclusions::default();
-        exclusions.exclude(0, Value::from(seed as i64 % 3));
+        exclusions.exclude_value(0, Value::from(seed as i64 % 3));
         let from =
             |first: &Value| History { object: Register::new(first.clone()), ..unknown.clone() };
-        let candidates = (-1..10).map(Value::from).filter(|it| exclusions.allows(0, it));
+        let candidates =
+            (-1..10).map(Value::from).filter(|it| exclusions.allows_initial_value(0, it));
         let candidates: Vec<Value> = [Value::default()].into_iter().chain(candidates).collect();
         for (check, verdict) in [
-            (linearizable as fn(&_, _) -> _, exclusions.linearizable(&unknown, DEFAULT_LIMIT)),
-            (sequential, exclusions.sequential(&unknown, DEFAULT_LIMIT)),
+            (
+                check_linearizability as fn(&_, _) -> _,
+                exclusions.check_linearizability(&unknown, DEFAULT_LIMIT),
+            ),
+            (
+                check_sequential_consistency,
+                exclusions.check_sequential_consistency(&unknown, DEFAULT_LIMIT),
+            ),
         ] {
             let works = |first: &Value| is_yes(&check(&from(first), DEFAULT_LIMIT));
             assert_eq!(is_yes(&verdict), candidates.iter().any(works), "{seed}: {unknown:?}");
@@ -273,7 +284,8 @@ fn exclusions_agree_with_trying_each_allowed_initial_value() {
                 refused += u32::from(is_yes(&check(&unknown, DEFAULT_LIMIT)));
                 continue;
             };
-            let first = exclusions.assumed(&unknown, &order).pop().map(|(_, first)| first);
+            let first =
+                exclusions.assumed_initial_values(&unknown, &order).pop().map(|(_, first)| first);
             assert_eq!(first.is_none(), works(&Value::default()), "{seed}: {unknown:?}");
             assert!(first.iter().all(|it| candidates.contains(it) && works(it)), "{seed}");
             assumed += u32::from(first.is_some());
@@ -283,7 +295,7 @@ fn exclusions_agree_with_trying_each_allowed_initial_value() {
 }
 
 /// Makes the values of all writes distinct.
-pub fn distinct(mut history: History<Register>) -> History<Register> {
+pub fn with_distinct_writes(mut history: History<Register>) -> History<Register> {
     for (index, operation) in history.operations.iter_mut().enumerate() {
         if let RegisterAction::Write(value) = &mut operation.action {
             *value = Value::from(index as i64);
@@ -301,18 +313,22 @@ fn zones_agree_with_the_general_search_and_with_brute_force() {
             _ => RegisterAction::Read(Some(Value::from(rng.below(5) as i64 - 1))),
         };
         let register = match seed % 3 {
-            0 => Register::unknown(),
+            0 => Register::with_unknown_initial(),
             // The initial value may also be written.
             first => Register::new(Value::from(first as i64 - 2)),
         };
-        let history = distinct(history(&mut TestRng(seed), register, 1, action));
+        let history = with_distinct_writes(random_history(&mut TestRng(seed), register, 1, action));
         let all: Vec<u32> = (0..history.operations.len() as u32).collect();
         let part = Subproblem { history: &history, all: &all, kept: &all };
-        let zones = zones::check(&history, &all).expect("zones apply");
+        let zones = zones::linearize_distinct_writes(&history, &all).expect("zones apply");
         let walk = OrderSearch::new(&part, search::OrderConstraint::RealTime)
             .run(&mut WorkBudget::new(DEFAULT_LIMIT));
-        assert_eq!(zones.is_ok(), matches!(walk, SearchOutcome::Order(_)), "{history:?}");
-        yes += u64::from(agrees(&history, &linearizable(&history, DEFAULT_LIMIT), Order::RealTime));
+        assert_eq!(zones.is_ok(), matches!(walk, OrderSearchResult::Order(_)), "{history:?}");
+        yes += u64::from(agrees(
+            &history,
+            &check_linearizability(&history, DEFAULT_LIMIT),
+            Order::RealTime,
+        ));
     }
     assert!((3_000..27_000).contains(&yes), "{yes}");
 }

@@ -1,6 +1,6 @@
 //! Compares the weak model checker with trying every order that a client could have seen.
 
-use super::random::{TestRng, distinct, history};
+use super::random::{TestRng, random_history, with_distinct_writes};
 use crate::{
     History, Operation, Register, RegisterAction, Value, WeakModel, WeakVerdict, check_weak_model,
 };
@@ -93,7 +93,7 @@ fn can_see(history: &History<Register>, client: u32, pairs: &[(usize, usize)]) -
                 match &one.action {
                     Action::Write(value) => now[object] = Some(value),
                     Action::Read(Some(value))
-                        if now[object].or(history.object.initial()) != Some(value) =>
+                        if now[object].or(history.object.initial_value()) != Some(value) =>
                     {
                         return false;
                     }
@@ -135,7 +135,12 @@ fn weak_models_agree_with_brute_force() {
         let mut broken = 0;
         for seed in 0..60_000 {
             let register = Register::new(Value::from(-1));
-            let history = distinct(history(&mut TestRng(seed), register, 1 + seed % 2, action));
+            let history = with_distinct_writes(random_history(
+                &mut TestRng(seed),
+                register,
+                1 + seed % 2,
+                action,
+            ));
             let written = |it: usize| {
                 let Action::Read(Some(value)) = &history.operations[it].action else { return true };
                 let is_lost = history.operations[it].end.is_none();
@@ -174,7 +179,7 @@ fn readings(history: &History<Register>) -> Vec<History<Register>> {
     let reads = || (0..history.operations.len()).filter(|it| value(it).is_some());
     let firsts = history
         .object
-        .initial()
+        .initial_value()
         .map_or_else(|| reads().filter_map(|it| value(&it)).collect(), |it| vec![it.clone()]);
     let is_unwritten = |it: usize| source(history, it).is_none();
     let mut all = Vec::new();
@@ -213,10 +218,11 @@ fn initial_value_that_is_also_written_can_explain_reads() {
         let mut broken = 0;
         for seed in 0..20_000 {
             let register = match seed % 2 {
-                0 => Register::unknown(),
+                0 => Register::with_unknown_initial(),
                 _ => Register::new(Value::from(1)),
             };
-            let history = distinct(history(&mut TestRng(seed), register, 1, action));
+            let history =
+                with_distinct_writes(random_history(&mut TestRng(seed), register, 1, action));
             let readings = readings(&history);
             match check_weak_model(&history, model) {
                 WeakVerdict::Yes => {

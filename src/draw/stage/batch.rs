@@ -1,9 +1,9 @@
 //! Drawing of very many messages: one SVG path per colour instead of one element per message.
 
-use super::element::{SvgElement, group, path, value_class};
-use super::geometry::{Tenths, Track, line, tenths};
+use super::element::{SvgElement, group_element, path_element, value_class};
+use super::geometry::{Tenths, Track, line_path, round_to_tenths};
 use super::layout::{ChannelLayout, MessageToken, StageLayout};
-use crate::shape::{Point, Primitive, jagged};
+use crate::shape::{Point, Primitive, jagged_outline};
 use crate::style::VALUE_COLOUR_COUNT;
 use std::fmt::Write;
 
@@ -17,27 +17,33 @@ const PATHS: usize = VALUE_COLOUR_COUNT as usize + 1;
 
 /// Draws all messages at the given positions, and the lines along which they travel, as a few SVG
 /// paths. For animation, [`batch_paths`] recomputes the paths' `d` attributes.
-pub fn message_batch(picture: &StageLayout, positions: &[Point]) -> SvgElement {
+pub fn draw_message_batch(picture: &StageLayout, positions: &[Point]) -> SvgElement {
     let mut tracks = String::new();
     for ChannelLayout { line: track, .. } in &picture.channels {
-        let [a, b, c, d] = [track.from.0, track.from.1, track.to.0, track.to.1].map(tenths);
+        let [a, b, c, d] =
+            [track.from.0, track.from.1, track.to.0, track.to.1].map(round_to_tenths);
         put(&mut tracks, format_args!("M{a} {b}L{c} {d}"));
     }
     let colour = |nth: usize| if nth == 0 { String::new() } else { value_class(nth as u32 - 1) };
     let points = batch_paths(picture, positions).into_iter().enumerate();
-    group("crowd-of")
-        .with_children([path("ways", tracks).with("opacity", track_opacity(picture))])
-        .with_children(points.map(|(nth, points)| path("points", points).class(&colour(nth))))
+    group_element("crowd-of")
+        .with_children([
+            path_element("ways", tracks).with_attribute("opacity", track_opacity(picture))
+        ])
+        .with_children(
+            points.map(|(nth, points)| path_element("points", points).with_class(&colour(nth))),
+        )
 }
 
 /// Draws one channel's line in the simplified style of [`draw_message_batch`], so that it can
 /// appear and disappear on its own.
-pub fn single_track(picture: &StageLayout, channel: &ChannelLayout) -> SvgElement {
-    path("ways", line(channel.line.from, channel.line.to)).with("opacity", track_opacity(picture))
+pub fn draw_single_track(picture: &StageLayout, channel: &ChannelLayout) -> SvgElement {
+    path_element("ways", line_path(channel.line.from, channel.line.to))
+        .with_attribute("opacity", track_opacity(picture))
 }
 
 fn track_opacity(picture: &StageLayout) -> Tenths {
-    tenths((MAX_OPAQUE_TRACKS / picture.channels.len().max(1) as f64).clamp(0.2, 1.0))
+    round_to_tenths((MAX_OPAQUE_TRACKS / picture.channels.len().max(1) as f64).clamp(0.2, 1.0))
 }
 
 /// Returns one path per colour for all messages. Each message is a triangle that points in its
@@ -61,7 +67,7 @@ pub fn batch_paths(picture: &StageLayout, positions: &[Point]) -> [String; PATHS
 }
 
 /// Draws one message in the simplified style of [`draw_message_batch`], centred on the origin.
-pub fn single_marker(
+pub fn draw_single_marker(
     picture: &StageLayout,
     channel: &ChannelLayout,
     token: &MessageToken,
@@ -69,7 +75,7 @@ pub fn single_marker(
     let mut form = String::new();
     append_marker(picture, channel, token, (0.0, 0.0), &mut form);
     let value = picture.view.messages[token.message_index].mark;
-    path("points", form).class(&value.map(value_class).unwrap_or_default())
+    path_element("points", form).with_class(&value.map(value_class).unwrap_or_default())
 }
 
 fn append_marker(
@@ -81,7 +87,7 @@ fn append_marker(
 ) {
     let radius = picture.radius;
     if picture.view.messages[token.message_index].forged {
-        let Primitive::Polygon(corners) = jagged(at, radius * 1.3) else { return };
+        let Primitive::Polygon(corners) = jagged_outline(at, radius * 1.3) else { return };
         return append_polygon(&corners, to);
     }
     let (x, y) = at;
@@ -99,7 +105,15 @@ fn ahead(track: &Track, by: f64) -> Point {
 
 fn append_polygon(corners: &[Point], to: &mut String) {
     for (nth, (x, y)) in corners.iter().enumerate() {
-        put(to, format_args!("{}{} {}", if nth == 0 { "M" } else { "L" }, tenths(*x), tenths(*y)));
+        put(
+            to,
+            format_args!(
+                "{}{} {}",
+                if nth == 0 { "M" } else { "L" },
+                round_to_tenths(*x),
+                round_to_tenths(*y)
+            ),
+        );
     }
     to.push('z');
 }

@@ -1,6 +1,6 @@
 //! A tree of SVG elements. The page renders it, and an exported page embeds it as data.
 
-use super::geometry::tenths;
+use super::geometry::round_to_tenths;
 use crate::labels::badge_text;
 use crate::shape::{Point, Primitive, baseline_offset, value_shape};
 use crate::style::VALUE_COLOUR_COUNT;
@@ -19,16 +19,16 @@ pub struct SvgElement {
 
 impl SvgElement {
     pub fn new(name: &'static str, class: &str) -> Self {
-        Self { name, ..Self::default() }.class(class)
+        Self { name, ..Self::default() }.with_class(class)
     }
 
-    pub fn with(mut self, name: &'static str, value: impl Display) -> Self {
+    pub fn with_attribute(mut self, name: &'static str, value: impl Display) -> Self {
         self.attributes.push((name, value.to_string()));
         self
     }
 
     /// Adds CSS classes.
-    pub fn class(mut self, class: &str) -> Self {
+    pub fn with_class(mut self, class: &str) -> Self {
         if class.is_empty() {
             return self;
         }
@@ -38,24 +38,27 @@ impl SvgElement {
                 classes.push_str(class);
                 self
             }
-            None => self.with("class", class),
+            None => self.with_attribute("class", class),
         }
     }
 
-    pub fn class_if(self, is: bool, class: &str) -> Self {
-        if is { self.class(class) } else { self }
+    pub fn with_class_if(self, is: bool, class: &str) -> Self {
+        if is { self.with_class(class) } else { self }
     }
 
-    pub fn at(self, (x, y): Point) -> Self {
-        self.with("transform", format!("translate({} {})", tenths(x), tenths(y)))
+    pub fn translated_to(self, (x, y): Point) -> Self {
+        self.with_attribute(
+            "transform",
+            format!("translate({} {})", round_to_tenths(x), round_to_tenths(y)),
+        )
     }
 
     /// Hides the element from screen readers.
     pub fn aria_hidden(self) -> Self {
-        self.with("aria-hidden", "true")
+        self.with_attribute("aria-hidden", "true")
     }
 
-    pub fn keyed(mut self, key: impl Into<String>) -> Self {
+    pub fn with_key(mut self, key: impl Into<String>) -> Self {
         self.key = Some(key.into());
         self
     }
@@ -71,50 +74,56 @@ impl SvgElement {
     }
 }
 
-pub fn group(class: &str) -> SvgElement {
+pub fn group_element(class: &str) -> SvgElement {
     SvgElement::new("g", class)
 }
 
-pub fn path(class: &str, data: impl Display) -> SvgElement {
-    SvgElement::new("path", class).with("d", data)
+pub fn path_element(class: &str, data: impl Display) -> SvgElement {
+    SvgElement::new("path", class).with_attribute("d", data)
 }
 
-pub fn circle(class: &str, radius: f64) -> SvgElement {
-    SvgElement::new("circle", class).with("r", tenths(radius))
+pub fn circle_element(class: &str, radius: f64) -> SvgElement {
+    SvgElement::new("circle", class).with_attribute("r", round_to_tenths(radius))
 }
 
 pub fn text_element(class: &str, (x, y): Point, text: impl Into<String>) -> SvgElement {
-    SvgElement::new("text", class).with("x", tenths(x)).with("y", tenths(y)).with_text(text)
+    SvgElement::new("text", class)
+        .with_attribute("x", round_to_tenths(x))
+        .with_attribute("y", round_to_tenths(y))
+        .with_text(text)
 }
 
 /// Creates a tooltip.
-pub fn title(text: impl Into<String>) -> SvgElement {
+pub fn tooltip_element(text: impl Into<String>) -> SvgElement {
     SvgElement::new("title", "").with_text(text)
 }
 
 /// Creates the hatch pattern for paused processes. A drawing must contain it once.
 pub fn hatch_pattern() -> SvgElement {
     let hatch = SvgElement::new("pattern", "")
-        .with("id", "hatch")
-        .with("width", 6)
-        .with("height", 6)
-        .with("patternUnits", "userSpaceOnUse")
-        .with("patternTransform", "rotate(45)")
-        .with_children([path("hatch", "M0 0v6")]);
+        .with_attribute("id", "hatch")
+        .with_attribute("width", 6)
+        .with_attribute("height", 6)
+        .with_attribute("patternUnits", "userSpaceOnUse")
+        .with_attribute("patternTransform", "rotate(45)")
+        .with_children([path_element("hatch", "M0 0v6")]);
     SvgElement::new("defs", "").with_children([hatch])
 }
 
 /// Converts a circle or polygon to an element.
 pub fn shape_element(form: &Primitive, class: &str) -> SvgElement {
     match form {
-        Primitive::Circle((x, y), radius) => {
-            circle(class, *radius).with("cx", tenths(*x)).with("cy", tenths(*y))
-        }
+        Primitive::Circle((x, y), radius) => circle_element(class, *radius)
+            .with_attribute("cx", round_to_tenths(*x))
+            .with_attribute("cy", round_to_tenths(*y)),
         Primitive::Polygon(corners) => {
-            let corners = corners.iter().map(|(x, y)| format!("{},{}", tenths(*x), tenths(*y)));
-            SvgElement::new("polygon", class).with("points", corners.collect::<Vec<_>>().join(" "))
+            let corners = corners
+                .iter()
+                .map(|(x, y)| format!("{},{}", round_to_tenths(*x), round_to_tenths(*y)));
+            SvgElement::new("polygon", class)
+                .with_attribute("points", corners.collect::<Vec<_>>().join(" "))
         }
-        _ => group(class),
+        _ => group_element(class),
     }
 }
 
@@ -125,20 +134,26 @@ pub fn value_class(value: u32) -> String {
 
 /// Draws a value's badge, with its number or the first letter of its name. `double` adds the ring
 /// that marks a decision.
-pub fn badge(names: &[String], value: u32, at: Point, radius: f64, double: bool) -> SvgElement {
+pub fn draw_value_badge(
+    names: &[String],
+    value: u32,
+    at: Point,
+    radius: f64,
+    double: bool,
+) -> SvgElement {
     badge_with_text(value, &badge_text(names, value), at, radius, double)
 }
 
 /// Draws a value's full name in a rounded rectangle of width `2 * half` and height `2 * radius`.
-pub fn name_pill(value: u32, name: &str, at: Point, half: f64, radius: f64) -> SvgElement {
+pub fn draw_value_name(value: u32, name: &str, at: Point, half: f64, radius: f64) -> SvgElement {
     let shape = SvgElement::new("rect", "badge-shape")
-        .with("x", tenths(at.0 - half))
-        .with("y", tenths(at.1 - radius))
-        .with("width", tenths(2.0 * half))
-        .with("height", tenths(2.0 * radius))
-        .with("rx", tenths(radius));
-    group("badge")
-        .class(&value_class(value))
+        .with_attribute("x", round_to_tenths(at.0 - half))
+        .with_attribute("y", round_to_tenths(at.1 - radius))
+        .with_attribute("width", round_to_tenths(2.0 * half))
+        .with_attribute("height", round_to_tenths(2.0 * radius))
+        .with_attribute("rx", round_to_tenths(radius));
+    group_element("badge")
+        .with_class(&value_class(value))
         .with_children([shape, text_element("", (at.0, at.1 + radius * 0.4), name)])
 }
 
@@ -153,5 +168,8 @@ pub fn badge_with_text(
     let ring = double.then(|| shape_element(&value_shape(value, at, radius + 4.0), "badge-ring"));
     let number = text_element("", (at.0, at.1 + baseline_offset(value, radius)), letters);
     let shape = shape_element(&value_shape(value, at, radius), "badge-shape");
-    group("badge").class(&value_class(value)).with_children(ring).with_children([shape, number])
+    group_element("badge")
+        .with_class(&value_class(value))
+        .with_children(ring)
+        .with_children([shape, number])
 }

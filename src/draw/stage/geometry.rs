@@ -2,7 +2,7 @@
 //! helpers for lines and polygons.
 
 use crate::ring::unit_circle_point;
-use crate::shape::{Point, length};
+use crate::shape::{Point, vector_length};
 use crate::visible_range;
 use bivalent_wire::ProcessView;
 
@@ -110,12 +110,12 @@ impl StageViewport {
 
     /// True if there is room to draw only a few messages in full: the labels are shortened or do
     /// not fit.
-    pub fn is_tight(&self) -> bool {
+    pub fn is_short_of_space(&self) -> bool {
         self.brief || !self.has_labels
     }
 
     /// Converts process coordinates to pixels.
-    pub fn point(&self, x: i32, y: i32) -> Point {
+    pub fn world_to_pixels(&self, x: i32, y: i32) -> Point {
         (self.left + f64::from(x) * self.scale, self.top + f64::from(y) * self.scale)
     }
 
@@ -131,14 +131,14 @@ impl StageViewport {
         let on_ring = |ring: u32| {
             let far = self.radius * 0.25 * f64::from(ring);
             (0..if ring == 0 { 1 } else { points }).map(move |nth| {
-                let (dx, dy) = around(f64::from(nth) / f64::from(points));
+                let (dx, dy) = point_at_turn(f64::from(nth) / f64::from(points));
                 (at.0 + dx * far, at.1 + dy * far)
             })
         };
         let positions = (0..rings).flat_map(on_ring).map(|point| self.to_world(point));
         let is_free = |&(x, y): &(i32, i32)| {
-            let here = self.point(x, y);
-            let apart = |other: &Point| length((here.0 - other.0, here.1 - other.1));
+            let here = self.world_to_pixels(x, y);
+            let apart = |other: &Point| vector_length((here.0 - other.0, here.1 - other.1));
             others.iter().all(|other| apart(other) >= self.radius * MIN_SEPARATION)
         };
         positions.into_iter().find(is_free)
@@ -150,8 +150,8 @@ impl StageViewport {
     }
 
     /// Returns the position of a process, in pixels.
-    pub fn point_of(&self, process: &ProcessView) -> Point {
-        self.point(process.x, process.y)
+    pub fn process_position(&self, process: &ProcessView) -> Point {
+        self.world_to_pixels(process.x, process.y)
     }
 }
 
@@ -182,7 +182,7 @@ impl Track {
     /// Creates the track between two circles of `radius` at `a` and `b`.
     pub fn new(a: Point, b: Point, radius: f64) -> Self {
         let (dx, dy) = (b.0 - a.0, b.1 - a.1);
-        let length = length((dx, dy)).max(1.0);
+        let length = vector_length((dx, dy)).max(1.0);
         let (ux, uy) = (dx / length, dy / length);
         let gap = (radius + 6.0).min(length / 2.0);
         let aside = TRACK_OFFSET;
@@ -194,7 +194,7 @@ impl Track {
     }
 
     /// Returns the point at a fraction (0 to 1) of the track.
-    pub fn at(&self, part: f64) -> Point {
+    pub fn point_at(&self, part: f64) -> Point {
         (
             self.from.0 + (self.to.0 - self.from.0) * part,
             self.from.1 + (self.to.1 - self.from.1) * part,
@@ -202,25 +202,25 @@ impl Track {
     }
 
     pub fn length(&self) -> f64 {
-        length((self.to.0 - self.from.0, self.to.1 - self.from.1))
+        vector_length((self.to.0 - self.from.0, self.to.1 - self.from.1))
     }
 
     /// Shortens the track so that a circle of `radius` moving along it touches neither end.
     pub fn shortened(&self, radius: f64) -> Self {
         let part = (radius / self.length().max(1.0)).min(0.4);
-        Self { from: self.at(part), to: self.at(1.0 - part) }
+        Self { from: self.point_at(part), to: self.point_at(1.0 - part) }
     }
 
     /// Returns the point at a fraction of the track, offset sideways by `aside`.
-    pub fn beside(&self, part: f64, aside: f64) -> Point {
+    pub fn point_beside(&self, part: f64, aside: f64) -> Point {
         let (dx, dy) = (self.to.0 - self.from.0, self.to.1 - self.from.1);
         let length = self.length().max(0.1);
-        let (x, y) = self.at(part);
+        let (x, y) = self.point_at(part);
         (x - dy / length * aside, y + dx / length * aside)
     }
 
     /// Returns the SVG path of an arrowhead at the receiver's end of the track.
-    pub fn head(&self, size: f64) -> String {
+    pub fn arrowhead_path(&self, size: f64) -> String {
         arrowhead(self.from, self.to, size)
     }
 }
@@ -228,31 +228,31 @@ impl Track {
 /// Returns the path of an arrowhead on the line from `from`, with its tip at `to`.
 pub fn arrowhead(from: Point, to: Point, size: f64) -> String {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-    let length = length((dx, dy)).max(0.1);
+    let length = vector_length((dx, dy)).max(0.1);
     let (ux, uy) = (dx / length * size, dy / length * size);
     format!(
         "M{} {}L{} {}L{} {}z",
-        tenths(to.0),
-        tenths(to.1),
-        tenths(to.0 - ux - uy * 0.45),
-        tenths(to.1 - uy + ux * 0.45),
-        tenths(to.0 - ux + uy * 0.45),
-        tenths(to.1 - uy - ux * 0.45)
+        round_to_tenths(to.0),
+        round_to_tenths(to.1),
+        round_to_tenths(to.0 - ux - uy * 0.45),
+        round_to_tenths(to.1 - uy + ux * 0.45),
+        round_to_tenths(to.0 - ux + uy * 0.45),
+        round_to_tenths(to.1 - uy - ux * 0.45)
     )
 }
 
 /// Returns the SVG path of a bar across the end of a line, which marks a lost message or a cut
 /// network link.
-pub fn bar(from: Point, to: Point, size: f64) -> String {
+pub fn end_bar_path(from: Point, to: Point, size: f64) -> String {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-    let length = length((dx, dy)).max(0.1);
+    let length = vector_length((dx, dy)).max(0.1);
     let (sx, sy) = (-dy / length * size, dx / length * size);
     format!(
         "M{} {}L{} {}",
-        tenths(to.0 - sx),
-        tenths(to.1 - sy),
-        tenths(to.0 + sx),
-        tenths(to.1 + sy)
+        round_to_tenths(to.0 - sx),
+        round_to_tenths(to.1 - sy),
+        round_to_tenths(to.0 + sx),
+        round_to_tenths(to.1 + sy)
     )
 }
 
@@ -261,13 +261,19 @@ pub struct Tenths(i64);
 
 /// Rounds to one decimal place. This formats faster than a float, which matters because every
 /// moving message is rewritten in every frame.
-pub fn tenths(number: f64) -> Tenths {
+pub fn round_to_tenths(number: f64) -> Tenths {
     Tenths((number * 10.0).round() as i64)
 }
 
 /// Returns the path of a line between two points.
-pub fn line(from: Point, to: Point) -> String {
-    format!("M{} {}L{} {}", tenths(from.0), tenths(from.1), tenths(to.0), tenths(to.1))
+pub fn line_path(from: Point, to: Point) -> String {
+    format!(
+        "M{} {}L{} {}",
+        round_to_tenths(from.0),
+        round_to_tenths(from.1),
+        round_to_tenths(to.0),
+        round_to_tenths(to.1)
+    )
 }
 
 impl std::fmt::Display for Tenths {
@@ -279,19 +285,19 @@ impl std::fmt::Display for Tenths {
 }
 
 /// Returns the point on the unit circle at an angle given in turns, clockwise from the top.
-pub fn around(turn: f64) -> Point {
+pub fn point_at_turn(turn: f64) -> Point {
     unit_circle_point((turn.rem_euclid(1.0) * 4_294_967_296.0) as u32)
 }
 
 /// Returns the path of a circular arc between two angles, given in turns clockwise from the top.
-pub fn arc((x, y): Point, radius: f64, from: f64, to: f64) -> String {
+pub fn arc_path((x, y): Point, radius: f64, from: f64, to: f64) -> String {
     let at = |turn: f64| {
-        let (dx, dy) = around(turn);
+        let (dx, dy) = point_at_turn(turn);
         (x + radius * dx, y + radius * dy)
     };
     let (a, b) = (at(from), at(to));
     let large = u8::from(to - from > 0.5);
-    let [ax, ay, bx, by, radius] = [a.0, a.1, b.0, b.1, radius].map(tenths);
+    let [ax, ay, bx, by, radius] = [a.0, a.1, b.0, b.1, radius].map(round_to_tenths);
     format!("M{ax} {ay}A{radius} {radius} 0 {large} 1 {bx} {by}")
 }
 
@@ -306,11 +312,11 @@ pub struct Rect {
 
 impl Rect {
     /// Creates a rectangle from its centre, half width and half height.
-    pub fn around((x, y): Point, across: f64, down: f64) -> Self {
+    pub fn from_centre((x, y): Point, across: f64, down: f64) -> Self {
         Self { min: (x - across, y - down), max: (x + across, y + down) }
     }
 
-    pub fn moved(&self, (dx, dy): Point) -> Self {
+    pub fn translated_by(&self, (dx, dy): Point) -> Self {
         let Self { min, max } = *self;
         Self { min: (min.0 + dx, min.1 + dy), max: (max.0 + dx, max.1 + dy) }
     }
@@ -341,7 +347,7 @@ pub fn side_of_line(from: Point, to: Point, at: Point) -> f64 {
 /// Extends the line through two points beyond the edges of a panel.
 pub fn extend_line(from: Point, to: Point, (width, height): (f64, f64)) -> (Point, Point) {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-    let length = length((dx, dy)).max(0.1);
+    let length = vector_length((dx, dy)).max(0.1);
     let reach = (width + height) / length;
     ((from.0 - dx * reach, from.1 - dy * reach), (from.0 + dx * reach, from.1 + dy * reach))
 }
@@ -374,7 +380,7 @@ fn half_hull<'a>(points: impl Iterator<Item = &'a Point>) -> Vec<Point> {
 }
 
 /// True if a point is inside a convex polygon from [`convex_hull`], or within `near` of its edge.
-pub fn encloses(corners: &[Point], at: Point, near: f64) -> bool {
+pub fn hull_contains(corners: &[Point], at: Point, near: f64) -> bool {
     let edges = corners.iter().zip(corners.iter().cycle().skip(1));
     edges.clone().all(|(&a, &b)| side_of_line(a, b, at) >= 0.0) && corners.len() > 2
         || edges.into_iter().any(|(&a, &b)| segment_distance(a, b, at) < near)
@@ -389,7 +395,7 @@ pub fn segment_distance(a: Point, b: Point, at: Point) -> f64 {
     } else {
         0.0
     };
-    length((at.0 - a.0 - dx * along, at.1 - a.1 - dy * along))
+    vector_length((at.0 - a.0 - dx * along, at.1 - a.1 - dy * along))
 }
 
 /// Returns a minimum spanning tree of the points, as pairs of indexes.
@@ -401,7 +407,7 @@ pub fn spanning_tree(points: &[Point]) -> Vec<(usize, usize)> {
         let pairs = apart.flat_map(|b| joined.iter().map(move |&a| (a, b)));
         let length = |&(a, b): &(usize, usize)| {
             let (a, b): (Point, Point) = (points[a], points[b]);
-            length((a.0 - b.0, a.1 - b.1))
+            vector_length((a.0 - b.0, a.1 - b.1))
         };
         let Some(line) = pairs.min_by(|a, b| length(a).total_cmp(&length(b))) else { break };
         joined.push(line.1);
@@ -432,10 +438,10 @@ mod tests {
         assert_eq!(frame.free_position(&others, (450.0, 300.0)), Some((800, 500)));
         for at in [(50.0, 50.0), (300.0, 300.0), (310.0, 280.0), (0.0, 0.0)] {
             let (x, y) = frame.free_position(&others, at).expect("there is much room");
-            let here = frame.point(x, y);
-            let apart = others.map(|other| length((here.0 - other.0, here.1 - other.1)));
+            let here = frame.world_to_pixels(x, y);
+            let apart = others.map(|other| vector_length((here.0 - other.0, here.1 - other.1)));
             assert!(apart.iter().all(|apart| *apart >= 72.0), "{at:?}: {apart:?}");
-            assert!(length((here.0 - at.0, here.1 - at.1)) < 160.0, "{at:?}: {here:?}");
+            assert!(vector_length((here.0 - at.0, here.1 - at.1)) < 160.0, "{at:?}: {here:?}");
         }
         let everywhere: Vec<Point> =
             (0..400).map(|n| (f64::from(n % 20) * 30.0, f64::from(n / 20) * 30.0)).collect();
@@ -447,7 +453,7 @@ mod tests {
         let cases =
             [(0.0, "0.0"), (-0.04, "0.0"), (-0.25, "-0.3"), (12.34, "12.3"), (99.96, "100.0")];
         for (number, text) in cases {
-            assert_eq!(tenths(number).to_string(), text);
+            assert_eq!(round_to_tenths(number).to_string(), text);
         }
     }
 
@@ -456,7 +462,7 @@ mod tests {
         for part in -500..500 {
             let turn = f64::from(part) / 200.0;
             let angle = turn * std::f64::consts::TAU;
-            let (x, y) = around(turn);
+            let (x, y) = point_at_turn(turn);
             let apart = (x - angle.sin()).abs().max((y + angle.cos()).abs());
             assert!(apart < 1e-3, "{turn}: {apart}");
         }
@@ -466,9 +472,9 @@ mod tests {
     fn convex_hull_omits_and_encloses_interior_points() {
         let corners = convex_hull(&[(0.0, 0.0), (4.0, 0.0), (2.0, 1.0), (4.0, 4.0), (0.0, 4.0)]);
         assert_eq!(corners.len(), 4);
-        assert!(encloses(&corners, (2.0, 1.0), 0.0));
-        assert!(!encloses(&corners, (6.0, 1.0), 1.0));
-        assert!(encloses(&corners, (4.5, 1.0), 1.0));
+        assert!(hull_contains(&corners, (2.0, 1.0), 0.0));
+        assert!(!hull_contains(&corners, (6.0, 1.0), 1.0));
+        assert!(hull_contains(&corners, (4.5, 1.0), 1.0));
         assert_eq!(convex_hull(&[(1.0, 1.0)]), [(1.0, 1.0)]);
         assert_eq!(convex_hull(&[(1.0, 1.0), (2.0, 2.0)]).len(), 2);
     }
@@ -494,7 +500,7 @@ mod tests {
         let back = (100.0, 0.0);
         let track = Track::new(there, back, 10.0);
         let again = Track::new(back, there, 10.0);
-        assert!((track.at(0.5).1 - again.at(0.5).1).abs() > TRACK_OFFSET);
+        assert!((track.point_at(0.5).1 - again.point_at(0.5).1).abs() > TRACK_OFFSET);
         assert!(track.shortened(8.0).length() < track.length());
     }
 }

@@ -6,7 +6,7 @@
 //! follow single steps, each message instead moves steadily, timed to arrive at its step.
 
 use super::geometry::{Rect, StageViewport, Track};
-use crate::shape::{Point, length};
+use crate::shape::{Point, vector_length};
 use bivalent_wire::{IdentityRc, MessageView, ProcessView, RunView};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -160,8 +160,8 @@ impl StageLayout {
         before: &PreviousFrame,
     ) -> Self {
         let at = |process: &ProcessView| match moved {
-            Some((id, x, y)) if id == process.id => viewport.point(x, y),
-            _ => viewport.point_of(process),
+            Some((id, x, y)) if id == process.id => viewport.world_to_pixels(x, y),
+            _ => viewport.process_position(process),
         };
         let points = view.processes.iter().map(at).collect();
         let radius = match view.messages.len() {
@@ -179,12 +179,12 @@ impl StageLayout {
     }
 
     /// Returns the playback position at which this layout starts.
-    pub fn start(&self) -> f64 {
+    pub fn start_playhead(&self) -> f64 {
         self.motion.map_or(f64::from(self.view.step), |motion| motion.playhead)
     }
 
     /// Returns the virtual time at a playback position, in microseconds.
-    pub fn time(&self, playhead: f64) -> f64 {
+    pub fn virtual_time_at(&self, playhead: f64) -> f64 {
         let now = self.view.now as f64;
         let next = self.view.coming.as_ref().map_or(now, |coming| coming.time as f64);
         now + (next - now) * (playhead - f64::from(self.view.step)).clamp(0.0, 1.0)
@@ -208,27 +208,31 @@ impl StageLayout {
     }
 
     /// True if there are few enough processes to draw every network link.
-    pub fn is_mesh(&self) -> bool {
+    pub fn shows_all_links(&self) -> bool {
         self.points.len() <= MAX_MESH_PROCESSES
     }
 
     /// Returns the position of a process.
-    pub fn at(&self, id: u32) -> Option<Point> {
+    pub fn position_of_process(&self, id: u32) -> Option<Point> {
         self.points.get(id as usize).copied()
     }
 
     /// Returns the line along which messages travel from one process to another. For messages to
     /// itself, the line is above the process.
-    pub fn track(&self, from: u32, to: u32) -> Option<Track> {
+    pub fn track_between(&self, from: u32, to: u32) -> Option<Track> {
         if from == to {
-            let (x, y) = self.at(from)?;
+            let (x, y) = self.position_of_process(from)?;
             let above = (y - self.viewport.radius - self.radius - 4.0).max(self.radius + 1.0);
             return Some(Track {
                 from: (x - SELF_TRACK_HALF_LENGTH, above),
                 to: (x + SELF_TRACK_HALF_LENGTH, above),
             });
         }
-        Some(Track::new(self.at(from)?, self.at(to)?, self.viewport.radius))
+        Some(Track::new(
+            self.position_of_process(from)?,
+            self.position_of_process(to)?,
+            self.viewport.radius,
+        ))
     }
 
     /// Returns the positions of the messages at a playback position, in the order of
@@ -238,7 +242,7 @@ impl StageLayout {
         for channel in &self.channels {
             self.position_tokens(channel, playhead, &mut positions);
         }
-        self.spread(&mut positions);
+        self.separate_messages(&mut positions);
         for channel in &self.channels {
             for token in channel.tokens.iter().filter(|token| token.count == 0) {
                 positions[token.message_index] =
@@ -249,8 +253,8 @@ impl StageLayout {
     }
 
     /// Returns the message positions at a few points between now and the next step.
-    pub fn samples(&self) -> Vec<Vec<Point>> {
-        let start = self.start();
+    pub fn sample_message_positions(&self) -> Vec<Vec<Point>> {
+        let start = self.start_playhead();
         let end = f64::from(self.view.step + 1);
         match self.motion {
             None => vec![self.message_positions(start)],
@@ -282,7 +286,7 @@ impl StageLayout {
                 }
             });
             taken.push((part, aside));
-            positions[token.message_index] = channel.track.beside(part, aside);
+            positions[token.message_index] = channel.track.point_beside(part, aside);
         }
     }
 
@@ -305,7 +309,7 @@ impl StageLayout {
         rests: &[f64],
         courses: &[Trajectory],
     ) -> Option<ChannelLayout> {
-        let line = self.track(from, to)?;
+        let line = self.track_between(from, to)?;
         let track = line.shortened(self.radius);
         let message = |index: usize| &self.view.messages[index];
         all.sort_by_key(|&index| (message(index).held, message(index).due, index));
@@ -335,8 +339,8 @@ impl StageLayout {
             return rests.map(|(message, rest)| rest.unwrap_or_else(|| any(message))).collect();
         }
         let point = |message: &MessageView, rest: f64| {
-            let way = self.track(message.from, message.to)?;
-            Some(way.shortened(self.radius).at(rest))
+            let way = self.track_between(message.from, message.to)?;
+            Some(way.shortened(self.radius).point_at(rest))
         };
         let waiting = messages.iter().zip(&rests);
         let mut taken: Vec<Point> = waiting.filter_map(|(m, rest)| point(m, (*rest)?)).collect();
@@ -344,7 +348,7 @@ impl StageLayout {
         for (message, rest) in messages.iter().zip(&mut rests).filter(|(_, rest)| rest.is_none()) {
             let is_free = |rest: &f64| {
                 let Some((x, y)) = point(message, *rest) else { return true };
-                taken.iter().all(|other| length((x - other.0, y - other.1)) >= apart)
+                taken.iter().all(|other| vector_length((x - other.0, y - other.1)) >= apart)
             };
             let found = REST_POSITIONS.into_iter().find(is_free).unwrap_or_else(|| any(message));
             taken.extend(point(message, found));
@@ -401,7 +405,7 @@ impl StageLayout {
 
     /// Merges message markers that stay together until the next event into stacks.
     fn stack(&self, channel: &mut ChannelLayout) {
-        let moments = [self.start(), f64::from(self.view.step + 1)];
+        let moments = [self.start_playhead(), f64::from(self.view.step + 1)];
         let near = 2.0 * self.radius / channel.track.length().max(1.0);
         let together = |a: &MessageToken, b: &MessageToken| {
             moments.iter().all(|&at| (a.trajectory.at(at) - b.trajectory.at(at)).abs() < near)
@@ -456,7 +460,8 @@ pub fn partition_groups(view: &RunView) -> Vec<Vec<u32>> {
 /// True if the panel is too small to draw `messages` messages with symbols and labels.
 fn is_scarce(frame: &StageViewport, messages: usize) -> bool {
     messages > MAX_FULL_MESSAGES
-        && (frame.is_tight() || frame.width * frame.height < AREA_PER_MESSAGE * messages as f64)
+        && (frame.is_short_of_space()
+            || frame.width * frame.height < AREA_PER_MESSAGE * messages as f64)
 }
 
 /// True if a partition separates two processes.
@@ -568,7 +573,8 @@ mod tests {
         let picture = playing(&view(0, pair, Some("0-0")), &PreviousFrame::default(), false);
         for at in [0.0, 0.3, 1.0] {
             let positions = picture.message_positions(at);
-            let apart = length((positions[0].0 - positions[1].0, positions[0].1 - positions[1].1));
+            let apart =
+                vector_length((positions[0].0 - positions[1].0, positions[0].1 - positions[1].1));
             assert!(apart >= 2.0 * picture.radius, "{apart}");
         }
     }

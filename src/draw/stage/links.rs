@@ -1,15 +1,15 @@
 //! Draws the network links, showing which are lossy, slow or cut, and the regions of a partition.
 
 use super::StageScene;
-use super::element::{SvgElement, group, path, text_element};
+use super::element::{SvgElement, group_element, path_element, text_element};
 use super::geometry::{
-    Rect, StageViewport, Track, bar, convex_hull, encloses, line, segment_distance, spanning_tree,
-    tenths,
+    Rect, StageViewport, Track, convex_hull, end_bar_path, hull_contains, line_path,
+    round_to_tenths, segment_distance, spanning_tree,
 };
 use super::layout::{is_partitioned, partition_groups, text_width};
 use super::process::process_areas;
 use super::selection::Selection;
-use crate::shape::{Point, length};
+use crate::shape::{Point, vector_length};
 use bivalent_wire::words::{Language, Phrase, list, percent};
 use bivalent_wire::{LinkQualityView, NetworkLinkView, RunView};
 use bivalent_wire::{phrase, say};
@@ -77,12 +77,12 @@ struct LinkPainter<'a> {
 }
 
 /// Draws all network links and the regions of a partition, as the bottom layer of the drawing.
-pub fn links(scene: &StageScene<'_>) -> SvgElement {
+pub fn draw_links(scene: &StageScene<'_>) -> SvgElement {
     let StageScene { picture, language, highlights } = *scene;
     let view = &*picture.view;
     let groups = partition_groups(view);
     let cuts: BTreeSet<(u32, u32)> = view.cuts.iter().copied().collect();
-    let pairs = visible_links(view, picture.is_mesh(), &groups);
+    let pairs = visible_links(view, picture.shows_all_links(), &groups);
     let entry =
         highlights.focused_link.filter(|entry| pairs.contains(entry)).or(pairs.first().copied());
     // Link labels go where the process labels leave space.
@@ -99,10 +99,10 @@ pub fn links(scene: &StageScene<'_>) -> SvgElement {
     };
     let regions = (!drawing.groups.is_empty()).then(|| {
         let regions = drawing.groups.iter().map(|group| drawing.region(group, &taken));
-        group("regions").with_children(regions)
+        group_element("regions").with_children(regions)
     });
-    let links = group("links").with_children(pairs.iter().filter_map(pair));
-    group("").keyed("links").with_children(regions).with_children([links])
+    let links = group_element("links").with_children(pairs.iter().filter_map(pair));
+    group_element("").with_key("links").with_children(regions).with_children([links])
 }
 
 impl LinkPainter<'_> {
@@ -110,8 +110,8 @@ impl LinkPainter<'_> {
     /// one line each.
     fn pair(&self, there: DirectedLink, back: DirectedLink, entry: bool) -> Option<SvgElement> {
         let picture = self.scene.picture;
-        let from = picture.at(there.from)?;
-        let to = picture.at(there.to)?;
+        let from = picture.position_of_process(there.from)?;
+        let to = picture.position_of_process(there.to)?;
         let parted = there.cut && back.cut && is_partitioned(&self.groups, there.from, there.to);
         let thing = Selection::Link(there.from, there.to);
         let is_one_way = there.used != back.used;
@@ -125,19 +125,20 @@ impl LinkPainter<'_> {
             let ends = if direction.from == there.from { (from, to) } else { (to, from) };
             directed_link(direction, &Track::new(ends.0, ends.1, picture.viewport.radius))
         });
-        let whole = plain.then(|| path("link", line(from, to)).class(style(&there.quality)));
-        let reach = path("link-reach", line(from, to))
-            .with("role", "button")
-            .with("aria-haspopup", "dialog")
-            .with("tabindex", if entry { 0 } else { -1 })
-            .with("aria-label", self.aria_label(there, back));
+        let whole = plain
+            .then(|| path_element("link", line_path(from, to)).with_class(style(&there.quality)));
+        let reach = path_element("link-reach", line_path(from, to))
+            .with_attribute("role", "button")
+            .with_attribute("aria-haspopup", "dialog")
+            .with_attribute("tabindex", if entry { 0 } else { -1 })
+            .with_attribute("aria-label", self.aria_label(there, back));
         let labels = self.labels.iter().filter(|label| label.is_of(&there, &back));
         let name = format!("{}-{}", there.from, there.to);
-        let link = group("link-of")
-            .keyed(&name)
-            .class_if(parted, "parted")
-            .class_if(self.scene.highlights.selected == Some(thing), "chosen")
-            .with("data-link", name)
+        let link = group_element("link-of")
+            .with_key(&name)
+            .with_class_if(parted, "parted")
+            .with_class_if(self.scene.highlights.selected == Some(thing), "chosen")
+            .with_attribute("data-link", name)
             .with_children(whole)
             .with_children(ways.filter(|_| !plain && !parted))
             .with_children([reach])
@@ -150,7 +151,7 @@ impl LinkPainter<'_> {
         let one = |direction: DirectedLink| {
             let from = self.view.name(direction.from);
             let to = self.view.name(direction.to);
-            let quality = describe_quality(language, &direction.quality);
+            let quality = describe_link_quality(language, &direction.quality);
             let state = match (direction.cut, quality.is_empty()) {
                 (true, _) => CUT.say(language),
                 (false, true) => WORKS.say(language),
@@ -172,10 +173,12 @@ impl LinkPainter<'_> {
         let shape = outline(&picture.points, ids, &points, wide / 2.0);
         let name = region_label(self.view, self.scene.language, ids);
         let position = name_position(&picture.viewport, &points, &name, taken);
-        group("region")
+        group_element("region")
             .with_children([
-                path("region-edge", &shape).with("stroke-width", tenths(wide + 2.5)),
-                path("region-inside", &shape).with("stroke-width", tenths(wide)),
+                path_element("region-edge", &shape)
+                    .with_attribute("stroke-width", round_to_tenths(wide + 2.5)),
+                path_element("region-inside", &shape)
+                    .with_attribute("stroke-width", round_to_tenths(wide)),
             ])
             .with_children(position.map(|position| text_element("region-name", position, name)))
     }
@@ -186,16 +189,19 @@ fn directed_link(direction: DirectedLink, way: &Track) -> SvgElement {
     let from = way.from;
     let to = way.to;
     let shape = match direction.cut {
-        true => line(from, way.at(0.46)) + &line(way.at(0.54), to),
-        false => line(from, to),
+        true => line_path(from, way.point_at(0.46)) + &line_path(way.point_at(0.54), to),
+        false => line_path(from, to),
     };
-    let cut = direction.cut.then(|| path("cut", bar(from, way.at(0.46), 5.5)));
+    let cut =
+        direction.cut.then(|| path_element("cut", end_bar_path(from, way.point_at(0.46), 5.5)));
     let is_plain = !direction.cut && !direction.has_own_quality;
-    group("")
+    group_element("")
         .aria_hidden()
         .with_children([
-            path("link", shape).class(style(&direction.quality)).class_if(!is_plain, "one-way"),
-            path("link-head", way.head(6.0)).class_if(is_plain, "plain"),
+            path_element("link", shape)
+                .with_class(style(&direction.quality))
+                .with_class_if(!is_plain, "one-way"),
+            path_element("link-head", way.arrowhead_path(6.0)).with_class_if(is_plain, "plain"),
         ])
         .with_children(cut)
 }
@@ -254,7 +260,7 @@ impl LinkLabel {
     }
 
     fn draw(&self) -> SvgElement {
-        text_element("link-label", self.at, &self.text).with("dy", "0.36em").aria_hidden()
+        text_element("link-label", self.at, &self.text).with_attribute("dy", "0.36em").aria_hidden()
     }
 }
 
@@ -271,14 +277,14 @@ fn labels(
     let label = |link: &NetworkLinkView| {
         let at = |id: u32| points.get(id as usize).copied();
         let way = Track::new(at(link.from)?, at(link.to)?, frame.radius);
-        let text = describe_quality(language, &link.quality);
+        let text = describe_link_quality(language, &link.quality);
         let half = text_width(&text, LABEL_SIZE) / 2.0 + 3.0;
         let (dx, dy) = ((way.to.0 - way.from.0).abs(), (way.to.1 - way.from.1).abs());
-        let aside = (half * dy + 8.0 * dx) / length((dx, dy)).max(1.0);
-        let bounds = |part: f64| Rect::around(way.beside(part, aside), half, 8.0);
+        let aside = (half * dy + 8.0 * dx) / vector_length((dx, dy)).max(1.0);
+        let bounds = |part: f64| Rect::from_centre(way.point_beside(part, aside), half, 8.0);
         let is_free = |part: &f64| !taken.iter().any(|other| other.intersects(&bounds(*part)));
         let part = LABEL_POSITIONS.into_iter().find(is_free).unwrap_or(LABEL_POSITIONS[0]);
-        let at = way.beside(part, aside);
+        let at = way.point_beside(part, aside);
         let bounds = bounds(part);
         Some(LinkLabel { from: link.from, to: link.to, text, at, bounds })
     };
@@ -290,7 +296,7 @@ fn labels(
 }
 
 /// Describes a network link's loss, duplication, reordering and delay: `10% lost, +20 ms`.
-pub fn describe_quality(language: Language, quality: &LinkQualityView) -> String {
+pub fn describe_link_quality(language: Language, quality: &LinkQualityView) -> String {
     let LinkQualityView { loss, duplicate, reorder, slow } = *quality;
     let mut words = Vec::new();
     if loss > 0 {
@@ -340,7 +346,7 @@ pub fn occupied_areas(
 }
 
 fn name_bounds((x, y): Point, words: &str) -> Rect {
-    Rect::around((x, y - 4.0), text_width(words, NAME_SIZE) / 2.0, 8.0)
+    Rect::from_centre((x, y - 4.0), text_width(words, NAME_SIZE) / 2.0, 8.0)
 }
 
 /// Finds a free position for a region's name: below its lowest process, near its centre or above
@@ -391,11 +397,13 @@ fn name_position(
 fn outline(all: &[Point], group: &[u32], points: &[Point], near: f64) -> String {
     let corners = convex_hull(points);
     let mut others = (0..).zip(all).filter(|(id, _)| !group.contains(id));
-    if others.any(|(_, at)| encloses(&corners, *at, near)) {
-        let joined = spanning_tree(points).into_iter().map(|(a, b)| line(points[a], points[b]));
+    if others.any(|(_, at)| hull_contains(&corners, *at, near)) {
+        let joined =
+            spanning_tree(points).into_iter().map(|(a, b)| line_path(points[a], points[b]));
         return joined.collect();
     }
-    let corner = |point: &Point| format!("{} {}", tenths(point.0), tenths(point.1));
+    let corner =
+        |point: &Point| format!("{} {}", round_to_tenths(point.0), round_to_tenths(point.1));
     // A single point is drawn only if the path is closed to a zero-length line.
     format!("M{}z", corners.iter().map(corner).collect::<Vec<_>>().join("L"))
 }

@@ -14,19 +14,21 @@ mod selection;
 mod spacing;
 mod tokens;
 
-pub use batch::{batch_paths, message_batch};
-pub use element::{SvgElement, badge, hatch_pattern};
-pub use geometry::{Rect, StageViewport, Tenths, extend_line, line, side_of_line, tenths};
+pub use batch::{batch_paths, draw_message_batch};
+pub use element::{SvgElement, draw_value_badge, hatch_pattern};
+pub use geometry::{
+    Rect, StageViewport, Tenths, extend_line, line_path, round_to_tenths, side_of_line,
+};
 pub use layout::{
     ChannelLayout, DraggedProcess, MessageToken, PreviousFrame, StageLayout, StageMotion,
     partition_groups,
 };
-pub use links::{describe_quality, links, visible_links};
-pub use process::{process, process_unchanged};
-pub use scale::{latencies, legend, scale_bar};
+pub use links::{describe_link_quality, draw_links, visible_links};
+pub use process::{draw_process, is_process_unchanged};
+pub use scale::{draw_latencies, draw_link_legend, draw_scale_bar};
 pub use selection::Selection;
 pub use spacing::HIT_RADIUS;
-pub use tokens::{LabelSides, choose_label_sides, small_token, token, tracks};
+pub use tokens::{LabelSides, choose_label_sides, draw_bare_message, draw_message, draw_tracks};
 
 use bivalent_wire::words::Language;
 use std::collections::BTreeSet;

@@ -2,15 +2,16 @@
 
 use super::StageScene;
 use super::element::{
-    SvgElement, badge, badge_with_text, circle, group, name_pill, path, shape_element,
-    text_element, title, value_class,
+    SvgElement, badge_with_text, circle_element, draw_value_badge, draw_value_name, group_element,
+    path_element, shape_element, text_element, tooltip_element, value_class,
 };
-use super::geometry::{Rect, StageViewport, arc, around, line, tenths};
+use super::geometry::{Rect, StageViewport, arc_path, line_path, point_at_turn, round_to_tenths};
 use super::layout::{StageLayout, text_width};
 use crate::labels::{
-    self, BYZANTINE, badge_text, byzantine_label, decided, pending_crash, quorum_progress,
+    self, BYZANTINE_LABEL, badge_text, byzantine_label, decision_label, describe_quorum_progress,
+    scheduled_crash_label,
 };
-use crate::shape::{Point, jagged};
+use crate::shape::{Point, jagged_outline};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ProcessStatus, ProcessView, QuorumProgress, RunView, StateField, TimerView};
 use bivalent_wire::{phrase, say};
@@ -58,61 +59,72 @@ const FONT_SIZE: f64 = 12.5;
 const MIN_CHARS: usize = 3;
 
 /// Draws a process: a circle with its name, surrounded by a summary of its state.
-pub fn process(scene: &StageScene<'_>, process: &ProcessView) -> Option<SvgElement> {
+pub fn draw_process(scene: &StageScene<'_>, process: &ProcessView) -> Option<SvgElement> {
     let view = &scene.picture.view;
     let marks = scene.highlights;
-    let at = scene.picture.at(process.id)?;
+    let at = scene.picture.position_of_process(process.id)?;
     let radius = scene.picture.viewport.radius;
     let id = process.id;
     let (is_chosen, is_pointed, proves, is_off) = marks.of_process(id);
     let side = is_off.map_or("", |is_off| if is_off { "side-off" } else { "side-rest" });
-    let name = text_element("process-name", (0.0, 0.0), &process.name).with("dy", "0.36em");
+    let name =
+        text_element("process-name", (0.0, 0.0), &process.name).with_attribute("dy", "0.36em");
     let role = ProcessRole::of(view, id);
-    let body = group("body-of")
-        .with("tabindex", 0)
-        .with("role", "button")
-        .with("aria-haspopup", "dialog")
-        .with("aria-label", aria_label(view, process, scene.language))
+    let body = group_element("body-of")
+        .with_attribute("tabindex", 0)
+        .with_attribute("role", "button")
+        .with_attribute("aria-haspopup", "dialog")
+        .with_attribute("aria-label", aria_label(view, process, scene.language))
         .with_children([
-            circle("halo", (radius + 13.0).max(MIN_HIT_RADIUS)),
+            circle_element("halo", (radius + 13.0).max(MIN_HIT_RADIUS)),
             body(process, role, radius),
         ])
-        .with_children(role.filter(|role| role.leads()).map(|_| circle("leads", radius - 3.0)))
-        .with_children((process.status == ProcessStatus::Paused).then(|| circle("hatched", radius)))
+        .with_children(
+            role.filter(|role| role.leads()).map(|_| circle_element("leads", radius - 3.0)),
+        )
+        .with_children(
+            (process.status == ProcessStatus::Paused).then(|| circle_element("hatched", radius)),
+        )
         .with_children((process.status == ProcessStatus::Stopped).then(|| cross(radius * 0.7)))
-        .with_children([name.class_if(radius < SMALL_RADIUS, "small")]);
+        .with_children([name.with_class_if(radius < SMALL_RADIUS, "small")]);
     let decision = process.decided.map(|value| {
-        let ring = circle("decided-ring", radius + 4.0).class(&value_class(value));
+        let ring = circle_element("decided-ring", radius + 4.0).with_class(&value_class(value));
         [ring, decision(view, process, value, radius)]
     });
     let gathering = process.gathering.as_ref();
-    let around = group("around")
+    let around = group_element("around")
         .aria_hidden()
         .with_children(gathering.map(|gathering| quorum_ring(scene, process, at, gathering)))
         .with_children(label_element(scene, process, at))
         .with_children(decision.into_iter().flatten());
-    let whole = group("process")
-        .class(&format!("status-{}", process.status))
-        .class_if(is_chosen, "chosen")
-        .class_if(is_pointed, "pointed")
-        .class_if(proves, "proves")
-        .class_if(process.doomed.is_some(), "doomed")
-        .class_if(process.traitor, "traitor")
-        .class(side)
-        .with("data-process", id)
-        .at(at)
+    let whole = group_element("process")
+        .with_class(&format!("status-{}", process.status))
+        .with_class_if(is_chosen, "chosen")
+        .with_class_if(is_pointed, "pointed")
+        .with_class_if(proves, "proves")
+        .with_class_if(process.doomed.is_some(), "doomed")
+        .with_class_if(process.traitor, "traitor")
+        .with_class(side)
+        .with_attribute("data-process", id)
+        .translated_to(at)
         .with_children([body, around]);
-    let timers =
-        (view.processes.len() <= MAX_PROCESSES_WITH_TIMERS).then(|| timers(scene, process).at(at));
-    Some(group("").keyed(format!("p{id}")).with_children([whole]).with_children(timers))
+    let timers = (view.processes.len() <= MAX_PROCESSES_WITH_TIMERS)
+        .then(|| timers(scene, process).translated_to(at));
+    Some(group_element("").with_key(format!("p{id}")).with_children([whole]).with_children(timers))
 }
 
 /// True if a process looks the same in two scenes, so that it need not be redrawn.
-pub fn process_unchanged(a: &StageScene<'_>, b: &StageScene<'_>, id: u32) -> bool {
+pub fn is_process_unchanged(a: &StageScene<'_>, b: &StageScene<'_>, id: u32) -> bool {
     let viewport = |scene: &StageScene<'_>| {
         let StageLayout { view, viewport, .. } = scene.picture;
         let role = ProcessRole::of(view, id);
-        (scene.language, *viewport, scene.picture.at(id), view.processes.len(), role)
+        (
+            scene.language,
+            *viewport,
+            scene.picture.position_of_process(id),
+            view.processes.len(),
+            role,
+        )
     };
     let alike = |a: &ProcessView, b: &ProcessView| {
         a.status == b.status
@@ -169,18 +181,21 @@ fn body(process: &ProcessView, role: Option<ProcessRole>, radius: f64) -> SvgEle
     match process.traitor {
         false if role == Some(ProcessRole::Client) => {
             let half = radius * 0.9;
-            let [corner, side] = [-half, 2.0 * half].map(|length| tenths(length).to_string());
+            let [corner, side] =
+                [-half, 2.0 * half].map(|length| round_to_tenths(length).to_string());
             SvgElement::new("rect", "body")
-                .with("x", &corner)
-                .with("y", &corner)
-                .with("width", &side)
-                .with("height", &side)
-                .with("rx", 4)
+                .with_attribute("x", &corner)
+                .with_attribute("y", &corner)
+                .with_attribute("width", &side)
+                .with_attribute("height", &side)
+                .with_attribute("rx", 4)
         }
         // A small process needs longer spikes to be recognizable.
-        true if radius < SMALL_RADIUS => shape_element(&jagged((0.0, 0.0), radius * 1.4), "body"),
-        true => shape_element(&jagged((0.0, 0.0), radius * 1.16), "body"),
-        false => circle("body", radius),
+        true if radius < SMALL_RADIUS => {
+            shape_element(&jagged_outline((0.0, 0.0), radius * 1.4), "body")
+        }
+        true => shape_element(&jagged_outline((0.0, 0.0), radius * 1.16), "body"),
+        false => circle_element("body", radius),
     }
 }
 
@@ -192,9 +207,9 @@ fn decision(view: &RunView, process: &ProcessView, value: u32, radius: f64) -> S
         Some(name) => {
             let half = text_width(name, FONT_SIZE) * 0.6 + 6.0;
             let outwards = if process.x < 350 { -half } else { half };
-            name_pill(value, name, (outwards, -corner - 4.0), half, size)
+            draw_value_name(value, name, (outwards, -corner - 4.0), half, size)
         }
-        None => badge(&view.values, value, (corner, -corner), size, true),
+        None => draw_value_badge(&view.values, value, (corner, -corner), size, true),
     }
 }
 
@@ -206,20 +221,25 @@ fn aria_label(view: &RunView, process: &ProcessView, language: Language) -> Stri
     let mut parts = vec![process.name.clone(), process.status_title.clone()];
     parts.extend(process.glance.iter().map(|field| format!("{} {}", field.name, field.value)));
     parts.extend(process.gathering.as_ref().map(|gathering| {
-        quorum_progress(language, &gathering.title, gathering.have.len(), gathering.need)
+        describe_quorum_progress(language, &gathering.title, gathering.have.len(), gathering.need)
     }));
     parts.extend(
-        process.decided.map(|value| decided(language, &labels::value_name(&view.values, value))),
+        process
+            .decided
+            .map(|value| decision_label(language, &labels::value_name(&view.values, value))),
     );
     parts.extend(byzantine_label(language, process));
-    parts.extend(process.doomed.map(|effects| pending_crash(language, effects)));
+    parts.extend(process.doomed.map(|effects| scheduled_crash_label(language, effects)));
     let summary = parts.join(&say!(language, ", ", "，"));
     let hint = MENU_HINT.say(language);
     say!(language, "{summary}. {hint}", "{summary}。{hint}")
 }
 
 fn cross(size: f64) -> SvgElement {
-    path("crossed", line((-size, -size), (size, size)) + &line((size, -size), (-size, size)))
+    path_element(
+        "crossed",
+        line_path((-size, -size), (size, size)) + &line_path((size, -size), (-size, size)),
+    )
 }
 
 /// Draws quorum progress: a ring with one segment per process, filled for those that replied, and
@@ -238,9 +258,9 @@ fn quorum_ring(
     let gap = if count > 12.0 { 0.0 } else { 0.012 };
     let segment = |(placement, process): (usize, &ProcessView)| {
         let from = placement as f64 / count;
-        path("segment", arc((0.0, 0.0), radius, from + gap, from + 1.0 / count - gap))
-            .class_if(gathering.have.contains(&process.id), "have")
-            .with_children([title(format!("{}: {}", gathering.title, process.name))])
+        path_element("segment", arc_path((0.0, 0.0), radius, from + gap, from + 1.0 / count - gap))
+            .with_class_if(gathering.have.contains(&process.id), "have")
+            .with_children([tooltip_element(format!("{}: {}", gathering.title, process.name))])
     };
     // Keep the count above a label on the same side.
     let lines = lines(view, process, scene.language, frame);
@@ -256,10 +276,10 @@ fn quorum_ring(
     let need =
         (process.decided.is_none() && processes.len() <= MAX_PROCESSES_WITH_TIMERS).then(|| {
             let need = format!("{}/{}", gathering.have.len(), gathering.need);
-            text_element("need", (x, y), need).class(class)
+            text_element("need", (x, y), need).with_class(class)
         });
-    group("ring")
-        .class(&gathering.mark.map(value_class).unwrap_or_default())
+    group_element("ring")
+        .with_class(&gathering.mark.map(value_class).unwrap_or_default())
         .with_children(processes.iter().enumerate().map(segment))
         .with_children(need)
 }
@@ -284,7 +304,7 @@ fn lines(
     let fits = |words: &str| {
         frame.has_side_space || text_width(words, FONT_SIZE) < frame.width * MAX_WIDTH_BELOW
     };
-    let short = || BYZANTINE.say(language).to_owned();
+    let short = || BYZANTINE_LABEL.say(language).to_owned();
     let plain = |value: String| StateField {
         name: String::new(),
         value,
@@ -373,8 +393,8 @@ pub fn process_areas(
         let words = label_bounds(view, language, frame, id, at);
         let counts = view.processes.get(id as usize).is_some_and(|one| one.gathering.is_some());
         let above = (at.0, at.1 - radius - 8.0);
-        let need = (counts && !frame.has_side_space).then(|| Rect::around(above, 14.0, 8.0));
-        [Some(Rect::around(at, radius, radius)), need, words]
+        let need = (counts && !frame.has_side_space).then(|| Rect::from_centre(above, 14.0, 8.0));
+        [Some(Rect::from_centre(at, radius, radius)), need, words]
     };
     (0..).zip(points).flat_map(process).flatten().collect()
 }
@@ -404,7 +424,7 @@ fn label_bounds(
         _ => (placement.x - placement.width / 2.0, placement.x + placement.width / 2.0),
     };
     let bottom = placement.y + LINE_HEIGHT * (lines.len() as f64 - 1.0) + 4.0;
-    Some(Rect { min: (left, placement.y - 11.0), max: (right, bottom) }.moved(at))
+    Some(Rect { min: (left, placement.y - 11.0), max: (right, bottom) }.translated_by(at))
 }
 
 /// Draws a process's label: one line per field, with a badge for a proposed value.
@@ -426,9 +446,9 @@ fn label_element(scene: &StageScene<'_>, process: &ProcessView, at: Point) -> Op
     let line = |(nth, field): (usize, &StateField)| {
         let y = placement.y + nth as f64 * LINE_HEIGHT;
         let (x, badge_x, anchor) = with_badge(&placement, field);
-        let mut text = text_element("words", (x, y), "").class_if(field.changed, "changed");
+        let mut text = text_element("words", (x, y), "").with_class_if(field.changed, "changed");
         if let Some(anchor) = anchor {
-            text = text.with("text-anchor", anchor);
+            text = text.with_attribute("text-anchor", anchor);
         }
         let text = if field.name.is_empty() {
             text.with_text(&field.value)
@@ -451,8 +471,8 @@ fn label_element(scene: &StageScene<'_>, process: &ProcessView, at: Point) -> Op
     };
     let lines = lines.iter().enumerate().flat_map(line);
     Some(
-        group(placement.class)
-            .class_if(!all_labelled(view, frame), "on-demand")
+        group_element(placement.class)
+            .with_class_if(!all_labelled(view, frame), "on-demand")
             .with_children(lines),
     )
 }
@@ -500,27 +520,28 @@ fn with_badge(placement: &LabelPlacement, field: &StateField) -> (f64, f64, Opti
 /// the timer at once.
 fn timers(scene: &StageScene<'_>, process: &ProcessView) -> SvgElement {
     let StageLayout { view, viewport, .. } = scene.picture;
-    let at = scene.picture.at(process.id).unwrap_or_default();
+    let at = scene.picture.position_of_process(process.id).unwrap_or_default();
     let lines = lines(view, process, scene.language, viewport);
     let is_above =
         process.y > 500 && place_label(process, &lines, at, viewport).class == "glance below";
     let timer = |(nth, timer): (usize, &TimerView)| {
         let label = fire_now(scene.language, &timer.title, &process.name);
-        group("clock-face")
-            .keyed(&timer.id)
-            .with("data-timer", &timer.id)
-            .with("role", "button")
-            .with("tabindex", -1)
-            .with("aria-label", &label)
-            .at(clock_at(process, viewport, is_above, nth))
+        group_element("clock-face")
+            .with_key(&timer.id)
+            .with_attribute("data-timer", &timer.id)
+            .with_attribute("role", "button")
+            .with_attribute("tabindex", -1)
+            .with_attribute("aria-label", &label)
+            .translated_to(clock_at(process, viewport, is_above, nth))
             .with_children([
-                title(label),
-                circle("clock-reach", 12.0),
-                circle("clock-rim", TIMER_RADIUS),
-                path("clock-hand", "M0 0V-5"),
+                tooltip_element(label),
+                circle_element("clock-reach", 12.0),
+                circle_element("clock-rim", TIMER_RADIUS),
+                path_element("clock-hand", "M0 0V-5"),
             ])
     };
-    group("timers").with_children(process.timers.iter().take(MAX_TIMERS).enumerate().map(timer))
+    group_element("timers")
+        .with_children(process.timers.iter().take(MAX_TIMERS).enumerate().map(timer))
 }
 
 /// Returns the position of a timer's clock on the outer side of the process, clear of labels and
@@ -536,7 +557,7 @@ fn clock_at(process: &ProcessView, frame: &StageViewport, is_above: bool, nth: u
         (..500, _) => (0.62, -down),
         _ => (0.38, down),
     };
-    let (x, y) = around(first + [0.0, next, -next][nth % MAX_TIMERS]);
+    let (x, y) = point_at_turn(first + [0.0, next, -next][nth % MAX_TIMERS]);
     let reach = frame.radius + 13.0;
     (reach * x, reach * y)
 }

@@ -2,11 +2,11 @@
 //! the legend of link styles.
 
 use super::StageScene;
-use super::element::{SvgElement, group, path, text_element};
-use super::geometry::{line, tenths};
+use super::element::{SvgElement, group_element, path_element, text_element};
+use super::geometry::{line_path, round_to_tenths};
 use super::layout::{DraggedProcess, StageLayout};
-use crate::labels::time;
-use crate::shape::{Point, length};
+use crate::labels::format_virtual_time;
+use crate::shape::{Point, vector_length};
 use bivalent_wire::ProcessView;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{phrase, say};
@@ -23,18 +23,18 @@ const MIN_BAR_LENGTH: f64 = 32.0;
 const MARGIN: f64 = 14.0;
 
 /// Draws a bar as long as the distance that a message travels in a round number of milliseconds.
-pub fn scale_bar(scene: &StageScene<'_>) -> Option<SvgElement> {
+pub fn draw_scale_bar(scene: &StageScene<'_>) -> Option<SvgElement> {
     let picture = scene.picture;
     let language = scene.language;
     let (span, length) = bar(picture).filter(|_| picture.viewport.has_side_space)?;
     let right = picture.viewport.width - MARGIN;
     let y = picture.viewport.height - MARGIN;
     let left = right - length;
-    let [from, to, top, y_] = [left, right, y - 4.0, y].map(tenths);
-    let ruler = path("", format!("M{from} {top}v8M{from} {y_}H{to}M{to} {top}v8"));
+    let [from, to, top, y_] = [left, right, y - 4.0, y].map(round_to_tenths);
+    let ruler = path_element("", format!("M{from} {top}v8M{from} {y_}H{to}M{to} {top}v8"));
     let span = say!(language, "{span} ms", "{span} 毫秒");
     Some(
-        group("scale")
+        group_element("scale")
             .aria_hidden()
             .with_children([ruler, text_element("", (left - 6.0, y + 4.0), span)]),
     )
@@ -48,7 +48,7 @@ fn bar(picture: &StageLayout) -> Option<(u64, f64)> {
 }
 
 /// Draws a legend of the network link styles in use: lossy, slow or cut.
-pub fn legend(scene: &StageScene<'_>) -> SvgElement {
+pub fn draw_link_legend(scene: &StageScene<'_>) -> SvgElement {
     let (picture, view) = (scene.picture, &scene.picture.view);
     let qualities = || view.links.iter().map(|link| &link.quality).chain([&view.quality]);
     let signs = [
@@ -62,28 +62,29 @@ pub fn legend(scene: &StageScene<'_>) -> SvgElement {
     let sign = |(nth, (_, class, word)): (usize, (bool, &'static str, Phrase))| {
         let y = bottom - nth as f64 * 18.0;
         let line = if class == "cut" {
-            format!("M{} {}v10", tenths(x - 11.0), tenths(y - 5.0))
+            format!("M{} {}v10", round_to_tenths(x - 11.0), round_to_tenths(y - 5.0))
         } else {
-            format!("M{} {}h22", tenths(x - 22.0), tenths(y))
+            format!("M{} {}h22", round_to_tenths(x - 22.0), round_to_tenths(y))
         };
-        [path(class, line), text_element("", (x - 30.0, y + 4.0), word.say(scene.language))]
+        [path_element(class, line), text_element("", (x - 30.0, y + 4.0), word.say(scene.language))]
     };
-    group("legend").aria_hidden().with_children(shown.enumerate().flat_map(sign))
+    group_element("legend").aria_hidden().with_children(shown.enumerate().flat_map(sign))
 }
 
 /// Draws the minimum latencies between the dragged process and the others.
-pub fn latencies(scene: &StageScene<'_>, moved: DraggedProcess) -> Option<SvgElement> {
+pub fn draw_latencies(scene: &StageScene<'_>, moved: DraggedProcess) -> Option<SvgElement> {
     let picture = scene.picture;
-    let (id, x, y) = moved.filter(|_| picture.is_mesh())?;
-    let from = picture.at(id)?;
+    let (id, x, y) = moved.filter(|_| picture.shows_all_links())?;
+    let from = picture.position_of_process(id)?;
     let one = |process: &ProcessView| {
-        let to = picture.viewport.point_of(process);
-        let apart = length((f64::from(process.x - x), f64::from(process.y - y)));
+        let to = picture.viewport.process_position(process);
+        let apart = vector_length((f64::from(process.x - x), f64::from(process.y - y)));
         let latency = picture.view.base + (apart * picture.view.per_unit as f64) as u64;
         let middle: Point = (f64::midpoint(from.0, to.0), f64::midpoint(from.1, to.1));
-        let latency = text_element("", middle, time(scene.language, latency)).with("dy", "0.36em");
-        [path("", line(from, to)), latency]
+        let latency = text_element("", middle, format_virtual_time(scene.language, latency))
+            .with_attribute("dy", "0.36em");
+        [path_element("", line_path(from, to)), latency]
     };
     let others = picture.view.processes.iter().filter(|process| process.id != id);
-    Some(group("latencies").aria_hidden().with_children(others.flat_map(one)))
+    Some(group_element("latencies").aria_hidden().with_children(others.flat_map(one)))
 }

@@ -17,17 +17,17 @@ pub enum Selection {
 
 impl Selection {
     /// Selects the network link between two processes, given in either order.
-    pub fn link(a: u32, b: u32) -> Self {
+    pub fn from_link_ends(a: u32, b: u32) -> Self {
         Self::Link(a.min(b), a.max(b))
     }
 
     /// Returns the CSS selector of the selected item's focusable element.
     pub fn focus_selector(&self) -> String {
-        self.selector() + " [role=button]"
+        self.css_selector() + " [role=button]"
     }
 
     /// Returns the CSS selector of the selected item's element in the drawing.
-    pub fn selector(&self) -> String {
+    pub fn css_selector(&self) -> String {
         match self {
             Self::Process(id) => format!("[data-process=\"{id}\"]"),
             Self::Message(id) => format!("[data-message=\"{id}\"]"),

@@ -1,8 +1,8 @@
 //! Keeps messages clickable: apart from each other, inside the panel, and clear of processes and buttons.
 
-use super::geometry::{Rect, Track, around};
+use super::geometry::{Rect, Track, point_at_turn};
 use super::layout::{MessageToken, StageLayout};
-use crate::shape::{Point, length};
+use crate::shape::{Point, vector_length};
 
 /// The radius of a message's click target.
 pub const HIT_RADIUS: f64 = 15.0;
@@ -22,7 +22,7 @@ impl StageLayout {
     ///
     /// Older messages keep their position. With too many messages there is no space for that, so
     /// [`Self::message_at`] picks the message nearest to the pointer.
-    pub(super) fn spread(&self, positions: &mut [Point]) {
+    pub(super) fn separate_messages(&self, positions: &mut [Point]) {
         let mut tokens: Vec<(&Track, &MessageToken)> = Vec::with_capacity(positions.len());
         for channel in &self.channels {
             let drawn = channel.tokens.iter().filter(|token| token.count > 0);
@@ -40,7 +40,7 @@ impl StageLayout {
         let panel = Rect { min: (0.0, 0.0), max: (self.viewport.width, self.viewport.height) };
         for (track, token) in tokens {
             let is_free = |at: &Point| {
-                let core = Rect::around(*at, MARGIN, MARGIN);
+                let core = Rect::from_centre(*at, MARGIN, MARGIN);
                 panel.contains(&core)
                     && !self.buttons.iter().any(|button| button.intersects(&core))
                     && taken.iter().all(|(centre, radius)| distance(*at, *centre) >= *radius)
@@ -70,7 +70,7 @@ impl StageLayout {
 }
 
 fn distance(a: Point, b: Point) -> f64 {
-    length((a.0 - b.0, a.1 - b.1))
+    vector_length((a.0 - b.0, a.1 - b.1))
 }
 
 /// Lists positions for a message, best first. Steps of one pixel across the link keep its motion smooth.
@@ -81,7 +81,7 @@ fn candidates(track: &Track, (x, y): Point) -> impl Iterator<Item = Point> {
     let (rings, spacing, points) = RINGS;
     let on_ring = move |nth: u32| {
         let radius = f64::from(1 + nth / points) * spacing;
-        let (dx, dy) = around(f64::from(nth % points) / f64::from(points));
+        let (dx, dy) = point_at_turn(f64::from(nth % points) / f64::from(points));
         (x + dx * radius, y + dy * radius)
     };
     let across = offsets.map(move |offset| (x + dx * offset, y + dy * offset));

@@ -1,18 +1,18 @@
 //! Draws messages in transit: a small disc each, labelled with its kind and content where they fit.
 
 use super::StageScene;
-use super::batch::{single_marker, single_track};
+use super::batch::{draw_single_marker, draw_single_track};
 use super::element::{
-    SvgElement, badge, badge_with_text, circle, group, path, shape_element, text_element, title,
-    value_class,
+    SvgElement, badge_with_text, circle_element, draw_value_badge, group_element, path_element,
+    shape_element, text_element, tooltip_element, value_class,
 };
-use super::geometry::{Rect, StageViewport, line};
+use super::geometry::{Rect, StageViewport, line_path};
 use super::layout::{ChannelLayout, MessageToken, StageLayout, text_width};
 use super::links::occupied_areas;
 use super::selection::Selection;
 use super::spacing::HIT_RADIUS;
-use crate::labels::{from_to, message_kind};
-use crate::shape::{Point, jagged};
+use crate::labels::{describe_sender_and_receiver, message_kind_label};
+use crate::shape::{Point, jagged_outline};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{MessageView, RunView};
 use bivalent_wire::{phrase, say};
@@ -49,7 +49,7 @@ const LABEL_SIDES: [LabelSide; 4] =
 pub type LabelSides = BTreeMap<String, LabelSide>;
 
 /// Draws the lines along which messages travel.
-pub fn tracks(picture: &StageLayout) -> Vec<SvgElement> {
+pub fn draw_tracks(picture: &StageLayout) -> Vec<SvgElement> {
     let track = |channel: &ChannelLayout| {
         let message = &picture.view.messages[channel.tokens.first()?.message_index];
         let key = format!("{}>{}", message.from, message.to);
@@ -57,20 +57,23 @@ pub fn tracks(picture: &StageLayout) -> Vec<SvgElement> {
             picture.is_drawn_in_full(&picture.view.messages[token.message_index])
         };
         if picture.is_crowded() || !channel.tokens.iter().any(is_whole) {
-            return Some(single_track(picture, channel).keyed(key));
+            return Some(draw_single_track(picture, channel).with_key(key));
         }
         let from = channel.line.from;
         let to = channel.line.to;
-        let way = [path("track-line", line(from, to)), path("track-head", channel.line.head(9.0))];
+        let way = [
+            path_element("track-line", line_path(from, to)),
+            path_element("track-head", channel.line.arrowhead_path(9.0)),
+        ];
         let is_seen = message.from != message.to;
-        let track = group("track").aria_hidden().keyed(key);
+        let track = group_element("track").aria_hidden().with_key(key);
         Some(track.with_children(way.into_iter().filter(|_| is_seen)))
     };
     picture.channels.iter().filter_map(track).collect()
 }
 
 /// Draws a message with its label. `entry` is true if it is in the keyboard's tab order.
-pub fn token(
+pub fn draw_message(
     scene: &StageScene<'_>,
     token: &MessageToken,
     at: Point,
@@ -86,15 +89,15 @@ pub fn token(
     let label = say!(language, "{description}. {hint}", "{description}。{hint}");
     let is_whole = picture.is_drawn_in_full(message);
     let radius = if picture.viewport.brief { PRESENTATION_RADIUS } else { picture.radius.max(8.0) };
-    let jags = || shape_element(&jagged((0.0, 0.0), radius + 4.5), "jagged");
-    let clasp = || path("clasp", "M-11 -15H-15V15H-11M11 -15H15V15H11");
+    let jags = || shape_element(&jagged_outline((0.0, 0.0), radius + 4.5), "jagged");
+    let clasp = || path_element("clasp", "M-11 -15H-15V15H-11M11 -15H15V15H11");
     let count = || text_element("count", (13.0, -8.0), format!("×{}", token.count));
-    let reach = circle("body-of", HIT_RADIUS)
-        .with("role", "button")
-        .with("aria-haspopup", "dialog")
-        .with("aria-label", label)
-        .with("tabindex", if entry { 0 } else { -1 });
-    let around = group("around")
+    let reach = circle_element("body-of", HIT_RADIUS)
+        .with_attribute("role", "button")
+        .with_attribute("aria-haspopup", "dialog")
+        .with_attribute("aria-label", label)
+        .with_attribute("tabindex", if entry { 0 } else { -1 });
+    let around = group_element("around")
         .aria_hidden()
         .with_children(message.forged.then(jags))
         .with_children(if is_whole {
@@ -105,39 +108,43 @@ pub fn token(
         .with_children(message.held.then(clasp))
         .with_children([label_element(&lines(language, &picture.viewport, message), message, side)])
         .with_children((token.count > 1).then(count));
-    token_group(scene, message, at).with_children([title(description), reach, around])
+    token_group(scene, message, at).with_children([tooltip_element(description), reach, around])
 }
 
 /// Draws a message as a bare marker without symbol or label, as a separate element that can move on
 /// its own.
-pub fn small_token(
+pub fn draw_bare_message(
     scene: &StageScene<'_>,
     channel: &ChannelLayout,
     token: &MessageToken,
     at: Point,
 ) -> SvgElement {
     let message = &scene.picture.view.messages[token.message_index];
-    token_group(scene, message, at).with_children([single_marker(scene.picture, channel, token)])
+    token_group(scene, message, at).with_children([draw_single_marker(
+        scene.picture,
+        channel,
+        token,
+    )])
 }
 
 /// Draws a message as a bare marker, without symbol or label.
 fn small(picture: &StageLayout, token: &MessageToken) -> Vec<SvgElement> {
     let channel = picture.channels.iter().find(|channel| channel.tokens.contains(token));
-    channel.map(|channel| single_marker(picture, channel, token)).into_iter().collect()
+    channel.map(|channel| draw_single_marker(picture, channel, token)).into_iter().collect()
 }
 
 fn token_group(scene: &StageScene<'_>, message: &MessageView, at: Point) -> SvgElement {
-    group("token")
-        .keyed(&message.id)
-        .class_if(message.held, "held")
-        .class_if(message.forged, "forged")
-        .class_if(
+    group_element("token")
+        .with_key(&message.id)
+        .with_class_if(message.held, "held")
+        .with_class_if(message.forged, "forged")
+        .with_class_if(
             scene.highlights.selected == Some(Selection::Message(message.id.clone())),
             "chosen",
         )
-        .class(&message.mark.map(value_class).unwrap_or_default())
-        .with("data-message", &message.id)
-        .at(at)
+        .with_class(&message.mark.map(value_class).unwrap_or_default())
+        .with_attribute("data-message", &message.id)
+        .translated_to(at)
 }
 
 fn describe_message(
@@ -148,8 +155,8 @@ fn describe_message(
 ) -> String {
     let from = view.name(message.from);
     let to = view.name(message.to);
-    let way = from_to(language, &from, &to);
-    let title = message_kind(language, &message.title, message.forged);
+    let way = describe_sender_and_receiver(language, &from, &to);
+    let title = message_kind_label(language, &message.title, message.forged);
     let text = &message.text;
     match count {
         0 | 1 => say!(language, "{title} {text}, {way}", "{title} {text}，{way}"),
@@ -169,19 +176,26 @@ fn describe_message(
 fn token_symbol(view: &RunView, message: &MessageView, radius: f64) -> Vec<SvgElement> {
     match message.mark {
         Some(value) if view.ledger.is_some() => {
-            vec![badge_with_text(value, &glyph(view, message), (0.0, 0.0), radius - 1.5, false)]
+            vec![badge_with_text(
+                value,
+                &abbreviate_message_kind(view, message),
+                (0.0, 0.0),
+                radius - 1.5,
+                false,
+            )]
         }
-        Some(value) => vec![badge(&view.values, value, (0.0, 0.0), radius - 1.5, false)],
+        Some(value) => vec![draw_value_badge(&view.values, value, (0.0, 0.0), radius - 1.5, false)],
         None => {
-            let sign = text_element("glyph", (0.0, 0.0), glyph(view, message)).with("dy", "0.36em");
-            vec![circle("face", radius - 1.0), sign]
+            let sign = text_element("glyph", (0.0, 0.0), abbreviate_message_kind(view, message))
+                .with_attribute("dy", "0.36em");
+            vec![circle_element("face", radius - 1.0), sign]
         }
     }
 }
 
 /// Abbreviates a message's kind to its initials. If another kind has the same initials, uses the
 /// first letter and the first letter that differs.
-pub fn glyph(view: &RunView, message: &MessageView) -> String {
+pub fn abbreviate_message_kind(view: &RunView, message: &MessageView) -> String {
     let initials = |title: &str| -> String {
         title.split(['-', ' ']).filter_map(|word| word.chars().next()).collect()
     };
@@ -218,7 +232,10 @@ fn label_element(lines: &[String], message: &MessageView, side: Option<LabelSide
         )
     };
     let lines = lines.iter().enumerate().map(line);
-    group("said").class(class).class_if(side.is_none(), "on-demand").with_children(lines)
+    group_element("said")
+        .with_class(class)
+        .with_class_if(side.is_none(), "on-demand")
+        .with_children(lines)
 }
 
 /// Returns the distance from a message marker's centre to its label. A blocked message needs more,
@@ -239,7 +256,7 @@ fn lines(language: Language, frame: &StageViewport, message: &MessageView) -> Ve
     if letters > 0 && message.text.chars().nth(letters).is_some() {
         content.push('…');
     }
-    let lines = [message_kind(language, &message.title, message.forged), content];
+    let lines = [message_kind_label(language, &message.title, message.forged), content];
     lines.into_iter().filter(|line| !line.is_empty()).collect()
 }
 
@@ -263,7 +280,7 @@ pub fn choose_label_sides(
     picture: &StageLayout,
     before: &LabelSides,
 ) -> LabelSides {
-    let samples = picture.samples();
+    let samples = picture.sample_message_positions();
     let still = occupied_areas(&picture.view, language, &picture.viewport, &picture.points);
     let frame = Rect { min: (0.0, 0.0), max: (picture.viewport.width, picture.viewport.height) };
     let mut taken: Vec<Vec<Rect>> =
@@ -282,7 +299,7 @@ pub fn choose_label_sides(
         let fits = |side: &LabelSide| {
             let cover = label_bounds(&lines, message, *side);
             samples.iter().zip(&taken).all(|(positions, taken)| {
-                let cover = cover.moved(positions[token.message_index]);
+                let cover = cover.translated_by(positions[token.message_index]);
                 frame.contains(&cover)
                     && !still.iter().chain(taken).any(|other| other.intersects(&cover))
             })
@@ -291,7 +308,8 @@ pub fn choose_label_sides(
         if let Some(&side) = order.into_iter().find(|side| fits(side)) {
             for (positions, taken) in samples.iter().zip(&mut taken) {
                 taken.push(
-                    label_bounds(&lines, message, side).moved(positions[token.message_index]),
+                    label_bounds(&lines, message, side)
+                        .translated_by(positions[token.message_index]),
                 );
             }
             read.insert(broadcast);
@@ -303,7 +321,7 @@ pub fn choose_label_sides(
 
 fn discs(picture: &StageLayout, positions: &[Point]) -> Vec<Rect> {
     let radius = picture.radius - 1.0;
-    positions.iter().map(|&at| Rect::around(at, radius, radius)).collect()
+    positions.iter().map(|&at| Rect::from_centre(at, radius, radius)).collect()
 }
 
 #[cfg(test)]
@@ -325,7 +343,10 @@ mod tests {
             let sign = |(kind, title): &(String, String)| {
                 let kind = kind.clone();
                 let title = title.clone();
-                glyph(&view, &MessageView { kind, title, ..MessageView::default() })
+                abbreviate_message_kind(
+                    &view,
+                    &MessageView { kind, title, ..MessageView::default() },
+                )
             };
             assert_eq!(kinds.iter().map(sign).collect::<Vec<_>>(), signs);
         }

@@ -30,7 +30,7 @@ pub struct StampedEvent {
 /// The interface through which monitors check protocols that implement a logical clock.
 pub trait LogicalClock: Process {
     /// Returns the timestamped event that an output reports, if any.
-    fn stamp(output: &Self::Output) -> Option<StampedEvent>;
+    fn stamped_event(output: &Self::Output) -> Option<StampedEvent>;
 
     /// The reading of the process's clock.
     fn clock(&self) -> u64;
@@ -143,7 +143,7 @@ impl<P: LogicalClock> Monitor<P> for ClockCondition {
     }
 
     fn on_output(&mut self, step: u32, process: ProcessId, output: &P::Output) {
-        if let Some(StampedEvent { event, clock }) = P::stamp(output) {
+        if let Some(StampedEvent { event, clock }) = P::stamped_event(output) {
             if event == ClockEventKind::Receive {
                 self.learn(process);
             }

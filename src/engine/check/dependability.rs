@@ -44,7 +44,7 @@ pub enum BalanceReading {
 /// change.
 pub trait ReplicatedBalance: Process {
     /// The initial balance.
-    const START: u8;
+    const INITIAL_BALANCE: u8;
 
     fn balance_event(output: &Self::Output) -> Option<BalanceEvent>;
 
@@ -93,7 +93,7 @@ pub fn dependability_monitors<P: ReplicatedBalance>() -> Vec<Box<dyn Monitor<P>>
     let monitor = |stage| -> Box<dyn Monitor<P>> {
         Box::new(DependabilityMonitor {
             stage,
-            right: vec![P::START],
+            right: vec![P::INITIAL_BALANCE],
             fault: None,
             faults: 0,
             repaired: 0,
@@ -211,7 +211,7 @@ impl<P: ReplicatedBalance> Monitor<P> for DependabilityMonitor {
     fn on_output(&mut self, step: u32, process: ProcessId, output: &P::Output) {
         match P::balance_event(output) {
             Some(BalanceEvent::Deposited { amount }) => {
-                let before = self.right.last().copied().unwrap_or(P::START);
+                let before = self.right.last().copied().unwrap_or(P::INITIAL_BALANCE);
                 self.right.push(before.wrapping_add(amount));
             }
             Some(BalanceEvent::Flipped { bit }) => {
@@ -238,7 +238,7 @@ impl<P: ReplicatedBalance> Monitor<P> for DependabilityMonitor {
                 .expected_if_wrong(deposits, balance)
                 .map(|expected| WrongBalance { step, process, actual: Some(balance), expected }),
             BalanceReading::Unreadable => {
-                let expected = self.right.last().copied().unwrap_or(P::START);
+                let expected = self.right.last().copied().unwrap_or(P::INITIAL_BALANCE);
                 Some(WrongBalance { step, process, actual: None, expected })
             }
             BalanceReading::Nothing => None,

@@ -26,7 +26,7 @@ type ObstaclesOf<P> = fn(&dyn GlobalState<P>, ProcessSet) -> Vec<(ProcessId, Phr
 /// Creates the monitor of an invariant over one value per process, which `fact` extracts.
 /// `violation` returns the processes whose values together violate the invariant, or an empty set
 /// while it holds.
-pub fn always<P: Process, F: Clone + Default + Hash + Send + Sync + 'static>(
+pub fn always_monitor<P: Process, F: Clone + Default + Hash + Send + Sync + 'static>(
     name: &'static str,
     title: Phrase,
     fact: Fact<P, F>,
@@ -37,7 +37,7 @@ pub fn always<P: Process, F: Clone + Default + Hash + Send + Sync + 'static>(
 
 /// Checks mutual exclusion, given one flag per process: returns the processes whose flag is set, if
 /// there is more than one.
-pub fn at_most_one(facts: &[bool]) -> ProcessSet {
+pub fn mutual_exclusion_violators(facts: &[bool]) -> ProcessSet {
     let such = (0..).zip(facts).filter(|(_, predicate)| **predicate).map(|(p, _)| ProcessId(p));
     let such: ProcessSet = such.collect();
     if such.len() > 1 { such } else { ProcessSet::default() }
@@ -71,7 +71,7 @@ impl<P: Process, F: Clone + Default + Hash + Send + Sync + 'static> Monitor<P> f
     fn on_step_end(&mut self, engine: &dyn GlobalState<P>) {
         let who = (self.violators)(&self.facts);
         if self.violation.is_none() && !who.is_empty() {
-            self.violation = Some((engine.steps(), who));
+            self.violation = Some((engine.step_count(), who));
         }
     }
 
@@ -137,7 +137,7 @@ pub trait Invariant<P: Process>: Clone + Default + Send + Sync + 'static {
 }
 
 /// The monitor of an [`Invariant`].
-pub fn invariant<P: Process, I: Invariant<P>>() -> Box<dyn Monitor<P>> {
+pub fn invariant_monitor<P: Process, I: Invariant<P>>() -> Box<dyn Monitor<P>> {
     Box::new(InvariantMonitor {
         invariant: I::default(),
         violation: None::<I::Violation>,
@@ -195,7 +195,7 @@ impl<P: Process, I: Invariant<P>> Monitor<P> for InvariantMonitor<P, I, I::Viola
 /// Creates the monitor of a liveness property: the predicate eventually holds at every process that
 /// has not crashed permanently. `obstacle` explains why it never can at a process, if that is
 /// known.
-pub fn eventually<P: Process>(
+pub fn eventually_monitor<P: Process>(
     name: &'static str,
     title: Phrase,
     predicate: Fact<P, bool>,
@@ -215,7 +215,7 @@ pub fn eventually<P: Process>(
 
 /// Creates the monitor of a recurring liveness property. Unlike with [`eventually_monitor`], it
 /// becomes unsatisfied again whenever the predicate is false at some process.
-pub fn always_eventually<P: Process>(
+pub fn always_eventually_monitor<P: Process>(
     name: &'static str,
     title: Phrase,
     predicate: Fact<P, bool>,
@@ -228,7 +228,7 @@ pub fn always_eventually<P: Process>(
 
 /// Like [`always_eventually_monitor`], but `obstacles` explains in one call, and so in one scan of
 /// the messages, which waiting processes can never satisfy the predicate.
-pub fn always_eventually_together<P: Process>(
+pub fn batched_always_eventually_monitor<P: Process>(
     name: &'static str,
     title: Phrase,
     predicate: Fact<P, bool>,
@@ -296,10 +296,10 @@ impl<P: Process> Monitor<P> for Eventually<P> {
             && slot.status != ProcessStatus::Stopped
             && !owes
         {
-            *done = done.or(this);
+            *done = done.union(this);
         }
         let now = if owes { this } else { ProcessSet::default() };
-        self.waiting = self.waiting.without(this).or(now).without(self.done.unwrap_or_default());
+        self.waiting = self.waiting.without(this).union(now).without(self.done.unwrap_or_default());
     }
 
     fn input_digest(&self, _: &[P::Output], slot: LocalState<'_, P>) -> Option<u128> {
@@ -310,7 +310,7 @@ impl<P: Process> Monitor<P> for Eventually<P> {
         Some(self.waiting.is_empty())
     }
 
-    fn waiting(&self) -> ProcessSet {
+    fn waiting_processes(&self) -> ProcessSet {
         self.waiting
     }
 

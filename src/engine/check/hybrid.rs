@@ -21,7 +21,7 @@ use std::sync::Arc;
 
 /// Creates the two monitors of hybrid logical clocks: that a timestamp's lead over the physical
 /// clock is bounded, and that its counter is.
-pub fn hybrid_monitors<P: Process>() -> [Box<dyn Monitor<P>>; 2] {
+pub fn hybrid_clock_monitors<P: Process>() -> [Box<dyn Monitor<P>>; 2] {
     [StampComponent::Reading, StampComponent::Counter].map(|part| -> Box<dyn Monitor<P>> {
         Box::new(BoundMonitor { part, clocks: HybridClocks::default(), worst: None })
     })
@@ -135,7 +135,7 @@ impl HybridClocks {
             }
             StampComponent::Counter => (event.stamp.count.into(), self.counter_bound(&event)),
         };
-        Some(Measured { step: run.steps(), process, value, bound })
+        Some(Measured { step: run.step_count(), process, value, bound })
     }
 }
 

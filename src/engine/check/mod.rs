@@ -22,14 +22,14 @@ pub use clock_condition::{ClockCondition, ClockEventKind, LogicalClock, StampedE
 pub use consensus::{
     Agreement, Ballot, Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect,
     Integrity, ProgressObstacle, Termination, Validity, WaitingFor, consensus_monitors,
-    senders_in_transit, too_few_survivors, waiting_for_crashed_senders,
+    explain_too_few_survivors, senders_in_transit, waiting_for_crashed_senders,
 };
 pub use dependability::{BalanceEvent, BalanceReading, ReplicatedBalance, dependability_monitors};
 pub use facts::{
-    Invariant, always, always_eventually, always_eventually_together, at_most_one, eventually,
-    invariant,
+    Invariant, always_eventually_monitor, always_monitor, batched_always_eventually_monitor,
+    eventually_monitor, invariant_monitor, mutual_exclusion_violators,
 };
-pub use hybrid::hybrid_monitors;
+pub use hybrid::hybrid_clock_monitors;
 pub use register_history::RegisterEvent;
 pub use replication::{
     AssumptionMonitor, BoundedLog, CommitAgreement, EventRule, ExactlyOnce, FaultTolerance,

@@ -16,7 +16,7 @@ const BASE_BUDGET: usize = 1_000_000;
 const BUDGET_PER_OPERATION: usize = 100;
 
 /// Returns the name in scripts and the display name of the consistency model that `order` defines.
-pub fn model_names(order: OrderConstraint) -> (&'static str, Phrase) {
+pub fn consistency_model_names(order: OrderConstraint) -> (&'static str, Phrase) {
     match order {
         OrderConstraint::RealTime => ("linearizable", phrase!("linearizability", "线性一致性")),
         OrderConstraint::Program => ("sequential", phrase!("sequential consistency", "顺序一致性")),
@@ -58,7 +58,7 @@ impl RegisterHistory {
             steps: Vec::new(),
             current: BTreeMap::new(),
             last_invoked: BTreeMap::new(),
-            checker: IncrementalChecker::new(order, number(0)),
+            checker: IncrementalChecker::new(order, to_history_value(0)),
             failure: None,
         }
     }
@@ -77,7 +77,7 @@ impl RegisterHistory {
         let keys = (0..KEY_COUNT as u8).map(|key| StoreKey(key).to_string()).collect();
         let has_keys = operations.iter().any(|one| one.object > 0);
         let keys = if has_keys { keys } else { vec![String::new()] };
-        RecordedHistory::of_run(number(0), operations, keys, steps)
+        RecordedHistory::of_run(to_history_value(0), operations, keys, steps)
     }
 
     /// Adds an invocation or a response.
@@ -100,7 +100,7 @@ impl RegisterHistory {
 
     fn begin(&mut self, step: u32, p: ProcessId, StoreKey(key): StoreKey, action: RegisterAction) {
         self.current.insert(p, self.operations.len());
-        self.checker.call(p.0, self.operations.len());
+        self.checker.record_invocation(p.0, self.operations.len());
         self.operations.push(Operation {
             client: p.0,
             object: key.into(),
@@ -120,7 +120,7 @@ impl RegisterHistory {
             // verdict.
             if self.failure.is_none() {
                 let limit = BASE_BUDGET + BUDGET_PER_OPERATION * self.operations.len();
-                self.failure = self.checker.respond(index, &self.operations, limit).err();
+                self.failure = self.checker.record_response(index, &self.operations, limit).err();
             }
         }
         self.steps.push(step);
@@ -183,7 +183,7 @@ impl RegisterHistory {
     }
 
     /// Returns the history for display. Times are steps.
-    pub fn history(&self) -> Vec<OperationView> {
+    pub fn operation_views(&self) -> Vec<OperationView> {
         let view = |(index, one): (usize, &Operation<RegisterAction>)| {
             let (start, end) = self.steps_of(index);
             let (kind, value, expected) = operation_parts(&one.action);
@@ -216,7 +216,7 @@ impl RegisterHistory {
     }
 }
 
-pub fn number(value: u32) -> Value {
+pub fn to_history_value(value: u32) -> Value {
     i64::from(value).into()
 }
 

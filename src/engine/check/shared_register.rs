@@ -1,10 +1,12 @@
 //! Consistency of shared registers.
 
 use super::consensus::ProgressObstacle;
-use super::register_history::{RegisterEvent, RegisterHistory, model_names, number};
+use super::register_history::{
+    RegisterEvent, RegisterHistory, consistency_model_names, to_history_value,
+};
 use super::replication::StoreKey;
 use super::value::Value;
-use super::verdict::{Monitor, PropertyVerdict, VerdictClaim, lost_disks};
+use super::verdict::{Monitor, PropertyVerdict, VerdictClaim, describe_storage_losses};
 use super::waits::MessageWait;
 use crate::sim::{
     GlobalState, LocalState, Process, ProcessId, ProcessSet, ProcessStatus, Recovery, digest_of,
@@ -30,13 +32,13 @@ impl From<ReadWriteEvent> for RegisterEvent {
         match moment {
             ReadWriteEvent::InvokeRead => Self::Invoke(RegisterAction::Read(None)),
             ReadWriteEvent::InvokeWrite(value) => {
-                Self::Invoke(RegisterAction::Write(number(value.0)))
+                Self::Invoke(RegisterAction::Write(to_history_value(value.0)))
             }
             ReadWriteEvent::ReadReturned(value) => {
-                Self::Respond(RegisterAction::Read(Some(number(value.0))))
+                Self::Respond(RegisterAction::Read(Some(to_history_value(value.0))))
             }
             ReadWriteEvent::WriteReturned(value) => {
-                Self::Respond(RegisterAction::Write(number(value.0)))
+                Self::Respond(RegisterAction::Write(to_history_value(value.0)))
             }
         }
     }
@@ -46,36 +48,36 @@ impl From<ReadWriteEvent> for RegisterEvent {
 pub trait RegisterProtocol: Process {
     /// True if the model checker checks the consistency of this protocol's responses. False if a
     /// stricter monitor covers that.
-    const IS_SEARCHED: bool = true;
+    const IS_MODEL_CHECKED: bool = true;
 
     /// Returns the register and the invocation or response that an output reports, if any.
-    fn event(output: &Self::Output) -> Option<(StoreKey, RegisterEvent)>;
+    fn register_event(output: &Self::Output) -> Option<(StoreKey, RegisterEvent)>;
 
     /// Returns a possible cause of an inconsistency up to `step`, with the steps that are its
     /// evidence.
-    fn cause(
+    fn inconsistency_cause(
         engine: &dyn GlobalState<Self>,
         step: u32,
         language: Language,
     ) -> Option<(String, Vec<u32>)> {
-        lost_disks(engine, engine.ids().collect(), step, language)
+        describe_storage_losses(engine, engine.ids().collect(), step, language)
     }
 }
 
 /// The interface through which monitors check that every operation on a shared register returns.
 pub trait SharedRegister: RegisterProtocol {
     /// True if a process has operations left. A permanently crashed process has none.
-    fn is_busy(state: LocalState<'_, Self>) -> bool;
+    fn has_operations_left(state: LocalState<'_, Self>) -> bool;
 
     /// True if a process will start one more operation by itself although its workload is used up,
     /// because a user's request replaced its last operation.
-    fn is_due(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool;
+    fn will_start_operation(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool;
 
     /// True if a process with operations left can never finish, regardless of further requests.
     fn can_never_finish(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool;
 
     /// Explains why process `p` can never finish its operations.
-    fn obstacle(
+    fn explain_obstacle(
         configuration: &dyn GlobalState<Self>,
         p: ProcessId,
         language: Language,
@@ -115,15 +117,15 @@ struct ConsistencyMonitor {
 
 impl<P: RegisterProtocol> Monitor<P> for ConsistencyMonitor {
     fn name(&self) -> &'static str {
-        model_names(self.history.order()).0
+        consistency_model_names(self.history.order()).0
     }
 
     fn title(&self) -> Phrase {
-        model_names(self.history.order()).1
+        consistency_model_names(self.history.order()).1
     }
 
     fn on_output(&mut self, step: u32, process: ProcessId, output: &P::Output) {
-        let Some((key, event)) = P::event(output) else { return };
+        let Some((key, event)) = P::register_event(output) else { return };
         if self.byzantine.contains(process) {
             self.byzantine_client.get_or_insert(process);
         }
@@ -140,7 +142,7 @@ impl<P: RegisterProtocol> Monitor<P> for ConsistencyMonitor {
     }
 
     fn is_violated(&self) -> Option<bool> {
-        P::IS_SEARCHED.then(|| self.history.is_violated())
+        P::IS_MODEL_CHECKED.then(|| self.history.is_violated())
     }
 
     fn status(&self, _: &dyn GlobalState<P>) -> VerdictStatus {
@@ -166,7 +168,7 @@ impl<P: RegisterProtocol> Monitor<P> for ConsistencyMonitor {
                 let verdict = self.history.verdict(language);
                 let last = verdict.witness.last().copied().unwrap_or_default();
                 let is_violated = verdict.status == VerdictStatus::Violated;
-                match P::cause(engine, last, language).filter(|_| is_violated) {
+                match P::inconsistency_cause(engine, last, language).filter(|_| is_violated) {
                     Some(cause) => verdict.with_cause(cause, language),
                     None => verdict,
                 }
@@ -175,7 +177,7 @@ impl<P: RegisterProtocol> Monitor<P> for ConsistencyMonitor {
     }
 
     fn history(&self) -> Vec<OperationView> {
-        if self.byzantine_client.is_none() { self.history.history() } else { Vec::new() }
+        if self.byzantine_client.is_none() { self.history.operation_views() } else { Vec::new() }
     }
 
     fn fingerprint(&self) -> u128 {
@@ -206,7 +208,7 @@ impl RegisterTermination {
     }
 
     fn hopeless<P: SharedRegister>(&self, engine: &dyn GlobalState<P>) -> ProcessSet {
-        let stays = |p: &ProcessId| engine.crashes_of(*p).recovery == Recovery::Never;
+        let stays = |p: &ProcessId| engine.crash_semantics_of(*p).recovery == Recovery::Never;
         self.stuck(engine).iter().filter(stays).collect()
     }
 
@@ -263,7 +265,7 @@ impl RegisterTermination {
             )
         });
         let mut text: Vec<String> = given_up.chain(waits.iter().map(one)).collect();
-        let later = self.busy.or(self.due).without(at_one).without(stuck);
+        let later = self.busy.union(self.due).without(at_one).without(stuck);
         if !later.is_empty() {
             let who = list(language, later.iter());
             text.push(say!(language, "still to read or write: {who}", "还要读写的进程：{who}"));
@@ -281,7 +283,10 @@ fn obstacles<P: SharedRegister>(
     all: ProcessSet,
     language: Language,
 ) -> Vec<(String, ProgressObstacle)> {
-    ProgressObstacle::group(all.iter().map(|p| (p, P::obstacle(engine, p, language))), language)
+    ProgressObstacle::group_by_obstacle(
+        all.iter().map(|p| (p, P::explain_obstacle(engine, p, language))),
+        language,
+    )
 }
 
 impl<P: SharedRegister> Monitor<P> for RegisterTermination {
@@ -298,25 +303,26 @@ impl<P: SharedRegister> Monitor<P> for RegisterTermination {
             self.stopped.entry(process).or_insert(step);
         }
         let this = ProcessSet::from_iter([process]);
-        let now = if P::is_busy(state) { this } else { ProcessSet::default() };
-        self.busy = self.busy.without(this).or(now);
+        let now = if P::has_operations_left(state) { this } else { ProcessSet::default() };
+        self.busy = self.busy.without(this).union(now);
         self.due = self.due.without(this);
     }
 
     fn on_step_end(&mut self, engine: &dyn GlobalState<P>) {
-        self.due = engine.surviving().iter().filter(|p| P::is_due(engine, *p)).collect();
+        self.due =
+            engine.surviving().iter().filter(|p| P::will_start_operation(engine, *p)).collect();
     }
 
     fn input_digest(&self, _: &[P::Output], state: LocalState<'_, P>) -> Option<u128> {
-        Some(u128::from(P::is_busy(state)))
+        Some(u128::from(P::has_operations_left(state)))
     }
 
     fn is_goal_reached(&self) -> Option<bool> {
-        Some(self.busy.or(self.due).is_empty())
+        Some(self.busy.union(self.due).is_empty())
     }
 
     fn status(&self, engine: &dyn GlobalState<P>) -> VerdictStatus {
-        match (self.busy.or(self.due).is_empty(), self.hopeless(engine).is_empty()) {
+        match (self.busy.union(self.due).is_empty(), self.hopeless(engine).is_empty()) {
             (true, _) => VerdictStatus::Holds,
             (false, true) => VerdictStatus::Pending,
             (false, false) => VerdictStatus::Impossible,
@@ -344,7 +350,10 @@ impl<P: SharedRegister> Monitor<P> for RegisterTermination {
         match self.status(engine) {
             VerdictStatus::Pending => {
                 let waits = self.waits(engine);
-                waits.iter().flat_map(|(_, waits)| waits.iter().map(MessageWait::claim)).collect()
+                waits
+                    .iter()
+                    .flat_map(|(_, waits)| waits.iter().map(MessageWait::to_claim))
+                    .collect()
             }
             _ => Vec::new(),
         }

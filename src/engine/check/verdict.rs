@@ -45,7 +45,7 @@ impl PropertyVerdict {
 
 /// Describes which processes in `who` had lost their stable storage by step `before`, and returns
 /// the steps of those losses. `None` if none had.
-pub(super) fn lost_disks<P: Process>(
+pub(super) fn describe_storage_losses<P: Process>(
     engine: &dyn GlobalState<P>,
     who: ProcessSet,
     before: u32,
@@ -129,7 +129,7 @@ pub trait Monitor<P: Process>: Send + Sync {
 
     /// Returns the processes that do not yet satisfy a liveness property, if each satisfies it
     /// separately. Empty otherwise.
-    fn waiting(&self) -> ProcessSet {
+    fn waiting_processes(&self) -> ProcessSet {
         ProcessSet::default()
     }
 

@@ -38,7 +38,7 @@ impl MessageWait {
         Self { who, kind, need, from, sent, idle, spent, view: None, sequence: None }
     }
 
-    pub(super) fn claim(&self) -> VerdictClaim {
+    pub(super) fn to_claim(&self) -> VerdictClaim {
         VerdictClaim::Awaits { who: self.who, kind: self.kind, need: self.need, from: self.from }
     }
 
@@ -79,13 +79,13 @@ impl MessageWait {
             ),
             _ => say!(language, "{who} waits for {what}", "{who} 还差 {what}"),
         };
-        with_blockers(engine, text, who, (from, sent, idle, spent), language)
+        append_blocking_faults(engine, text, who, (from, sent, idle, spent), language)
     }
 }
 
 /// True if a message from `q` can currently reach `p`: one that is in transit, or a reply to a
 /// request from `p`.
-pub(super) fn can_help<P: Process>(
+pub(super) fn can_hear_from<P: Process>(
     engine: &dyn GlobalState<P>,
     p: ProcessId,
     q: ProcessId,
@@ -102,12 +102,12 @@ pub(super) fn can_help<P: Process>(
 fn is_held<P: Process>(engine: &dyn GlobalState<P>, from: ProcessId, to: ProcessId) -> bool {
     let messages = engine.messages();
     let mut between = messages.filter(|(_, it)| it.id.from == from && it.to == to).peekable();
-    between.peek().is_some() && between.all(|(key, _)| engine.delivery(key).held)
+    between.peek().is_some() && between.all(|(key, _)| engine.delivery_state(key).held)
 }
 
 /// Appends to `sentence` the faults, such as crashes and cut links, that keep the awaited messages
 /// from reaching `p`.
-pub(super) fn with_blockers<P: Process>(
+pub(super) fn append_blocking_faults<P: Process>(
     engine: &dyn GlobalState<P>,
     sentence: String,
     p: ProcessId,
@@ -137,7 +137,7 @@ fn describe_blockers<P: Process>(
 ) -> Option<String> {
     let life = |q: ProcessId| engine.state_of(q).status;
     let others = from.without(ProcessSet::from_iter([p]));
-    let coming = others.and(sent);
+    let coming = others.intersection(sent);
     let asked = others.without(sent);
     let of = |all: ProcessSet, is_so: &dyn Fn(ProcessId) -> bool| -> ProcessSet {
         all.iter().filter(|q| is_so(*q)).collect()
@@ -145,8 +145,8 @@ fn describe_blockers<P: Process>(
     let down = of(asked, &|q| life(q).is_down());
     let paused = of(asked, &|q| life(q) == ProcessStatus::Paused);
     let up = asked.without(down).without(paused);
-    let unheard =
-        of(up, &|q| !link_works(engine, q, p)).or(of(coming, &|q| engine.network().is_cut(q, p)));
+    let unheard = of(up, &|q| !link_works(engine, q, p))
+        .union(of(coming, &|q| engine.network().is_cut(q, p)));
     let held = of(coming.without(unheard), &|q| is_held(engine, q, p));
     let unreached = of(up, &|q| !link_works(engine, p, q)).without(unheard);
     let free = up.without(unheard).without(unreached);
@@ -158,8 +158,11 @@ fn describe_blockers<P: Process>(
         (unheard, phrase!("no messages from {} arrive", "收不到 {} 的消息")),
         (held, phrase!("messages from {} are held", "{} 发来的消息被扣住")),
         (unreached, phrase!("no messages reach {}", "消息到不了 {}")),
-        (free.and(idle), phrase!("{} only on request", "{} 收到请求才会发送")),
-        (free.and(spent), phrase!("{} only if asked to resend", "{} 收到重传请求才会再发")),
+        (free.intersection(idle), phrase!("{} only on request", "{} 收到请求才会发送")),
+        (
+            free.intersection(spent),
+            phrase!("{} only if asked to resend", "{} 收到重传请求才会再发"),
+        ),
     ];
     let text = text.into_iter().filter(|(who, _)| !who.is_empty());
     let text =

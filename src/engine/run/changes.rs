@@ -25,7 +25,7 @@ pub fn title_with_changes(
 }
 
 /// Describes the parameters whose values changed.
-pub fn changed_parameters(
+pub fn describe_changed_parameters(
     before: &[ParameterView],
     now: &[ParameterView],
     language: Language,

@@ -2,8 +2,8 @@
 
 use super::presentation::ProtocolText;
 use crate::sim::{
-    Action, CrashRetention, CrashSemantics, HONEST, MessageId, Process, ProcessId, RecoveredState,
-    Recovery, Schedule,
+    Action, CrashRetention, CrashSemantics, HONEST_BEHAVIOUR, MessageId, Process, ProcessId,
+    RecoveredState, Recovery, Schedule,
 };
 use bivalent_wire::words::{Language, list, percent};
 use bivalent_wire::{phrase, say};
@@ -50,7 +50,7 @@ pub fn describe_action<P: ProtocolText>(
 ) -> String {
     let message = match action {
         Action::Forge(id, ..) | Action::Replay(id, _) => Some(*id),
-        _ => action.message(),
+        _ => action.affected_message(),
     };
     let message = message.map(named).unwrap_or_default();
     match action {
@@ -141,7 +141,7 @@ pub fn describe_action<P: ProtocolText>(
         Action::SetBehaviour(group, behaviour) => {
             let who = list(language, group);
             match protocol.behaviour_title(behaviour) {
-                _ if behaviour == HONEST => {
+                _ if behaviour == HONEST_BEHAVIOUR => {
                     say!(language, "{who} follows the protocol again", "{who} 重新遵守协议",)
                 }
                 Some(behaviour) => {

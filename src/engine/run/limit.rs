@@ -5,7 +5,11 @@ use bivalent_wire::say;
 use bivalent_wire::words::{Language, group_digits};
 
 /// Explains which limit ended a run at `step`, and what to change.
-pub(super) fn describe(exceeded: MemoryOverrun, step: u32, language: Language) -> String {
+pub(super) fn describe_memory_overrun(
+    exceeded: MemoryOverrun,
+    step: u32,
+    language: Language,
+) -> String {
     let megabytes = MAX_MEMORY / 1_000_000;
     let memory = say!(
         language,

@@ -27,7 +27,7 @@ pub struct ManualRun(Vec<ManualEvent>);
 impl ManualRun {
     /// Converts a run up to step `last` into a manual run. Returns `None` if anything other than
     /// requests and the arrivals of their messages happens or is planned.
-    pub(super) fn of<P: Protocol>(
+    pub(super) fn from_run<P: Protocol>(
         machine: &TimeMachine<P>,
         scenario: &Scenario,
         last: u32,
@@ -51,7 +51,7 @@ impl ManualRun {
                     _ => {}
                 }
             }
-            match &log.record(step)?.event {
+            match &log.step_record(step)?.event {
                 Event::Start if sent.is_empty() => {}
                 Event::Deliver { id, .. } if sent.is_empty() => {
                     drawn.push(ManualEvent::Arrival(*id))
@@ -76,7 +76,7 @@ impl ManualRun {
 
     /// Adds a message that `request` makes `from` send. It is sent as step `sent` and received as
     /// step `arrival`.
-    pub(super) fn send(
+    pub(super) fn insert_message(
         &mut self,
         from: ProcessId,
         request: Action<String>,
@@ -92,7 +92,7 @@ impl ManualRun {
     }
 
     /// Moves the arrival of a message to `step`, but not before its send.
-    pub(super) fn deliver(&mut self, message: MessageId, step: u32) {
+    pub(super) fn move_arrival(&mut self, message: MessageId, step: u32) {
         self.0.retain(|drawn| *drawn != ManualEvent::Arrival(message));
         let is_sending = |drawn: &ManualEvent| matches!(drawn, ManualEvent::Request(_, sent) if sent.contains(&message));
         let first = self.0.iter().position(is_sending).map_or(0, |sent| sent + 1);
@@ -102,7 +102,7 @@ impl ManualRun {
 
     /// Returns the user actions that produce this run, one per step. Messages are renumbered in
     /// their new send order.
-    pub(super) fn actions(self) -> Vec<Action<String>> {
+    pub(super) fn into_actions(self) -> Vec<Action<String>> {
         let mut counts: BTreeMap<ProcessId, u32> = BTreeMap::new();
         let mut names = BTreeMap::new();
         let mut action = |drawn| match drawn {

@@ -20,15 +20,16 @@ mod time_machine;
 mod tree;
 
 pub use bivalent_wire::intervention::{
-    Intervention, InterventionError, format_actions, letter_of, verb_of, verbs,
+    Intervention, InterventionError, action_verb_list, format_actions, letter_for_verb,
+    verb_for_letter,
 };
-pub use changes::{changed_parameters, title_with_changes};
+pub use changes::{describe_changed_parameters, title_with_changes};
 pub use fault_injection::random_faults;
 pub use intervention::{describe_action, describe_crashes, describe_schedule};
 pub use log::{LogReader, LoggedEffect, SentMessage, StepRecord};
 pub use parameter::{
     DEFAULT_SEED, EnumOption, FLAG_OPTIONS, Parameter, ParameterKind, ProtocolSettings,
-    SettingError, TextError, TextSyntax, option_names, option_views, seed_view,
+    SettingError, TextError, TextSyntax, localize_options, option_names, seed_parameter_view,
 };
 pub use presentation::{
     MessageComplexity, MessageCount, ProcessSummary, ProtocolText, StateEntry, quorum_progress,

@@ -53,7 +53,7 @@ pub enum TextError {
 
 impl TextError {
     /// Creates the error for a violated constraint, described by `explain`.
-    pub fn rule(explain: impl Fn(Language) -> String) -> Self {
+    pub fn from_constraint(explain: impl Fn(Language) -> String) -> Self {
         Self::Rule { en: explain(Language::English), zh: explain(Language::Chinese) }
     }
 }
@@ -149,7 +149,7 @@ pub enum SettingError {
 
 impl SettingError {
     /// For an unknown parameter, adds `others` to the valid names that the error lists.
-    pub fn with_known(self, others: &[&'static str]) -> Self {
+    pub fn with_known_names(self, others: &[&'static str]) -> Self {
         match self {
             Self::Unknown { name, known } => {
                 Self::Unknown { name, known: [others, &known].concat() }
@@ -161,7 +161,7 @@ impl SettingError {
 
 impl Parameter {
     /// Creates a parameter whose value is a number in an inclusive range.
-    pub const fn number(
+    pub const fn new_number(
         name: &'static str,
         title: Phrase,
         help: Phrase,
@@ -172,17 +172,27 @@ impl Parameter {
     }
 
     /// Creates a parameter whose value is a number of processes, from none to all.
-    pub const fn processes(name: &'static str, title: Phrase, help: Phrase, default: u32) -> Self {
+    pub const fn new_process_count(
+        name: &'static str,
+        title: Phrase,
+        help: Phrase,
+        default: u32,
+    ) -> Self {
         Self::new(name, title, help, ParameterKind::Processes, default)
     }
 
     /// Creates a parameter whose value is a fraction, in thousandths.
-    pub const fn fraction(name: &'static str, title: Phrase, help: Phrase, default: u32) -> Self {
+    pub const fn new_fraction(
+        name: &'static str,
+        title: Phrase,
+        help: Phrase,
+        default: u32,
+    ) -> Self {
         Self::new(name, title, help, ParameterKind::Fraction, default)
     }
 
     /// Creates a parameter whose value is one of `options`. The first is the default.
-    pub const fn choice(
+    pub const fn new_choice(
         name: &'static str,
         title: Phrase,
         help: Phrase,
@@ -193,7 +203,7 @@ impl Parameter {
 
     /// Creates a parameter that selects the correct algorithm, which is the default, or a variant
     /// with a deliberate bug.
-    pub const fn variant(
+    pub const fn new_variant(
         name: &'static str,
         title: Phrase,
         help: Phrase,
@@ -205,18 +215,23 @@ impl Parameter {
 
     /// Creates the standard `bug` parameter, which selects the algorithm as published or with one
     /// deliberate bug.
-    pub const fn seeded_bug(options: &'static [(&'static str, Phrase)]) -> Self {
+    pub const fn new_bug_choice(options: &'static [(&'static str, Phrase)]) -> Self {
         let help = phrase!("The bug to inject into the algorithm.", "向算法注入哪个缺陷。");
-        Self::variant("bug", phrase!("injected bug", "缺陷"), help, options)
+        Self::new_variant("bug", phrase!("injected bug", "缺陷"), help, options)
     }
 
     /// Creates a parameter whose value is a text, empty by default.
-    pub const fn text(name: &'static str, title: Phrase, help: Phrase, form: TextSyntax) -> Self {
+    pub const fn new_text(
+        name: &'static str,
+        title: Phrase,
+        help: Phrase,
+        form: TextSyntax,
+    ) -> Self {
         Self::new(name, title, help, ParameterKind::Text(form), 0)
     }
 
     /// Creates an on/off parameter that is off by default.
-    pub const fn flag(name: &'static str, title: Phrase, help: Phrase) -> Self {
+    pub const fn new_flag(name: &'static str, title: Phrase, help: Phrase) -> Self {
         Self::new(name, title, help, ParameterKind::Flag, 0)
     }
 
@@ -231,17 +246,18 @@ impl Parameter {
     }
 
     /// Creates the parameter for the number of operations that each process starts by itself.
-    pub const fn operations(default: u32) -> Self {
+    pub const fn new_operation_count(default: u32) -> Self {
         let title = phrase!("operations", "操作数");
         let help = phrase!(
             "The number of operations that each process starts by itself.",
             "每个进程完成这么多次操作后，不再自动读写。"
         );
-        Self::number("operations", title, help, (0, 20), default).in_group(ParameterGroup::Basics)
+        Self::new_number("operations", title, help, (0, 20), default)
+            .in_group(ParameterGroup::Basics)
     }
 
     /// The parameter for the pause between two operations that a process starts by itself.
-    pub const PAUSE: Self = Self::number(
+    pub const OPERATION_PAUSE: Self = Self::new_number(
         "pause",
         phrase!("pause (ms)", "停顿（毫秒）"),
         phrase!(
@@ -309,7 +325,7 @@ impl Parameter {
             group: self.group,
             value: self.format(value),
             usual: self.format(default),
-            options: option_views(self.kind.options(), language),
+            options: localize_options(self.kind.options(), language),
             flag: self.kind == ParameterKind::Flag,
             low: low.into(),
             high: high.into(),
@@ -337,7 +353,7 @@ impl Parameter {
 pub const DEFAULT_SEED: u64 = 1;
 
 /// Returns the display data of the `seed` parameter of a run or an overlay network.
-pub fn seed_view(value: u64, language: Language) -> ParameterView {
+pub fn seed_parameter_view(value: u64, language: Language) -> ParameterView {
     ParameterView {
         name: "seed".to_owned(),
         title: phrase!("seed", "随机种子").say(language).to_owned(),
@@ -353,7 +369,7 @@ pub fn seed_view(value: u64, language: Language) -> ParameterView {
 }
 
 /// Localizes the options of an enumeration: (name in URLs, display name).
-pub fn option_views(all: &[(&str, Phrase)], language: Language) -> Vec<(String, String)> {
+pub fn localize_options(all: &[(&str, Phrase)], language: Language) -> Vec<(String, String)> {
     let option =
         |(name, title): &(&str, Phrase)| ((*name).to_owned(), title.say(language).to_owned());
     all.iter().map(option).collect()
@@ -387,7 +403,7 @@ impl ProtocolSettings {
     }
 
     /// Returns the value of a [`ParameterKind::Text`] parameter.
-    pub fn text(&self, parameter: &Parameter) -> &str {
+    pub fn text_value(&self, parameter: &Parameter) -> &str {
         self.texts.get(parameter.name).map_or("", |text| text)
     }
 
@@ -397,7 +413,7 @@ impl ProtocolSettings {
     }
 
     /// The selected option of an enumeration.
-    pub fn choice<T: Copy>(&self, parameter: &Parameter, options: &[EnumOption<T>]) -> T {
+    pub fn selected_option<T: Copy>(&self, parameter: &Parameter, options: &[EnumOption<T>]) -> T {
         let index = self.get(parameter) as usize;
         options.get(index).unwrap_or(&options[0]).0
     }
@@ -445,7 +461,7 @@ impl ProtocolSettings {
     }
 
     /// Returns all parameters with their values as written in URLs.
-    pub fn all(&self) -> impl Iterator<Item = (&'static Parameter, String)> {
+    pub fn all_values(&self) -> impl Iterator<Item = (&'static Parameter, String)> {
         self.parameters().map(|p| (p, self.formatted(p)))
     }
 
@@ -471,7 +487,11 @@ impl ProtocolSettings {
 
     /// Returns the views of all parameters except a program, for a run with this number of
     /// processes.
-    pub fn view(&self, processes: u32, language: Language) -> impl Iterator<Item = ParameterView> {
+    pub fn parameter_views(
+        &self,
+        processes: u32,
+        language: Language,
+    ) -> impl Iterator<Item = ParameterView> {
         let view = move |one: &Parameter| match one.kind {
             ParameterKind::Text(_) => {
                 ParameterView { value: self.formatted(one), ..one.view(0, processes, language) }
@@ -504,7 +524,7 @@ impl ProtocolSettings {
     }
 
     /// Returns the parameters that differ from their defaults, as (name, value) pairs of a URL.
-    pub fn changed(&self) -> impl Iterator<Item = (&'static str, String)> {
+    pub fn non_default_values(&self) -> impl Iterator<Item = (&'static str, String)> {
         let is_changed = |name| self.values.contains_key(name) || self.texts.contains_key(name);
         let changed = self.parameters().filter(move |p| is_changed(p.name));
         changed.map(|p| (p.name, self.formatted(p)))
@@ -513,7 +533,7 @@ impl ProtocolSettings {
     /// Returns the value of a parameter, as written in URLs.
     fn formatted(&self, parameter: &Parameter) -> String {
         match parameter.kind {
-            ParameterKind::Text(_) => self.text(parameter).to_owned(),
+            ParameterKind::Text(_) => self.text_value(parameter).to_owned(),
             _ => parameter.format(self.get(parameter)),
         }
     }

@@ -245,7 +245,7 @@ impl BuiltInScenario {
 
     /// Returns a function that builds a scenario from the expected statuses of the first `N` of
     /// `properties`. The other properties are expected to hold.
-    pub fn with_properties<const N: usize>(
+    pub fn builder_for_properties<const N: usize>(
         properties: &'static [&'static str],
     ) -> impl Fn(&'static str, Phrase, Phrase, Phrase, Scenario, [VerdictStatus; N]) -> Self {
         |name, title, about, idea, scenario, statuses| {

@@ -132,7 +132,7 @@ impl Scenario {
             }
             "crashes" => {
                 let bad = || ScenarioError::Crashes(clip(text));
-                self.crashes = intervention::parse_crashes(text).ok_or_else(bad)?;
+                self.crashes = intervention::parse_crash_semantics(text).ok_or_else(bad)?;
             }
             "loss" => self.quality.loss = number(name, text, 0, chance)? as u16,
             "dup" => self.quality.duplicate = number(name, text, 0, chance)? as u16,
@@ -147,7 +147,7 @@ impl Scenario {
             _ => self
                 .settings
                 .set(name, text)
-                .map_err(|error| error.with_known(&COMMON_PARAMETERS))?,
+                .map_err(|error| error.with_known_names(&COMMON_PARAMETERS))?,
         }
         Ok(())
     }
@@ -157,7 +157,7 @@ impl Scenario {
         let plain = Self { settings: self.settings.clone(), ..Self::new(self.protocol, &[]) };
         let common = COMMON_PARAMETERS.iter().map(|name| (*name, self.common(name)));
         let common = common.filter(|(name, value)| *value != plain.common(name));
-        common.chain(self.settings.changed()).collect()
+        common.chain(self.settings.non_default_values()).collect()
     }
 
     /// Returns the value of a parameter that all protocols share, as written in URLs.

@@ -5,7 +5,7 @@ use super::limit;
 use super::log::{EventLog, LogPage, LogReader, LoggedEffect, StepRecord};
 use super::protocol::{InputError, Protocol};
 use super::scenario::Scenario;
-use crate::check::{Monitor, PropertyVerdict, VerdictStatus, hybrid_monitors};
+use crate::check::{Monitor, PropertyVerdict, VerdictStatus, hybrid_clock_monitors};
 use crate::sim::{
     Action, Engine, EngineSettings, Event, LocalClock, MessageId, ObservedEffect, Observer,
     Process, ProcessId, Time, TimerId,
@@ -65,7 +65,7 @@ fn parse_inputs<P: Protocol>(
     interventions: &[Intervention],
 ) -> Result<BTreeMap<u32, ActionOf<P>>, InputError> {
     let typed = |one: &Intervention| {
-        Ok((one.step, one.action.clone().try_map(|text| protocol.parse_input(&text))?))
+        Ok((one.step, one.action.clone().try_map_input(|text| protocol.parse_input(&text))?))
     };
     interventions.iter().map(typed).collect()
 }
@@ -147,7 +147,7 @@ impl<P: Protocol> RunState<P> {
         if self.engine.memory_overrun().is_some() {
             return false;
         }
-        let step = self.engine.steps() + 1;
+        let step = self.engine.step_count() + 1;
         let mut listener = MonitorObserver { monitors: &mut self.monitors, step, next_number: 0 };
         let moved = self.engine.step(&mut listener);
         self.finish_step();
@@ -156,7 +156,7 @@ impl<P: Protocol> RunState<P> {
 
     /// Applies an injected fault or other user action as the next step.
     pub fn intervene(&mut self, action: ActionOf<P>) {
-        let step = self.engine.steps() + 1;
+        let step = self.engine.step_count() + 1;
         let mut listener = MonitorObserver { monitors: &mut self.monitors, step, next_number: 0 };
         self.engine.intervene(action, &mut listener);
         self.finish_step();
@@ -164,7 +164,7 @@ impl<P: Protocol> RunState<P> {
 
     /// Passes the state after a step to the monitors.
     fn finish_step(&mut self) {
-        let step = self.engine.steps();
+        let step = self.engine.step_count();
         let touched = self.engine.take_touched();
         let configuration = self.engine.configuration();
         for monitor in &mut self.monitors {
@@ -228,7 +228,7 @@ impl<P: Protocol> TimeMachine<P> {
         let processes = scenario.ids().map(|p| protocol.process(p, n, &scenario.settings));
         let mut monitors = protocol.monitors(&scenario.settings);
         if scenario.clocks.hybrid {
-            monitors.extend(hybrid_monitors());
+            monitors.extend(hybrid_clock_monitors());
         }
         let mut events = EventLog::default();
         let mut recorder =
@@ -269,8 +269,8 @@ impl<P: Protocol> TimeMachine<P> {
 
     /// Returns the first known difference between the run and its expected digests. A run that ends
     /// before a step with an expected digest differs at that step.
-    pub fn mismatch(&self) -> Option<DigestMismatch> {
-        let last = self.events.last();
+    pub fn digest_mismatch(&self) -> Option<DigestMismatch> {
+        let last = self.events.last_step();
         let missing = || {
             let (&differs_at, _) = self.checks.range(last + 1..).next()?;
             let is_over =
@@ -285,7 +285,7 @@ impl<P: Protocol> TimeMachine<P> {
     }
 
     /// Returns the kinds of message of this run: (name in code, display name).
-    pub fn kinds(&self) -> &'static [(&'static str, Phrase)] {
+    pub fn message_kinds(&self) -> &'static [(&'static str, Phrase)] {
         self.kinds
     }
 
@@ -348,7 +348,7 @@ impl<P: Protocol> TimeMachine<P> {
     }
 
     /// Returns the history of operations, if a monitor checks one. Times are steps.
-    pub fn history(&self) -> Vec<OperationView> {
+    pub fn operation_history(&self) -> Vec<OperationView> {
         let histories = self.now.monitors.iter().map(|monitor| monitor.history());
         histories.into_iter().find(|history| !history.is_empty()).unwrap_or_default()
     }
@@ -362,12 +362,12 @@ impl<P: Protocol> TimeMachine<P> {
     }
 
     /// The steps at which there are snapshots.
-    pub fn snapshots(&self) -> impl Iterator<Item = u32> {
+    pub fn snapshot_steps(&self) -> impl Iterator<Item = u32> {
         self.snapshots.keys().copied()
     }
 
     pub fn step(&self) -> u32 {
-        self.now.engine.steps()
+        self.now.engine.step_count()
     }
 
     /// True if there is no next step: nothing is pending or planned, or the run has reached a limit.
@@ -381,8 +381,12 @@ impl<P: Protocol> TimeMachine<P> {
     }
 
     /// Returns the message to show if the memory limit ends the run at the current step.
-    pub fn memory_limit(&self, language: Language) -> Option<String> {
-        Some(limit::describe(self.now.engine.memory_overrun()?, self.step(), language))
+    pub fn describe_memory_limit(&self, language: Language) -> Option<String> {
+        Some(limit::describe_memory_overrun(
+            self.now.engine.memory_overrun()?,
+            self.step(),
+            language,
+        ))
     }
 
     /// Previews the next step, if there is one, by taking it on a copy of the current state.
@@ -409,7 +413,7 @@ impl<P: Protocol> TimeMachine<P> {
         if self.is_at_limit() {
             return false;
         }
-        let known = self.step() < self.events.last();
+        let known = self.step() < self.events.last_step();
         let moved = if known { self.replay_step() } else { self.record_step() };
         if moved {
             self.now.finish_step();
@@ -437,10 +441,10 @@ impl<P: Protocol> TimeMachine<P> {
 
     /// Discards the steps after the current one, and plans `action` as the next step. Randomly
     /// generated faults stay, because they belong to the scenario.
-    pub(super) fn diverge(&mut self, action: ActionOf<P>) {
+    pub(super) fn replace_future_with(&mut self, action: ActionOf<P>) {
         let step = self.step();
         // The last page will be appended to, so it must be in memory.
-        self.log().record(step);
+        self.log().step_record(step);
         self.events.truncate(step);
         self.replay_cursor.take();
         self.timelines.iter_mut().for_each(|timeline| timeline.retain(|(at, _)| *at <= step));
@@ -476,11 +480,11 @@ impl<P: Protocol> TimeMachine<P> {
         let Some((&at, snapshot)) = before else {
             unreachable!("the first page is never let go, and of the start there is a snapshot")
         };
-        let nearer = |engine: &Engine<_>| (at..start).contains(&engine.steps());
+        let nearer = |engine: &Engine<_>| (at..start).contains(&engine.step_count());
         let ended = self.replay_cursor.take().filter(nearer);
         let mut engine = ended.unwrap_or_else(|| snapshot.engine.clone());
         let index = &self.events.index;
-        let step = engine.steps();
+        let step = engine.step_count();
         let page = LogPage::new(start, index.first_effect(start));
         let mut reader =
             PageObserver { page, start, step, next_number: index.first_effect(step + 1) };
@@ -495,9 +499,9 @@ impl<P: Protocol> TimeMachine<P> {
         let digest = self.now.engine.digest();
         self.events.index.set_digest(digest);
         let RunState { protocol, engine, .. } = &self.now;
-        self.events
-            .index
-            .adopt_clock(|p| protocol.logical_clock(&engine.configuration().get(p)?.process));
+        self.events.index.adopt_process_clock(|p| {
+            protocol.logical_clock(&engine.configuration().get(p)?.process)
+        });
         for (timeline, (_, status)) in self.timelines.iter_mut().zip(self.now.statuses()) {
             if timeline.last().is_none_or(|(_, last)| *last != status) {
                 timeline.push((step, status));
@@ -537,7 +541,7 @@ fn take_step<P: Process>(
     plan: &InterventionPlan<P>,
     observer: &mut dyn Observer<P>,
 ) -> bool {
-    let step = engine.steps() + 1;
+    let step = engine.step_count() + 1;
     if let Some(action) = plan.at(step) {
         engine.intervene(action.clone(), observer);
         return true;
@@ -547,7 +551,7 @@ fn take_step<P: Process>(
     }
     let waits = plan.has_planned_from(step);
     if waits {
-        engine.idle(observer);
+        engine.take_idle_step(observer);
     }
     waits
 }

@@ -124,7 +124,7 @@ impl Branch {
     /// # Errors
     ///
     /// Returns an error if the scenario contains an invalid request to a process.
-    pub fn machine<P: Protocol>(&self, protocol: P) -> Result<TimeMachine<P>, InputError> {
+    pub fn replay<P: Protocol>(&self, protocol: P) -> Result<TimeMachine<P>, InputError> {
         let mut machine = TimeMachine::new(protocol, &self.scenario)?;
         machine.add_check_digests(self.checks.iter().copied());
         machine.seek(self.known_steps);
@@ -214,7 +214,7 @@ impl<P: Protocol> RunTree<P> {
         current: u32,
     ) -> Result<Self, InputError> {
         let shown = branches.iter().find(|branch| branch.id == current);
-        let machine = shown.expect("the branch that is shown is among them").machine(protocol)?;
+        let machine = shown.expect("the branch that is shown is among them").replay(protocol)?;
         let next_id = branches.iter().map(|branch| branch.id + 1).max().unwrap_or_default();
         let undo = undo_history(&branches, current);
         let redo = Vec::new();
@@ -226,12 +226,12 @@ impl<P: Protocol> RunTree<P> {
     }
 
     /// The run of the current branch.
-    pub fn machine(&self) -> &TimeMachine<P> {
+    pub fn current_run(&self) -> &TimeMachine<P> {
         &self.machine
     }
 
     /// The run of the current branch, for stepping and seeking.
-    pub fn machine_mut(&mut self) -> &mut TimeMachine<P> {
+    pub fn current_run_mut(&mut self) -> &mut TimeMachine<P> {
         &mut self.machine
     }
 
@@ -255,19 +255,19 @@ impl<P: Protocol> RunTree<P> {
     /// # Panics
     ///
     /// Never: the current branch is never pruned.
-    pub fn current(&self) -> &Branch {
+    pub fn current_branch(&self) -> &Branch {
         let shown = self.branches.iter().find(|branch| branch.id == self.current);
         shown.expect("the branch that is shown is kept")
     }
 
     /// Returns the number of a branch's steps that have been computed.
     pub fn known_steps(&self, branch: &Branch) -> u32 {
-        if branch.id == self.current { self.machine.log().last() } else { branch.known_steps }
+        if branch.id == self.current { self.machine.log().last_step() } else { branch.known_steps }
     }
 
     /// Parses an injected fault or other user action for this protocol.
     pub fn parse_action(&self, text: &str) -> Option<Action<<P::Process as Process>::Input>> {
-        text.parse::<Action>().ok()?.try_map(|input| self.protocol().parse_input(&input)).ok()
+        text.parse::<Action>().ok()?.try_map_input(|input| self.protocol().parse_input(&input)).ok()
     }
 
     /// Checks that an injected fault or other user action is possible at the current step.
@@ -276,7 +276,7 @@ impl<P: Protocol> RunTree<P> {
     ///
     /// Returns the reason if it is not possible.
     pub fn check_intervention(&self, action: &Action) -> Result<(), RunError> {
-        let typed = action.clone().try_map(|input| self.protocol().parse_input(&input))?;
+        let typed = action.clone().try_map_input(|input| self.protocol().parse_input(&input))?;
         self.machine.engine().check_action(&typed)?;
         Ok(())
     }
@@ -315,18 +315,18 @@ impl<P: Protocol> RunTree<P> {
     /// # Errors
     ///
     /// Returns an error and changes nothing if that is not possible.
-    pub fn redeliver(&mut self, message: MessageId, step: u32) -> Result<(), RunError> {
+    pub fn reschedule_delivery(&mut self, message: MessageId, step: u32) -> Result<(), RunError> {
         let log = self.machine.log();
-        let sent = log.sent(message).ok_or(InterventionRefusal::NoSuchMessage(message))?;
+        let sent = log.send_step(message).ok_or(InterventionRefusal::NoSuchMessage(message))?;
         if step <= sent {
             return Err(RunError::BeforeSent { message, sent });
         }
-        let arrival = log.arrival(message);
+        let arrival = log.arrival_step(message);
         if arrival == Some(step) {
             return Ok(());
         }
         if let Some(mut drawing) = self.manual_run() {
-            drawing.deliver(message, step);
+            drawing.move_arrival(message, step);
             return self.branch_with_manual_run(drawing, &Action::Deliver(message));
         }
         self.check_fifo(message, step)?;
@@ -336,17 +336,18 @@ impl<P: Protocol> RunTree<P> {
     /// True for a run that the user draws by hand: no event happens by itself, so
     /// [`RunTree::send_message`] can insert a message anywhere.
     pub fn is_manual(&self) -> bool {
-        ManualRun::of(&self.machine, &self.current().scenario, self.machine.step()).is_some()
+        ManualRun::from_run(&self.machine, &self.current_branch().scenario, self.machine.step())
+            .is_some()
     }
 
     /// Returns the whole run as a manual run, if it is one.
     fn manual_run(&mut self) -> Option<ManualRun> {
         let here = self.machine.step();
-        let scenario = &self.current().scenario;
+        let scenario = &self.current_branch().scenario;
         let last = scenario.interventions.last().map_or(0, |last| last.step);
-        self.machine.seek(last.max(self.machine.log().last()));
-        let last = self.machine.log().last();
-        let drawing = ManualRun::of(&self.machine, &self.current().scenario, last);
+        self.machine.seek(last.max(self.machine.log().last_step()));
+        let last = self.machine.log().last_step();
+        let drawing = ManualRun::from_run(&self.machine, &self.current_branch().scenario, last);
         self.machine.seek(here);
         drawing
     }
@@ -359,7 +360,7 @@ impl<P: Protocol> RunTree<P> {
     ///
     /// Returns an error and changes nothing if the protocol or the process does not accept the
     /// request.
-    pub fn send(
+    pub fn send_message(
         &mut self,
         (from, to): (u32, u32),
         sent: u32,
@@ -368,7 +369,7 @@ impl<P: Protocol> RunTree<P> {
         let request = Action::Input(ProcessId(from), format!("send.{to}"));
         let Some(mut drawing) = self.manual_run() else { return self.intervene(&[request]) };
         self.check_intervention(&request)?;
-        drawing.send(ProcessId(from), request.clone(), sent, arrival);
+        drawing.insert_message(ProcessId(from), request.clone(), sent, arrival);
         self.branch_with_manual_run(drawing, &request)
     }
 
@@ -378,10 +379,10 @@ impl<P: Protocol> RunTree<P> {
         drawing: ManualRun,
         intervention: &Action,
     ) -> Result<(), RunError> {
-        let before = self.manual_run().map(ManualRun::actions).unwrap_or_default();
-        let actions = drawing.actions();
+        let before = self.manual_run().map(ManualRun::into_actions).unwrap_or_default();
+        let actions = drawing.into_actions();
         let same = before.iter().zip(&actions).take_while(|(before, now)| before == now).count();
-        let now = self.current();
+        let now = self.current_branch();
         let (_, checks) = truncated(&now.scenario, &now.checks, same as u32);
         let steps = (1..).zip(actions);
         let scenario = Scenario {
@@ -441,17 +442,18 @@ impl<P: Protocol> RunTree<P> {
     ///
     /// Returns an error that lists the allowed values, and changes nothing, if the value is
     /// invalid.
-    pub fn set(&mut self, parameter: &str, value: &str) -> Result<(), RunError> {
-        let mut scenario = self.current().scenario.clone();
+    pub fn set_parameter(&mut self, parameter: &str, value: &str) -> Result<(), RunError> {
+        let mut scenario = self.current_branch().scenario.clone();
         scenario.set(parameter, value)?;
         if parameter == ShownClocks::FIELD {
-            let changes_monitors = scenario.clocks.hybrid != self.current().scenario.clocks.hybrid;
+            let changes_monitors =
+                scenario.clocks.hybrid != self.current_branch().scenario.clocks.hybrid;
             // Timestamps are derived from the run, so the setting applies to every branch.
             self.branches.iter_mut().for_each(|branch| branch.scenario.clocks = scenario.clocks);
             if changes_monitors {
                 let step = self.machine.step();
                 self.save_known_steps();
-                self.machine = self.current().machine(self.protocol().clone())?;
+                self.machine = self.current_branch().replay(self.protocol().clone())?;
                 self.machine.seek(step);
             }
             return Ok(());
@@ -481,8 +483,8 @@ impl<P: Protocol> RunTree<P> {
         if self.machine.engine().memory_overrun().is_some() {
             return Err(RunError::MemoryLimit);
         }
-        let typed = action.clone().try_map(|input| self.protocol().parse_input(&input))?;
-        let now = self.current();
+        let typed = action.clone().try_map_input(|input| self.protocol().parse_input(&input))?;
+        let now = self.current_branch();
         let (mut scenario, checks) = truncated(&now.scenario, &now.checks, at);
         if scenario.interventions.len() >= MAX_INTERVENTIONS {
             return Err(RunError::TooMuch);
@@ -490,7 +492,7 @@ impl<P: Protocol> RunTree<P> {
         scenario.intervene(at + 1, action.clone());
         self.save_known_steps();
         self.branch_off(at, BranchCause::Intervention(action.to_string()), scenario, checks);
-        self.machine.diverge(typed);
+        self.machine.replace_future_with(typed);
         self.machine.advance();
         Ok(())
     }
@@ -514,7 +516,7 @@ impl<P: Protocol> RunTree<P> {
     /// Saves the known length of the current branch before switching to another.
     fn save_known_steps(&mut self) {
         let current = self.current;
-        let known = self.machine.log().last();
+        let known = self.machine.log().last_step();
         if let Some(branch) = self.branches.iter_mut().find(|branch| branch.id == current) {
             branch.known_steps = known;
         }
@@ -597,7 +599,7 @@ impl<P: Protocol> RunTree<P> {
     fn go(&mut self, TreePosition { branch, step }: TreePosition) {
         if branch != self.current
             && let Some(target) = self.branches.iter().find(|b| b.id == branch)
-            && let Ok(machine) = target.machine(self.protocol().clone())
+            && let Ok(machine) = target.replay(self.protocol().clone())
         {
             self.save_known_steps();
             self.current = branch;
@@ -672,7 +674,7 @@ fn without_refused<P: Protocol>(
         let mut machine = TimeMachine::new(protocol.clone(), &scenario)?;
         taken += machine.seek(last);
         let is_refused = |step| {
-            let record = machine.log().record(step);
+            let record = machine.log().step_record(step);
             record.is_some_and(|record| matches!(record.event, Event::Refused(_)))
         };
         let refused = scenario.interventions.iter().position(|it| is_refused(it.step));

@@ -9,7 +9,7 @@ use std::hash::{Hash, Hasher};
 const MAX_RECORDED_MESSAGES: usize = 200;
 
 /// The behaviour name that makes a Byzantine process follow its protocol again.
-pub const HONEST: &str = "honest";
+pub const HONEST_BEHAVIOUR: &str = "honest";
 
 /// The extra state of a process that is or was Byzantine. Only a process without it is correct.
 #[derive(Clone, Debug)]
@@ -27,7 +27,7 @@ impl<M: Clone> ByzantineState<M> {
     }
 
     /// Records a message that the Byzantine process sent or received, for later replay.
-    pub(super) fn remember(&mut self, id: MessageId, to: ProcessId, message: &M) {
+    pub(super) fn record_message(&mut self, id: MessageId, to: ProcessId, message: &M) {
         if self.seen.len() == MAX_RECORDED_MESSAGES {
             self.seen.pop_front();
         }
@@ -35,12 +35,12 @@ impl<M: Clone> ByzantineState<M> {
     }
 
     /// Finds a recorded message by its ID.
-    pub fn recall(&self, id: MessageId) -> Option<&M> {
+    pub fn find_recorded_message(&self, id: MessageId) -> Option<&M> {
         self.seen.iter().rev().find(|e| e.id == id).map(|e| &e.message)
     }
 
     /// Returns the messages that the Byzantine process can replay, the oldest first.
-    pub fn seen(&self) -> impl Iterator<Item = &Envelope<M>> {
+    pub fn recorded_messages(&self) -> impl Iterator<Item = &Envelope<M>> {
         self.seen.iter()
     }
 }

@@ -92,22 +92,22 @@ impl<P: Process> Configuration<P> {
     pub fn new(processes: impl IntoIterator<Item = P>) -> Self {
         let slot = |process| Arc::new(ProcessState::new(process));
         let states: Vec<_> = processes.into_iter().map(slot).collect();
-        let touched = ProcessSet::first(states.len() as u32);
+        let touched = ProcessSet::from_count(states.len() as u32);
         Self { states, touched, buffer: MessageBuffer::default() }
     }
 
     /// The number of processes.
-    pub fn processes(&self) -> u32 {
+    pub fn process_count(&self) -> u32 {
         self.states.len() as u32
     }
 
     /// The ids of all processes.
-    pub fn ids(&self) -> impl Iterator<Item = ProcessId> + use<P> {
-        (0..self.processes()).map(ProcessId)
+    pub fn process_ids(&self) -> impl Iterator<Item = ProcessId> + use<P> {
+        (0..self.process_count()).map(ProcessId)
     }
 
     /// Returns the names of the Byzantine behaviours that the processes support.
-    pub fn behaviours(&self) -> &'static [&'static str] {
+    pub fn byzantine_behaviours(&self) -> &'static [&'static str] {
         self.states.first().map_or(&[], |slot| slot.process.behaviours())
     }
 
@@ -140,11 +140,11 @@ impl<P: Process> Configuration<P> {
 
     /// Returns the context passed to the handlers of process `p`.
     pub fn context(&self, p: ProcessId) -> Context {
-        Context::new(p, self.processes())
+        Context::new(p, self.process_count())
     }
 
     /// Runs an event handler of process `p` and collects its effects in `fx`.
-    pub(super) fn react(
+    pub(super) fn run_handler(
         &mut self,
         p: ProcessId,
         fx: &mut Effects<P>,
@@ -186,7 +186,9 @@ impl<P: Process> Configuration<P> {
     /// Returns the first Byzantine process that has recorded the message `id` for replay, and the
     /// message.
     pub(super) fn find_replayable(&self, id: MessageId) -> Option<(ProcessId, &P::Message)> {
-        self.ids().find_map(|p| Some((p, self.state_of(p).byzantine.as_ref()?.recall(id)?)))
+        self.process_ids().find_map(|p| {
+            Some((p, self.state_of(p).byzantine.as_ref()?.find_recorded_message(id)?))
+        })
     }
 
     /// A 128-bit fingerprint, equal for equal configurations. Collisions are negligible.

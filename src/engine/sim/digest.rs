@@ -23,7 +23,7 @@ impl Default for Digest {
 impl Digest {
     /// Returns the number of 64-bit words written, a platform-independent measure of a value's
     /// size.
-    pub fn words(&self) -> u64 {
+    pub fn word_count(&self) -> u64 {
         self.words
     }
 

@@ -70,20 +70,20 @@ impl MemoryFootprint {
     }
 
     /// Updates the estimate after a process's state changed size from `before` to `after`.
-    pub fn resize(&mut self, before: StateSize, after: StateSize) {
+    pub fn update_state_size(&mut self, before: StateSize, after: StateSize) {
         self.logs += after.log.saturating_sub(before.log);
         self.longest_log = self.longest_log.max(after.log);
         self.variables = (self.variables + after.variables).saturating_sub(before.variables);
     }
 
     /// The size of a snapshot with `pending` messages and timers.
-    pub fn snapshot(&self, pending: usize) -> u64 {
+    pub fn snapshot_bytes(&self, pending: usize) -> u64 {
         self.variables + PENDING_BYTES * pending as u64
     }
 
     /// Returns what uses the most memory if the run, with `in_flight` messages in transit, exceeds
     /// its budget.
-    pub fn exceeded(&self, in_flight: usize) -> Option<MemoryOverrun> {
+    pub fn find_overrun(&self, in_flight: usize) -> Option<MemoryOverrun> {
         let effects = self.effects + WORKING_COPIES * PENDING_BYTES * in_flight as u64;
         let state = self.logs + MONITORED_LOGS * self.longest_log + self.variables;
         if effects + state <= MAX_MEMORY {
@@ -103,5 +103,5 @@ impl MemoryFootprint {
 pub(super) fn size_of_payload(value: &impl Hash) -> u64 {
     let mut digest = Digest::default();
     value.hash(&mut digest);
-    8 * digest.words()
+    8 * digest.word_count()
 }

@@ -32,7 +32,7 @@ impl<P: Process> Copy for LocalState<'_, P> {}
 impl<'a, P: Process> LocalState<'a, P> {
     /// Returns the persistent part of the state: the in-memory copy while the process is up, and
     /// the copy in stable storage while it is down.
-    pub fn persistent(self, memory: impl Fn(&'a P) -> &'a P::Stable) -> &'a P::Stable {
+    pub fn persistent_state(self, memory: impl Fn(&'a P) -> &'a P::Stable) -> &'a P::Stable {
         if self.status.is_down() { self.stable } else { memory(self.process) }
     }
 }
@@ -81,9 +81,9 @@ pub trait GlobalState<P: Process> {
             let comes_back = match self.state_of(*p).status {
                 ProcessStatus::Stopped => false,
                 ProcessStatus::Crashed => true,
-                _ => self.environment().crashes_of(*p).recovery != Recovery::Never,
+                _ => self.environment().crash_semantics_of(*p).recovery != Recovery::Never,
             };
-            comes_back && self.environment().failures(*p) <= FailureModel::Amnesia
+            comes_back && self.environment().failure_model_of(*p) <= FailureModel::Amnesia
         };
         (0..self.processes()).map(ProcessId).filter(can).collect()
     }
@@ -105,7 +105,7 @@ pub trait GlobalState<P: Process> {
                     || network.quality(from, to).loss > 0
                     || network.max_latency(from, to, distance) > span)
         };
-        let mut late: BTreeSet<_> = match network.is_timely(span) {
+        let mut late: BTreeSet<_> = match network.delivers_within(span) {
             true => network.customized_links().filter(is_late).collect(),
             false => {
                 let all = || (0..self.processes()).map(ProcessId);
@@ -114,7 +114,7 @@ pub trait GlobalState<P: Process> {
         };
         let under_way = (0..self.key_bound()).filter(|_| around.has_rescheduled());
         let delayed = under_way.filter(|key| {
-            let flight = around.delivery(*key);
+            let flight = around.delivery_state(*key);
             flight.held || flight.due.since(flight.sent) > span
         });
         late.extend(delayed.filter_map(|key| self.message(key)).map(|it| (it.id.from, it.to)));
@@ -149,7 +149,7 @@ impl<'a, P: Process> Deref for dyn GlobalState<P> + 'a {
 
 impl<P: Process> GlobalState<P> for Engine<P> {
     fn processes(&self) -> u32 {
-        self.configuration().processes()
+        self.configuration().process_count()
     }
 
     fn state_of(&self, p: ProcessId) -> LocalState<'_, P> {
@@ -159,7 +159,7 @@ impl<P: Process> GlobalState<P> for Engine<P> {
     fn surviving(&self) -> ProcessSet {
         let configuration = self.configuration();
         let is_left = |p: &ProcessId| configuration.state_of(*p).status != ProcessStatus::Stopped;
-        configuration.ids().filter(is_left).collect()
+        configuration.process_ids().filter(is_left).collect()
     }
 
     fn is_timer_set(&self, p: ProcessId, timer: P::Timer) -> bool {

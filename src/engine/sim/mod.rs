@@ -33,7 +33,7 @@ pub use bivalent_wire::intervention::{
     ProcessId, RecoveredState, Recovery, Schedule, Time, TimerId,
 };
 pub use bivalent_wire::{FailureModel, ProcessStatus};
-pub use byzantine::{ByzantineState, ForgeError, HONEST, MessageField};
+pub use byzantine::{ByzantineState, ForgeError, HONEST_BEHAVIOUR, MessageField};
 pub use configuration::{Configuration, MessageBuffer};
 pub use digest::{Digest, digest_of};
 pub use engine::{DeliveryState, Engine, EngineSettings, SimEnvironment};

@@ -122,7 +122,7 @@ impl Network {
     }
 
     /// True if every link with default settings delivers within `span`, at any distance.
-    pub fn is_timely(&self, span: Time) -> bool {
+    pub fn delivers_within(&self, span: Time) -> bool {
         let furthest = CanvasPosition { x: CanvasPosition::SIZE, y: CanvasPosition::SIZE }
             .distance(CanvasPosition::default());
         self.quality.loss == 0

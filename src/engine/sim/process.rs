@@ -15,7 +15,7 @@ impl ProcessSet {
     pub const CAPACITY: u32 = u128::BITS;
 
     /// Creates the set of the processes with IDs `0..n`.
-    pub fn first(n: u32) -> Self {
+    pub fn from_count(n: u32) -> Self {
         Self(if n >= Self::CAPACITY { u128::MAX } else { (1 << n) - 1 })
     }
 
@@ -47,12 +47,12 @@ impl ProcessSet {
     }
 
     /// The union of two sets.
-    pub fn or(self, other: Self) -> Self {
+    pub fn union(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
     /// The intersection of two sets.
-    pub fn and(&self, other: Self) -> Self {
+    pub fn intersection(&self, other: Self) -> Self {
         Self(self.0 & other.0)
     }
 
@@ -102,7 +102,7 @@ impl Context {
     }
 
     /// Returns a copy with the given clock reading.
-    pub fn at(self, clock: Time) -> Self {
+    pub fn with_clock(self, clock: Time) -> Self {
         Self { clock, ..self }
     }
 
@@ -303,7 +303,7 @@ impl<P: Process> Effects<P> {
     }
 
     /// Sends a message to each of `recipients`, marked as forged or outside the protocol.
-    pub fn forge_all(
+    pub fn send_forged_to_all(
         &mut self,
         recipients: impl IntoIterator<Item = ProcessId>,
         message: &P::Message,
@@ -343,7 +343,7 @@ impl<P: Process> Effects<P> {
 
     /// Lets `filter` drop or change each message among the effects from index `first` on. Changed
     /// messages are marked as forged.
-    pub fn tamper(
+    pub fn tamper_with_messages(
         &mut self,
         first: usize,
         mut filter: impl FnMut(ProcessId, P::Message) -> Option<P::Message>,
@@ -384,7 +384,7 @@ impl<P: Process> Effects<P> {
     }
 
     /// Records the statement of a user's program that caused the last effect.
-    pub fn attribute(&mut self, source: EffectSource) {
+    pub fn set_last_source(&mut self, source: EffectSource) {
         self.sources.resize(self.list.len().saturating_sub(1), None);
         self.sources.push(Some(source));
     }

@@ -85,7 +85,7 @@ impl<P: Process> ProcessState<P> {
 
     /// Handles an event outside the simulator, as the model checker does. The volatile state
     /// changes at once; the caller must perform the returned effects.
-    pub fn react(&mut self, cx: Context, stimulus: &LocalEvent<P>) -> Vec<Effect<P>> {
+    pub fn handle_event(&mut self, cx: Context, stimulus: &LocalEvent<P>) -> Vec<Effect<P>> {
         let mut fx = Effects::default();
         match stimulus {
             LocalEvent::Receive(from, message) => {
@@ -110,7 +110,7 @@ impl<P: Process> ProcessState<P> {
 
     /// Applies the part of an effect that changes this process: timers, stable storage and random
     /// choices. Timers get neither numbers nor due times here.
-    pub fn perform(&mut self, effect: &Effect<P>) {
+    pub fn apply_effect(&mut self, effect: &Effect<P>) {
         match effect {
             Effect::SetTimer { timer, .. } => {
                 let timer = *timer;

@@ -16,7 +16,7 @@ pub struct Signed<T> {
 }
 
 impl<T> Signed<T> {
-    pub fn by(&self) -> ProcessId {
+    pub fn signer(&self) -> ProcessId {
         self.by
     }
 }

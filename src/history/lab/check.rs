@@ -4,7 +4,7 @@ use super::DrawnHistory;
 use crate::{ConsistencyModel, ConsistencyVerdict, OrderFlaw, RecordedHistory, TypedHistory};
 use bivalent_consistency::{
     History, Lock, LockAction, Operation, Queue, QueueAction, Register, RegisterAction, Value,
-    Zone, zones,
+    ValueInterval, find_value_intervals,
 };
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
@@ -26,7 +26,7 @@ const PROPOSED: (&str, Phrase) = ("proposed", phrase!("your order", "你的顺�
 
 impl DrawnHistory {
     /// Returns the history in the form that the checkers take.
-    pub fn record(&self) -> RecordedHistory {
+    pub fn to_recorded(&self) -> RecordedHistory {
         let all = &self.operations;
         let operations = match self.object() {
             ObjectType::Register => {
@@ -80,9 +80,13 @@ impl DrawnHistory {
     }
 
     /// Returns the intervals during which each value must have been the register's current one.
-    pub fn zones(&self, record: &RecordedHistory, language: Language) -> Vec<ZoneView> {
+    pub fn current_value_intervals(
+        &self,
+        record: &RecordedHistory,
+        language: Language,
+    ) -> Vec<ZoneView> {
         let TypedHistory::Register(history) = &record.operations else { return Vec::new() };
-        let view = |zone: Zone| {
+        let view = |zone: ValueInterval| {
             let value = self.operations[zone.operation].value.clone();
             let from = zone.from.unwrap_or_default() as u32;
             let to = zone.to as u32;
@@ -93,7 +97,7 @@ impl DrawnHistory {
             );
             ZoneView { value, from, to, told }
         };
-        zones(history).into_iter().map(view).collect()
+        find_value_intervals(history).into_iter().map(view).collect()
     }
 
     /// Returns the verdict on the order that the user proposes.
@@ -160,7 +164,7 @@ impl DrawnHistory {
 
     /// Returns the results with which the operation at `index` would leave the history
     /// linearizable. Empty if that is unknown.
-    pub fn may_return(&self, index: usize) -> Vec<HistoryValue> {
+    pub fn linearizable_results(&self, index: usize) -> Vec<HistoryValue> {
         let asked = &self.operations[index];
         let is_known = asked.end.is_some() && self.operations.len() <= MAX_OPERATIONS_FOR_HINTS;
         if !asked.deed.asks() || !is_known {
@@ -181,7 +185,7 @@ impl DrawnHistory {
         for value in values {
             let mut other = self.clone();
             other.operations[index].value = value.clone();
-            match other.record().linearizable(MAX_STATES_PER_HINT) {
+            match other.to_recorded().linearizable(MAX_STATES_PER_HINT) {
                 ConsistencyVerdict::Yes { .. } => fitting.push(value),
                 ConsistencyVerdict::No(_) => {}
                 ConsistencyVerdict::Unknown { .. } => return Vec::new(),

@@ -28,7 +28,7 @@ const PAPER: &str =
     "Lamport, How to Make a Multiprocessor Computer, 1979; Herlihy, Wing, Linearizability, 1990";
 const IDEA: Phrase = phrase!("Is it consistent?", "一致吗？");
 
-pub static BUILT_IN: [BuiltInHistory; 19] = [
+pub static BUILT_IN_HISTORIES: [BuiltInHistory; 19] = [
     BuiltInHistory {
         name: "stale-read",
         title: phrase!("A stale read", "读到旧值"),
@@ -222,8 +222,8 @@ pub static BUILT_IN: [BuiltInHistory; 19] = [
 ];
 
 /// Returns the built-in history with this name.
-pub fn built_in(name: &str) -> Option<&'static BuiltInHistory> {
-    BUILT_IN.iter().find(|one| one.name == name)
+pub fn find_built_in(name: &str) -> Option<&'static BuiltInHistory> {
+    BUILT_IN_HISTORIES.iter().find(|one| one.name == name)
 }
 
 impl BuiltInHistory {
@@ -264,7 +264,7 @@ pub fn gallery(language: Language) -> ProtocolView {
         title: TITLE.say(language).to_owned(),
         about: ABOUT.say(language).to_owned(),
         paper: PAPER.to_owned(),
-        scenarios: BUILT_IN.iter().map(scenario).collect(),
+        scenarios: BUILT_IN_HISTORIES.iter().map(scenario).collect(),
         milestones: milestones(language),
         exercise: None,
     }

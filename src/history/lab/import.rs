@@ -30,7 +30,7 @@ impl ImportedHistory {
         say!(language, "A history from a file", "来自文件的历史")
     }
 
-    pub fn about(&self, language: Language) -> String {
+    pub fn description(&self, language: Language) -> String {
         let all = group_digits(self.record.len() as u64);
         let shown = self.drawn.len();
         match &self.verdicts[0] {
@@ -88,14 +88,14 @@ impl ImportedHistory {
     }
 
     /// Returns the names of the clients whose operations the editor draws.
-    pub fn clients(&self) -> Vec<String> {
+    pub fn drawn_client_names(&self) -> Vec<String> {
         let clients: BTreeSet<u32> =
             self.drawn.iter().map(|index| self.record.client_number(*index)).collect();
         clients.into_iter().map(|client| self.record.client_name(client)).collect()
     }
 
     /// Describes the `nth` of the imported operations that the editor draws.
-    pub fn describe(&self, nth: usize, language: Language) -> Option<String> {
+    pub fn describe_operation(&self, nth: usize, language: Language) -> Option<String> {
         self.drawn.get(nth).map(|index| self.record.told(*index, language))
     }
 
@@ -197,11 +197,11 @@ fn initial_value(record: &RecordedHistory, verdict: &ConsistencyVerdict) -> Valu
     let TypedHistory::Register(history) = &record.operations else { return Value::default() };
     let assumed = || match verdict {
         ConsistencyVerdict::Yes { order } => {
-            record.exclusions.assumed(history, order).into_iter().next()
+            record.exclusions.assumed_initial_values(history, order).into_iter().next()
         }
         _ => None,
     };
-    let initial = history.object.initial().cloned();
+    let initial = history.object.initial_value().cloned();
     initial.or_else(|| Some(assumed()?.1)).unwrap_or_default()
 }
 

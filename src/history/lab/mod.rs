@@ -31,7 +31,7 @@ use bivalent_wire::{
     VerdictStatus,
 };
 use bivalent_wire::{phrase, say};
-use gallery::{BuiltInHistory, built_in};
+use gallery::{BuiltInHistory, find_built_in};
 use import::ImportedHistory;
 
 /// The name that identifies the history editor in URLs, as in `#v1/history`.
@@ -232,9 +232,9 @@ impl HistoryEditor {
                 _ => {}
             }
         }
-        let named = name.as_deref().and_then(built_in);
+        let named = name.as_deref().and_then(find_built_in);
         let Some(operations) = operations else {
-            return Ok(Self::of(named.unwrap_or(&gallery::BUILT_IN[0]).to_drawn()));
+            return Ok(Self::of(named.unwrap_or(&gallery::BUILT_IN_HISTORIES[0]).to_drawn()));
         };
         if let Some(index) = order.iter().find(|index| **index as usize >= operations.len()) {
             return Err(HistoryEditorError::Place(*index as usize));
@@ -374,7 +374,7 @@ impl HistoryEditor {
     }
 
     pub fn view(&self, language: Language) -> HistoryView {
-        let named = self.current.name.as_deref().and_then(built_in);
+        let named = self.current.name.as_deref().and_then(find_built_in);
         let (title, about) =
             named.map_or((CUSTOM_TITLE, CUSTOM_ABOUT), |named| (named.title, named.about));
         let about = match &self.salvage_error {
@@ -390,16 +390,16 @@ impl HistoryEditor {
             Some(_) => PARTIAL_LINK_WARNING.say(language).to_owned(),
         };
         let (title, about) = match &self.imported {
-            Some(imported) => (imported.title(language), imported.about(language)),
+            Some(imported) => (imported.title(language), imported.description(language)),
             None => (title.say(language).to_owned(), about),
         };
-        let record = self.current.record();
+        let record = self.current.to_recorded();
         let imported = self.imported.as_ref();
-        let told = |index| imported.and_then(|it| it.describe(index, language));
+        let told = |index| imported.and_then(|it| it.describe_operation(index, language));
         let operations =
             self.current.operations.iter().enumerate().map(|(index, operation)| OperationView {
                 told: told(index).unwrap_or_else(|| record.told(index, language)),
-                may_return: self.current.may_return(index),
+                may_return: self.current.linearizable_results(index),
                 ..operation.clone()
             });
         HistoryView {
@@ -410,9 +410,9 @@ impl HistoryEditor {
             object: self.current.object(),
             initial: self.current.initial.clone(),
             operations: operations.collect(),
-            zones: self.current.zones(&record, language),
+            zones: self.current.current_value_intervals(&record, language),
             proposed: self.current.order.clone(),
-            clients: imported.map(ImportedHistory::clients).unwrap_or_default(),
+            clients: imported.map(ImportedHistory::drawn_client_names).unwrap_or_default(),
             is_drawn: imported.is_none_or(ImportedHistory::is_drawn),
             listed: imported.map(|it| it.conflict_descriptions(language)).unwrap_or_default(),
             lanes: self.verdicts(&record, language),
@@ -439,7 +439,7 @@ impl HistoryEditor {
 
     /// Returns the status of each consistency model by name, for evaluating conditions.
     pub fn statuses(&self) -> Vec<(String, VerdictStatus)> {
-        let record = self.current.record();
+        let record = self.current.to_recorded();
         let language = Language::English;
         let verdicts = self.verdicts(&record, language).into_iter();
         verdicts
@@ -450,13 +450,13 @@ impl HistoryEditor {
 
     /// Returns the history in the form that the checkers and exports take.
     pub fn record(&self) -> RecordedHistory {
-        self.current.record()
+        self.current.to_recorded()
     }
 }
 
 /// Converts the operations of a run into the form that the checkers and exports take.
 pub fn to_recorded_history(operations: Vec<OperationView>) -> RecordedHistory {
-    DrawnHistory::of(operations, DEFAULT_INITIAL).record()
+    DrawnHistory::of(operations, DEFAULT_INITIAL).to_recorded()
 }
 
 /// Returns a URL fragment that opens the given operations in the history editor, or `None` if the

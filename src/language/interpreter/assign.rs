@@ -3,7 +3,7 @@
 use super::{EvalResult, Interpreter, unassigned_error};
 use crate::ast::{Expression, ExpressionKind, Method, Operator};
 use crate::diagnostic::{SourceLocation, diagnostic};
-use crate::value::{Measure, Value, find};
+use crate::value::{Measure, Value, find_dict_entry};
 use std::sync::Arc;
 
 impl Interpreter<'_> {
@@ -83,7 +83,7 @@ impl Interpreter<'_> {
         let count = names.len();
         let given = items.len();
         if count != given {
-            let value = value.brief();
+            let value = value.to_short_string();
             return Err(diagnostic!(
                 at,
                 "Cannot unpack {given} values into {count} variables: {value}.",
@@ -166,7 +166,7 @@ impl Interpreter<'_> {
         self.spend(value.length().unwrap_or(0) as u32, at)?;
         match (value, method, arguments) {
             (Value::Dict(entries), Method::Get, [key, other @ ..]) => {
-                let found = find(entries, key).ok().map(|index| &entries[index].1);
+                let found = find_dict_entry(entries, key).ok().map(|index| &entries[index].1);
                 Ok(found.or(other.first()).cloned().unwrap_or(Value::None))
             }
             (Value::Dict(entries), Method::Keys, _) => {
@@ -198,15 +198,14 @@ fn modify_at<R>(
 ) -> EvalResult<R> {
     let Some((key, rest)) = path.split_first() else { return change(value) };
     match value {
-        Value::Dict(entries) => match find(entries, key) {
-            Ok(index) => {
-                Arc::make_mut(entries).change(|all| modify_at(&mut all[index].1, rest, at, change))
-            }
+        Value::Dict(entries) => match find_dict_entry(entries, key) {
+            Ok(index) => Arc::make_mut(entries)
+                .modify_items(|all| modify_at(&mut all[index].1, rest, at, change)),
             Err(_) => Err(missing_key_error(key, at)),
         },
         Value::List(items) => {
             let index = list_index(items.len(), key, at)?;
-            Arc::make_mut(items).change(|all| modify_at(&mut all[index], rest, at, change))
+            Arc::make_mut(items).modify_items(|all| modify_at(&mut all[index], rest, at, change))
         }
         other => Err(immutable_error(other, at)),
     }
@@ -216,8 +215,8 @@ fn modify_at<R>(
 fn put(container: &mut Value, key: &Value, value: Value, at: SourceLocation) -> EvalResult<()> {
     match container {
         Value::Dict(entries) => {
-            let index = find(entries, key);
-            Arc::make_mut(entries).change(|all| match index {
+            let index = find_dict_entry(entries, key);
+            Arc::make_mut(entries).modify_items(|all| match index {
                 Ok(index) => all[index].1 = value,
                 Err(index) => all.insert(index, (key.clone(), value)),
             });
@@ -225,7 +224,7 @@ fn put(container: &mut Value, key: &Value, value: Value, at: SourceLocation) -> 
         }
         Value::List(items) => {
             let index = list_index(items.len(), key, at)?;
-            Arc::make_mut(items).change(|all| all[index] = value);
+            Arc::make_mut(items).modify_items(|all| all[index] = value);
             Ok(())
         }
         other => Err(immutable_error(other, at)),
@@ -243,7 +242,7 @@ fn immutable_error(value: &Value, at: SourceLocation) -> super::EvalStop {
 }
 
 fn missing_key_error(key: &Value, at: SourceLocation) -> super::EvalStop {
-    let key = key.brief();
+    let key = key.to_short_string();
     diagnostic!(
         at,
         "The key {key} is missing. Check first, as in `if key in votes:`, or write `votes.get(key, 0)`.",
@@ -291,7 +290,7 @@ pub(super) fn item(value: &Value, key: &Value, at: SourceLocation) -> EvalResult
         Value::List(items) | Value::Tuple(items) => {
             Ok(items[list_index(items.len(), key, at)?].clone())
         }
-        Value::Dict(entries) => match find(entries, key) {
+        Value::Dict(entries) => match find_dict_entry(entries, key) {
             Ok(index) => Ok(entries[index].1.clone()),
             Err(_) => Err(missing_key_error(key, at)),
         },
@@ -320,16 +319,16 @@ fn call_mutating_method(
 ) -> EvalResult<Value> {
     match (&mut *value, method, arguments) {
         (Value::List(items), Method::Append, [item]) => {
-            Arc::make_mut(items).change(|all| all.push(item.clone()));
+            Arc::make_mut(items).modify_items(|all| all.push(item.clone()));
         }
         (Value::Set(items), Method::Add, [item]) => {
             if let Err(index) = items.binary_search(item) {
-                Arc::make_mut(items).change(|all| all.insert(index, item.clone()));
+                Arc::make_mut(items).modify_items(|all| all.insert(index, item.clone()));
             }
         }
         (Value::Set(items), Method::Discard, [item]) => {
             if let Ok(index) = items.binary_search(item) {
-                Arc::make_mut(items).change(|all| all.remove(index));
+                Arc::make_mut(items).modify_items(|all| all.remove(index));
             }
         }
         (Value::Set(items) | Value::List(items), Method::Remove, [item]) => {
@@ -337,15 +336,17 @@ fn call_mutating_method(
                 .iter()
                 .position(|one| one == item)
                 .ok_or_else(|| missing_item_error(item, at))?;
-            Arc::make_mut(items).change(|all| all.remove(index));
+            Arc::make_mut(items).modify_items(|all| all.remove(index));
         }
         (Value::List(items), Method::Pop, [] | [_]) => {
             let index = list_index(items.len(), arguments.first().unwrap_or(&Value::Int(-1)), at)?;
-            return Ok(Arc::make_mut(items).change(|all| all.remove(index)));
+            return Ok(Arc::make_mut(items).modify_items(|all| all.remove(index)));
         }
         (Value::Dict(entries), Method::Pop, [key, other @ ..]) => {
-            return match (find(entries, key), other.first()) {
-                (Ok(index), _) => Ok(Arc::make_mut(entries).change(|all| all.remove(index)).1),
+            return match (find_dict_entry(entries, key), other.first()) {
+                (Ok(index), _) => {
+                    Ok(Arc::make_mut(entries).modify_items(|all| all.remove(index)).1)
+                }
                 (Err(_), Some(other)) => Ok(other.clone()),
                 (Err(_), None) => Err(missing_key_error(key, at)),
             };
@@ -356,7 +357,7 @@ fn call_mutating_method(
 }
 
 fn missing_item_error(item: &Value, at: SourceLocation) -> super::EvalStop {
-    let item = item.brief();
+    let item = item.to_short_string();
     diagnostic!(
         at,
         "Cannot remove {item}: there is no such item. Check first, or use `.discard(...)` for a set.",

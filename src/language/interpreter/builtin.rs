@@ -200,7 +200,7 @@ fn length(value: &Value, at: SourceLocation) -> EvalResult<Value> {
 }
 
 fn invalid_process(value: &Value, n: u32, at: SourceLocation) -> EvalStop {
-    let value = value.brief();
+    let value = value.to_short_string();
     diagnostic!(
         at,
         "{value} is not a process: they are numbered from 0, and there are {n}.",
@@ -210,7 +210,7 @@ fn invalid_process(value: &Value, n: u32, at: SourceLocation) -> EvalStop {
 }
 
 fn invalid_consensus_value(value: &Value, at: SourceLocation) -> EvalStop {
-    let value = value.brief();
+    let value = value.to_short_string();
     diagnostic!(
         at,
         "Proposals and decisions must be non-negative integers, but this is {value}. Encode it as a number, such as 1 for commit and 0 for abort.",
@@ -220,7 +220,7 @@ fn invalid_consensus_value(value: &Value, at: SourceLocation) -> EvalStop {
 }
 
 fn invalid_timestamp(value: &Value, at: SourceLocation) -> EvalStop {
-    let value = value.brief();
+    let value = value.to_short_string();
     diagnostic!(
         at,
         "A timestamp must be a non-negative integer, but this is {value}.",

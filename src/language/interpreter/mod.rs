@@ -40,7 +40,7 @@ thread_local! {
 ///
 /// The difference between two calls measures the cost of a search, and is the same on every
 /// machine.
-pub fn operations() -> u64 {
+pub fn operation_count() -> u64 {
     OPERATIONS.get()
 }
 
@@ -309,7 +309,7 @@ impl<'a> Interpreter<'a> {
         let Some(text) = text else {
             return Err(diagnostic!(condition.at, "Assertion failed.", "断言失败。").into());
         };
-        let text = self.evaluate(text)?.brief();
+        let text = self.evaluate(text)?.to_short_string();
         Err(diagnostic!(condition.at, "{text}", "{text}").into())
     }
 

@@ -35,7 +35,7 @@ impl Interpreter<'_> {
     fn contains(&mut self, all: &Value, item: &Value, at: SourceLocation) -> EvalResult<bool> {
         match all {
             Value::Set(items) => Ok(items.binary_search(item).is_ok()),
-            Value::Dict(entries) => Ok(crate::value::find(entries, item).is_ok()),
+            Value::Dict(entries) => Ok(crate::value::find_dict_entry(entries, item).is_ok()),
             Value::List(items) | Value::Tuple(items) => {
                 self.spend(all.size().values, at)?;
                 Ok(items.contains(item))

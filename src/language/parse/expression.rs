@@ -1,10 +1,13 @@
 //! Parses expressions.
 
 use super::hints::{
-    RESERVED, UNSUPPORTED_NAMES, UNSUPPORTED_STATEMENTS, advice, is_reserved, similar_name,
+    RESERVED_WORDS, UNSUPPORTED_NAMES, UNSUPPORTED_STATEMENTS, find_advice, is_reserved,
+    similar_name,
 };
 use super::{Local, ParseResult, Parser, ReferenceKind, Threshold};
-use crate::ast::{Builtin, COMPARISON, Collection, Expression, ExpressionKind, Method, Operator};
+use crate::ast::{
+    Builtin, COMPARISON_PRECEDENCE, Collection, Expression, ExpressionKind, Method, Operator,
+};
 use crate::diagnostic::{Diagnostic, SourceLocation, Suggestion, diagnostic};
 use crate::lexer::{Token, tokenize_fragment};
 use crate::value::Value;
@@ -70,7 +73,7 @@ impl<'a> Parser<'a> {
         let follows = |word| {
             self.tokens.get(self.next + 1).is_some_and(|(token, _)| *token == Token::Word(word))
         };
-        let compare = |operator| (Infix::Operator(operator), COMPARISON);
+        let compare = |operator| (Infix::Operator(operator), COMPARISON_PRECEDENCE);
         let (infix, precedence, length) = match self.token() {
             Token::Word("or") => (Infix::Or, 1, 1),
             Token::Word("and") => (Infix::And, 2, 1),
@@ -97,8 +100,8 @@ impl<'a> Parser<'a> {
     /// Parses an expression whose operators have at least `min_precedence` (precedence climbing).
     fn binary(&mut self, min_precedence: u8) -> ParseResult<Expression> {
         let at = self.at();
-        let mut left = if min_precedence < COMPARISON && self.take("not") {
-            let inner = self.nested(|parser| parser.binary(COMPARISON - 1))?;
+        let mut left = if min_precedence < COMPARISON_PRECEDENCE && self.take("not") {
+            let inner = self.nested(|parser| parser.binary(COMPARISON_PRECEDENCE - 1))?;
             self.node(at, ExpressionKind::Not, vec![inner])?
         } else {
             self.unary()?
@@ -107,7 +110,7 @@ impl<'a> Parser<'a> {
             if precedence < min_precedence {
                 break;
             }
-            if precedence == COMPARISON {
+            if precedence == COMPARISON_PRECEDENCE {
                 left = self.comparisons(left)?;
                 continue;
             }
@@ -131,10 +134,10 @@ impl<'a> Parser<'a> {
         let at = left.at;
         let mut operators = Vec::new();
         let mut parts = vec![left];
-        while let Some((Infix::Operator(operator), COMPARISON, length)) = self.infix() {
+        while let Some((Infix::Operator(operator), COMPARISON_PRECEDENCE, length)) = self.infix() {
             self.next += length;
             operators.push(operator);
-            parts.push(self.binary(COMPARISON + 1)?);
+            parts.push(self.binary(COMPARISON_PRECEDENCE + 1)?);
         }
         if let ([operator], [left, right]) = (&operators[..], &parts[..]) {
             self.record_threshold(left, *operator, right);
@@ -465,7 +468,7 @@ impl<'a> Parser<'a> {
             };
             let column = text[..text.len() - after.len()].chars().count();
             pieces.push(Expression::constant(at, Value::text(before)));
-            pieces.push(self.embedded_expression(inner, at.right(2 + column))?);
+            pieces.push(self.embedded_expression(inner, at.shifted_right(2 + column))?);
             rest = end;
         }
         pieces.push(Expression::constant(at, Value::text(rest)));
@@ -513,8 +516,8 @@ impl<'a> Parser<'a> {
     }
 
     fn unknown_name(&self, name: &str, at: SourceLocation) -> Diagnostic {
-        if let Some(why) =
-            advice(&UNSUPPORTED_NAMES, name).or_else(|| advice(&UNSUPPORTED_STATEMENTS, name))
+        if let Some(why) = find_advice(&UNSUPPORTED_NAMES, name)
+            .or_else(|| find_advice(&UNSUPPORTED_STATEMENTS, name))
         {
             return diagnostic!(at, "{why}", "{why}", why = why);
         }
@@ -528,7 +531,7 @@ impl<'a> Parser<'a> {
             );
         }
         let locals = self.locals.iter().map(|local| local.name.as_str());
-        let words = RESERVED.into_iter().filter(|word| word.len() > 3);
+        let words = RESERVED_WORDS.into_iter().filter(|word| word.len() > 3);
         let known = locals.chain(self.variables.keys().copied()).chain(words);
         if let Some(other) = similar_name(name, known) {
             let hint = Suggestion(Some(other));
@@ -613,7 +616,7 @@ fn reject_or_with_constant(left: &Expression, right: &Expression) -> ParseResult
     else {
         return Ok(());
     };
-    let value = value.brief();
+    let value = value.to_short_string();
     Err(diagnostic!(
         right.at,
         "To compare with several values, write `x in [1, 2]`: {value} by itself is always true.",
@@ -624,7 +627,7 @@ fn reject_or_with_constant(left: &Expression, right: &Expression) -> ParseResult
 /// Returns the error for an unknown function or method.
 fn unknown_function(name: &str, at: SourceLocation, known: &[&str]) -> Diagnostic {
     if let Some(why) =
-        advice(&UNSUPPORTED_NAMES, name).or_else(|| advice(&UNSUPPORTED_STATEMENTS, name))
+        find_advice(&UNSUPPORTED_NAMES, name).or_else(|| find_advice(&UNSUPPORTED_STATEMENTS, name))
     {
         return diagnostic!(at, "{why}", "{why}", why = why);
     }

@@ -182,7 +182,7 @@ pub const UNSUPPORTED_NAMES: [(&[&str], Phrase); 16] = [
 ];
 
 /// Python's reserved words.
-pub const RESERVED: [&str; 35] = [
+pub const RESERVED_WORDS: [&str; 35] = [
     "False", "None", "True", "and", "as", "assert", "async", "await", "break", "class", "continue",
     "def", "del", "elif", "else", "except", "finally", "for", "from", "global", "if", "import",
     "in", "is", "lambda", "nonlocal", "not", "or", "pass", "raise", "return", "try", "while",
@@ -190,16 +190,18 @@ pub const RESERVED: [&str; 35] = [
 ];
 
 pub fn is_reserved(word: &str) -> bool {
-    RESERVED.contains(&word)
+    RESERVED_WORDS.contains(&word)
 }
 
 /// True if `word` is an unsupported keyword or name for which the compiler suggests an alternative.
 pub fn has_advice(word: &str) -> bool {
-    advice(&UNSUPPORTED_NAMES, word).or_else(|| advice(&UNSUPPORTED_STATEMENTS, word)).is_some()
+    find_advice(&UNSUPPORTED_NAMES, word)
+        .or_else(|| find_advice(&UNSUPPORTED_STATEMENTS, word))
+        .is_some()
 }
 
 /// Looks up the advice for `word` in `table`.
-pub fn advice(table: &[(&[&str], Phrase)], word: &str) -> Option<Phrase> {
+pub fn find_advice(table: &[(&[&str], Phrase)], word: &str) -> Option<Phrase> {
     table.iter().find(|(words, _)| words.contains(&word)).map(|(_, why)| *why)
 }
 

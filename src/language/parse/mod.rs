@@ -26,7 +26,7 @@ const MAX_NESTING: u32 = 30;
 const MAX_EXPRESSION_HEIGHT: u32 = 60;
 
 /// The variables predefined in every process. `decided` and `proposed` are in stable storage.
-pub const PREDEFINED: [&str; 7] =
+pub const PREDEFINED_VARIABLES: [&str; 7] =
     ["me", "n", "everyone", "others", "majority", "decided", "proposed"];
 
 /// The storage class of a variable.
@@ -155,7 +155,7 @@ impl<'a> Parser<'a> {
     /// Collects the names of all variables and functions, so that they can be used before their
     /// definition.
     fn declare(&mut self) {
-        for (index, name) in PREDEFINED.into_iter().enumerate() {
+        for (index, name) in PREDEFINED_VARIABLES.into_iter().enumerate() {
             let storage = if index < 5 { Storage::Memory } else { Storage::Disk };
             self.declare_variable(name, SourceLocation::default(), storage);
         }
@@ -344,7 +344,7 @@ impl<'a> Parser<'a> {
 
     fn variable_index(&self, name: &str, at: SourceLocation) -> ParseResult<usize> {
         let index = self.variables.get(name).copied().unwrap_or_default();
-        if index < PREDEFINED.len() {
+        if index < PREDEFINED_VARIABLES.len() {
             return Err(diagnostic!(
                 at,
                 "`{name}` is predefined in every process. Choose another name.",
@@ -483,7 +483,7 @@ impl Variable {
     }
 
     /// Returns the initial value if it is a literal constant.
-    pub(crate) fn constant(&self) -> Option<Value> {
+    pub(crate) fn constant_initial_value(&self) -> Option<Value> {
         match &self.initializer.body.first()?.kind {
             StatementKind::Return(Expression { kind: ExpressionKind::Constant(value), .. }) => {
                 Some(value.clone())

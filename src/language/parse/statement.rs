@@ -1,7 +1,7 @@
 //! Parses blocks and statements.
 
-use super::hints::{UNSUPPORTED_STATEMENTS, advice};
-use super::{PREDEFINED, ParseResult, Parser, ReferenceKind};
+use super::hints::{UNSUPPORTED_STATEMENTS, find_advice};
+use super::{PREDEFINED_VARIABLES, ParseResult, Parser, ReferenceKind};
 use crate::ast::{
     Block, Collection, Expression, ExpressionKind, Method, Operator, Statement, StatementKind,
 };
@@ -361,7 +361,7 @@ impl<'a> Parser<'a> {
     /// Records a write to a process variable. Predefined variables are read-only.
     pub(super) fn record_write(&mut self, variable: u16, at: SourceLocation) -> ParseResult<()> {
         let index = usize::from(variable);
-        match PREDEFINED.get(index).copied() {
+        match PREDEFINED_VARIABLES.get(index).copied() {
             None => {}
             Some(name @ ("decided" | "proposed")) => {
                 let verb = if name == "decided" { "decide" } else { "propose" };
@@ -416,7 +416,7 @@ impl<'a> Parser<'a> {
         let is_variable = self.tokens.get(self.next + 1).is_some_and(|(token, _)| {
             matches!(token, Token::Symbol("=" | ":" | "+=" | "-=" | "." | "["))
         });
-        match advice(&UNSUPPORTED_STATEMENTS, word) {
+        match find_advice(&UNSUPPORTED_STATEMENTS, word) {
             Some(why) if !is_variable || super::hints::is_reserved(word) => {
                 Err(diagnostic!(at, "{why}", "{why}", why = why))
             }

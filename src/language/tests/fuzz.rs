@@ -65,13 +65,17 @@ fn assert_survives(source: &str) {
         for stimulus in stimuli(&program, &value) {
             let reaction = process.react(stimulus);
             assert!(reaction.effects.len() <= 20_001, "{source}");
-            process = process.recovered(&process.disk());
+            process = process.after_crash(&process.disk());
         }
         process.quorums();
         let sizes: u32 = process.variables().iter().map(size).sum();
         assert!(sizes <= 3 * MAX_MEMORY, "{source}: {sizes}");
         for property in &program.properties {
-            let _ = program.holds(property, &process, vec![process.view(&property.reads); 3]);
+            let _ = program.property_holds(
+                property,
+                &process,
+                vec![process.property_view(&property.reads); 3],
+            );
         }
     }
 }

@@ -12,13 +12,13 @@ pub fn example(name: &str) -> Example {
 }
 
 /// Returns the source of a built-in example.
-pub fn source(name: &str) -> String {
+pub fn example_source(name: &str) -> String {
     example(name).source(Language::English)
 }
 
 /// Returns the exercise version of a built-in example.
-pub fn exercise(name: &str) -> String {
-    example(name).exercise(Language::English).expect("an exercise")
+pub fn exercise_source(name: &str) -> String {
+    example(name).exercise_source(Language::English).expect("an exercise")
 }
 
 /// Returns a program's compile errors, or else its runtime error when it starts and receives `ask`
@@ -155,13 +155,13 @@ impl Simulator {
             self.run(7);
             let p = self.draw(self.processes.len());
             self.timers.retain(|(of, _), _| *of != p as u32);
-            self.processes[p] = self.processes[p].recovered(&self.disks[p]);
+            self.processes[p] = self.processes[p].after_crash(&self.disks[p]);
             self.react(p as u32, Stimulus::Start);
         }
     }
 
     /// Formats a variable of process `p`.
-    pub fn show(&self, p: usize, name: &str) -> String {
+    pub fn format_variable(&self, p: usize, name: &str) -> String {
         let process = &self.processes[p];
         let mut variables = process.program().variables.iter();
         let index = variables.position(|variable| variable.name == name).expect("a variable");
@@ -169,11 +169,13 @@ impl Simulator {
     }
 
     /// True if the program's first property holds.
-    pub fn holds(&self) -> bool {
+    pub fn first_property_holds(&self) -> bool {
         let program = self.processes[0].program();
         let property = &program.properties[0];
-        let views = self.processes.iter().map(|one| one.view(&property.reads)).collect();
-        program.holds(property, &self.processes[0], views).expect("a promise without mistakes")
+        let views = self.processes.iter().map(|one| one.property_view(&property.reads)).collect();
+        program
+            .property_holds(property, &self.processes[0], views)
+            .expect("a promise without mistakes")
     }
 
     /// True if each process's deliveries are a prefix of one common sequence.
@@ -187,7 +189,7 @@ impl Simulator {
         !self.stamps.is_empty() && self.stamps.iter().all(|(sent, received)| sent < received)
     }
 
-    pub fn agrees(&self) -> bool {
+    pub fn has_agreement(&self) -> bool {
         self.decisions.iter().all(|value| *value == self.decisions[0])
     }
 }

@@ -1,12 +1,12 @@
 //! Tests that the built-in examples are correct and that their exercises are not.
 
-use crate::harness::{Simulator, exercise, source};
+use crate::harness::{Simulator, example_source, exercise_source};
 use bivalent_language::{EXAMPLES, Process, Quorum, Stimulus};
 use bivalent_wire::words::Language;
 
 #[test]
 fn paxos_agrees_under_faults_only_if_promises_are_persisted() {
-    let paxos = source("paxos");
+    let paxos = example_source("paxos");
     for seed in 0..300 {
         let mut simulator = Simulator::new(&paxos, 3, seed);
         simulator.loss = 5;
@@ -14,7 +14,7 @@ fn paxos_agrees_under_faults_only_if_promises_are_persisted() {
         simulator.loss = usize::MAX;
         simulator.run(500);
         assert!(
-            simulator.decisions.len() >= 3 && simulator.agrees(),
+            simulator.decisions.len() >= 3 && simulator.has_agreement(),
             "seed {seed}: {:?}",
             simulator.decisions
         );
@@ -23,17 +23,17 @@ fn paxos_agrees_under_faults_only_if_promises_are_persisted() {
     assert!((0..300).any(|seed| {
         let mut simulator = Simulator::new(&forgetful, 3, seed);
         simulator.run_with_crashes(30);
-        !simulator.agrees()
+        !simulator.has_agreement()
     }));
 }
 
 #[test]
 fn raft_elects_at_most_one_leader_per_term_and_reports_its_quorum() {
     for seed in 0..100 {
-        let mut simulator = Simulator::new(&source("raft_election"), 5, seed);
+        let mut simulator = Simulator::new(&example_source("raft_election"), 5, seed);
         for _ in 0..40 {
             simulator.run_with_crashes(1);
-            assert!(simulator.holds(), "seed {seed}");
+            assert!(simulator.first_property_holds(), "seed {seed}");
         }
         let is_full = |one: &Quorum| *one.name == *"vote" && one.have.len() >= 3 && one.need == 3;
         assert!((0..500).any(|_| {
@@ -45,54 +45,66 @@ fn raft_elects_at_most_one_leader_per_term_and_reports_its_quorum() {
 
 #[test]
 fn two_phase_commit_commits_only_if_all_vote_yes() {
-    let mut commit = Simulator::new(&source("two_phase_commit"), 4, 1);
+    let mut commit = Simulator::new(&example_source("two_phase_commit"), 4, 1);
     commit.run(100);
     assert_eq!(commit.decisions, [1; 4]);
-    let mut abort = Simulator::new(&source("two_phase_commit").replace("= 0    ", "= 1    "), 4, 1);
+    let mut abort =
+        Simulator::new(&example_source("two_phase_commit").replace("= 0    ", "= 1    "), 4, 1);
     abort.run(100);
     assert_eq!(abort.decisions, [0; 4]);
 }
 
 #[test]
 fn lamport_clocks_satisfy_the_clock_condition() {
-    let mut clocks = Simulator::new(&source("lamport_clocks"), 3, 5);
+    let mut clocks = Simulator::new(&example_source("lamport_clocks"), 3, 5);
     clocks.run(200);
-    assert!((0..3).all(|p| clocks.show(p, "clock").parse::<u32>().is_ok_and(|clock| clock > 50)));
+    assert!(
+        (0..3).all(|p| clocks
+            .format_variable(p, "clock")
+            .parse::<u32>()
+            .is_ok_and(|clock| clock > 50))
+    );
     assert!(clocks.clock_condition_holds());
 }
 
 #[test]
 fn broadcast_survives_message_loss_and_crashes() {
     for seed in 0..50 {
-        let mut news = Simulator::new(&source("broadcast"), 4, seed);
+        let mut news = Simulator::new(&example_source("broadcast"), 4, seed);
         news.loss = 2;
         news.react(0, Stimulus::Input("tell".into(), Some(7)));
         news.run_with_crashes(5);
         news.run(400);
-        assert!((0..4).all(|p| news.show(p, "known") == "{7}") && news.holds(), "seed {seed}");
+        assert!(
+            (0..4).all(|p| news.format_variable(p, "known") == "{7}")
+                && news.first_property_holds(),
+            "seed {seed}"
+        );
     }
 }
 
 #[test]
 fn failure_detector_is_eventually_accurate() {
-    let mut detector = Simulator::new(&source("failure_detector"), 3, 1);
+    let mut detector = Simulator::new(&example_source("failure_detector"), 3, 1);
     detector.run(500);
-    assert_eq!(detector.show(0, "suspected"), "set()");
+    assert_eq!(detector.format_variable(0, "suspected"), "set()");
 }
 
 #[test]
 fn ring_election_elects_the_highest_id() {
     for seed in 0..20 {
-        let mut ring = Simulator::new(&source("ring_election"), 5, seed);
+        let mut ring = Simulator::new(&example_source("ring_election"), 5, seed);
         ring.run(100);
-        assert!((0..5).all(|p| ring.show(p, "leader") == "4") && ring.holds());
+        assert!(
+            (0..5).all(|p| ring.format_variable(p, "leader") == "4") && ring.first_property_holds()
+        );
     }
 }
 
 #[test]
 fn total_order_broadcast_delivers_in_one_order() {
     for seed in 0..50 {
-        let mut order = Simulator::new(&source("total_order"), 4, seed);
+        let mut order = Simulator::new(&example_source("total_order"), 4, seed);
         for value in 0..20 {
             order.react(value % 4, Stimulus::Input("say".into(), Some(value)));
             order.run(3);
@@ -112,7 +124,7 @@ fn commits_one_log(source: &str, committed: &mut usize) -> bool {
             raft.run_with_crashes(if seed % 2 == 0 { value % 3 / 2 } else { 1 });
             raft.run(if seed % 2 == 0 { 10 } else { 0 });
             raft.react(value % 3, Stimulus::Input("command".into(), Some(value)));
-            raft.delivers_in_order() && raft.holds()
+            raft.delivers_in_order() && raft.first_property_holds()
         });
         *committed += raft.delivered[0].len();
         is_right
@@ -121,7 +133,7 @@ fn commits_one_log(source: &str, committed: &mut usize) -> bool {
 
 #[test]
 fn raft_log_is_safe_only_with_persistence_and_the_election_restriction() {
-    let raft = source("raft_log");
+    let raft = example_source("raft_log");
     let mut committed = 0;
     assert!(commits_one_log(&raft, &mut committed) && committed > 1000, "{committed}");
     for rule in ["voted_for: disk", "term: disk", "log: disk", " and theirs >= newest()"] {
@@ -138,7 +150,7 @@ fn exercises_violate_the_properties_that_the_examples_satisfy() {
             let mut simulator = Simulator::new(source, 3, seed);
             simulator.run_with_crashes(crashes);
             simulator.run(100);
-            !simulator.agrees()
+            !simulator.has_agreement()
         })
     };
     let two_leaders = |source: &str| {
@@ -146,7 +158,7 @@ fn exercises_violate_the_properties_that_the_examples_satisfy() {
             let mut simulator = Simulator::new(source, 3, seed);
             (0..30).any(|_| {
                 simulator.run_with_crashes(1);
-                !simulator.holds()
+                !simulator.first_property_holds()
             })
         })
     };
@@ -157,18 +169,24 @@ fn exercises_violate_the_properties_that_the_examples_satisfy() {
     };
     for (name, crashes) in [("two_phase_commit", 0), ("paxos", 10)] {
         let opposed = |text: String| text.replace("against: setting = 0", "against: setting = 1");
-        assert!(disagrees(&opposed(exercise(name)), crashes), "{name}");
-        assert!(!disagrees(&opposed(source(name)), crashes), "{name}");
+        assert!(disagrees(&opposed(exercise_source(name)), crashes), "{name}");
+        assert!(!disagrees(&opposed(example_source(name)), crashes), "{name}");
     }
-    assert!(two_leaders(&exercise("raft_election")) && !two_leaders(&source("raft_election")));
-    assert!(wrong_clocks(&exercise("lamport_clocks")) && !wrong_clocks(&source("lamport_clocks")));
+    assert!(
+        two_leaders(&exercise_source("raft_election"))
+            && !two_leaders(&example_source("raft_election"))
+    );
+    assert!(
+        wrong_clocks(&exercise_source("lamport_clocks"))
+            && !wrong_clocks(&example_source("lamport_clocks"))
+    );
 }
 
 #[test]
 fn example_comments_are_in_the_requested_language() {
     for example in EXAMPLES {
         let both = [Language::English, Language::Chinese].map(|language| {
-            let exercise = example.exercise(language).unwrap_or_default();
+            let exercise = example.exercise_source(language).unwrap_or_default();
             example.source(language) + &exercise
         });
         let chinese = |c: char| ('\u{4e00}'..='\u{9fff}').contains(&c);

@@ -3,7 +3,7 @@
 use bivalent_language::{EXAMPLES, compile};
 use bivalent_wire::words::Language;
 
-fn warnings(source: &str) -> String {
+fn find_warnings(source: &str) -> String {
     let program = compile(source).expect("a warning does not reject the program");
     program.warnings.iter().map(ToString::to_string).collect()
 }
@@ -21,7 +21,7 @@ fn ineffective_properties_are_reported_with_their_line() {
         ("Never_x(nodes):\n    return False".to_owned(), "`Never_x` is never called"),
     ] {
         let rest = "def always_fine(processes):\n    return True\n";
-        let output = warnings(&format!("x = 0\ndef {function}\n{rest}"));
+        let output = find_warnings(&format!("x = 0\ndef {function}\n{rest}"));
         assert!(output.starts_with("line 2,") && output.contains(expected), "{function}: {output}");
     }
 }
@@ -34,9 +34,9 @@ fn effective_properties_and_helpers_get_no_warning() {
         "def some(processes):\n    return processes[0].x\ndef never_x(ps):\n    return some(ps)",
         "def unused(number):\n    return number",
     ] {
-        assert_eq!(warnings(&format!("x = 0\n{functions}\n")), "", "{functions}");
+        assert_eq!(find_warnings(&format!("x = 0\n{functions}\n")), "", "{functions}");
     }
     for example in EXAMPLES {
-        assert_eq!(warnings(&example.source(Language::English)), "", "{}", example.name);
+        assert_eq!(find_warnings(&example.source(Language::English)), "", "{}", example.name);
     }
 }

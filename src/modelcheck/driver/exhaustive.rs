@@ -8,10 +8,10 @@ use crate::explore::SearchStrategy;
 use crate::explore::{CounterexampleTrace, FaultCounts, ModelChecker, Reductions, SearchStatus};
 use bivalent_protocols::AnyProtocol;
 #[cfg(feature = "cli")]
-use bivalent_wire::widening::tuning::MAX_PLANNED_REDUCTION_CALLS;
+use bivalent_wire::widening::tuning::MAX_REQUESTED_REDUCTION_CALLS;
 use bivalent_wire::widening::tuning::{
-    MAX_EXHAUSTIVE_PRESSES, MAX_REDUCTION_BYTES, MAX_REDUCTION_CALLS, MAX_ROUND_BYTES,
-    MAX_STANDALONE_BYTES, REDUCTION_ATTEMPTS, REDUCTION_BYTES_PER_STATE,
+    MAX_BOUNDED_SEARCH_BYTES, MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_REDUCTION_BYTES,
+    MAX_REDUCTION_CALLS, MAX_STANDALONE_BYTES, REDUCTION_ATTEMPTS, REDUCTION_BYTES_PER_STATE,
 };
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{FaultBudget, SearchTarget};
@@ -89,13 +89,13 @@ impl ExhaustiveSearch {
 
     /// The states visited, including those before restarts.
     pub(super) fn states(&self) -> u64 {
-        (self.earlier_states + self.current.visited()) as u64
+        (self.earlier_states + self.current.visited_count()) as u64
     }
 
     /// The fault budget that the search covers, with `u8::MAX` for faults that have no effect.
     pub(super) fn covered_faults(&self) -> FaultBudget {
         let FaultCounts { crashes, timeouts, duplicates, byzantine } =
-            self.current.covered(self.query.budget());
+            self.current.covered_faults(self.query.fault_counts());
         FaultBudget { crashes, timeouts, duplicates, lies: byzantine }
     }
 
@@ -128,9 +128,9 @@ impl ExhaustiveSearch {
                 Outcome::Found { counterexample, min_steps, is_final }
             }
             // A proof must include the runs that were skipped.
-            SearchStatus::Exhausted if self.current.omits_runs() => {
+            SearchStatus::Exhausted if self.current.has_skipped_runs() => {
                 let mut search = standalone(driver, self.query, false)?;
-                search.reduce(Reductions::MERGING, MAX_REDUCTION_CALLS);
+                search.apply_reductions(Reductions::MERGING, MAX_REDUCTION_CALLS);
                 self.restart(search, &[]);
                 Outcome::Running
             }
@@ -174,13 +174,13 @@ impl ExhaustiveSearch {
 
     fn is_out_of_memory(&self) -> bool {
         match self.strategy {
-            Strategy::Round { .. } => self.current.total_bytes() >= MAX_ROUND_BYTES,
-            _ => self.current.bytes() > MAX_STANDALONE_BYTES,
+            Strategy::Round { .. } => self.current.total_bytes() >= MAX_BOUNDED_SEARCH_BYTES,
+            _ => self.current.explorer_bytes() > MAX_STANDALONE_BYTES,
         }
     }
 
     fn restart(&mut self, search: ModelChecker<AnyProtocol>, attempts: &'static [(usize, usize)]) {
-        self.earlier_states += self.current.visited();
+        self.earlier_states += self.current.visited_count();
         self.current = search;
         self.reduction_attempts = attempts;
     }
@@ -197,12 +197,13 @@ impl ExhaustiveSearch {
         let [(min_states, max_calls), later @ ..] = self.reduction_attempts else {
             return Ok(false);
         };
-        if self.current.visited() < *min_states {
+        if self.current.visited_count() < *min_states {
             return Ok(false);
         }
         self.reduction_attempts = later;
-        let mut search = standalone(driver, self.query, self.current.is_own_first())?;
-        search.reduce(Reductions::MERGING, *max_calls);
+        let mut search =
+            standalone(driver, self.query, self.current.delivers_self_messages_first())?;
+        search.apply_reductions(Reductions::MERGING, *max_calls);
         let is_reduced = search.reductions().merging;
         if is_reduced {
             self.restart(search, &[]);
@@ -219,7 +220,7 @@ fn standalone(
 ) -> Result<ModelChecker<AnyProtocol>, Phrase> {
     Ok(driver
         .new_search(query, own_first)?
-        .with_button_presses(driver.buttons(), MAX_EXHAUSTIVE_PRESSES))
+        .with_button_presses(driver.buttons(), MAX_EXHAUSTIVE_BUTTON_PRESSES))
 }
 
 #[cfg(feature = "cli")]
@@ -230,7 +231,7 @@ fn planned(
 ) -> Result<ModelChecker<AnyProtocol>, Phrase> {
     let mut search = standalone(driver, query, false)?;
     if plan.reductions != Reductions::NONE {
-        search.reduce(plan.reductions, MAX_PLANNED_REDUCTION_CALLS);
+        search.apply_reductions(plan.reductions, MAX_REQUESTED_REDUCTION_CALLS);
     }
     if plan.is_deep {
         search.switch_to_depth_first();
@@ -245,12 +246,12 @@ fn round(
 ) -> Result<ModelChecker<AnyProtocol>, Phrase> {
     let max_bytes = (REDUCTION_BYTES_PER_STATE * max_states as u64).min(MAX_REDUCTION_BYTES);
     let mut search = driver.new_search(query, false)?.with_memory_limit(max_bytes);
-    search.reduce(Reductions::MERGING, max_states);
+    search.apply_reductions(Reductions::MERGING, max_states);
     if !search.reductions().merging {
         // Frees the tables that the failed reduction filled.
         search = driver.new_search(query, false)?;
     }
-    Ok(search.with_memory_limit(MAX_ROUND_BYTES))
+    Ok(search.with_memory_limit(MAX_BOUNDED_SEARCH_BYTES))
 }
 
 #[cfg(feature = "cluster")]
@@ -260,12 +261,12 @@ impl Driver<'_> {
     /// # Errors
     /// Returns an error if no search can start from the current step, or if the protocol has too
     /// many local states to enumerate beforehand.
-    pub fn share(
+    pub fn start_distributed(
         &self,
         faults: FaultBudget,
     ) -> Result<Box<dyn crate::explore::DistributedSearch>, Phrase> {
         let mut search = standalone(self, self.query(SearchTarget::Violation, faults), false)?;
-        search.reduce(Reductions::MERGING, MAX_REDUCTION_CALLS);
+        search.apply_reductions(Reductions::MERGING, MAX_REDUCTION_CALLS);
         if !search.reductions().merging {
             return Err(super::errors::TOO_MANY_LOCAL_STATES);
         }

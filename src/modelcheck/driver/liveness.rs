@@ -27,11 +27,9 @@ pub(super) enum Liveness {
 
 impl Liveness {
     /// Returns the steps that lead to the deadlock or livelock, as replayable text.
-    pub fn trace(&self) -> Option<String> {
+    pub fn counterexample_text(&self) -> Option<String> {
         match self {
-            Self::Deadlock(trace) | Self::Livelock { trace, .. } => {
-                Some(trace.interventions_text())
-            }
+            Self::Deadlock(trace) | Self::Livelock { trace, .. } => Some(trace.actions_text()),
             _ => None,
         }
     }
@@ -76,14 +74,15 @@ impl Driver<'_> {
     /// True if a search of `max_states` states proves that no run satisfies a liveness property
     /// that is still unsatisfied.
     fn is_progress_unreachable(&self, query: Query, max_presses: u8, max_states: usize) -> bool {
-        let Some(search) = ModelChecker::for_liveness_goal(self.start(), query.budget(), false)
+        let Some(search) =
+            ModelChecker::for_liveness_goal(self.start(), query.fault_counts(), false)
         else {
             return false;
         };
         let search =
             self.apply_assumptions(search).with_button_presses(self.buttons(), max_presses);
         let mut search = search.with_memory_limit(MAX_LIVENESS_BYTES);
-        search.reduce(Reductions::MERGING, max_states * LIVENESS_CALLS_PER_STATE);
+        search.apply_reductions(Reductions::MERGING, max_states * LIVENESS_CALLS_PER_STATE);
         search.advance(max_states) == SearchStatus::Exhausted
     }
 }

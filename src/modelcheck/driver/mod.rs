@@ -31,7 +31,7 @@ use bivalent_engine::run::RunState;
 use bivalent_protocols::AnyProtocol;
 use bivalent_session::OpenRun;
 use bivalent_wire::widening::tuning::{
-    MAX_EXHAUSTIVE_PRESSES, MAX_LIVENESS_STATES, ROUND_STATES_PER_LIVENESS_STATE,
+    MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_LIVENESS_STATES, SAFETY_TO_LIVENESS_STATE_RATIO,
     STATES_PER_MEMORY_CHECK,
 };
 use bivalent_wire::words::{Language, Phrase};
@@ -55,7 +55,7 @@ impl<'a> Driver<'a> {
 
     /// The state from which searches start.
     fn start(&self) -> &'a RunState<AnyProtocol> {
-        self.run.tree().machine().state()
+        self.run.tree().current_run().state()
     }
 
     /// Visits about `more` states of an exhaustive search with a fixed fault budget. Resumes
@@ -65,7 +65,7 @@ impl<'a> Driver<'a> {
     /// # Errors
     /// Returns an error if no search can start from the current step, or if a counterexample does
     /// not replay.
-    pub fn explore(
+    pub fn advance_exhaustive(
         &self,
         paused: &mut Option<ExhaustiveSearch>,
         sought: SearchTarget,
@@ -88,16 +88,16 @@ impl<'a> Driver<'a> {
         match progress.outcome {
             Outcome::Running => *paused = Some(search),
             Outcome::Found { counterexample, is_final, .. } => {
-                explored.way = Some(counterexample.interventions_text());
+                explored.way = Some(counterexample.actions_text());
                 explored.goes_on = !is_final;
                 *paused = explored.goes_on.then_some(search);
             }
             Outcome::Exhausted | Outcome::OutOfMemory => {
                 let liveness =
-                    self.check_liveness(query, MAX_EXHAUSTIVE_PRESSES, MAX_LIVENESS_STATES);
+                    self.check_liveness(query, MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_LIVENESS_STATES);
                 *explored.told.get_or_insert_default() +=
                     &self.describe_liveness(&liveness, language);
-                explored.way = liveness.trace();
+                explored.way = liveness.counterexample_text();
                 explored.is_stuck = explored.way.is_some();
             }
         }
@@ -110,7 +110,7 @@ impl<'a> Driver<'a> {
     /// # Errors
     /// Returns an error if no search can start from the current step, or if a counterexample does
     /// not replay.
-    pub fn search(
+    pub fn run_search_round(
         &self,
         sought: SearchTarget,
         round: SearchRound,
@@ -159,9 +159,9 @@ impl<'a> Driver<'a> {
                 // The liveness check needs the memory.
                 drop(search);
                 let liveness =
-                    self.check_liveness(query, 0, max_states / ROUND_STATES_PER_LIVENESS_STATE);
+                    self.check_liveness(query, 0, max_states / SAFETY_TO_LIVENESS_STATE_RATIO);
                 searched.besides = self.describe_liveness(&liveness, language);
-                searched.stuck = liveness.trace();
+                searched.stuck = liveness.counterexample_text();
             }
         }
         Ok(searched)
@@ -173,7 +173,7 @@ impl<'a> Driver<'a> {
     /// # Errors
     /// Returns an error if no search can start from the current step.
     #[cfg(feature = "cli")]
-    pub fn plan(
+    pub fn start_with_strategy(
         &self,
         sought: SearchTarget,
         faults: FaultBudget,

@@ -21,7 +21,7 @@ pub(super) struct Query {
 }
 
 impl Query {
-    pub fn budget(self) -> FaultCounts {
+    pub fn fault_counts(self) -> FaultCounts {
         let FaultBudget { crashes, timeouts, duplicates, lies: byzantine } = self.faults;
         FaultCounts { crashes, timeouts, duplicates, byzantine }
     }
@@ -31,7 +31,7 @@ impl Driver<'_> {
     /// Returns the query for a search from the current step.
     pub(super) fn query(&self, sought: SearchTarget, faults: FaultBudget) -> Query {
         let tree = self.run.tree();
-        Query { branch: tree.current().id, step: tree.machine().step(), sought, faults }
+        Query { branch: tree.current_branch().id, step: tree.current_run().step(), sought, faults }
     }
 
     /// Returns the start state, unless it has too many messages in flight.
@@ -48,13 +48,13 @@ impl Driver<'_> {
     ) -> Result<ModelChecker<AnyProtocol>, Phrase> {
         let start = self.searchable_start()?;
         let search = match query.sought {
-            SearchTarget::Violation => ModelChecker::new(start, query.budget(), own_first),
+            SearchTarget::Violation => ModelChecker::new(start, query.fault_counts(), own_first),
             SearchTarget::DecisionOtherThan(value) => {
                 let monitor =
                     OtherDecision { protocol: *start.protocol(), value, is_reached: false };
                 ModelChecker::for_liveness_goal(
                     &start.with_only_monitor(Box::new(monitor)),
-                    query.budget(),
+                    query.fault_counts(),
                     own_first,
                 )
             }

@@ -9,10 +9,10 @@ use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::KeyedRng;
 use bivalent_protocols::{AnyProtocol, own};
 use bivalent_wire::widening::tuning::{
-    BEAM_SAMPLING, BEAM_WIDTHS, BLOCS_PER_MILLE, EPISODE_SAMPLING, GUIDED_EPISODE_STEPS,
-    MAX_BEAM_CALLS, MAX_BEAM_DEPTH, MAX_COUNTEREXAMPLES_PER_ROUND, MAX_EPISODE_STEPS,
-    MAX_REQUESTS_PER_PROCESS, MAX_ROUND_BYTES, MAX_WALK_STEPS, OPERATIONS_PER_WORK, Sampling,
-    WALK_SAMPLING, WORK_PER_SAMPLE,
+    BEAM_FAULT_DISTRIBUTIONS, BEAM_WIDTHS, EPISODE_FAULT_DISTRIBUTIONS, FaultDistributions,
+    GUIDED_EPISODE_STEPS, MAX_BEAM_CALLS, MAX_BEAM_DEPTH, MAX_BOUNDED_SEARCH_BYTES,
+    MAX_COUNTEREXAMPLES_PER_BATCH, MAX_EPISODE_STEPS, MAX_REQUESTS_PER_PROCESS, MAX_WALK_STEPS,
+    OPERATIONS_PER_WORK, PROCESS_GROUPING_PER_MILLE, WALK_FAULT_DISTRIBUTIONS, WORK_PER_SAMPLE,
 };
 use bivalent_wire::words::{Language, Phrase};
 #[cfg(feature = "cli")]
@@ -51,11 +51,11 @@ impl Driver<'_> {
         let mut handlers = BTreeSet::new();
         let mut counterexamples = Vec::new();
         let mut work = 0;
-        while counterexamples.len() < MAX_COUNTEREXAMPLES_PER_ROUND && work < max_work.into() {
+        while counterexamples.len() < MAX_COUNTEREXAMPLES_PER_BATCH && work < max_work.into() {
             let seed = first_seed.wrapping_add(searched.samples.into());
-            let operations_before = own::operations();
+            let operations_before = own::operation_count();
             let (search, sampled) = self.random_search(query, method, seed)?;
-            let program_work = (own::operations() - operations_before) / OPERATIONS_PER_WORK;
+            let program_work = (own::operation_count() - operations_before) / OPERATIONS_PER_WORK;
             work += WORK_PER_SAMPLE + sampled.work.max(program_work);
             handlers.extend(search.reached_handlers());
             searched.sampled.get_or_insert_with(|| self.possible_faults(&search, query));
@@ -84,14 +84,17 @@ impl Driver<'_> {
     ) -> Result<(ModelChecker<AnyProtocol>, RandomSearchResult), Phrase> {
         let rng = &mut KeyedRng::new(seed, 0);
         let sampling = match method {
-            RandomStrategy::Beam => BEAM_SAMPLING,
-            RandomStrategy::Walks => WALK_SAMPLING,
-            RandomStrategy::Episodes => EPISODE_SAMPLING,
+            RandomStrategy::Beam => BEAM_FAULT_DISTRIBUTIONS,
+            RandomStrategy::Walks => WALK_FAULT_DISTRIBUTIONS,
+            RandomStrategy::Episodes => EPISODE_FAULT_DISTRIBUTIONS,
         };
-        let is_byzantine = !self.start().engine().configuration().behaviours().is_empty();
+        let is_byzantine = !self.start().engine().configuration().byzantine_behaviours().is_empty();
         let query = self.query(query.sought, draw_faults(sampling, query.faults, rng));
         let mut search = self.new_search(query, method == RandomStrategy::Beam)?.with_seed(seed);
-        if method != RandomStrategy::Episodes && !is_byzantine && rng.chance(BLOCS_PER_MILLE) {
+        if method != RandomStrategy::Episodes
+            && !is_byzantine
+            && rng.chance(PROCESS_GROUPING_PER_MILLE)
+        {
             search.group_processes(seed);
         }
         let guidance = if method == RandomStrategy::Episodes {
@@ -111,7 +114,7 @@ impl Driver<'_> {
         if has_requests && !self.buttons().is_empty() {
             search = search.with_button_presses(self.buttons(), MAX_REQUESTS_PER_PROCESS);
         }
-        let mut search = search.with_memory_limit(MAX_ROUND_BYTES);
+        let mut search = search.with_memory_limit(MAX_BOUNDED_SEARCH_BYTES);
         let sampled = match method {
             RandomStrategy::Beam => {
                 let width = *rng.pick(BEAM_WIDTHS);
@@ -141,8 +144,8 @@ impl Driver<'_> {
 
     /// The query's fault budget, with `u8::MAX` for a kind of fault that cannot occur.
     fn possible_faults(&self, search: &ModelChecker<AnyProtocol>, query: Query) -> FaultBudget {
-        let crashes = search.covered(query.budget()).crashes;
-        let lies = if self.can_lie() { query.faults.lies } else { u8::MAX };
+        let crashes = search.covered_faults(query.fault_counts()).crashes;
+        let lies = if self.has_byzantine_candidate() { query.faults.lies } else { u8::MAX };
         FaultBudget { crashes, lies, ..query.faults }
     }
 
@@ -151,9 +154,13 @@ impl Driver<'_> {
     /// # Errors
     /// Returns an error if no search can start from the current step.
     #[cfg(feature = "cli")]
-    pub fn search_limits(&self, faults: FaultBudget, language: Language) -> Result<String, Phrase> {
+    pub fn describe_search_limits(
+        &self,
+        faults: FaultBudget,
+        language: Language,
+    ) -> Result<String, Phrase> {
         let query = self.query(SearchTarget::Violation, faults);
-        Ok(self.possible_faults(&self.new_search(query, false)?, query).limits(language))
+        Ok(self.possible_faults(&self.new_search(query, false)?, query).describe_limits(language))
     }
 
     /// Runs random walks with the whole fault budget. The seed determines the result.
@@ -162,13 +169,13 @@ impl Driver<'_> {
     /// Returns an error if no search can start from the current step, or if a counterexample does
     /// not replay.
     #[cfg(feature = "cli")]
-    pub fn wander(
+    pub fn run_random_walks(
         &self,
         faults: FaultBudget,
         seed: u64,
         language: Language,
     ) -> Result<ExplorationStatus, Phrase> {
-        let budget = self.query(SearchTarget::Violation, faults).budget();
+        let budget = self.query(SearchTarget::Violation, faults).fault_counts();
         let search = ModelChecker::randomized(self.searchable_start()?, budget, seed);
         let search = self.apply_assumptions(search.ok_or(super::errors::NO_PROPERTY)?);
         let mut search = search.with_button_presses(self.buttons(), MAX_REQUESTS_PER_PROCESS);
@@ -179,14 +186,18 @@ impl Driver<'_> {
             let counterexample = search.counterexample_from_steps(&trace).ok_or(REPLAY_FAILED)?;
             explored.steps = counterexample.trace.len() as u32;
             explored.told = Some(counterexample.describe(language));
-            explored.way = Some(counterexample.interventions_text());
+            explored.way = Some(counterexample.actions_text());
         }
         Ok(explored)
     }
 }
 
 /// Draws a fault budget within `limits`.
-fn draw_faults(sampling: Sampling, limits: FaultBudget, rng: &mut KeyedRng) -> FaultBudget {
+fn draw_faults(
+    sampling: FaultDistributions,
+    limits: FaultBudget,
+    rng: &mut KeyedRng,
+) -> FaultBudget {
     let mut draw = |counts: &[u8], limit: u8| limit.min(*rng.pick(counts));
     FaultBudget {
         crashes: draw(sampling.crashes, limits.crashes),

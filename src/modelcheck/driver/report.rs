@@ -11,7 +11,9 @@ use bivalent_engine::sim::{Action, Event, FailureModel, Process};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_session::{Link, OpenRun, describe};
 use bivalent_wire::property::ASSUMPTIONS;
-use bivalent_wire::widening::{describe_unchecked, describe_unreached, scope_notes};
+use bivalent_wire::widening::{
+    describe_omitted_runs, describe_unchecked_properties, describe_unreached_handlers,
+};
 use bivalent_wire::words::{Language, group_digits, list};
 use bivalent_wire::{Counterexample, SearchTarget, phrase, say};
 
@@ -21,9 +23,9 @@ const MAX_DESCRIBED_FAULTS: usize = 3;
 impl Driver<'_> {
     /// Describes the properties that are already violated at the current step, and why. A search
     /// ignores them.
-    pub fn already_violated(&self, language: Language) -> Option<String> {
+    pub fn describe_existing_violations(&self, language: Language) -> Option<String> {
         let run_state = self.start();
-        let step = self.run.at();
+        let step = self.run.current_step();
         let all = run_state.monitors().iter();
         let violated: Vec<_> =
             all.filter(|it| it.status(run_state.engine()) == VerdictStatus::Violated).collect();
@@ -55,15 +57,20 @@ impl Driver<'_> {
             Outcome::Exhausted => self.describe_exhausted(search, language),
             Outcome::OutOfMemory => self.describe_out_of_memory(search, progress, language),
         };
-        Some(match self.already_violated(language).filter(|_| sought == SearchTarget::Violation) {
-            Some(violated) => violated + language.gap() + &text,
-            None => text,
-        })
+        Some(
+            match self
+                .describe_existing_violations(language)
+                .filter(|_| sought == SearchTarget::Violation)
+            {
+                Some(violated) => violated + language.gap() + &text,
+                None => text,
+            },
+        )
     }
 
     fn describe_exhausted(&self, search: &ExhaustiveSearch, language: Language) -> String {
         // The states before a restart are among these, so they are not added.
-        let configurations = group_digits(search.current().visited() as u64);
+        let configurations = group_digits(search.current().visited_count() as u64);
         let loss = if self.is_lossless() {
             ""
         } else {
@@ -116,9 +123,10 @@ impl Driver<'_> {
 
     /// Describes the fault budget and workload that a search covers. Each clause starts with a comma.
     fn describe_bounds(&self, search: &ExhaustiveSearch, language: Language) -> String {
-        let faults = Some(search.covered_faults().limits(language)).filter(|it| !it.is_empty());
+        let faults =
+            Some(search.covered_faults().describe_limits(language)).filter(|it| !it.is_empty());
         let engine = self.start().engine();
-        let mut models = engine.configuration().ids().map(|p| engine.failures(p));
+        let mut models = engine.configuration().process_ids().map(|p| engine.failure_model_of(p));
         let models = models.any(|model| model != FailureModel::Any).then(|| {
             say!(
                 language,
@@ -146,9 +154,9 @@ impl Driver<'_> {
         let scope = self.scope(language);
         let handlers = self.unreached_handlers(&search.reached_handlers());
         let notes = [
-            scope_notes(&scope, language),
-            describe_unreached(&handlers, language),
-            describe_unchecked(&scope, language),
+            describe_omitted_runs(&scope, language),
+            describe_unreached_handlers(&handlers, language),
+            describe_unchecked_properties(&scope, language),
         ];
         notes.iter().filter(|it| !it.is_empty()).flat_map(|it| [language.gap(), it]).collect()
     }
@@ -216,7 +224,7 @@ impl Driver<'_> {
         language: Language,
     ) -> Counterexample {
         let steps = counterexample.trace.len() as u32;
-        let mut link = self.run.link();
+        let mut link = self.run.scenario_link();
         let start = link.scenario.at;
         link.scenario.interventions.retain(|one| one.step <= start);
         link.scenario.interventions.extend(counterexample.trace.iter().cloned());
@@ -243,7 +251,7 @@ impl Driver<'_> {
             bugs.iter().all(|bug| link.scenario.set(&bug.parameter, &bug.restored).is_ok());
         let is_safe = |run: OpenRun| {
             run.tree()
-                .machine()
+                .current_run()
                 .state()
                 .statuses()
                 .all(|(_, status)| status != VerdictStatus::Violated)
@@ -252,7 +260,7 @@ impl Driver<'_> {
         let text = describe_counterexample(sought, counterexample, None, language);
         Counterexample {
             told: text,
-            way: counterexample.interventions_text(),
+            way: counterexample.actions_text(),
             steps,
             why,
             faults,
@@ -263,7 +271,7 @@ impl Driver<'_> {
 
 /// Lists the properties that a search checks.
 pub(super) fn property_list(search: &ModelChecker<AnyProtocol>, language: Language) -> String {
-    list(language, search.properties().iter().map(|title| title.say(language)))
+    list(language, search.property_titles().iter().map(|title| title.say(language)))
 }
 
 /// Describes a counterexample, and the lower bound on its length if one is known.
@@ -301,9 +309,9 @@ fn describe_counterexample(
 /// Describes the faults, requests and timeouts in the steps `first..=last`. If there are too many,
 /// it prefers faults to requests, and requests to timeouts.
 fn describe_faults(run: &OpenRun, first: u32, last: u32, language: Language) -> Vec<String> {
-    let log = run.tree().machine().log();
+    let log = run.tree().current_run().log();
     // Faults rank first, then requests, then timeouts and random choices.
-    let rank = |step: u32| match &log.record(step)?.event {
+    let rank = |step: u32| match &log.step_record(step)?.event {
         Event::Intervention(action) => Some(u8::from(matches!(**action, Action::Input(..)))),
         Event::Fire { timer, .. } if !AnyProcess::is_routine_timer(*timer) => Some(2),
         Event::Choose { .. } => Some(2),
@@ -317,7 +325,7 @@ fn describe_faults(run: &OpenRun, first: u32, last: u32, language: Language) -> 
     let rest = omitted.map(|more| {
         say!(language, "The run has {more} more such steps.", "这样的步骤还有 {more} 个。")
     });
-    let describe = |step| Some(describe::event(log, step, language)?.text);
+    let describe = |step| Some(describe::event_view(log, step, language)?.text);
     steps.into_iter().filter_map(describe).chain(rest).collect()
 }
 

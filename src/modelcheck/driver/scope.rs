@@ -10,24 +10,24 @@ use std::collections::BTreeSet;
 
 impl Driver<'_> {
     /// True if a search from the current step can make any process Byzantine.
-    pub fn can_lie(&self) -> bool {
+    pub fn has_byzantine_candidate(&self) -> bool {
         ModelChecker::has_byzantine_candidate(self.start())
     }
 
     /// Returns the warnings about the user's program, if the run has one.
     pub fn program_warnings(&self, language: Language) -> Vec<DiagnosticView> {
-        self.program().map(|code| own::warnings(code, language)).unwrap_or_default()
+        self.program().map(|code| own::compile_warnings(code, language)).unwrap_or_default()
     }
 
     /// The source of the user's program as encoded in the URL, if the run has one.
     pub(super) fn program(&self) -> Option<&str> {
-        let scenario = &self.run.tree().current().scenario;
-        own::is_program(scenario).then(|| scenario.settings.text(&own::CODE))
+        let scenario = &self.run.tree().current_branch().scenario;
+        own::is_user_program(scenario).then(|| scenario.settings.text_value(&own::CODE))
     }
 
     /// The requests that clients can make.
     pub(super) fn inputs(&self) -> &'static [InputSpec] {
-        self.run.protocol().inputs(&self.run.tree().current().scenario.settings)
+        self.run.protocol().inputs(&self.run.tree().current_branch().scenario.settings)
     }
 
     /// The inputs of a user-written program, which the page shows as buttons. Empty for built-in
@@ -37,7 +37,7 @@ impl Driver<'_> {
     }
 
     pub(super) fn is_lossless(&self) -> bool {
-        let network = self.run.tree().machine().engine().network();
+        let network = self.run.tree().current_run().engine().network();
         let mut qualities = network.links.values().chain([&network.quality]);
         self.assumed.lossless_fifo && network.fifo && qualities.all(|it| it.loss == 0)
     }
@@ -47,7 +47,7 @@ impl Driver<'_> {
         &self,
         search: ModelChecker<AnyProtocol>,
     ) -> ModelChecker<AnyProtocol> {
-        if self.is_lossless() { search.lossless() } else { search }
+        if self.is_lossless() { search.with_lossless_links() } else { search }
     }
 
     pub(super) fn scope(&self, language: Language) -> SearchScope {
@@ -66,7 +66,7 @@ impl Driver<'_> {
     /// The names of the program's handlers that never ran. `reached` holds the first line of each
     /// handler that did.
     pub(super) fn unreached_handlers(&self, reached: &BTreeSet<u32>) -> Vec<String> {
-        let handlers = self.program().map(own::handlers).unwrap_or_default().into_iter();
+        let handlers = self.program().map(own::event_handlers).unwrap_or_default().into_iter();
         handlers.filter(|(line, _)| !reached.contains(line)).map(|(_, name)| name).collect()
     }
 }

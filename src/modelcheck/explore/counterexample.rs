@@ -187,7 +187,8 @@ impl<P: Protocol> Replay<P> {
     }
 
     fn make_byzantine(&mut self, process: ProcessId, behaviour: u8) -> Option<()> {
-        let name = self.run.engine().configuration().behaviours().get(usize::from(behaviour))?;
+        let name =
+            self.run.engine().configuration().byzantine_behaviours().get(usize::from(behaviour))?;
         self.apply(Action::SetBehaviour(vec![process], (*name).to_owned()))
     }
 
@@ -215,10 +216,11 @@ impl<P: Protocol> Replay<P> {
     }
 
     fn apply(&mut self, action: Action<String>) -> Option<()> {
-        let typed = action.clone().try_map(|text| self.run.protocol().parse_input(&text)).ok()?;
+        let typed =
+            action.clone().try_map_input(|text| self.run.protocol().parse_input(&text)).ok()?;
         self.run.engine().check_action(&typed).ok()?;
         self.run.intervene(typed);
-        self.trace.push(Intervention { step: self.run.engine().steps(), action });
+        self.trace.push(Intervention { step: self.run.engine().step_count(), action });
         Some(())
     }
 }

@@ -37,24 +37,24 @@ pub(super) struct Environment {
 }
 
 impl Environment {
-    pub fn of<P: Process>(engine: &Engine<P>, target: TargetKind) -> Self {
+    pub fn from_engine<P: Process>(engine: &Engine<P>, target: TargetKind) -> Self {
         let configuration = engine.configuration();
-        let behaviour_count = configuration.behaviours().len() as u8;
+        let behaviour_count = configuration.byzantine_behaviours().len() as u8;
         Self {
             target,
-            contexts: configuration.ids().map(|p| configuration.context(p)).collect(),
-            crashes: configuration.ids().map(|p| engine.crashes_of(p)).collect(),
+            contexts: configuration.process_ids().map(|p| configuration.context(p)).collect(),
+            crashes: configuration.process_ids().map(|p| engine.crash_semantics_of(p)).collect(),
             may_stop: configuration
-                .ids()
-                .filter(|p| engine.failures(*p) != FailureModel::Correct)
+                .process_ids()
+                .filter(|p| engine.failure_model_of(*p) != FailureModel::Correct)
                 .filter(|_| {
                     target == TargetKind::Nontermination
-                        && engine.crashes().outbound == CrashRetention::Kept
+                        && engine.crash_semantics().outbound == CrashRetention::Kept
                 })
                 .collect(),
             may_be_byzantine: configuration
-                .ids()
-                .filter(|p| behaviour_count > 0 && engine.failures(*p) == FailureModel::Any)
+                .process_ids()
+                .filter(|p| behaviour_count > 0 && engine.failure_model_of(*p) == FailureModel::Any)
                 .collect(),
             behaviour_count,
             cuts: engine.network().cuts.clone(),
@@ -67,7 +67,7 @@ impl Environment {
 
     /// True once a user's program has executed more operations than the search allows.
     pub fn is_out_of_operations(&self) -> bool {
-        own::operations() > self.max_operations
+        own::operation_count() > self.max_operations
     }
 
     pub fn reached_handlers(&self) -> MutexGuard<'_, BTreeSet<u32>> {
@@ -75,7 +75,7 @@ impl Environment {
     }
 
     pub fn processes(&self) -> ProcessSet {
-        ProcessSet::first(self.contexts.len() as u32)
+        ProcessSet::from_count(self.contexts.len() as u32)
     }
 
     pub fn context(&self, p: ProcessId) -> Context {
@@ -109,8 +109,8 @@ impl Environment {
         slot: &mut ProcessState<P>,
         stimulus: &LocalEvent<P>,
     ) -> Vec<Effect<P>> {
-        let effects = slot.react(self.context(p), stimulus);
-        effects.iter().for_each(|effect| slot.perform(effect));
+        let effects = slot.handle_event(self.context(p), stimulus);
+        effects.iter().for_each(|effect| slot.apply_effect(effect));
         if let Some(line) = slot.process.last_handler() {
             self.reached_handlers().insert(line);
         }
@@ -154,7 +154,7 @@ impl Environment {
             }
             has_visible_effect |=
                 is_change || matches!(effect, Effect::Send { .. } | Effect::Output(_));
-            partial.perform(effect);
+            partial.apply_effect(effect);
         }
         all
     }

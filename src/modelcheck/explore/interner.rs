@@ -29,7 +29,7 @@ impl<T: Hash> Interner<T> {
     pub fn intern(&mut self, value: T, add: impl FnOnce(u64) -> Id) -> Id {
         let mut digest = Digest::default();
         value.hash(&mut digest);
-        let words = digest.words();
+        let words = digest.word_count();
         let digest = digest.finish128();
         *self.ids.entry(digest).or_insert_with(|| {
             self.bytes += BYTES_PER_VALUE + BYTES_PER_WORD * words;

@@ -138,7 +138,7 @@ pub struct RandomSearchResult {
 
 impl CounterexampleTrace {
     /// Returns the trace's actions as text that a run can apply, and undo, all at once.
-    pub fn interventions_text(&self) -> String {
+    pub fn actions_text(&self) -> String {
         let actions: Vec<_> = self.trace.iter().map(|one| one.action.clone()).collect();
         format_actions(&actions)
     }
@@ -202,7 +202,7 @@ impl<P: Protocol> ModelChecker<P> {
         let senders = engine.configuration().buffer.iter().map(|(_, one)| one.id.from).collect();
         let mut model =
             ProtocolModel::new(self.model.environment.clone(), self.budget, self.model.seed);
-        model.groups = ProcessGroups::random(engine.configuration().processes(), senders, seed);
+        model.groups = ProcessGroups::random(engine.configuration().process_count(), senders, seed);
         let mut tables = TransitionTables::default();
         if let Some(initial_state) = model.initial_state(&mut tables, &self.start) {
             self.explorer =
@@ -215,12 +215,12 @@ impl<P: Protocol> ModelChecker<P> {
     /// program to `MAX_PROGRAM_OPERATIONS` more operations.
     pub fn with_memory_limit(mut self, max_bytes: u64) -> Self {
         self.model.max_bytes = max_bytes;
-        self.model.environment.max_operations = own::operations() + MAX_PROGRAM_OPERATIONS;
+        self.model.environment.max_operations = own::operation_count() + MAX_PROGRAM_OPERATIONS;
         self
     }
 
     /// Makes the search assume that FIFO network links lose no message.
-    pub fn lossless(mut self) -> Self {
+    pub fn with_lossless_links(mut self) -> Self {
         self.model.environment.is_lossy_fifo = false;
         self.tables.set_lossy(false);
         self
@@ -229,8 +229,8 @@ impl<P: Protocol> ModelChecker<P> {
     /// Lets the search trigger the inputs (buttons) of a user-written program at any time, up to
     /// `max_presses` times at each process. [`Self::search_episodes`] has its own limit.
     pub fn with_button_presses(mut self, buttons: &[InputSpec], max_presses: u8) -> Self {
-        let n = self.start.engine().configuration().processes();
-        self.model.requests = ClientRequests::buttons(self.start.protocol(), buttons, n);
+        let n = self.start.engine().configuration().process_count();
+        self.model.requests = ClientRequests::from_buttons(self.start.protocol(), buttons, n);
         self.model.max_requests = max_presses;
         self
     }
@@ -243,7 +243,8 @@ impl<P: Protocol> ModelChecker<P> {
 
     /// True if a search from `start` can make any process Byzantine.
     pub fn has_byzantine_candidate(start: &RunState<P>) -> bool {
-        let candidates = Environment::of(start.engine(), TargetKind::Violation).may_be_byzantine;
+        let candidates =
+            Environment::from_engine(start.engine(), TargetKind::Violation).may_be_byzantine;
         candidates.iter().any(|p| tolerates_byzantine(start, p))
     }
 
@@ -251,8 +252,8 @@ impl<P: Protocol> ModelChecker<P> {
     /// only a sample of the request kinds is used; that works better for most searches.
     pub fn with_client_requests(mut self, is_sample: bool) -> Self {
         let protocol = self.start.protocol();
-        let n = self.start.engine().configuration().processes();
-        let all = ClientRequests::of(protocol, n);
+        let n = self.start.engine().configuration().process_count();
+        let all = ClientRequests::from_protocol(protocol, n);
         let seed = self.model.seed.unwrap_or_default();
         self.model.requests = if is_sample { all.sampled(seed) } else { all };
         self
@@ -274,7 +275,7 @@ impl<P: Protocol> ModelChecker<P> {
             counterexample::replay_nontermination(
                 start,
                 TargetKind::Nontermination,
-                &search.model.moves(steps),
+                &search.model.trace_to_moves(steps),
                 is_livelock,
             )
         };
@@ -294,7 +295,7 @@ impl<P: Protocol> ModelChecker<P> {
         seed: Option<u64>,
     ) -> Option<Self> {
         let mut tables = TransitionTables::default();
-        let mut environment = Environment::of(start.engine(), target);
+        let mut environment = Environment::from_engine(start.engine(), target);
         if budget.byzantine > 0 {
             environment.may_be_byzantine = environment
                 .may_be_byzantine
@@ -321,7 +322,7 @@ impl<P: Protocol> ModelChecker<P> {
 
     /// Restarts the search with the given state-space reductions. Does nothing if computing them
     /// would take more than `max_calls` calls of the protocol.
-    pub fn reduce(&mut self, reductions: Reductions, max_calls: usize) {
+    pub fn apply_reductions(&mut self, reductions: Reductions, max_calls: usize) {
         let model = &mut self.model;
         let tables = &mut self.tables;
         let Some(closure) =
@@ -334,11 +335,11 @@ impl<P: Protocol> ModelChecker<P> {
         }
         #[cfg(feature = "cli")]
         if reductions.symmetry {
-            tables.find_symmetry(model, &self.initial_state, &closure);
+            tables.enable_symmetry_reduction(model, &self.initial_state, &closure);
         }
         #[cfg(feature = "cli")]
         if reductions.order {
-            tables.find_dependencies(model, &closure);
+            tables.enable_partial_order_reduction(model, &closure);
         }
         let symmetry = reductions.symmetry && tables.is_symmetric();
         self.reductions = Reductions { symmetry, ..reductions };
@@ -350,11 +351,11 @@ impl<P: Protocol> ModelChecker<P> {
     pub fn switch_to_depth_first(&mut self) {
         let explorer =
             Explorer::new(&self.tables, self.initial_state.clone(), self.budget, self.own_first);
-        (self.explorer, self.is_depth_first) = (explorer.depth_first(), true);
+        (self.explorer, self.is_depth_first) = (explorer.into_depth_first(), true);
     }
 
     /// True if processes receive the messages they sent to themselves first.
-    pub fn is_own_first(&self) -> bool {
+    pub fn delivers_self_messages_first(&self) -> bool {
         self.own_first
     }
 
@@ -398,8 +399,8 @@ impl<P: Protocol> ModelChecker<P> {
         &self,
         WalkResult { steps, trace }: WalkResult,
     ) -> RandomSearchResult {
-        let work = (steps + WORK_PER_CALL * self.tables.evaluations())
-            .max(self.model.bytes() / BYTES_PER_WORK);
+        let work = (steps + WORK_PER_CALL * self.tables.evaluation_count())
+            .max(self.model.estimated_bytes() / BYTES_PER_WORK);
         RandomSearchResult {
             steps,
             work,
@@ -414,24 +415,24 @@ impl<P: Protocol> ModelChecker<P> {
 
     /// Returns the largest fault budget covered by an exhaustive search within `budget` that found
     /// no violation. Kinds of faults that have no effect here are reported as `u8::MAX`.
-    pub fn covered(&self, budget: FaultCounts) -> FaultCounts {
-        self.model.covered(budget)
+    pub fn covered_faults(&self, budget: FaultCounts) -> FaultCounts {
+        self.model.covered_faults(budget)
     }
 
     /// The number of visited states.
-    pub fn visited(&self) -> usize {
-        self.explorer.visited()
+    pub fn visited_count(&self) -> usize {
+        self.explorer.visited_count()
     }
 
     /// True if the search has skipped possible runs, because it delivers self-addressed messages
     /// first or groups processes. It then cannot prove a property.
-    pub fn omits_runs(&self) -> bool {
-        self.explorer.omits_runs() || self.model.groups.omits_runs()
+    pub fn has_skipped_runs(&self) -> bool {
+        self.explorer.has_skipped_runs() || self.model.groups.restricts_search()
     }
 
     /// True if the first counterexample found is guaranteed to be a shortest one.
     pub fn finds_shortest(&self) -> bool {
-        !self.is_depth_first && !self.reductions.order && !self.omits_runs()
+        !self.is_depth_first && !self.reductions.order && !self.has_skipped_runs()
     }
 
     /// The number of steps from the start to the states that the search is now expanding.
@@ -441,17 +442,17 @@ impl<P: Protocol> ModelChecker<P> {
 
     /// The approximate total memory use in bytes, including interned local states and messages.
     pub fn total_bytes(&self) -> u64 {
-        self.bytes() as u64 + self.model.bytes()
+        self.explorer_bytes() as u64 + self.model.estimated_bytes()
     }
 
     /// The memory used by the visited set and the frontier, in bytes.
-    pub fn bytes(&self) -> usize {
-        self.explorer.bytes()
+    pub fn explorer_bytes(&self) -> usize {
+        self.explorer.memory_bytes()
     }
 
     /// The display names of the checked properties.
-    pub fn properties(&self) -> Vec<Phrase> {
-        self.model.properties()
+    pub fn property_titles(&self) -> Vec<Phrase> {
+        self.model.property_titles()
     }
 
     /// Returns the counterexample that ends in the visited state with index `to`. `None` if it does
@@ -464,29 +465,30 @@ impl<P: Protocol> ModelChecker<P> {
     /// Returns the counterexample for a trace of transitions. `None` if it does not replay in an
     /// ordinary run.
     pub fn counterexample_from_steps(&self, steps: &[TraceStep]) -> Option<CounterexampleTrace> {
-        self.shrink_and_replay(self.model.moves(steps))
+        self.shrink_and_replay(self.model.trace_to_moves(steps))
     }
 
     fn shrink_and_replay(&self, mut trace: Vec<Move<P::Process>>) -> Option<CounterexampleTrace> {
         let mut environment = self.model.environment.clone();
-        environment.max_operations = own::operations() + MAX_PROGRAM_OPERATIONS;
+        environment.max_operations = own::operation_count() + MAX_PROGRAM_OPERATIONS;
         // A counterexample drops messages only if it needs to.
         if environment.is_lossy_fifo {
             environment.is_lossy_fifo = false;
-            match shrinking::without_loss(
-                Rollout::of(&self.start, &environment, self.budget),
+            match shrinking::replay_without_loss(
+                Rollout::from_run(&self.start, &environment, self.budget),
                 &trace,
             ) {
                 Some(lossless) => trace = lossless,
                 None => environment.is_lossy_fifo = true,
             }
         }
-        let trace = shrinking::shrink(&Rollout::of(&self.start, &environment, self.budget), trace);
+        let trace =
+            shrinking::shrink(&Rollout::from_run(&self.start, &environment, self.budget), trace);
         counterexample::replay(&self.start, self.model.environment.target, &trace)
     }
 
     fn rollout(&self) -> Rollout<'_, P::Process> {
-        Rollout::of(&self.start, &self.model.environment, self.budget)
+        Rollout::from_run(&self.start, &self.model.environment, self.budget)
     }
 }
 
@@ -496,7 +498,9 @@ impl<P: Protocol> ModelChecker<P> {
 fn tolerates_byzantine<P: Protocol>(start: &RunState<P>, process: ProcessId) -> bool {
     let is_off =
         |run: &RunState<P>| run.statuses().any(|it| it == (ASSUMPTIONS, VerdictStatus::Impossible));
-    let Some(behaviour) = start.engine().configuration().behaviours().first() else { return true };
+    let Some(behaviour) = start.engine().configuration().byzantine_behaviours().first() else {
+        return true;
+    };
     let turn = Action::SetBehaviour(vec![process], (*behaviour).to_owned());
     if is_off(start) || start.engine().check_action(&turn).is_err() {
         return true;
@@ -511,22 +515,22 @@ fn tolerates_byzantine<P: Protocol>(start: &RunState<P>, process: ProcessId) -> 
 #[cfg(feature = "cluster")]
 pub trait DistributedSearch {
     /// Returns the initial state.
-    fn first(&self) -> WorkItem;
+    fn initial_item(&self) -> WorkItem;
     /// True if a property is violated in this state.
-    fn is_broken(&self, visit: &WorkItem) -> bool;
+    fn is_violation(&self, visit: &WorkItem) -> bool;
     /// Passes every successor state to `emit`.
     fn expand(&mut self, visit: &WorkItem, emit: &mut dyn FnMut(WorkItem));
     /// Returns the counterexample that consists of these moves.
-    fn follow(&mut self, moves: &[u32]) -> Option<CounterexampleTrace>;
+    fn replay_counterexample(&mut self, moves: &[u32]) -> Option<CounterexampleTrace>;
 }
 
 #[cfg(feature = "cluster")]
 impl<P: Protocol> DistributedSearch for ModelChecker<P> {
-    fn first(&self) -> WorkItem {
+    fn initial_item(&self) -> WorkItem {
         self.explorer.initial_item(&self.tables)
     }
 
-    fn is_broken(&self, visit: &WorkItem) -> bool {
+    fn is_violation(&self, visit: &WorkItem) -> bool {
         self.explorer.is_violation(&self.tables, visit)
     }
 
@@ -534,7 +538,7 @@ impl<P: Protocol> DistributedSearch for ModelChecker<P> {
         self.explorer.expand(&mut self.model, &mut self.tables, visit, emit);
     }
 
-    fn follow(&mut self, moves: &[u32]) -> Option<CounterexampleTrace> {
+    fn replay_counterexample(&mut self, moves: &[u32]) -> Option<CounterexampleTrace> {
         let steps = self.explorer.replay_moves(&mut self.model, &mut self.tables, moves, false);
         self.counterexample_from_steps(&steps)
     }

@@ -140,13 +140,13 @@ impl<P: Process> ProtocolModel<P> {
         }
         tables.set_lossy(self.environment.is_lossy_fifo);
         let memory = self.intern_monitors(tables, monitors);
-        let mut sent: Vec<Vec<u32>> = vec![Vec::new(); configuration.processes() as usize];
+        let mut sent: Vec<Vec<u32>> = vec![Vec::new(); configuration.process_count() as usize];
         let messages = LinkMessage::in_transit(start.engine()).into_iter().filter_map(|envelope| {
             let sent = &mut sent[envelope.from.0 as usize];
             self.intern_message(tables, envelope, sent)
         });
         let messages: Vec<Id> = messages.collect();
-        let states = configuration.ids().zip(sent).map(|(process, sent)| {
+        let states = configuration.process_ids().zip(sent).map(|(process, sent)| {
             self.intern_state(
                 tables,
                 InternedState {
@@ -188,7 +188,7 @@ impl<P: Process> ProtocolModel<P> {
 
     /// Returns the largest fault budget that an exhaustive search within `budget` has covered, with
     /// `u8::MAX` for faults that have no effect.
-    pub fn covered(&self, budget: FaultCounts) -> FaultCounts {
+    pub fn covered_faults(&self, budget: FaultCounts) -> FaultCounts {
         FaultCounts {
             // A permanent crash is equivalent to delaying messages forever.
             crashes: match (self.environment.models_all_crashes(), self.can_any_crash()) {
@@ -207,7 +207,7 @@ impl<P: Process> ProtocolModel<P> {
     }
 
     /// The approximate memory use in bytes, identical on every platform.
-    pub fn bytes(&self) -> u64 {
+    pub fn estimated_bytes(&self) -> u64 {
         let monitors = self.monitor_states.len() as u64 * self.monitor_states[0].len() as u64;
         self.states.bytes
             + self.messages.bytes
@@ -217,7 +217,7 @@ impl<P: Process> ProtocolModel<P> {
 
     /// The titles of the properties that are searched. A program's `eventually_` function is evaluated too, since it
     /// may fail with an error, but no finite run violates it.
-    pub fn properties(&self) -> Vec<Phrase> {
+    pub fn property_titles(&self) -> Vec<Phrase> {
         let is_safety_search = self.environment.target == TargetKind::Violation;
         let all = self.monitor_states[0]
             .iter()
@@ -234,7 +234,7 @@ impl<P: Process> ProtocolModel<P> {
     }
 
     /// Converts a trace of interned transitions into moves.
-    pub fn moves(&self, steps: &[TraceStep]) -> Vec<Move<P>> {
+    pub fn trace_to_moves(&self, steps: &[TraceStep]) -> Vec<Move<P>> {
         let mut moves = Vec::new();
         for &TraceStep { message, is_duplicate, transition } in steps {
             let Transition { process, kind, crashed_after, ref forgery, .. } =
@@ -494,7 +494,7 @@ impl<P: Process> ProtocolModel<P> {
 }
 
 impl<P: Process> Model for ProtocolModel<P> {
-    fn react(
+    fn compute_steps(
         &mut self,
         tables: &mut TransitionTables,
         id: Id,
@@ -607,8 +607,8 @@ impl<P: Process> Model for ProtocolModel<P> {
         if is_silent { 0 } else { digest_of(&(process, relevant, is_byzantine)) as u64 }
     }
 
-    fn is_full(&self) -> bool {
-        self.bytes() > self.max_bytes || self.environment.is_out_of_operations()
+    fn is_at_resource_limit(&self) -> bool {
+        self.estimated_bytes() > self.max_bytes || self.environment.is_out_of_operations()
     }
 
     fn step_monitors(&mut self, tables: &mut TransitionTables, memory: Id, transition: Id) -> Id {

@@ -35,7 +35,7 @@ impl ProcessGroups {
     }
 
     /// True if the grouping restricts the search, so that some possible runs are never explored.
-    pub fn omits_runs(&self) -> bool {
+    pub fn restricts_search(&self) -> bool {
         !self.passive.is_empty()
     }
 

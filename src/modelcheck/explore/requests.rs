@@ -26,7 +26,7 @@ impl<P: Process> Default for ClientRequests<P> {
 }
 
 impl<P: Process> ClientRequests<P> {
-    pub fn of<Q: Protocol<Process = P>>(protocol: &Q, n: u32) -> Self {
+    pub fn from_protocol<Q: Protocol<Process = P>>(protocol: &Q, n: u32) -> Self {
         let kinds =
             (0..n).map(|p| parse_requests(protocol, protocol.info().inputs, ProcessId(p), n));
         Self { kinds: kinds.collect(), are_buttons: false }
@@ -34,7 +34,11 @@ impl<P: Process> ClientRequests<P> {
 
     /// Creates the requests for the buttons of a user's program. An argument may be a value or a
     /// process id, so each button is tried with all numbers below `n`.
-    pub fn buttons<Q: Protocol<Process = P>>(protocol: &Q, buttons: &[InputSpec], n: u32) -> Self {
+    pub fn from_buttons<Q: Protocol<Process = P>>(
+        protocol: &Q,
+        buttons: &[InputSpec],
+        n: u32,
+    ) -> Self {
         let forms: Vec<_> =
             buttons.iter().map(|it| InputSpec { is_process: true, ..*it }).collect();
         Self {

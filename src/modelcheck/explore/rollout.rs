@@ -43,7 +43,7 @@ pub struct Rollout<'a, P: Process> {
 }
 
 impl<'a, P: Process> Rollout<'a, P> {
-    pub fn of<Q: Protocol<Process = P>>(
+    pub fn from_run<Q: Protocol<Process = P>>(
         run: &RunState<Q>,
         environment: &'a Environment,
         remaining_budget: FaultCounts,
@@ -54,11 +54,11 @@ impl<'a, P: Process> Rollout<'a, P> {
         Self {
             environment,
             process_states: configuration
-                .ids()
+                .process_ids()
                 .map(|p| Rc::new(configuration.state_of(p).clone()))
                 .collect(),
             monitors: environment.target.monitors(run).into_iter().chain(clocks.cloned()).collect(),
-            request_counts: vec![0; configuration.processes() as usize],
+            request_counts: vec![0; configuration.process_count() as usize],
             in_transit: mail
                 .filter(|it| environment.is_connected(it.from, it.to))
                 .map(Rc::new)
@@ -94,7 +94,7 @@ impl<'a, P: Process> Rollout<'a, P> {
     }
 
     /// Returns the fault budget that a move consumes.
-    pub fn cost(&self, p: ProcessId, move_kind: &MoveKind<P>) -> FaultCounts {
+    pub fn fault_cost(&self, p: ProcessId, move_kind: &MoveKind<P>) -> FaultCounts {
         match *move_kind {
             MoveKind::Fire(timer)
                 if !P::is_routine_timer(timer)
@@ -144,7 +144,7 @@ impl<'a, P: Process> Rollout<'a, P> {
 
     /// Returns the messages ahead of `envelope` on its FIFO network link. Delivering `envelope` now
     /// drops them.
-    pub fn ahead_of(&self, envelope: &SharedMessage<P>) -> Vec<SharedMessage<P>> {
+    pub fn messages_ahead_of(&self, envelope: &SharedMessage<P>) -> Vec<SharedMessage<P>> {
         let end =
             self.environment.fifo.then(|| self.index_of(envelope)).flatten().unwrap_or_default();
         let is_on_link = |it: &&SharedMessage<P>| (it.from, it.to) == (envelope.from, envelope.to);
@@ -165,10 +165,12 @@ impl<'a, P: Process> Rollout<'a, P> {
     ) -> Vec<Effect<P>> {
         self.remaining_budget = self
             .remaining_budget
-            .checked_sub(self.cost(p, &move_kind))
+            .checked_sub(self.fault_cost(p, &move_kind))
             .expect("it is within the budget");
         if let MoveKind::Receive { envelope, is_duplicate } = &move_kind {
-            for gone in self.ahead_of(envelope).iter().chain((!is_duplicate).then_some(envelope)) {
+            for gone in
+                self.messages_ahead_of(envelope).iter().chain((!is_duplicate).then_some(envelope))
+            {
                 self.in_transit.remove(self.index_of(gone).expect("it is in transit"));
             }
         }
@@ -327,5 +329,5 @@ pub fn large_message_cost<P: Process>(effects: &[Effect<P>]) -> u64 {
     {
         message.hash(&mut digest);
     }
-    digest.words().saturating_sub(LARGE_MESSAGE_WORDS) / WORDS_PER_STEP
+    digest.word_count().saturating_sub(LARGE_MESSAGE_WORDS) / WORDS_PER_STEP
 }

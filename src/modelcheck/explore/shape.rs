@@ -22,7 +22,7 @@ pub struct ValueShape {
 }
 
 impl ValueShape {
-    pub fn of(value: &impl Hash) -> Self {
+    pub fn from_value(value: &impl Hash) -> Self {
         let mut reader = ShapeHasher {
             shape: Digest::default(),
             numbers: [0; MAX_NUMBERS],

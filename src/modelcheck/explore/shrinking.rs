@@ -32,7 +32,7 @@ pub(super) fn shrink<P: Process>(start: &Rollout<'_, P>, trace: Vec<Move<P>>) ->
 
 /// Replays a trace on lossless FIFO links, delivering the messages that it had dropped. Returns
 /// `None` if it then misses the search target.
-pub(super) fn without_loss<P: Process>(
+pub(super) fn replay_without_loss<P: Process>(
     mut rollout: Rollout<'_, P>,
     trace: &[Move<P>],
 ) -> Option<Vec<Move<P>>> {
@@ -40,7 +40,7 @@ pub(super) fn without_loss<P: Process>(
         if let MoveKind::Receive { envelope, .. } = &one.kind {
             let envelope =
                 closest_message(&rollout, (envelope.from, envelope.to), &envelope.message);
-            for envelope in envelope.map(|it| rollout.ahead_of(it)).unwrap_or_default() {
+            for envelope in envelope.map(|it| rollout.messages_ahead_of(it)).unwrap_or_default() {
                 if !rollout.reached_target {
                     let arrival = MoveKind::Receive { envelope, is_duplicate: false };
                     apply_similar(&mut rollout, &Move::new(one.process, arrival));
@@ -101,7 +101,7 @@ impl<P: Process> Shrinker<P> {
 /// steps.
 fn apply_similar<P: Process>(rollout: &mut Rollout<'_, P>, one: &Move<P>) -> Option<u64> {
     let p = one.process;
-    rollout.remaining_budget.checked_sub(rollout.cost(p, &one.kind))?;
+    rollout.remaining_budget.checked_sub(rollout.fault_cost(p, &one.kind))?;
     let slot = rollout.process_state(p);
     let is_ready = rollout.is_ready(p);
     let is_possible = match &one.kind {
@@ -140,8 +140,8 @@ fn closest_message<'a, P: Process>(
 ) -> Option<&'a SharedMessage<P>> {
     let all = || rollout.in_transit.iter().filter(|it| (it.from, it.to) == link);
     all().find(|it| it.message == *message).or_else(|| {
-        let shape = ValueShape::of(message).shape;
-        all().rfind(|it| ValueShape::of(&it.message).shape == shape)
+        let shape = ValueShape::from_value(message).shape;
+        all().rfind(|it| ValueShape::from_value(&it.message).shape == shape)
     })
 }
 

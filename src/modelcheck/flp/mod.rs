@@ -12,12 +12,13 @@ mod proof;
 mod resist;
 mod valence;
 
-pub use foresee::foresee;
+pub use foresee::estimate_valence;
 pub use proof::{FlpAdversary, GameRecord, GameStatus, MoveCycle};
 #[cfg(feature = "cli")]
-pub use resist::resist;
+pub use resist::play_adversary;
 pub use valence::{
-    Continuation, SilentProcess, Valence, pause_only, run_to_critical_step, suggest_silent_process,
+    PredictedDecision, SilentProcess, Valence, actions_to_pause_only, run_to_critical_step,
+    suggest_silent_process,
 };
 
 use bivalent_engine::check::Value;

@@ -120,18 +120,18 @@ struct PendingEvent<P: Process> {
 fn pending_events<P: Process>(engine: &Engine<P>) -> Vec<PendingEvent<P>> {
     let configuration = engine.configuration();
     let messages = configuration.buffer.iter().map(|(key, envelope)| {
-        let since = engine.delivery(key).origin;
+        let since = engine.delivery_state(key).origin;
         let id = envelope.id;
         PendingEvent { since, at: envelope.to, from: id.from, action: Action::Deliver(id) }
     });
-    let timers = configuration.ids().flat_map(|p| {
+    let timers = configuration.process_ids().flat_map(|p| {
         let timers = configuration.state_of(p).timers.iter();
         timers.map(move |timer| {
             let id = bivalent_engine::sim::TimerId { process: p, nth: timer.nth };
             PendingEvent { since: timer.origin, at: p, from: p, action: Action::Fire(id) }
         })
     });
-    let choices = configuration.ids().flat_map(|p| {
+    let choices = configuration.process_ids().flat_map(|p| {
         let options = configuration.state_of(p).choices.first().copied().unwrap_or_default();
         let choice = move |option| Action::Choose(p, option);
         // A random choice is resolved before any other event, so it counts as the oldest.
@@ -153,7 +153,7 @@ fn deciding_runs<P: ProtocolText>(
     engine: &Engine<P::Process>,
     silent: ProcessId,
 ) -> impl Iterator<Item = DecidingRun<P::Process>> {
-    let others = engine.configuration().ids().filter(move |p| *p != silent);
+    let others = engine.configuration().process_ids().filter(move |p| *p != silent);
     let first = [None].into_iter().chain(others.map(Some));
     let orders =
         first.flat_map(|first| [false, true].map(|newest| DeliveryOrder { first, newest }));
@@ -207,7 +207,7 @@ impl<P: ProtocolText> FlpAdversary<P> {
         let mut engine = start.clone();
         let mut observer = DecisionObserver::new(protocol, u32::MAX / 4);
         engine.intervene(Action::SetSchedule(Schedule::Asynchronous), &mut observer);
-        let ids: Vec<ProcessId> = engine.configuration().ids().collect();
+        let ids: Vec<ProcessId> = engine.configuration().process_ids().collect();
         let mut status = GameStatus::Bivalent;
         let mut settled = Vec::<(ProcessId, DecidingRun<P::Process>)>::new();
         for &silent in &ids {

@@ -32,18 +32,22 @@ const COINS: Phrase = phrase!(
 ///
 /// # Errors
 /// Returns the reason if there is no decision left to prevent.
-pub fn resist(run: &OpenRun, stages: u32, language: Language) -> Result<AdversaryResult, Phrase> {
+pub fn play_adversary(
+    run: &OpenRun,
+    stages: u32,
+    language: Language,
+) -> Result<AdversaryResult, Phrase> {
     if has_decided(run) {
         return Err(DECIDED);
     }
     let protocol = run.protocol();
-    let engine = run.tree().machine().engine();
+    let engine = run.tree().current_run().engine();
     if protocol.info().is_store
-        && Valence::of(protocol, engine).0.iter().all(|future| future.value.is_none())
+        && Valence::estimate(protocol, engine).0.iter().all(|future| future.value.is_none())
     {
         return Err(NO_ANSWERS);
     }
-    let processes = engine.configuration().processes() as usize;
+    let processes = engine.configuration().process_count() as usize;
     let (status, game) = match FlpAdversary::new(protocol, engine) {
         Err(status) => (status, GameRecord::new(processes)),
         Ok(mut adversary) => {
@@ -69,8 +73,11 @@ pub fn resist(run: &OpenRun, stages: u32, language: Language) -> Result<Adversar
     if trace.iter().any(|act| matches!(act, Action::Choose(..))) {
         text += COINS.say(language);
     }
-    let acts: Result<Vec<Action<String>>, ()> =
-        trace.into_iter().take(MAX_LINK_ACTIONS).map(|act| act.try_map(|_| Err(()))).collect();
+    let acts: Result<Vec<Action<String>>, ()> = trace
+        .into_iter()
+        .take(MAX_LINK_ACTIONS)
+        .map(|act| act.try_map_input(|_| Err(())))
+        .collect();
     let trace = acts.map(|acts| format_actions(&acts)).unwrap_or_default();
     Ok(AdversaryResult { stages, steps, longest_wait, told: text, way: trace })
 }

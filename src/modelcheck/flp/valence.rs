@@ -19,7 +19,7 @@ const MAX_STEPS_TO_CRITICAL: u32 = 100;
 /// The predicted decision: the first value decided if `silent` is paused from now on and no other
 /// fault occurs. `value` is `None` if no process decides within `MAX_STEPS_TO_DECISION` steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Continuation {
+pub struct PredictedDecision {
     pub silent: SilentProcess,
     pub value: Option<Value>,
 }
@@ -27,12 +27,12 @@ pub struct Continuation {
 /// The estimated valence of a configuration (the values that can still be decided): one predicted
 /// decision for each choice of a process to pause.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Valence(pub Vec<Continuation>);
+pub struct Valence(pub Vec<PredictedDecision>);
 
 impl Valence {
-    pub fn of<P: ProtocolText>(protocol: &P, engine: &Engine<P::Process>) -> Self {
+    pub fn estimate<P: ProtocolText>(protocol: &P, engine: &Engine<P::Process>) -> Self {
         let future =
-            |silent| Continuation { silent, value: first_decision(protocol, engine, silent) };
+            |silent| PredictedDecision { silent, value: first_decision(protocol, engine, silent) };
         Self(silent_choices(engine).map(future).collect())
     }
 
@@ -45,13 +45,16 @@ impl Valence {
 }
 
 fn silent_choices<P: Process>(engine: &Engine<P>) -> impl Iterator<Item = SilentProcess> + use<P> {
-    [None].into_iter().chain(engine.configuration().ids().map(Some))
+    [None].into_iter().chain(engine.configuration().process_ids().map(Some))
 }
 
 /// Returns the actions that pause `silent` and resume all other processes.
-pub fn pause_only<P: Process, I>(engine: &Engine<P>, silent: SilentProcess) -> Vec<Action<I>> {
+pub fn actions_to_pause_only<P: Process, I>(
+    engine: &Engine<P>,
+    silent: SilentProcess,
+) -> Vec<Action<I>> {
     let status = |p| engine.configuration().state_of(p).status;
-    let others = engine.configuration().ids().filter(|p| Some(*p) != silent);
+    let others = engine.configuration().process_ids().filter(|p| Some(*p) != silent);
     let resumed = others.filter(|p| status(*p) == ProcessStatus::Paused).map(Action::Resume);
     let paused = silent.filter(|p| status(*p) == ProcessStatus::Up).map(Action::Pause);
     resumed.chain(paused).collect()
@@ -64,7 +67,9 @@ fn first_decision<P: ProtocolText>(
 ) -> Option<Value> {
     let mut run = engine.clone();
     let mut observer = DecisionObserver::new(protocol, 0);
-    pause_only(engine, silent).into_iter().for_each(|action| run.intervene(action, &mut observer));
+    actions_to_pause_only(engine, silent)
+        .into_iter()
+        .for_each(|action| run.intervene(action, &mut observer));
     let mut steps = (0..MAX_STEPS_TO_DECISION)
         .map_while(|_| run.step(&mut observer).then_some(observer.decided));
     steps.find_map(|decided| decided)
@@ -84,7 +89,7 @@ pub fn run_to_critical_step<P: ProtocolText>(protocol: &P, run: &mut Engine<P::P
         if observer.decided.is_some() {
             return false;
         }
-        let valence = Valence::of(protocol, run);
+        let valence = Valence::estimate(protocol, run);
         let is_bivalent = valence.is_bivalent();
         if was_bivalent && !is_bivalent {
             *run = before;
@@ -108,7 +113,7 @@ pub fn suggest_silent_process<P: ProtocolText>(
     silent_choices(engine).find(|silent| {
         let mut run = engine.clone();
         let mut observer = DecisionObserver::new(protocol, 0);
-        pause_only(engine, *silent)
+        actions_to_pause_only(engine, *silent)
             .into_iter()
             .for_each(|action| run.intervene(action, &mut observer));
         run_to_critical_step(protocol, &mut run)

@@ -7,7 +7,7 @@ use bivalent_wire::phrase;
 /// All of them, in the order in which they are shown.
 pub const ALL: [Parameter; 3] = [NODES, LIST, VARIANT];
 
-pub const LIST: Parameter = Parameter::number(
+pub const LIST: Parameter = Parameter::new_number(
     "list",
     phrase!("successors", "后继数"),
     phrase!("The length of each node's successor list.", "每个节点的后继列表的长度。"),
@@ -15,7 +15,7 @@ pub const LIST: Parameter = Parameter::number(
     16,
 );
 
-pub const VARIANT: Parameter = Parameter::variant(
+pub const VARIANT: Parameter = Parameter::new_variant(
     "variant",
     phrase!("lookups", "查找规则"),
     phrase!("The paper's rules, or an injected bug.", "论文的规则，或注入的缺陷。"),

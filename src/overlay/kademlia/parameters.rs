@@ -8,7 +8,7 @@ use bivalent_wire::phrase;
 /// All of them, in the order in which they are shown.
 pub const ALL: [Parameter; 3] = [NODES, K, ALPHA];
 
-pub const K: Parameter = Parameter::number(
+pub const K: Parameter = Parameter::new_number(
     "k",
     phrase!("k (bucket size)", "k（桶的大小）"),
     phrase!(
@@ -19,7 +19,7 @@ pub const K: Parameter = Parameter::number(
     20,
 );
 
-pub const ALPHA: Parameter = Parameter::number(
+pub const ALPHA: Parameter = Parameter::new_number(
     "alpha",
     phrase!("alpha", "alpha（并发数）"),
     phrase!("How many nodes are queried in parallel.", "同时询问多少个节点。"),

@@ -22,7 +22,7 @@ pub const ALL: [Parameter; 13] = [
     WATCH,
 ];
 
-pub const NODES: Parameter = Parameter::number(
+pub const NODES: Parameter = Parameter::new_number(
     "nodes",
     phrase!("nodes up", "在线节点数"),
     phrase!(
@@ -34,7 +34,7 @@ pub const NODES: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Basics);
 
-pub const SLICES: Parameter = Parameter::number(
+pub const SLICES: Parameter = Parameter::new_number(
     "slices",
     phrase!("slices", "切片数"),
     phrase!(
@@ -45,7 +45,7 @@ pub const SLICES: Parameter = Parameter::number(
     0,
 );
 
-pub const UNITS: Parameter = Parameter::number(
+pub const UNITS: Parameter = Parameter::new_number(
     "units",
     phrase!("units", "单元数"),
     phrase!(
@@ -56,7 +56,7 @@ pub const UNITS: Parameter = Parameter::number(
     0,
 );
 
-pub const T_BIG: Parameter = Parameter::number(
+pub const T_BIG: Parameter = Parameter::new_number(
     "t_big",
     phrase!("t_big (s)", "t_big（秒）"),
     phrase!(
@@ -68,7 +68,7 @@ pub const T_BIG: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Timing);
 
-pub const T_WAIT: Parameter = Parameter::number(
+pub const T_WAIT: Parameter = Parameter::new_number(
     "t_wait",
     phrase!("t_wait (s)", "t_wait（秒）"),
     phrase!(
@@ -80,7 +80,7 @@ pub const T_WAIT: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Timing);
 
-pub const T_SMALL: Parameter = Parameter::number(
+pub const T_SMALL: Parameter = Parameter::new_number(
     "t_small",
     phrase!("t_small (s)", "t_small（秒）"),
     phrase!("The interval between keep-alives.", "两次保活之间的时间。"),
@@ -89,7 +89,7 @@ pub const T_SMALL: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Timing);
 
-pub const MISSES: Parameter = Parameter::number(
+pub const MISSES: Parameter = Parameter::new_number(
     "misses",
     phrase!("missed keep-alives", "漏收保活次数"),
     phrase!(
@@ -101,7 +101,7 @@ pub const MISSES: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Timing);
 
-pub const SESSION: Parameter = Parameter::number(
+pub const SESSION: Parameter = Parameter::new_number(
     "session",
     phrase!("session (s)", "在线时长（秒）"),
     phrase!(
@@ -113,7 +113,7 @@ pub const SESSION: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Churn);
 
-pub const RATE: Parameter = Parameter::number(
+pub const RATE: Parameter = Parameter::new_number(
     "rate",
     phrase!("lookups per second", "每秒查找数"),
     phrase!(
@@ -125,7 +125,7 @@ pub const RATE: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Churn);
 
-pub const REPAIR: Parameter = Parameter::choice(
+pub const REPAIR: Parameter = Parameter::new_choice(
     "repair",
     phrase!("event recovery", "事件补发"),
     phrase!(
@@ -135,7 +135,7 @@ pub const REPAIR: Parameter = Parameter::choice(
     &[("on", phrase!("on", "开")), ("off", phrase!("off", "关"))],
 );
 
-pub const REPRESENTATIVES: Parameter = Parameter::number(
+pub const REPRESENTATIVES: Parameter = Parameter::new_number(
     "representatives",
     phrase!("representatives", "代表数"),
     phrase!(
@@ -146,7 +146,7 @@ pub const REPRESENTATIVES: Parameter = Parameter::number(
     0,
 );
 
-pub const VARIANT: Parameter = Parameter::variant(
+pub const VARIANT: Parameter = Parameter::new_variant(
     "variant",
     phrase!("protocol", "协议"),
     phrase!("As described, or with an injected bug.", "按描述实现，或注入缺陷。"),
@@ -170,7 +170,7 @@ pub const VARIANT: Parameter = Parameter::variant(
     ],
 );
 
-pub const WATCH: Parameter = Parameter::choice(
+pub const WATCH: Parameter = Parameter::new_choice(
     "watch",
     phrase!("event path", "事件的传播"),
     phrase!(

@@ -3,7 +3,7 @@
 use crate::open::link::OverlayLink;
 use crate::open::parameters::{self, Kind};
 use crate::open::properties;
-use bivalent_engine::run::{changed_parameters, title_with_changes};
+use bivalent_engine::run::{describe_changed_parameters, title_with_changes};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
@@ -383,5 +383,9 @@ fn changes(original: &OverlayLink, now: &OverlayLink, language: Language) -> Vec
         ),
     );
     let done = count(done, say!(language, "operations added: {done}", "新增 {done} 项操作"));
-    changed_parameters(&before, &after, language).into_iter().chain(undone).chain(done).collect()
+    describe_changed_parameters(&before, &after, language)
+        .into_iter()
+        .chain(undone)
+        .chain(done)
+        .collect()
 }

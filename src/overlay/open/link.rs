@@ -144,7 +144,7 @@ impl OverlayLink {
 
     /// Sets one of the overlay's own parameters.
     fn set_own(&mut self, name: &str, value: &str) -> Result<(), SettingError> {
-        self.settings.set(name, value).map_err(|error| error.with_known(&["seed"]))
+        self.settings.set(name, value).map_err(|error| error.with_known_names(&["seed"]))
     }
 
     /// Whether there can be such an overlay, and all of this can be done in it.
@@ -202,8 +202,11 @@ impl OverlayLink {
 
     /// The fragment in one form, `#` included.
     pub fn write_as(&self, form: LinkEncoding) -> String {
-        let mut fields: Vec<String> =
-            self.settings.changed().map(|(name, value)| format!("{name}={value}")).collect();
+        let mut fields: Vec<String> = self
+            .settings
+            .non_default_values()
+            .map(|(name, value)| format!("{name}={value}"))
+            .collect();
         if self.seed != 1 {
             fields.push(format!("seed={}", self.seed));
         }

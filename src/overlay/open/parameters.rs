@@ -2,7 +2,7 @@
 
 use crate::open::link::{OverlayError, OverlayLink};
 use crate::{chord, kademlia, one_hop, pastry};
-use bivalent_engine::run::{Parameter, seed_view};
+use bivalent_engine::run::{Parameter, seed_parameter_view};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -134,7 +134,7 @@ const MOST_JOINS: u32 = 20_000;
 /// of them to go back to.
 const MOST_BYTES: u64 = 256 << 20;
 
-pub const NODES: Parameter = Parameter::number(
+pub const NODES: Parameter = Parameter::new_number(
     "nodes",
     phrase!("nodes", "节点数"),
     phrase!("The number of nodes.", "一共有多少个节点。"),
@@ -142,7 +142,7 @@ pub const NODES: Parameter = Parameter::number(
     64,
 )
 .in_group(ParameterGroup::Basics);
-pub const SESSION: Parameter = Parameter::number(
+pub const SESSION: Parameter = Parameter::new_number(
     "session",
     phrase!("session (s)", "在线时长（秒）"),
     phrase!("The mean time a node stays online before it leaves.", "一个节点平均在线多久后离开。"),
@@ -150,7 +150,7 @@ pub const SESSION: Parameter = Parameter::number(
     3600,
 )
 .in_group(ParameterGroup::Churn);
-pub const ABSENCE: Parameter = Parameter::number(
+pub const ABSENCE: Parameter = Parameter::new_number(
     "absence",
     phrase!("downtime (s)", "离线时长（秒）"),
     phrase!(
@@ -161,7 +161,7 @@ pub const ABSENCE: Parameter = Parameter::number(
     600,
 )
 .in_group(ParameterGroup::Churn);
-pub const RATE: Parameter = Parameter::number(
+pub const RATE: Parameter = Parameter::new_number(
     "rate",
     phrase!("lookups per second", "每秒查找数"),
     phrase!(
@@ -237,5 +237,8 @@ fn bytes_per_node(link: &OverlayLink) -> u64 {
 
 /// The parameters with their words and what they are set to.
 pub fn view(link: &OverlayLink, language: Language) -> Vec<ParameterView> {
-    link.settings.view(0, language).chain([seed_view(link.seed, language)]).collect()
+    link.settings
+        .parameter_views(0, language)
+        .chain([seed_parameter_view(link.seed, language)])
+        .collect()
 }

@@ -11,7 +11,7 @@ pub const ALL: [Parameter; 18] = [
     ATTEMPTS, KEEPALIVE, SESSION, ABSENCE, RATE,
 ];
 
-pub const BUILD: Parameter = Parameter::choice(
+pub const BUILD: Parameter = Parameter::new_choice(
     "build",
     phrase!("tables", "路由表来源"),
     phrase!(
@@ -21,7 +21,7 @@ pub const BUILD: Parameter = Parameter::choice(
     &[("ideal", phrase!("ideal", "理想")), ("joins", phrase!("by joins", "逐个加入"))],
 );
 
-pub const B: Parameter = Parameter::number(
+pub const B: Parameter = Parameter::new_number(
     "b",
     phrase!("b (bits per digit)", "b（每位数字的比特数）"),
     phrase!(
@@ -32,7 +32,7 @@ pub const B: Parameter = Parameter::number(
     4,
 );
 
-pub const L: Parameter = Parameter::number(
+pub const L: Parameter = Parameter::new_number(
     "l",
     phrase!("|L| (leaf set)", "|L|（叶集大小）"),
     phrase!(
@@ -43,7 +43,7 @@ pub const L: Parameter = Parameter::number(
     16,
 );
 
-pub const M: Parameter = Parameter::number(
+pub const M: Parameter = Parameter::new_number(
     "m",
     phrase!("|M| (neighbours)", "|M|（邻居集大小）"),
     phrase!(
@@ -54,7 +54,7 @@ pub const M: Parameter = Parameter::number(
     32,
 );
 
-pub const VARIANT: Parameter = Parameter::variant(
+pub const VARIANT: Parameter = Parameter::new_variant(
     "variant",
     phrase!("routing", "路由规则"),
     phrase!("The paper's rules, or an injected bug.", "论文的规则，或注入的缺陷。"),
@@ -89,7 +89,7 @@ pub const VARIANT: Parameter = Parameter::variant(
     ],
 );
 
-pub const JOIN: Parameter = Parameter::choice(
+pub const JOIN: Parameter = Parameter::new_choice(
     "join",
     phrase!("joining", "加入方式"),
     phrase!("The state that a joining node requests.", "新节点加入时请求哪些状态。"),
@@ -100,7 +100,7 @@ pub const JOIN: Parameter = Parameter::choice(
     ],
 );
 
-pub const REPAIR: Parameter = Parameter::choice(
+pub const REPAIR: Parameter = Parameter::new_choice(
     "repair",
     phrase!("repair", "修复"),
     phrase!(
@@ -110,7 +110,7 @@ pub const REPAIR: Parameter = Parameter::choice(
     &[("on", phrase!("on", "开")), ("off", phrase!("off", "关"))],
 );
 
-pub const FALLBACK: Parameter = Parameter::choice(
+pub const FALLBACK: Parameter = Parameter::new_choice(
     "fallback",
     phrase!("rare case", "罕见情形"),
     phrase!(
@@ -121,7 +121,7 @@ pub const FALLBACK: Parameter = Parameter::choice(
 )
 .in_group(ParameterGroup::Lookups);
 
-pub const KEYS: Parameter = Parameter::choice(
+pub const KEYS: Parameter = Parameter::new_choice(
         "keys",
         phrase!("keys", "键"),
         phrase!(
@@ -132,7 +132,7 @@ pub const KEYS: Parameter = Parameter::choice(
     )
 .in_group(ParameterGroup::Lookups);
 
-pub const COPIES: Parameter = Parameter::number(
+pub const COPIES: Parameter = Parameter::new_number(
         "copies",
         phrase!("replicas", "副本数"),
         phrase!(
@@ -144,7 +144,7 @@ pub const COPIES: Parameter = Parameter::number(
     )
 .in_group(ParameterGroup::Lookups);
 
-pub const HEURISTIC: Parameter = Parameter::choice(
+pub const HEURISTIC: Parameter = Parameter::new_choice(
     "heuristic",
     phrase!("nearest replica", "最近副本"),
     phrase!("How the nearest replica in the plane is found.", "如何寻找平面上最近的副本。"),
@@ -157,7 +157,7 @@ pub const HEURISTIC: Parameter = Parameter::choice(
 )
 .in_group(ParameterGroup::Lookups);
 
-pub const BEST: Parameter = Parameter::fraction(
+pub const BEST: Parameter = Parameter::new_fraction(
         "best",
         phrase!("best hop", "取最佳下一跳"),
         phrase!(
@@ -168,7 +168,7 @@ pub const BEST: Parameter = Parameter::fraction(
     )
 .in_group(ParameterGroup::Lookups);
 
-pub const ATTEMPTS: Parameter = Parameter::number(
+pub const ATTEMPTS: Parameter = Parameter::new_number(
     "attempts",
     phrase!("attempts", "尝试次数"),
     phrase!("The maximum number of attempts for a dropped lookup.", "被丢弃的查找最多尝试几次。"),
@@ -177,7 +177,7 @@ pub const ATTEMPTS: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Lookups);
 
-pub const KEEPALIVE: Parameter = Parameter::number(
+pub const KEEPALIVE: Parameter = Parameter::new_number(
     "keepalive",
     phrase!("keep-alive (s)", "保活间隔（秒）"),
     phrase!(

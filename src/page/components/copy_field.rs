@@ -1,6 +1,6 @@
 //! A read-only text field with a copy button.
 
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::platform::browser;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -32,7 +32,7 @@ pub struct CopyFieldProps {
 #[component]
 pub fn CopyField(props: &CopyFieldProps) -> Html {
     let CopyFieldProps { label, text, copy, rows, children } = props;
-    let language = use_page().language;
+    let language = use_page_context().language;
     let field = use_node_ref();
     let outcome = use_state_eq(|| None::<Phrase>);
     let onclick = {
@@ -42,7 +42,7 @@ pub fn CopyField(props: &CopyFieldProps) -> Html {
         Callback::from(move |_: MouseEvent| {
             select(&field);
             let outcome = outcome.clone();
-            browser::copy(&text, move |copied| {
+            browser::copy_to_clipboard(&text, move |copied| {
                 outcome.set(Some(if copied { COPIED } else { COPY_BLOCKED }));
             });
         })

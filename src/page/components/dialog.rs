@@ -2,7 +2,7 @@
 
 use super::button::IconButton;
 use super::icons;
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::texts;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
@@ -19,7 +19,7 @@ pub struct DialogProps {
 /// A native modal `<dialog>`, which traps the focus and closes on Escape.
 #[component]
 pub fn Dialog(props: &DialogProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let node = use_node_ref();
     use_effect_with(node.clone(), |node| {
         if let Some(dialog) = node.cast::<HtmlDialogElement>() {
@@ -52,7 +52,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
             <div class="sheet-body">
                 <header class="sheet-head">
                     <h2>{ &props.title }</h2>
-                    <IconButton icon={icons::close()} label={texts::CLOSE.say(page.language)}
+                    <IconButton icon={icons::close()} label={texts::CLOSE_LABEL.say(page.language)}
                         key_hint="Esc" onclick={props.onclose.clone()} />
                 </header>
                 { props.children.clone() }

@@ -12,10 +12,10 @@ pub struct DrawingProps {
 /// An SVG element of a drawing. It re-renders only when the element changes.
 #[component]
 pub fn Drawing(props: &DrawingProps) -> Html {
-    drawing(&props.element)
+    render_svg_element(&props.element)
 }
 
-pub fn drawing(element: &SvgElement) -> Html {
+pub fn render_svg_element(element: &SvgElement) -> Html {
     let mut tag = VTag::new(element.name);
     tag.key = element.key.as_deref().map(Key::from);
     for (name, value) in &element.attributes {
@@ -24,11 +24,11 @@ pub fn drawing(element: &SvgElement) -> Html {
     if !element.text.is_empty() {
         tag.add_child(VText::new(element.text.clone()).into());
     }
-    tag.add_children(element.children.iter().map(drawing));
+    tag.add_children(element.children.iter().map(render_svg_element));
     VNode::from(tag)
 }
 
 /// Formats an SVG length, rounded to one decimal place.
-pub fn tenths(number: f64) -> String {
-    stage::tenths(number).to_string()
+pub fn format_tenths(number: f64) -> String {
+    stage::round_to_tenths(number).to_string()
 }

@@ -1,7 +1,7 @@
 //! A table of the names and values of state variables.
 
 use super::mark::ValueBadge;
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::texts;
 use bivalent_wire::StateField;
 use bivalent_wire::phrase;
@@ -20,9 +20,9 @@ pub struct FieldsProps {
 /// previous value.
 #[component]
 pub fn Fields(props: &FieldsProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     if props.fields.is_empty() {
-        return html! { <p class="quiet">{ texts::NOTHING_THERE.say(page.language) }</p> };
+        return html! { <p class="quiet">{ texts::EMPTY_STATE_TEXT.say(page.language) }</p> };
     }
     html! {
         <dl class="fields">
@@ -45,7 +45,7 @@ fn row(field: &StateField, language: Language) -> Html {
                 if let Some(value) = field.mark { <ValueBadge {value} /> }
                 <span>{ &field.value }</span>
                 if field.changed && field.was.is_none() {
-                    <span class="changed-word">{ texts::CHANGED.say(language) }</span>
+                    <span class="changed-word">{ texts::FIELD_CHANGED_LABEL.say(language) }</span>
                 }
             </dd>
         </div>

@@ -1,12 +1,12 @@
 //! The link to the start page.
 
-use crate::context::use_page;
+use crate::context::use_page_context;
 use yew::prelude::*;
 
 /// The product name, as a link to the default run.
 #[component]
 pub fn HomeLink() -> Html {
-    let session = use_page().session;
+    let session = use_page_context().session;
     let onclick = Callback::from(move |event: MouseEvent| {
         // With a modifier key, let the browser open the link in a new tab or window.
         if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {

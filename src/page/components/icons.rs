@@ -53,7 +53,7 @@ pub fn timer() -> Html {
 }
 
 /// The icon of a message that the user has held back from delivery.
-pub fn held() -> Html {
+pub fn held_message() -> Html {
     stroked_icon("M6 4H3v12h3M14 4h3v12h-3M10 7a3 3 0 1 0 0 6a3 3 0 0 0 0-6")
 }
 
@@ -65,19 +65,19 @@ pub fn pause() -> Html {
     stroked_icon("M7 4v12M13 4v12")
 }
 
-pub fn step() -> Html {
+pub fn step_forward() -> Html {
     stroked_icon("M7 4l6 6-6 6")
 }
 
-pub fn back() -> Html {
+pub fn step_back() -> Html {
     stroked_icon("M13 4l-6 6 6 6")
 }
 
-pub fn start() -> Html {
+pub fn skip_to_start() -> Html {
     stroked_icon("M5 4v12M15 4l-6 6 6 6")
 }
 
-pub fn end() -> Html {
+pub fn skip_to_end() -> Html {
     stroked_icon("M15 4v12M5 4l6 6-6 6")
 }
 
@@ -94,7 +94,7 @@ pub fn branches() -> Html {
 }
 
 /// The icon of the "Run until" command.
-pub fn until() -> Html {
+pub fn run_until() -> Html {
     stroked_icon("M3 5v10l7-5zM15.5 4v12M12.5 4h6")
 }
 
@@ -127,7 +127,7 @@ pub fn zoom_out() -> Html {
     stroked_icon("M4 10h12")
 }
 
-pub fn fit() -> Html {
+pub fn zoom_to_fit() -> Html {
     stroked_icon("M3 5v10M17 5v10M5.5 10h9M8 7.5L5.5 10 8 12.5M12 7.5l2.5 2.5-2.5 2.5")
 }
 
@@ -152,7 +152,7 @@ pub fn network() -> Html {
 }
 
 /// The icon of a cut network link or a network partition.
-pub fn cut() -> Html {
+pub fn cut_link() -> Html {
     stroked_icon("M4 16L16 4M3 6h4M4 3v2M13 17h4M16 13v2")
 }
 

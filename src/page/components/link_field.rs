@@ -1,7 +1,7 @@
 //! A field that shows a URL, with buttons to copy and share it.
 
 use super::copy_field::CopyField;
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::texts;
 use bivalent_wire::phrase;
@@ -23,14 +23,14 @@ pub struct LinkFieldProps {
 #[component]
 pub fn LinkField(props: &LinkFieldProps) -> Html {
     let LinkFieldProps { title, address } = props;
-    let language = use_page().language;
+    let language = use_page_context().language;
     let hand_over = {
         let title = title.clone();
         let address = address.clone();
         Callback::from(move |_: MouseEvent| browser::share_url(&title, &address))
     };
     html! {
-        <CopyField label={texts::LINK.say(language)} text={address.clone()} copy={COPY}>
+        <CopyField label={texts::SCENARIO_URL_LABEL.say(language)} text={address.clone()} copy={COPY}>
             if browser::can_share() {
                 <button type="button" class="deed" onclick={hand_over}>{ SHARE_LINK.say(language) }</button>
             }

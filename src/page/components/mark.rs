@@ -1,8 +1,8 @@
 //! The badge of a proposed value. Each value has the same colour, shape and number everywhere.
 
-use super::drawing::drawing;
-use crate::context::use_page;
-use bivalent_draw::stage::badge;
+use super::drawing::render_svg_element;
+use crate::context::use_page_context;
+use bivalent_draw::stage::draw_value_badge;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -16,10 +16,10 @@ pub struct ValueBadgeProps {
 /// A value's badge for use in a line of text, next to the value's name.
 #[component]
 pub fn ValueBadge(props: &ValueBadgeProps) -> Html {
-    let page = use_page();
+    let page = use_page_context();
     html! {
         <svg class="mark" viewBox="-16 -16 32 32" aria-hidden="true" focusable="false">
-            { drawing(&badge(&page.values, props.value, (0.0, 0.0), 10.0, props.double)) }
+            { render_svg_element(&draw_value_badge(&page.values, props.value, (0.0, 0.0), 10.0, props.double)) }
         </svg>
     }
 }

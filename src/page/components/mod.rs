@@ -22,15 +22,17 @@ pub use button::IconButton;
 pub use copy_field::CopyField;
 pub use dialog::Dialog;
 pub use divider::Divider;
-pub use drawing::{Drawing, drawing, tenths};
+pub use drawing::{Drawing, format_tenths, render_svg_element};
 pub use entry::{set_field_value, use_field_value};
 pub use fields::Fields;
 pub use fold::Collapsible;
 pub use home::HomeLink;
 pub use link_field::LinkField;
 pub use mark::ValueBadge;
-pub use quiz::{AnswerChoices, done_label, goal, success_status, use_condition_results};
-pub use strip::{VerdictStrip, verdict_strip};
+pub use quiz::{
+    AnswerChoices, done_label, render_goal, render_success_status, use_condition_results,
+};
+pub use strip::{VerdictStrip, render_verdict_bar};
 pub use tabs::Tabs;
 pub use ticks::{CheckedProcesses, process_checkbox};
-pub use transport::{play_button, scrubber, speed_select};
+pub use transport::{play_button, speed_select, timeline_slider};

@@ -1,7 +1,7 @@
 //! Multiple-choice answers and task goals, for lessons and for questions in shared URLs.
 
 use super::icons;
-use crate::context::use_page;
+use crate::context::use_page_context;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
@@ -24,7 +24,7 @@ pub struct AnswerChoicesProps {
 /// Single-choice answer buttons. The correct answer is marked once one is chosen.
 #[component]
 pub fn AnswerChoices(props: &AnswerChoicesProps) -> Html {
-    let language = use_page().language;
+    let language = use_page_context().language;
     let is_answered = props.chosen.is_some();
     let answer = |(index, (text, right)): (usize, &(Html, bool))| {
         let chosen = props.chosen == Some(index);
@@ -56,7 +56,7 @@ pub fn use_condition_results(
     conditions: Vec<String>,
     link: Option<AttrValue>,
 ) -> Vec<ConditionResult> {
-    let page = use_page();
+    let page = use_page_context();
     let judged = use_state_eq(Vec::<ConditionResult>::new);
     use_effect_with((link, conditions), {
         let session = page.session;
@@ -64,7 +64,7 @@ pub fn use_condition_results(
         move |(link, conditions)| {
             if link.is_some() && !conditions.is_empty() {
                 let conditions = conditions.clone();
-                session.request_then(Command::Judge { conditions }, move |answer| {
+                session.send_request_then(Command::Judge { conditions }, move |answer| {
                     if let Answer::Judged(judgements) = answer {
                         judged.set(judgements.clone());
                     }
@@ -76,7 +76,7 @@ pub fn use_condition_results(
 }
 
 /// A list item that shows a goal and the progress towards it.
-pub fn goal(language: Language, text: Html, judgement: ConditionResult) -> Html {
+pub fn render_goal(language: Language, text: Html, judgement: ConditionResult) -> Html {
     let ConditionResult { met, progress } = judgement;
     let verdict = if met { VerdictStatus::Holds } else { VerdictStatus::Pending };
     html! {
@@ -91,7 +91,7 @@ pub fn goal(language: Language, text: Html, judgement: ConditionResult) -> Html 
 }
 
 /// The status line that reports success once all goals are met.
-pub fn success_status(language: Language, won: bool) -> Html {
+pub fn render_success_status(language: Language, won: bool) -> Html {
     html! {
         <p role="status" class="met">
             if won { { done_label(language) } }

@@ -1,15 +1,15 @@
 //! A thin horizontal bar that shows a property's verdict at each step of a run.
 
-use super::drawing::tenths;
+use super::drawing::format_tenths;
 use bivalent_wire::{PropertyStatus, VerdictStatus};
 use yew::prelude::*;
 
 /// The height of one property's verdict bar, including the gap to the next bar.
-pub const HEIGHT: f64 = 6.0;
+pub const ROW_HEIGHT: f64 = 6.0;
 
 /// Renders the bar that shows a property's verdict at each step, in row `row`. `steps` steps are
 /// scaled to a width of 1000.
-pub fn verdict_strip(row: usize, lane: &PropertyStatus, steps: u32) -> Html {
+pub fn render_verdict_bar(row: usize, lane: &PropertyStatus, steps: u32) -> Html {
     let scale = 1000.0 / f64::from(steps.max(1));
     let ends = lane.strip.iter().skip(1).map(|(step, _)| *step).chain([steps]);
     let piece = |((from, verdict), to): (&(u32, VerdictStatus), u32)| {
@@ -23,9 +23,9 @@ pub fn verdict_strip(row: usize, lane: &PropertyStatus, steps: u32) -> Html {
         let x = f64::from(*from) * scale;
         let width = f64::from(to.saturating_sub(*from)) * scale;
         html! {
-            <rect class={format!("strip verdict-{verdict}")} x={tenths(x)}
-                y={tenths(row as f64 * HEIGHT + top)} width={tenths(width)}
-                height={tenths(height)} />
+            <rect class={format!("strip verdict-{verdict}")} x={format_tenths(x)}
+                y={format_tenths(row as f64 * ROW_HEIGHT + top)} width={format_tenths(width)}
+                height={format_tenths(height)} />
         }
     };
     html! { <g><title>{ &lane.title }</title>{ for lane.strip.iter().zip(ends).map(piece) }</g> }
@@ -44,7 +44,7 @@ pub struct VerdictStripProps {
 pub fn VerdictStrip(props: &VerdictStripProps) -> Html {
     html! {
         <svg class="strips alone" viewBox="0 0 1000 6" preserveAspectRatio="none" aria-hidden="true">
-            { verdict_strip(0, &props.lane, props.steps) }
+            { render_verdict_bar(0, &props.lane, props.steps) }
         </svg>
     }
 }

@@ -5,7 +5,7 @@ use super::button::IconButton;
 use super::icons;
 use crate::session::SessionHandle;
 use crate::state::PlaybackAction;
-use crate::state::pacing::SPEEDS;
+use crate::state::pacing::PLAYBACK_SPEEDS;
 use crate::texts;
 use bivalent_wire::RunView;
 use bivalent_wire::words::{Language, Phrase};
@@ -22,16 +22,16 @@ pub fn play_button(
     let session = session.clone();
     let onclick = Callback::from(move |()| session.toggle_playback());
     let (icon, word) = match playing {
-        true => (icons::pause(), texts::PAUSE),
-        false => (icons::play(), texts::PLAY),
+        true => (icons::pause(), texts::PAUSE_LABEL),
+        false => (icons::play(), texts::PLAY_LABEL),
     };
     html! {
-        <IconButton class="primary" {icon} label={word.say(language)} key_hint={texts::KEY_SPACE.say(language)}
+        <IconButton class="primary" {icon} label={word.say(language)} key_hint={texts::SPACE_KEY_LABEL.say(language)}
             disabled={view.quiescent && view.step == 0} {onclick} />
     }
 }
 
-/// The speed selector. `speed` is an index into [`SPEEDS`].
+/// The speed selector. `speed` is an index into [`PLAYBACK_SPEEDS`].
 pub fn speed_select(session: &SessionHandle, language: Language, speed: usize) -> Html {
     let session = session.clone();
     let onchange = Callback::from(move |event: Event| {
@@ -47,16 +47,16 @@ pub fn speed_select(session: &SessionHandle, language: Language, speed: usize) -
     };
     html! {
         <label class="speed">
-            <span class="hidden">{ texts::SPEED.say(language) }</span>
-            <select {onchange} title={texts::SPEED.say(language)}>
-                { for SPEEDS.iter().enumerate().map(option) }
+            <span class="hidden">{ texts::PLAYBACK_SPEED_LABEL.say(language) }</span>
+            <select {onchange} title={texts::PLAYBACK_SPEED_LABEL.say(language)}>
+                { for PLAYBACK_SPEEDS.iter().enumerate().map(option) }
             </select>
         </label>
     }
 }
 
 /// Renders the slider that jumps to any step of the run.
-pub fn scrubber(session: &SessionHandle, language: Language, view: &RunView) -> Html {
+pub fn timeline_slider(session: &SessionHandle, language: Language, view: &RunView) -> Html {
     let session = session.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         let range = event.target_dyn_into::<HtmlInputElement>();
@@ -66,7 +66,7 @@ pub fn scrubber(session: &SessionHandle, language: Language, view: &RunView) -> 
     });
     html! {
         <input class="scrubber" type="range" min="0" max={view.steps.to_string()} step="1"
-            value={view.step.to_string()} {oninput} aria-label={texts::TIMELINE.say(language)}
-            aria-valuetext={texts::step_of(language, view.step, view.steps)} />
+            value={view.step.to_string()} {oninput} aria-label={texts::TIMELINE_LABEL.say(language)}
+            aria-valuetext={texts::format_step_of_total(language, view.step, view.steps)} />
     }
 }

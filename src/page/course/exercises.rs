@@ -1,9 +1,9 @@
 //! The list of exercises, and the editor of a worksheet made from them or from the user's own
 //! tasks.
 
-use super::print::{PrintableWorksheet, short_address};
+use super::print::{PrintableWorksheet, short_worksheet_url};
 use crate::components::{Collapsible, IconButton, LinkField, icons};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::lesson;
 use crate::state::worksheet::WorksheetDraft;
@@ -35,12 +35,12 @@ const REMOVE: Phrase = phrase!("Remove", "移除");
 /// Lists all exercises by topic, and shows the worksheet that the user is composing from them.
 #[component]
 pub fn ExerciseIndex() -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let loaded = use_state(|| None::<Option<ExerciseList>>);
     use_effect_with(language, {
         let loaded = loaded.setter();
-        move |language| lesson::exercises(*language, move |all| loaded.set(Some(all)))
+        move |language| lesson::fetch_exercise_list(*language, move |all| loaded.set(Some(all)))
     });
     let composed = use_state_eq(WorksheetDraft::load);
     let onchange = {
@@ -79,7 +79,8 @@ pub fn ExerciseIndex() -> Html {
 
 /// A button that scrolls back to the worksheet draft.
 fn scroll_to_draft_button(language: Language, count: usize) -> Html {
-    let onclick = Callback::from(|_: MouseEvent| browser::reveal_selector(".your-sheet", ".sheet"));
+    let onclick =
+        Callback::from(|_: MouseEvent| browser::scroll_to_selector(".your-sheet", ".sheet"));
     html! {
         <p class="to-sheet">
             <button type="button" class="deed primary" {onclick}>
@@ -101,8 +102,8 @@ fn exercise(
     let session = page.session.clone();
     let opened = exercise.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        progress::migrate_exercise(&opened);
-        browser::leave_dialog();
+        progress::migrate_exercise_progress(&opened);
+        browser::close_open_dialog();
         session.dispatch(LayoutAction::Close);
         session.navigate_to(&opened.link, false);
     });
@@ -110,7 +111,7 @@ fn exercise(
     let ontick = {
         let composed = composed.clone();
         let link = link.clone();
-        onchange.reform(move |_: Event| composed.clone().toggle(&link))
+        onchange.reform(move |_: Event| composed.clone().toggle_task(&link))
     };
     let label = say!(language, "Put on your sheet: {title}", "加入你的练习：{title}");
     html! {
@@ -139,7 +140,7 @@ struct WorksheetEditorProps {
 /// print view.
 #[component]
 fn WorksheetEditor(props: &WorksheetEditorProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let WorksheetEditorProps { composed, all, onchange } = props;
     let language = page.language;
     let oninput = {
@@ -154,8 +155,8 @@ fn WorksheetEditor(props: &WorksheetEditorProps) -> Html {
         let up = composed.clone();
         let gone = composed.clone();
         let removed = link.clone();
-        let onup = onchange.reform(move |()| up.clone().move_up(index));
-        let onremove = onchange.reform(move |()| gone.clone().toggle(&removed));
+        let onup = onchange.reform(move |()| up.clone().move_task_up(index));
+        let onremove = onchange.reform(move |()| gone.clone().toggle_task(&removed));
         html! {
             <li key={link.clone()}>
                 <span>{ question_text(link) }</span>
@@ -168,13 +169,13 @@ fn WorksheetEditor(props: &WorksheetEditorProps) -> Html {
         }
     };
     let title = if composed.title.trim().is_empty() {
-        texts::EXERCISES.say(language)
+        texts::EXERCISES_LABEL.say(language)
     } else {
         composed.title.trim()
     };
-    let short = short_address(all, &composed.tasks, composed.title.trim());
+    let short = short_worksheet_url(all, &composed.tasks, composed.title.trim());
     let address =
-        composed.link(title).map(|link| short.unwrap_or_else(|| browser::page_url() + &link));
+        composed.to_url(title).map(|link| short.unwrap_or_else(|| browser::page_url() + &link));
     html! {
         <section class="your-sheet">
             <h3>{ YOUR_SHEET.say(language) }{ " " }<span class="quiet">{ count }</span></h3>
@@ -202,14 +203,14 @@ fn question_text(link: &str) -> String {
 /// A button in the task form that adds the task to the worksheet draft or removes it.
 #[component]
 pub fn AddToWorksheet(props: &AddToWorksheetProps) -> Html {
-    let language = use_page().language;
+    let language = use_page_context().language;
     let composed = use_state_eq(WorksheetDraft::load);
     let is_on = composed.tasks.contains(&props.link);
     let onclick = {
         let composed = composed.clone();
         let link = props.link.clone();
         Callback::from(move |_: MouseEvent| {
-            let now = WorksheetDraft::load().toggle(&link);
+            let now = WorksheetDraft::load().toggle_task(&link);
             now.save();
             composed.set(now);
         })
@@ -222,8 +223,8 @@ pub fn AddToWorksheet(props: &AddToWorksheetProps) -> Html {
 }
 
 fn toggle_label(language: Language, is_on: bool, count: usize) -> String {
-    let lessons = texts::LESSONS.say(language);
-    let exercises = texts::EXERCISES.say(language);
+    let lessons = texts::LESSONS_LABEL.say(language);
+    let exercises = texts::EXERCISES_LABEL.say(language);
     match is_on {
         true => say!(
             language,

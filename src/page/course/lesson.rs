@@ -2,10 +2,10 @@
 //! question, an explanation and a task.
 
 use crate::components::{
-    AnswerChoices, HomeLink, IconButton, done_label, goal, icons, success_status,
+    AnswerChoices, HomeLink, IconButton, done_label, icons, render_goal, render_success_status,
     use_condition_results,
 };
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::lesson::{self, LessonProgress};
 use crate::state::{Dialog, IdentityRc, LayoutAction, OpenLesson, SelectionAction};
@@ -55,15 +55,15 @@ pub struct LessonSubject {
 }
 
 impl LessonSubject {
-    pub fn run(view: &RunView) -> Self {
+    pub fn from_run(view: &RunView) -> Self {
         Self { link: view.link.clone().into(), step: Some(view.step), is_idle: true }
     }
 
-    pub fn overlay(view: &OverlayView) -> Self {
+    pub fn from_overlay(view: &OverlayView) -> Self {
         Self { link: view.link.clone().into(), step: None, is_idle: view.work.is_none() }
     }
 
-    pub fn history(view: &HistoryView) -> Self {
+    pub fn from_history(view: &HistoryView) -> Self {
         Self { link: view.link.clone().into(), step: None, is_idle: true }
     }
 
@@ -96,7 +96,7 @@ pub struct LessonPanelProps {
 /// the last, to the lesson list.
 #[component]
 pub fn LessonPanel(props: &LessonPanelProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     // Progress is in `localStorage`, which does not trigger a render.
     let again = use_force_update();
@@ -118,7 +118,7 @@ pub fn LessonPanel(props: &LessonPanelProps) -> Html {
     html! {
         <section class={classes!("panel", "lesson", tall.then_some("tall"))} aria-label={LESSON.say(language)}>
             { head(page, lesson, &tall, &more) }
-            <BeatText {key} lesson={lesson.clone()} {place} answer={props.reading.answer()} {done}
+            <BeatText {key} lesson={lesson.clone()} {place} answer={props.reading.current_answer()} {done}
                 beside={props.beside.clone()} {onfinish} />
         </section>
     }
@@ -218,7 +218,7 @@ const CHOSEN_SELECTOR: &str = ".answer[aria-pressed=true]";
 /// The content of one lesson section, revealed part by part as the user progresses.
 #[component]
 fn BeatText(props: &BeatProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let progress = use_state_eq(BeatProgress::default);
     let beat = props.beat();
     let beside = &props.beside;
@@ -255,7 +255,7 @@ fn BeatText(props: &BeatProps) -> Html {
                 let answer = explanation.closest(BEAT_SELECTOR).ok().flatten();
                 let answer =
                     answer.and_then(|beat| beat.query_selector(CHOSEN_SELECTOR).ok().flatten());
-                browser::reveal(
+                browser::scroll_into_view(
                     answer.as_ref().unwrap_or(&explanation),
                     &explanation,
                     BEAT_SELECTOR,
@@ -269,7 +269,7 @@ fn BeatText(props: &BeatProps) -> Html {
         let onfinish = props.onfinish.clone();
         move |through| {
             if *through {
-                LessonProgress::finish(&lesson, &beat);
+                LessonProgress::mark_section_completed(&lesson, &beat);
                 onfinish.emit(());
             }
         }
@@ -347,7 +347,7 @@ impl BeatSections<'_> {
                 session.play_to(until);
             }
             if let Some(does) = does.clone().filter(|_| runs) {
-                session.intervene(does);
+                session.apply_action_text(does);
             }
         })
     }
@@ -373,7 +373,7 @@ impl BeatSections<'_> {
         let lesson = self.props.lesson.clone();
         let beat = self.props.place;
         let onchoose = Callback::from(move |place| {
-            lesson::answer(&session, &lesson, beat, Some(place));
+            lesson::record_answer(&session, &lesson, beat, Some(place));
             runs.emit(());
         });
         html! {
@@ -439,7 +439,7 @@ impl BeatSections<'_> {
         };
         html! {
             <ul class="plain task-state" aria-hidden="true">
-                { goal(self.language(), markup(&task_goal.text), judged(place)) }
+                { render_goal(self.language(), markup(&task_goal.text), judged(place)) }
             </ul>
         }
     }
@@ -456,7 +456,7 @@ impl BeatSections<'_> {
             let session = self.page.session.clone();
             let lesson = lesson.clone();
             move || {
-                lesson::go_to_beat(&session, &lesson, to);
+                lesson::go_to_section(&session, &lesson, to);
                 browser::focus(BEAT_SELECTOR);
             }
         };
@@ -518,7 +518,7 @@ impl BeatSections<'_> {
                         { for lesson.beats.iter().enumerate().map(option) }
                     </select>
                     <button type="button" class="deed lesson-next" onclick={onward}>
-                        { if next.is_some() { NEXT } else { texts::LESSONS }.say(language) }
+                        { if next.is_some() { NEXT } else { texts::LESSONS_LABEL }.say(language) }
                     </button>
                 </div>
             </footer>
@@ -530,19 +530,19 @@ impl BeatSections<'_> {
         let language = self.language();
         let session = self.page.session.clone();
         let solution = task.solution.clone();
-        let show = Callback::from(move |_: MouseEvent| session.demonstrate(&solution));
+        let show = Callback::from(move |_: MouseEvent| session.open_and_replay(&solution));
         let judged = |(place, task_goal): (usize, &TaskGoal)| {
             let judgement = self.judged.get(place).copied().unwrap_or_default();
-            goal(language, markup(&task_goal.text), judgement)
+            render_goal(language, markup(&task_goal.text), judgement)
         };
         html! {
-            <section class="task" aria-label={texts::YOUR_TURN.say(language)}>
-                <h3>{ texts::YOUR_TURN.say(language) }</h3>
+            <section class="task" aria-label={texts::YOUR_TURN_LABEL.say(language)}>
+                <h3>{ texts::YOUR_TURN_LABEL.say(language) }</h3>
                 { text(&task.text) }
                 <ul class="plain goals">
                     { for task.goals.iter().enumerate().map(judged) }
                 </ul>
-                { success_status(language, progress.solved) }
+                { render_success_status(language, progress.solved) }
                 if progress.hint {
                     <p class="quiet">{ markup(&task.hint) }</p>
                     <button type="button" class="text-link" onclick={show}>{ SHOW.say(language) }</button>
@@ -566,8 +566,8 @@ impl BeatSections<'_> {
         let place = props.place;
         let again = Callback::from(move |_: MouseEvent| {
             handle.set(BeatProgress::default());
-            lesson::answer(&session, &lesson, place, None);
-            lesson::open_beat_run(&session, &lesson, place);
+            lesson::record_answer(&session, &lesson, place, None);
+            lesson::open_section_run(&session, &lesson, place);
         });
         let session = self.page.session.clone();
         let free = Callback::from(move |_: MouseEvent| lesson::close_lesson(&session));

@@ -1,6 +1,6 @@
 //! The printable version of a worksheet: each task with its diagram, its answers and a QR code.
 
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::{browser, files};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -48,14 +48,14 @@ pub struct PrintableWorksheetProps {
 
 #[component]
 pub fn PrintableWorksheet(props: &PrintableWorksheetProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let PrintableWorksheetProps { title, tasks, address, all } = props;
     let sheet_code = (address.len() <= MAX_SHEET_ADDRESS).then(|| qr_code(address)).flatten();
     let onprint = Callback::from(|_: MouseEvent| browser::print());
     let task = |task: &String| {
         let Ok(Some(question)) = Question::of_link(task) else { return html! {} };
-        let short = short_address(all, std::slice::from_ref(task), "");
+        let short = short_worksheet_url(all, std::slice::from_ref(task), "");
         let code = qr_code(&short.clone().unwrap_or_else(|| browser::page_url() + task));
         html! {
             <li key={task.clone()}>
@@ -88,7 +88,7 @@ pub fn PrintableWorksheet(props: &PrintableWorksheetProps) -> Html {
 }
 
 /// Returns the `?exercise=a,b` URL of these tasks, if all of them are built-in exercises.
-pub fn short_address(all: &ExerciseList, tasks: &[String], title: &str) -> Option<String> {
+pub fn short_worksheet_url(all: &ExerciseList, tasks: &[String], title: &str) -> Option<String> {
     let name = |task: &String| Some(all.with_link(task)?.name.as_str());
     let names: Vec<&str> = tasks.iter().map(name).collect::<Option<_>>()?;
     Some(browser::page_url() + &Worksheet::query(&names, title))
@@ -137,7 +137,7 @@ struct TaskDiagramProps {
 /// The diagram of the run at the start of the task.
 #[component]
 fn TaskDiagram(props: &TaskDiagramProps) -> Html {
-    let page = use_page();
+    let page = use_page_context();
     let source = use_state_eq(|| None::<AttrValue>);
     use_effect_with(props.link.clone(), {
         let session = page.session;
@@ -147,7 +147,7 @@ fn TaskDiagram(props: &TaskDiagramProps) -> Html {
             let small = link.starts_with(HISTORY_PREFIX);
             let figure = FigureOptions { small, ..FigureOptions::default() };
             let command = Command::Draw { link: Some(link.clone()), step: None, figure };
-            session.request_then(command, move |answer| {
+            session.send_request_then(command, move |answer| {
                 if let Answer::Drawing(picture) = answer {
                     source.set(Some(files::svg_data_url(picture).into()));
                 }

@@ -2,7 +2,7 @@
 //! hands in.
 
 use crate::components::{Collapsible, CopyField};
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::state::worksheet::OpenWorksheet;
 use crate::state::{CourseAction, PageState, progress};
@@ -31,7 +31,7 @@ const UNSAVED: Phrase = phrase!(
 );
 
 /// The navigation bar of the open worksheet, if any.
-pub fn worksheet_nav(state: &PageState) -> Html {
+pub fn render_worksheet_nav(state: &PageState) -> Html {
     let Some(working) = state.course.open_worksheet.clone() else { return html! {} };
     html! { <WorksheetNav {working} /> }
 }
@@ -43,22 +43,25 @@ struct WorksheetNavProps {
 
 #[component]
 fn WorksheetNav(props: &WorksheetNavProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let working = &props.working;
     use_effect_with(page.session.clone(), |session| {
         let session = session.clone();
-        browser::listen("storage", move |_| session.dispatch(CourseAction::ReloadProgress))
+        browser::add_removable_listener("storage", move |_| {
+            session.dispatch(CourseAction::ReloadProgress)
+        })
     });
-    let is_saved = *use_memo(working.clone(), |_| browser::is_embedded() || progress::is_saved());
+    let is_saved =
+        *use_memo(working.clone(), |_| browser::is_embedded() || progress::is_all_work_saved());
     let turn = |index: usize| {
         let session = page.session.clone();
         let working = working.clone();
         Callback::from(move |_: MouseEvent| {
             let mut working = working.clone();
-            working.go_to(index);
+            working.go_to_task(index);
             session.dispatch(CourseAction::SetWorksheet(Some(working.clone())));
-            session.open_single(working.task(), false);
+            session.open_single_scenario(working.current_task_url(), false);
         })
     };
     let count = working.worksheet.tasks.len();
@@ -78,7 +81,7 @@ fn WorksheetNav(props: &WorksheetNavProps) -> Html {
             </button>
         }
     };
-    let next = working.next_unsolved().filter(|next| *next != working.task_index);
+    let next = working.next_unsolved_task().filter(|next| *next != working.task_index);
     html! {
         <div class="worksheet">
             <strong>{ &working.worksheet.title }</strong>
@@ -100,26 +103,26 @@ fn WorksheetNav(props: &WorksheetNavProps) -> Html {
 
 #[component]
 fn WorksheetSubmission(props: &WorksheetNavProps) -> Html {
-    let language = use_page().language;
+    let language = use_page_context().language;
     let working = &props.working;
     let signed =
         working.worksheet.tasks.iter().find_map(|task| Question::of_link(task).ok()??.signed);
     let by = use_state_eq(|| {
-        let saved = || browser::load_local(browser::SIGNATURE_KEY);
+        let saved = || browser::load_local(browser::SIGNATURE_STORAGE_KEY);
         working.submitted_by.clone().or_else(saved).unwrap_or_default()
     });
     let oninput = {
         let by = by.clone();
         Callback::from(move |event: InputEvent| {
             if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-                browser::save_local(browser::SIGNATURE_KEY, &field.value());
+                browser::save_local(browser::SIGNATURE_STORAGE_KEY, &field.value());
                 by.set(field.value());
             }
         })
     };
     let is_signed = signed.is_none() || !by.trim().is_empty();
     let label = signed.unwrap_or_else(|| SIGNATURE.say(language).to_owned());
-    let solution = working.submission_link(by.trim()).filter(|_| is_signed);
+    let solution = working.submission_url(by.trim()).filter(|_| is_signed);
     html! {
         <div class="hand-in">
             <label class="ask-text">

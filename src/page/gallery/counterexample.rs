@@ -8,7 +8,7 @@ use bivalent_wire::{Gallery, ParameterView, ScenarioView, VerdictStatus};
 use yew::prelude::*;
 
 /// Returns a scenario in which the seeded bug that `parameter` enables makes a property fail.
-pub fn bug_scenario<'a>(
+pub fn find_bug_scenario<'a>(
     gallery: &'a Gallery,
     protocol: &str,
     parameter: &ParameterView,

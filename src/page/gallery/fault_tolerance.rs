@@ -3,7 +3,7 @@
 
 use super::scenarios::{Thumbnail, open_scenario};
 use crate::components::icons;
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
@@ -15,7 +15,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-pub const TITLE: Phrase =
+pub const FAULT_TABLE_TITLE: Phrase =
     phrase!("Which protocol tolerates which fault?", "哪种协议能容忍哪种故障？");
 const ABOUT: Phrase = phrase!(
     "One process of each protocol fails, in many runs, from the most severe fault to the mildest. Click a symbol to see such a run, or a protocol to see all its runs side by side.",
@@ -47,7 +47,7 @@ impl RowLoader {
     fn load_next(self, mut known: Vec<FailureRow>) {
         self.rows.set(known.clone());
         let fail = Command::Fail { row: known.len() as u32 };
-        self.page.session.clone().request_then(fail, move |answer| {
+        self.page.session.clone().send_request_then(fail, move |answer| {
             if let Answer::Failures(Some(row)) = answer
                 && self.is_wanted.get()
             {
@@ -69,7 +69,7 @@ pub struct FailureTableProps {
 /// The table of which protocol tolerates which fault. It grows as rows are computed.
 #[component]
 pub fn FailureTable(props: &FailureTableProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let shade = use_resolved_theme(props.theme);
     let language = page.language;
     let rows = use_state_eq(Vec::new);
@@ -95,14 +95,14 @@ pub fn FailureTable(props: &FailureTableProps) -> Html {
 }
 
 /// Renders a button that opens the table of which protocol tolerates which fault.
-pub fn entry(page: &PageContext) -> Html {
+pub fn open_table_button(page: &PageContext) -> Html {
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         session.dispatch(LayoutAction::OpenDialog(Dialog::FaultTolerance));
     });
     html! {
         <button type="button" class="scenario to-failures" {onclick}>
-            <span class="scenario-title">{ TITLE.say(page.language) }</span>
+            <span class="scenario-title">{ FAULT_TABLE_TITLE.say(page.language) }</span>
             <span class="scenario-about">{ SHORT.say(page.language) }</span>
         </button>
     }
@@ -115,7 +115,7 @@ fn table(page: &PageContext, rows: &[FailureRow], chosen: &UseStateHandle<Option
         let setter = chosen.setter();
         let onclick = Callback::from(move |_: MouseEvent| {
             setter.set((!is_chosen).then_some(column));
-            browser::next_frame(|_| browser::reveal_selector(".side-by-side", ".sheet"));
+            browser::next_frame(|_| browser::scroll_to_selector(".side-by-side", ".sheet"));
         });
         html! {
             <th scope="col">

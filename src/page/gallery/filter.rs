@@ -14,7 +14,7 @@ pub struct GalleryMatches<'a> {
 
 /// Returns the lessons and scenarios whose text contains every word of `query`, and those listed
 /// under a topic that `query` names. Returns `None` if the query is blank.
-pub fn find<'a>(
+pub fn search_gallery<'a>(
     gallery: &'a Gallery,
     lessons: &'a [LessonEntry],
     query: &str,
@@ -86,7 +86,7 @@ mod tests {
         let lessons =
             ["paxos", "log", "liars", "adversary", "registers", "keys", "clocks", "failures"];
         let lessons = lessons.map(|id| LessonEntry { id: id.to_owned(), ..LessonEntry::default() });
-        let found = find(&gallery, &lessons, sought).expect("something is sought");
+        let found = search_gallery(&gallery, &lessons, sought).expect("something is sought");
         let runs = found.runs.iter().flat_map(|(protocol, scenarios)| {
             scenarios.iter().map(|scenario| format!("{}/{}", protocol.name, scenario.name))
         });
@@ -146,6 +146,6 @@ mod tests {
         assert_eq!(found(English, "vote xyzzy"), (false, Vec::new()));
         assert_eq!(found(Chinese, "前缀路由").1, ["pastry/one-route"]);
         let nothing = bivalent_playground::gallery(English);
-        assert_eq!(find(&nothing, &[], "  "), None, "nothing is sought");
+        assert_eq!(search_gallery(&nothing, &[], "  "), None, "nothing is sought");
     }
 }

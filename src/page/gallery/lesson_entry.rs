@@ -14,7 +14,7 @@ pub fn use_lessons(language: Language) -> Option<Option<LessonList>> {
     let loaded = use_state(|| None);
     let setter = loaded.setter();
     use_effect_with(language, move |language| {
-        lesson::list(*language, move |lessons| setter.set(Some(lessons)));
+        lesson::fetch_lesson_list(*language, move |lessons| setter.set(Some(lessons)));
     });
     (*loaded).clone()
 }
@@ -39,7 +39,7 @@ pub fn lesson_entry(page: &PageContext, lesson: &LessonEntry) -> Html {
     let session = page.session.clone();
     let id = lesson.id.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        browser::leave_dialog();
+        browser::close_open_dialog();
         lesson::open_lesson(&session, &id, last_beat.unwrap_or(0));
     });
     html! {

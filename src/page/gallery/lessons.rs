@@ -3,7 +3,7 @@
 use super::fault_tolerance;
 use super::lesson_entry::{lesson_entry, use_lessons};
 use super::papers::PaperList;
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::state::{Dialog, IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::Gallery;
@@ -35,7 +35,7 @@ pub struct LessonIndexProps {
 /// The lessons in their recommended order.
 #[component]
 pub fn LessonIndex(props: &LessonIndexProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let list = match use_lessons(language) {
         None => html! { <p role="status">{ LOADING.say(language) }</p> },
@@ -48,7 +48,7 @@ pub fn LessonIndex(props: &LessonIndexProps) -> Html {
     html! {
         <>
             <p class="quiet">{ ABOUT.say(language) }</p>
-            { fault_tolerance::entry(page) }
+            { fault_tolerance::open_table_button(page) }
             { exercises_entry(page) }
             { list }
             if let Some(gallery) = &props.gallery { <PaperList gallery={gallery.clone()} /> }
@@ -64,7 +64,7 @@ fn exercises_entry(page: &PageContext) -> Html {
     });
     html! {
         <button type="button" class="scenario" {onclick}>
-            <span class="scenario-title">{ texts::EXERCISES.say(page.language) }</span>
+            <span class="scenario-title">{ texts::EXERCISES_LABEL.say(page.language) }</span>
             <span class="scenario-about">{ ABOUT_EXERCISES.say(page.language) }</span>
         </button>
     }

@@ -1,7 +1,7 @@
 //! A chronological list of the papers behind the protocols, each with a lesson or a run.
 
 use super::scenarios::open_scenario;
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::lesson;
 use crate::state::IdentityRc;
@@ -20,7 +20,7 @@ pub struct PaperListProps {
 /// Lists the papers behind the protocols by year. Each entry opens a lesson or a run.
 #[component]
 pub fn PaperList(props: &PaperListProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let mut stops: Vec<_> = props.gallery.all().flat_map(|one| &one.milestones).collect();
     stops.sort_by_key(|stop| stop.year);
     html! {
@@ -36,7 +36,7 @@ fn entry(page: &PageContext, stop: &MilestoneView) -> Html {
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| match &play {
         MilestoneTarget::Lesson(name) => {
-            browser::leave_dialog();
+            browser::close_open_dialog();
             lesson::open_lesson(&session, name, 0);
         }
         MilestoneTarget::Link(link) => open_scenario(&session, link),

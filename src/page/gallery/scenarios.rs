@@ -1,12 +1,12 @@
 //! The gallery dialog: recommended scenarios, each algorithm's scenarios by topic, and a search
 //! field.
 
-use super::filter::{GalleryMatches, find};
+use super::filter::{GalleryMatches, search_gallery};
 use super::lesson_entry::{lesson_entry, use_lessons};
 use crate::components::{Tabs, icons};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::theme::Theme;
-use crate::platform::viewport::{use_resolved_theme, use_seen};
+use crate::platform::viewport::{use_has_been_visible, use_resolved_theme};
 use crate::platform::{browser, files};
 use crate::session::SessionHandle;
 use crate::state::{IdentityRc, LayoutAction};
@@ -40,7 +40,7 @@ pub struct GalleryProps {
 /// Shows the search results, or else the recommended scenarios and those of one algorithm.
 #[component]
 pub fn GalleryList(props: &GalleryProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let list = &GallerySections { page, props, shade: use_resolved_theme(props.theme) };
     let sought = use_state_eq(String::new);
     let chosen = use_state_eq(|| {
@@ -58,7 +58,7 @@ pub fn GalleryList(props: &GalleryProps) -> Html {
     let lessons = use_lessons(page.language);
     let lessons =
         lessons.iter().flatten().flat_map(|all| &all.lessons).cloned().collect::<Vec<_>>();
-    let found = find(&props.gallery, &lessons, &sought);
+    let found = search_gallery(&props.gallery, &lessons, &sought);
     let label = SEARCH.say(page.language);
     html! {
         <div class="gallery">
@@ -69,7 +69,7 @@ pub fn GalleryList(props: &GalleryProps) -> Html {
             </p>
             if let Some(found) = found {
                 if !found.lessons.is_empty() {
-                    <h3>{ texts::LESSONS.say(page.language) }</h3>
+                    <h3>{ texts::LESSONS_LABEL.say(page.language) }</h3>
                     <ul class="plain lesson-list">
                         { for found.lessons.into_iter().map(|lesson| lesson_entry(page, lesson)) }
                     </ul>
@@ -209,7 +209,7 @@ pub fn exercise_button(page: &PageContext, protocol: &ProtocolView) -> Html {
 
 /// Closes the open dialog and plays a scenario.
 pub fn open_scenario(session: &SessionHandle, link: &str) {
-    browser::leave_dialog();
+    browser::close_open_dialog();
     session.dispatch(LayoutAction::Close);
     session.navigate_to(link, true);
 }
@@ -226,7 +226,7 @@ fn expectations(page: &PageContext, scenario: &ScenarioView) -> Html {
         .filter(|expected| expected.verdict != VerdictStatus::Holds)
         .peekable();
     if news.peek().is_none() {
-        return tag(VerdictStatus::Holds, texts::EVERYTHING_HOLDS.say(language).to_owned());
+        return tag(VerdictStatus::Holds, texts::ALL_PROPERTIES_HOLD_TEXT.say(language).to_owned());
     }
     let named = |ExpectedVerdict { lane, title, verdict }: &ExpectedVerdict| {
         let word = verdict.title_on(lane).say(language);
@@ -252,9 +252,9 @@ pub struct ThumbnailProps {
 /// beside it.
 #[component]
 pub fn Thumbnail(props: &ThumbnailProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let node = use_node_ref();
-    let seen = use_seen(&node);
+    let seen = use_has_been_visible(&node);
     let source = use_state_eq(|| None::<AttrValue>);
     let set_source = source.setter();
     use_effect_with((seen, props.shade, page.language), {
@@ -265,7 +265,7 @@ pub fn Thumbnail(props: &ThumbnailProps) -> Html {
             let figure = FigureOptions { shade: *shade, small: true, ..FigureOptions::default() };
             let command = Command::Draw { link: Some(link), step: Some(step), figure };
             if *seen {
-                session.request_then(command, move |answer| {
+                session.send_request_then(command, move |answer| {
                     if let Answer::Drawing(picture) = answer {
                         set_source.set(Some(files::svg_data_url(picture).into()));
                     }

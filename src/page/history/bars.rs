@@ -1,7 +1,7 @@
 //! The bars that represent operations in the history editor. The user can drag a bar or either end,
 //! move it with keys, or click bars to propose an order.
 
-use super::form::short_label;
+use super::form::short_operation_label;
 use crate::components::ValueBadge;
 use crate::context::PageContext;
 use bivalent_wire::{
@@ -57,7 +57,7 @@ pub struct BarContext<'a> {
 }
 
 impl BarContext<'_> {
-    pub fn bar(&self, place: usize, operation: &OperationView, is_chosen: bool) -> Html {
+    pub fn render_bar(&self, place: usize, operation: &OperationView, is_chosen: bool) -> Html {
         let language = self.page.language;
         let OperationView { end, deed, value, expected, told, of, .. } = operation;
         let nth = |check: &ConsistencyVerdictView| {
@@ -83,13 +83,13 @@ impl BarContext<'_> {
                 <span class="hidden">{ told }</span>
                 <span class="unsaid" aria-hidden="true">
                     if let Some(nth) = nth { <span class="lab-nth">{ nth + 1 }</span> }
-                    <span class="lab-deed">{ short_label(*deed).say(language) }
+                    <span class="lab-deed">{ short_operation_label(*deed).say(language) }
                         if self.has_objects { { " " }<i>{ object_name(*of) }</i> }
                     </span>
-                    if deed.has_expected() { { item(expected) }{ "→" } }
-                    if deed.has_value() { { item(value) } }
+                    if deed.has_expected() { { render_history_value(expected) }{ "→" } }
+                    if deed.has_value() { { render_history_value(value) } }
                     if let Some(values) = may_return.filter(|values| !values.is_empty()) {
-                        <span class="lab-may">{ for values.iter().map(item) }</span>
+                        <span class="lab-may">{ for values.iter().map(render_history_value) }</span>
                     }
                 </span>
             </button>
@@ -111,7 +111,7 @@ impl BarContext<'_> {
         }
         let session = self.page.session.clone();
         let act = format!("order.{}", order.join("-"));
-        Callback::from(move |_| session.intervene(act.clone()))
+        Callback::from(move |_| session.apply_action_text(act.clone()))
     }
 
     fn ondown(&self, index: usize, operation: &OperationView) -> Callback<PointerEvent> {
@@ -158,7 +158,7 @@ impl BarContext<'_> {
                 if text != drag.sent {
                     // The prefix `~` makes the whole drag one undo group.
                     let goes_on = if drag.sent == drag.original.text() { "" } else { "~" };
-                    session.intervene(format!("{goes_on}set.{}.{text}", drag.index));
+                    session.apply_action_text(format!("{goes_on}set.{}.{text}", drag.index));
                     drag.sent = text;
                 }
             }
@@ -189,21 +189,21 @@ impl BarContext<'_> {
                 "Delete" | "Backspace" => {
                     event.prevent_default();
                     chosen.set(None);
-                    return session.intervene(format!("remove.{place}"));
+                    return session.apply_action_text(format!("remove.{place}"));
                 }
                 _ => return,
             };
             event.prevent_default();
             let now = dragged(&operation, part, by);
             if now != operation {
-                session.intervene(format!("set.{place}.{}", now.text()));
+                session.apply_action_text(format!("set.{place}.{}", now.text()));
             }
         })
     }
 }
 
 /// Renders a value, as a badge if it is a number.
-pub fn item(value: &HistoryValue) -> Html {
+pub fn render_history_value(value: &HistoryValue) -> Html {
     match value {
         HistoryValue::Nothing => html! { <span>{ "–" }</span> },
         HistoryValue::Number(number) => html! { <ValueBadge value={*number} /> },

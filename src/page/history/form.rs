@@ -1,7 +1,7 @@
 //! The forms of the history editor, which add and change operations.
 
 use crate::components::use_field_value;
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::session::SessionHandle;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -26,7 +26,7 @@ const TO: Phrase = phrase!("until", "结束");
 const UNKNOWN: Phrase = phrase!("unknown", "未知");
 
 /// Returns the short label of an operation kind, as shown on its bar.
-pub fn short_label(op_kind: OperationKind) -> Phrase {
+pub fn short_operation_label(op_kind: OperationKind) -> Phrase {
     match op_kind {
         OperationKind::Read => phrase!("read", "读"),
         OperationKind::Write => phrase!("write", "写"),
@@ -48,7 +48,7 @@ fn full_label(op_kind: OperationKind) -> Phrase {
         OperationKind::Miss => phrase!("compare-and-set, refused", "比较并交换（CAS），被拒绝"),
         OperationKind::Enqueue => phrase!("enqueue", "入队"),
         OperationKind::Dequeue => phrase!("dequeue", "出队"),
-        other => short_label(other),
+        other => short_operation_label(other),
     }
 }
 
@@ -86,13 +86,13 @@ const OBJECTS: [(ObjectType, &str, Phrase); 3] = [
 
 #[component]
 fn ObjectSelect(props: &ObjectProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let now = OBJECTS.iter().find(|(object, ..)| *object == props.object).map_or("", |it| it.1);
     let field = use_field_value(now);
     let session = page.session.clone();
     let onchange = Callback::from(move |event: Event| {
         if let Some(choice) = event.target_dyn_into::<HtmlSelectElement>() {
-            session.intervene(format!("share.{}", choice.value()));
+            session.apply_action_text(format!("share.{}", choice.value()));
         }
     });
     html! {
@@ -105,7 +105,7 @@ fn ObjectSelect(props: &ObjectProps) -> Html {
 }
 
 /// A button that appends an operation after all others.
-pub fn add_button(
+pub fn add_operation_button(
     page: &PageContext,
     view: &HistoryView,
     choose: &UseStateSetter<Option<usize>>,
@@ -128,7 +128,7 @@ pub fn add_button(
     let choose = choose.clone();
     let place = view.operations.len();
     let onclick = Callback::from(move |_: MouseEvent| {
-        session.intervene(format!("add.{}", operation.text()));
+        session.apply_action_text(format!("add.{}", operation.text()));
         choose.set(Some(place));
     });
     html! { <button type="button" class="deed" {onclick}>{ add_label(op_kind).say(page.language) }</button> }
@@ -144,7 +144,7 @@ pub struct OperationProps {
 /// A form that edits the selected operation.
 #[component]
 pub fn OperationForm(props: &OperationProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let operation = &props.operation;
     let op_kinds = operation.deed.object().deeds();
@@ -176,7 +176,7 @@ pub fn OperationForm(props: &OperationProps) -> Html {
     let place = props.place;
     let removed = props.onremove.clone();
     let onremove = Callback::from(move |_: MouseEvent| {
-        session.intervene(format!("remove.{place}"));
+        session.apply_action_text(format!("remove.{place}"));
         removed.emit(());
     });
     let op_kind = |(nth, op_kind): (usize, &OperationKind)| {
@@ -258,7 +258,7 @@ impl OperationField {
                 }
                 Self::End => now.end = number.map(|end| end.max(now.start)),
             }
-            session.intervene(format!("set.{place}.{}", now.text()));
+            session.apply_action_text(format!("set.{place}.{}", now.text()));
         })
     }
 }

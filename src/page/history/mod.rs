@@ -4,10 +4,10 @@
 mod bars;
 mod form;
 
-use self::bars::{AxisEnd, BarContext, BarDrag, item};
-use self::form::{OperationForm, add_button, object_select};
+use self::bars::{AxisEnd, BarContext, BarDrag, render_history_value};
+use self::form::{OperationForm, add_operation_button, object_select};
 use crate::components::{IconButton, icons};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::state::IdentityRc;
 use crate::texts;
@@ -60,7 +60,7 @@ pub struct HistoryEditorProps {
 /// An editor for a history of client operations, with its verdict under each consistency model.
 #[component]
 pub fn HistoryEditor(props: &HistoryEditorProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let view = &props.view;
     let chosen = use_state_eq(|| None::<usize>);
@@ -86,7 +86,7 @@ pub fn HistoryEditor(props: &HistoryEditorProps) -> Html {
         let has_order = !view.proposed.is_empty();
         Callback::from(move |_: MouseEvent| {
             if has_order {
-                session.intervene("order.".to_owned());
+                session.apply_action_text("order.".to_owned());
             }
             picks.set(!is_picking);
         })
@@ -110,13 +110,13 @@ pub fn HistoryEditor(props: &HistoryEditorProps) -> Html {
             </section>
             <div class="lab-tools">
                 { object_select(page, view) }
-                { for view.object.deeds()[..2].iter().map(|deed| add_button(page, view, &choose, *deed)) }
+                { for view.object.deeds()[..2].iter().map(|deed| add_operation_button(page, view, &choose, *deed)) }
                 <button type="button" class="deed" aria-pressed={is_picking.to_string()} onclick={propose}>
                     { PROPOSE.say(language) }
                 </button>
                 <span class="lab-undo">
-                    { tool(page, icons::undo(), texts::UNDO, Command::Undo, view.can_undo) }
-                    { tool(page, icons::redo(), texts::REDO, Command::Redo, view.can_redo) }
+                    { tool(page, icons::undo(), texts::UNDO_LABEL, Command::Undo, view.can_undo) }
+                    { tool(page, icons::redo(), texts::REDO_LABEL, Command::Redo, view.can_redo) }
                 </span>
             </div>
             if let Some((place, operation)) = operation.filter(|_| !is_picking) {
@@ -173,7 +173,7 @@ fn rows(
     let language = line.page.language;
     let clients = view.operations.iter().map(|it| it.client + 1).max().unwrap_or(1);
     let bar = |(place, operation): (usize, &OperationView)| {
-        line.bar(place, operation, chosen == Some(place))
+        line.render_bar(place, operation, chosen == Some(place))
     };
     let row = |client: u32| {
         let all = view.operations.iter().enumerate().filter(|(_, it)| it.client == client);
@@ -189,7 +189,7 @@ fn rows(
         html! {
             <li key={nth} data-zone={nth.to_string()}>
                 <span class="hidden">{ &zone.told }</span>
-                <span aria-hidden="true">{ item(&zone.value) }</span>
+                <span aria-hidden="true">{ render_history_value(&zone.value) }</span>
             </li>
         }
     };
@@ -314,6 +314,6 @@ fn verdict(
 
 fn tool(page: &PageContext, icon: Html, word: Phrase, command: Command, is_possible: bool) -> Html {
     let session = page.session.clone();
-    let onclick = Callback::from(move |()| session.execute(command.clone()));
+    let onclick = Callback::from(move |()| session.execute_command(command.clone()));
     html! { <IconButton {icon} label={word.say(page.language)} disabled={!is_possible} {onclick} /> }
 }

@@ -1,7 +1,7 @@
 //! User actions on a whole overlay network: lookups, failures, malicious nodes, repair and
 //! advancing time.
 
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::state::IdentityRc;
 use bivalent_wire::overlay::OverlayView;
 use bivalent_wire::phrase;
@@ -81,14 +81,14 @@ pub struct ActionsPanelProps {
 /// failing nodes.
 #[component]
 pub fn ActionsPanel(props: &ActionsPanelProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let view = &props.view;
     let supports = |verb: &str| view.verbs.iter().any(|known| known == verb);
     let all_back = view.live < view.nodes && supports("revive");
     let plain = |word: Phrase, act: &'static str| {
         let session = page.session.clone();
-        let onclick = Callback::from(move |_: MouseEvent| session.intervene(act));
+        let onclick = Callback::from(move |_: MouseEvent| session.apply_action_text(act));
         html! { <button type="button" class="chip" {onclick}>{ word.say(language) }</button> }
     };
     let busy = view.work.is_some();
@@ -115,7 +115,7 @@ struct SliderProps {
 /// argument.
 #[component]
 fn Slider(props: &SliderProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let action = &SLIDER_ACTIONS[props.nth];
     let (low, high, step, usual) = action.range;
@@ -135,7 +135,7 @@ fn Slider(props: &SliderProps) -> Html {
         let value = *value;
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            session.intervene(format!("{verb}.{}", value.clamp(low, high)));
+            session.apply_action_text(format!("{verb}.{}", value.clamp(low, high)));
         })
     };
     // The slider moves in coarse steps, but a typed number is used exactly.

@@ -53,11 +53,11 @@ impl BaseLayer<'_> {
         let radius = (self.node_spacing(visible.len()) * 0.3).clamp(1.5, 8.0);
         if radius < MIN_STROKED_RADIUS {
             self.painter.reset_buffer(self.buffer);
-            self.buffer.circle(
+            self.buffer.draw_circle(
                 middle,
                 self.viewport.scale,
                 1.0,
-                self.painter.colour(PaletteColour::Rule),
+                self.painter.rgb_of(PaletteColour::Rule),
             );
             if visible.len() > MAX_DOTS {
                 self.paint_histogram(&visible);
@@ -66,7 +66,7 @@ impl BaseLayer<'_> {
             }
             self.painter.put_buffer(self.buffer);
         } else {
-            self.painter.circle(middle, self.viewport.scale, PaletteColour::Rule, 1.0);
+            self.painter.draw_circle(middle, self.viewport.scale, PaletteColour::Rule, 1.0);
         }
         self.paint_arcs();
         self.paint_nodes(PictureKind::Ring, &visible, radius);
@@ -84,7 +84,7 @@ impl BaseLayer<'_> {
         let radius = (apart * 0.16).clamp(1.5, 8.0);
         if radius < MIN_STROKED_RADIUS {
             self.painter.reset_buffer(self.buffer);
-            self.buffer.frame(low, high, self.painter.colour(PaletteColour::Rule));
+            self.buffer.draw_rectangle(low, high, self.painter.rgb_of(PaletteColour::Rule));
             if visible.len() > MAX_DOTS {
                 self.paint_points(&visible);
             } else {
@@ -92,7 +92,7 @@ impl BaseLayer<'_> {
             }
             self.painter.put_buffer(self.buffer);
         } else {
-            self.painter.frame(low, high, PaletteColour::Rule);
+            self.painter.draw_rectangle(low, high, PaletteColour::Rule);
         }
         self.paint_nodes(PictureKind::Plane, &visible, radius);
     }
@@ -113,8 +113,8 @@ impl BaseLayer<'_> {
         }
         let most = counts.iter().map(|(up, down)| up + down).max().unwrap_or(1).max(1);
         let unit = HISTOGRAM_HEIGHT / f64::from(most) / self.viewport.scale;
-        let up = self.painter.colour(PaletteColour::Foreground);
-        let down = self.painter.colour(PaletteColour::Violated);
+        let up = self.painter.rgb_of(PaletteColour::Foreground);
+        let down = self.painter.rgb_of(PaletteColour::Violated);
         for (bin, count) in counts.into_iter().enumerate() {
             let angle = (from + (bin as f64 + 0.5) / bins as f64 * length) * TAU;
             let (x, y) = (angle.sin(), -angle.cos());
@@ -125,7 +125,7 @@ impl BaseLayer<'_> {
             for (many, side, colour) in [(count.0, 1.0, up), (count.1, -1.0, down)] {
                 let end = 1.0 + side * f64::from(many) * unit;
                 if many > 0 {
-                    self.buffer.bar(
+                    self.buffer.draw_line(
                         foot,
                         self.viewport.to_screen((x * end, y * end)),
                         BIN_WIDTH - 0.5,
@@ -138,11 +138,11 @@ impl BaseLayer<'_> {
 
     /// Draws one pixel per node.
     fn paint_points(&mut self, visible: &[u32]) {
-        let up = self.painter.colour(PaletteColour::Foreground);
-        let down = self.painter.colour(PaletteColour::Violated);
+        let up = self.painter.rgb_of(PaletteColour::Foreground);
+        let down = self.painter.rgb_of(PaletteColour::Violated);
         for node in visible {
             let colour = if self.scene.is_up(*node) { up } else { down };
-            self.buffer.plot(
+            self.buffer.draw_pixel(
                 self.viewport.to_screen(self.scene.position(PictureKind::Plane, *node)),
                 colour,
             );
@@ -151,14 +151,14 @@ impl BaseLayer<'_> {
 
     /// Draws one small dot per node.
     fn paint_dots(&mut self, kind: PictureKind, visible: &[u32], radius: f64) {
-        let up = self.painter.colour(PaletteColour::Foreground);
-        let down = self.painter.colour(PaletteColour::Faint);
+        let up = self.painter.rgb_of(PaletteColour::Foreground);
+        let down = self.painter.rgb_of(PaletteColour::Faint);
         for node in visible {
             let at = self.viewport.to_screen(self.scene.position(kind, *node));
             if self.scene.is_up(*node) {
-                self.buffer.disc(at, radius, up);
+                self.buffer.draw_disc(at, radius, up);
             } else {
-                self.buffer.circle(at, (radius - 0.5).max(1.0), 1.0, down);
+                self.buffer.draw_circle(at, (radius - 0.5).max(1.0), 1.0, down);
             }
         }
     }
@@ -174,14 +174,18 @@ impl BaseLayer<'_> {
             if !self.viewport.is_visible(at, CULL_MARGIN) {
                 continue;
             }
-            match (self.scene.is_up(node), self.scene.drops(node)) {
-                (_, true) => self.painter.jagged(
+            match (self.scene.is_up(node), self.scene.drops_messages(node)) {
+                (_, true) => self.painter.draw_jagged_disc(
                     at,
                     radius.max(MIN_STROKED_RADIUS) + 2.0,
                     PaletteColour::Foreground,
                 ),
-                (true, _) if is_large => self.painter.disc(at, radius, PaletteColour::Foreground),
-                (false, _) if is_large => self.painter.hollow(at, radius, PaletteColour::Muted),
+                (true, _) if is_large => {
+                    self.painter.draw_disc(at, radius, PaletteColour::Foreground)
+                }
+                (false, _) if is_large => {
+                    self.painter.draw_dashed_circle(at, radius, PaletteColour::Muted)
+                }
                 _ => {}
             }
         }
@@ -207,7 +211,7 @@ impl BaseLayer<'_> {
                 (lx - at.0).abs() > LABEL_SIZE.0 || (ly - at.1).abs() > LABEL_SIZE.1
             });
             if is_free && self.viewport.is_visible(at, 0.0) {
-                self.painter.text(
+                self.painter.draw_label(
                     &id_label(self.scene.outline.ids[*node as usize]),
                     at,
                     side,
@@ -234,7 +238,7 @@ impl BaseLayer<'_> {
             let gap = (0.75 / self.viewport.scale / TAU).min((to - from) / 4.0);
             let wide = if arc.unit.is_multiple_of(2) { 7.0 } else { 4.0 };
             let radius = self.viewport.scale * 1.09;
-            self.painter.arc(
+            self.painter.draw_arc(
                 self.viewport.to_screen((0.0, 0.0)),
                 radius,
                 (from + gap, to - gap),
@@ -248,7 +252,7 @@ impl BaseLayer<'_> {
                 let (x, y) = self.scene.position(PictureKind::Ring, leader);
                 let at = self.viewport.to_screen((x * 1.045, y * 1.045));
                 if self.viewport.is_visible(at, 20.0) {
-                    self.painter.diamond(
+                    self.painter.draw_diamond(
                         at,
                         size,
                         PaletteColour::Value(arc.slice),

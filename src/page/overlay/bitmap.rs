@@ -40,19 +40,19 @@ impl PixelBuffer {
         }
     }
 
-    pub fn plot(&mut self, (x, y): Point, colour: Rgb) {
+    pub fn draw_pixel(&mut self, (x, y): Point, colour: Rgb) {
         let (x, y) = (x * self.pixel_ratio, y * self.pixel_ratio);
         if x >= 0.0 && y >= 0.0 && x < self.width as f64 && y < self.height as f64 {
             self.blend(x as usize, y as usize, colour, POINT_OPACITY);
         }
     }
 
-    pub fn disc(&mut self, at: Point, radius: f64, colour: Rgb) {
+    pub fn draw_disc(&mut self, at: Point, radius: f64, colour: Rgb) {
         self.annulus(at, (f64::NEG_INFINITY, radius), colour);
     }
 
     /// Draws the outline of a circle of any radius.
-    pub fn circle(&mut self, at: Point, radius: f64, width: f64, colour: Rgb) {
+    pub fn draw_circle(&mut self, at: Point, radius: f64, width: f64, colour: Rgb) {
         self.annulus(at, (radius - width / 2.0, radius + width / 2.0), colour);
     }
 
@@ -81,7 +81,7 @@ impl PixelBuffer {
     }
 
     /// Draws a straight line with flat ends.
-    pub fn bar(&mut self, from: Point, to: Point, width: f64, colour: Rgb) {
+    pub fn draw_line(&mut self, from: Point, to: Point, width: f64, colour: Rgb) {
         let [ax, ay, bx, by, width] =
             [from.0, from.1, to.0, to.1, width].map(|at| at * self.pixel_ratio);
         let length = (bx - ax).hypot(by - ay).max(f64::MIN_POSITIVE);
@@ -99,10 +99,10 @@ impl PixelBuffer {
     }
 
     /// Draws a rectangle's outline, one CSS pixel wide.
-    pub fn frame(&mut self, low: Point, high: Point, colour: Rgb) {
+    pub fn draw_rectangle(&mut self, low: Point, high: Point, colour: Rgb) {
         let corners = [low, (high.0, low.1), high, (low.0, high.1)];
         for (nth, corner) in corners.iter().enumerate() {
-            self.bar(*corner, corners[(nth + 1) % corners.len()], 1.0, colour);
+            self.draw_line(*corner, corners[(nth + 1) % corners.len()], 1.0, colour);
         }
     }
 
@@ -121,7 +121,7 @@ impl PixelBuffer {
     }
 
     /// Returns the buffer as `ImageData`.
-    pub fn image(&self) -> Option<ImageData> {
+    pub fn to_image_data(&self) -> Option<ImageData> {
         let width = self.width as u32;
         let high = self.height as u32;
         ImageData::new_with_u8_clamped_array_and_sh(Clamped(&self.bytes), width, high).ok()
@@ -159,7 +159,7 @@ mod tests {
     #[test]
     fn reset_buffer_is_blank_and_opaque() {
         let mut buffer = blank_buffer(1.0);
-        buffer.disc((30.0, 20.0), 9.0, INK);
+        buffer.draw_disc((30.0, 20.0), 9.0, INK);
         buffer.reset((60, 40), 1.0, PAPER);
         assert!(buffer.bytes.chunks(4).all(|dot| dot == [250, 250, 250, 255]));
     }
@@ -174,10 +174,10 @@ mod tests {
             };
             let pi = std::f64::consts::PI;
             let cases = [
-                (area(&|buffer| buffer.disc((10.3, 9.6), 4.0, INK)), pi * 16.0),
-                (area(&|buffer| buffer.circle((12.0, 9.0), 6.0, 1.0, INK)), pi * 12.0),
+                (area(&|buffer| buffer.draw_disc((10.3, 9.6), 4.0, INK)), pi * 16.0),
+                (area(&|buffer| buffer.draw_circle((12.0, 9.0), 6.0, 1.0, INK)), pi * 12.0),
                 (
-                    area(&|buffer| buffer.bar((4.0, 3.0), (14.0, 12.0), 2.5, INK)),
+                    area(&|buffer| buffer.draw_line((4.0, 3.0), (14.0, 12.0), 2.5, INK)),
                     181_f64.sqrt() * 2.5,
                 ),
             ];
@@ -190,7 +190,7 @@ mod tests {
     #[test]
     fn huge_circle_draws_only_its_visible_part() {
         let mut buffer = blank_buffer(1.0);
-        buffer.circle((30.0, 1e7 + 20.0), 1e7, 1.0, INK);
+        buffer.draw_circle((30.0, 1e7 + 20.0), 1e7, 1.0, INK);
         assert!((drawn_area(&buffer) - 60.0).abs() < 2.0, "{}", drawn_area(&buffer));
         assert!((0..60).all(|column| red(&buffer, column, 5) == PAPER[0]));
     }
@@ -199,19 +199,19 @@ mod tests {
     fn shapes_outside_the_buffer_are_clipped() {
         let mut buffer = blank_buffer(1.0);
         for at in [(-1.0, 20.0), (60.0, 20.0), (30.0, -0.5), (30.0, 40.0)] {
-            buffer.plot(at, INK);
+            buffer.draw_pixel(at, INK);
         }
-        buffer.disc((-50.0, 20.0), 9.0, INK);
-        buffer.bar((100.0, 100.0), (300.0, 90.0), 3.0, INK);
+        buffer.draw_disc((-50.0, 20.0), 9.0, INK);
+        buffer.draw_line((100.0, 100.0), (300.0, 90.0), 3.0, INK);
         assert!(drawn_area(&buffer).abs() < 0.001);
     }
 
     #[test]
     fn overlapping_points_are_darker() {
         let mut buffer = blank_buffer(1.0);
-        buffer.plot((5.5, 5.5), INK);
+        buffer.draw_pixel((5.5, 5.5), INK);
         let one = red(&buffer, 5, 5);
-        buffer.plot((5.5, 5.5), INK);
+        buffer.draw_pixel((5.5, 5.5), INK);
         assert!(red(&buffer, 5, 5) < one && one < PAPER[0]);
     }
 }

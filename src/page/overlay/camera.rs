@@ -95,7 +95,7 @@ impl OverlayViewport {
             return Some((0.0, 1.0));
         }
         let half = (reach / far.max(0.1)).min(1.0).asin().abs() / TAU + 0.01 * reach;
-        let towards = turn_of((dx, dy));
+        let towards = angle_in_turns((dx, dy));
         Some(((towards - half).rem_euclid(1.0), (2.0 * half).min(1.0)))
     }
 }
@@ -104,13 +104,13 @@ impl OverlayViewport {
 pub const FULL_TURN: f64 = 4_294_967_296.0;
 
 /// Returns the point on the unit circle for an identifier's top 32 bits, clockwise from the top.
-pub fn on_ring(top: u32) -> Point {
+pub fn point_on_ring(top: u32) -> Point {
     let angle = f64::from(top) / FULL_TURN * TAU;
     (angle.sin(), -angle.cos())
 }
 
 /// Returns the angle of a point, in turns (fractions of a full circle) clockwise from the top.
-pub fn turn_of((x, y): Point) -> f64 {
+pub fn angle_in_turns((x, y): Point) -> f64 {
     (x.atan2(-y) / TAU).rem_euclid(1.0)
 }
 
@@ -138,8 +138,8 @@ mod tests {
     fn visible_arc_contains_the_centre() {
         for top in [0, 1 << 20, 1 << 30, 3 << 30, u32::MAX] {
             for zoom in [1.0, 4.0, 60.0, 5_000.0] {
-                let viewport =
-                    OverlayCamera { zoom, centre: on_ring(top) }.viewport((500.0, 400.0), 2.4);
+                let viewport = OverlayCamera { zoom, centre: point_on_ring(top) }
+                    .viewport((500.0, 400.0), 2.4);
                 let (from, long) = viewport.visible_arc().expect("the ring is in the middle");
                 let turn = f64::from(top) / FULL_TURN;
                 let into = (turn - from).rem_euclid(1.0);
@@ -151,7 +151,7 @@ mod tests {
     #[test]
     fn identifier_round_trips_through_its_position() {
         for top in [7, 1 << 28, 1 << 31, 0xf000_0000] {
-            let found = id_prefix_at(turn_of(on_ring(top)));
+            let found = id_prefix_at(angle_in_turns(point_on_ring(top)));
             assert!(found.abs_diff(top) < 16, "{top:x} {found:x}");
         }
     }

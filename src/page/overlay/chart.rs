@@ -1,6 +1,6 @@
 //! Small charts: a histogram of hop counts, and time series.
 
-use crate::components::tenths;
+use crate::components::format_tenths;
 use bivalent_wire::overlay::{IntervalStatsView, PaperFigureView};
 use yew::prelude::*;
 
@@ -25,27 +25,27 @@ pub fn histogram(counts: &[u64], published: Option<&PaperFigureView>, label: Att
     let bar = |nth: usize| {
         let x = nth as f64 * step;
         let tall = high(share(nth));
-        let middle = || tenths(x + step / 2.0);
+        let middle = || format_tenths(x + step / 2.0);
         html! {
             <g>
-                <rect class="chart-bar" x={tenths(x + step * 0.15)} y={tenths(HEIGHT - BOTTOM_MARGIN - tall)}
-                    width={tenths(step * 0.7)} height={tenths(tall)} />
-                <text x={middle()} y={tenths(HEIGHT - 5.0)}>{ nth }</text>
+                <rect class="chart-bar" x={format_tenths(x + step * 0.15)} y={format_tenths(HEIGHT - BOTTOM_MARGIN - tall)}
+                    width={format_tenths(step * 0.7)} height={format_tenths(tall)} />
+                <text x={middle()} y={format_tenths(HEIGHT - 5.0)}>{ nth }</text>
                 if share(nth) > 0.0 {
-                    <text class="chart-share" x={middle()} y={tenths(HEIGHT - BOTTOM_MARGIN - tall - 4.0)}>
+                    <text class="chart-share" x={middle()} y={format_tenths(HEIGHT - BOTTOM_MARGIN - tall - 4.0)}>
                         { percent(share(nth)) }
                     </text>
                 }
                 if let Some(part) = their(nth) {
-                    <path class="published" d={format!("M{} {}h{}", tenths(x + step * 0.05),
-                        tenths(HEIGHT - BOTTOM_MARGIN - high(part)), tenths(step * 0.9))} />
+                    <path class="published" d={format!("M{} {}h{}", format_tenths(x + step * 0.05),
+                        format_tenths(HEIGHT - BOTTOM_MARGIN - high(part)), format_tenths(step * 0.9))} />
                 }
             </g>
         }
     };
     html! {
         <svg class="chart" viewBox={format!("0 0 {WIDTH} {HEIGHT}")} role="img" aria-label={label}
-            font-size={tenths(letters)}>
+            font-size={format_tenths(letters)}>
             { for (0..count).map(bar) }
         </svg>
     }
@@ -60,7 +60,7 @@ fn percent(part: f64) -> String {
 }
 
 /// A line chart of one measurement per sample, with the y axis starting at zero.
-pub fn series(
+pub fn line_chart(
     samples: &[IntervalStatsView],
     of: impl Fn(&IntervalStatsView) -> f64,
     label: AttrValue,
@@ -71,7 +71,7 @@ pub fn series(
     let point = |(nth, value): (usize, &f64)| {
         let letter = if nth == 0 { 'M' } else { 'L' };
         let high = 46.0 - value / most * 40.0;
-        format!("{letter}{} {}", tenths((nth as f64 + 0.5) * step), tenths(high))
+        format!("{letter}{} {}", format_tenths((nth as f64 + 0.5) * step), format_tenths(high))
     };
     let line: String = values.iter().enumerate().map(point).collect();
     html! {

@@ -3,7 +3,7 @@
 
 use super::units::format_duration;
 use crate::components::{IconButton, icons};
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::state::IdentityRc;
 use crate::texts;
@@ -33,7 +33,7 @@ pub struct DisseminationSliderProps {
 /// A time slider with a play button that replays how news of a membership change spreads.
 #[component]
 pub fn DisseminationSlider(props: &DisseminationSliderProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let wave = &props.view.wave;
     let first = wave.iter().map(|step| step.sent).min().unwrap_or(0);
@@ -65,7 +65,7 @@ pub fn DisseminationSlider(props: &DisseminationSliderProps) -> Html {
     let all = wave.len();
     html! {
         <div class="wave-line">
-            <IconButton icon={icons::play()} label={texts::PLAY.say(language)} {onclick} />
+            <IconButton icon={icons::play()} label={texts::PLAY_LABEL.say(language)} {onclick} />
             <label>
                 <span>{ TITLE.say(language) }{ " " }<span class="quiet">{ say!(
                     language,
@@ -82,7 +82,7 @@ pub fn DisseminationSlider(props: &DisseminationSliderProps) -> Html {
 /// Animates the time from the first send to the last arrival.
 fn play(onmoment: Callback<Option<u64>>, playing: Rc<Cell<u32>>, (first, last): (u64, u64)) {
     let turn = playing.get();
-    let begun = browser::now();
+    let begun = browser::now_ms();
     fn go(
         onmoment: Callback<Option<u64>>,
         playing: Rc<Cell<u32>>,
@@ -94,7 +94,7 @@ fn play(onmoment: Callback<Option<u64>>, playing: Rc<Cell<u32>>, (first, last): 
             if playing.get() != turn {
                 return;
             }
-            let part = ((browser::now() - begun) / REPLAY_MS).min(1.0);
+            let part = ((browser::now_ms() - begun) / REPLAY_MS).min(1.0);
             let moment = span.0 + ((span.1 - span.0) as f64 * part) as u64;
             onmoment.emit(Some(moment));
             if part < 1.0 {

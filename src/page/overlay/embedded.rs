@@ -4,10 +4,10 @@
 use super::hooks::use_visible_hops;
 use super::picture::{OverlayPicture, PictureInput};
 use super::scene::PictureKind;
-use super::status_bar::{liveness_summary, progress_bar};
+use super::status_bar::{describe_live_nodes, progress_bar};
 use super::{LOADING, hex};
 use crate::components::icons;
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
@@ -28,7 +28,7 @@ pub struct StaticRingProps {
 /// A non-interactive view of the identifier ring, so that scrolling over it scrolls the host page.
 #[component]
 pub fn StaticRing(props: &StaticRingProps) -> Html {
-    let language = use_page().language;
+    let language = use_page_context().language;
     let overlay = &props.overlay;
     let view = &overlay.view;
     let shade = use_resolved_theme(props.theme);
@@ -41,7 +41,7 @@ pub fn StaticRing(props: &StaticRingProps) -> Html {
             } else {
                 <OverlayPicture kind={PictureKind::Ring} {shade} overlay={overlay.clone()}
                     selected={None::<u32>} hovered={None::<u32>} hops={Some(*hops)}
-                    moment={None::<u64>} aiming=false summary={liveness_summary(language, view)} {ongesture} />
+                    moment={None::<u64>} aiming=false summary={describe_live_nodes(language, view)} {ongesture} />
             }
         </div>
     }
@@ -51,7 +51,7 @@ pub fn StaticRing(props: &StaticRingProps) -> Html {
 pub fn status_text(language: Language, view: &OverlayView) -> String {
     view.route
         .as_ref()
-        .map_or_else(|| liveness_summary(language, view), |route| route.outcome.clone())
+        .map_or_else(|| describe_live_nodes(language, view), |route| route.outcome.clone())
 }
 
 /// All properties with their verdict icons, on one line.
@@ -70,7 +70,7 @@ pub fn verdict_line(language: Language, view: &OverlayView) -> Html {
 
 /// The progress of a running computation, or else a button that looks up a random key from the
 /// first node that is up.
-pub fn controls(page: &PageContext, overlay: &OverlayState, readonly: bool) -> Html {
+pub fn render_embed_controls(page: &PageContext, overlay: &OverlayState, readonly: bool) -> Html {
     if let Some(work) = &overlay.view.work {
         return progress_bar(&page.session, page.language, work);
     }
@@ -82,7 +82,7 @@ pub fn controls(page: &PageContext, overlay: &OverlayState, readonly: bool) -> H
     let onclick = Callback::from(move |_: MouseEvent| {
         let from = (0..overlay.view.nodes).find(|node| overlay.is_up(*node));
         if let (Some(from), Some(key)) = (from, browser::random_seed()) {
-            session.intervene(format!("route.{from}.{}", hex(key)));
+            session.apply_action_text(format!("route.{from}.{}", hex(key)));
         }
     });
     html! {

@@ -2,7 +2,7 @@
 //! entries, a lookup's route and the spread of a membership change.
 
 use super::brush::CanvasPainter;
-use super::camera::{OverlayViewport, on_ring};
+use super::camera::{OverlayViewport, point_on_ring};
 use super::scene::{OverlayScene, PictureKind, id_label};
 use bivalent_draw::PaletteColour;
 use bivalent_wire::overlay::{DisseminationView, NodeView, RouteView};
@@ -32,21 +32,21 @@ impl OverlayScene {
         }
         if let Some(selected) = self.selected {
             let at = viewport.to_screen(self.position(kind, selected));
-            painter.circle(at, 11.0, PaletteColour::Highlight, 2.5);
+            painter.draw_circle(at, 11.0, PaletteColour::Highlight, 2.5);
         }
         if let Some(pointed) = self.hovered {
             let at = viewport.to_screen(self.position(kind, pointed));
-            painter.circle(at, 8.0, PaletteColour::Highlight, 1.5);
+            painter.draw_circle(at, 8.0, PaletteColour::Highlight, 1.5);
             let name =
                 id_label(self.outline.ids.get(pointed as usize).copied().unwrap_or_default());
-            painter.text_with_halo(&format!("{name} · #{pointed}"), (at.0, at.1 - 16.0));
+            painter.draw_text_with_halo(&format!("{name} · #{pointed}"), (at.0, at.1 - 16.0));
         }
         if let Some((moving, at)) = self.dragged.filter(|_| kind == PictureKind::Plane) {
             let radius = 7.0;
-            painter.disc(viewport.to_screen(at), radius, PaletteColour::Highlight);
-            painter.begin(PaletteColour::Highlight, 1.0);
+            painter.draw_disc(viewport.to_screen(at), radius, PaletteColour::Highlight);
+            painter.begin_path(PaletteColour::Highlight, 1.0);
             painter
-                .segment(viewport.to_screen(self.plane_position(moving)), viewport.to_screen(at));
+                .add_line(viewport.to_screen(self.plane_position(moving)), viewport.to_screen(at));
             painter.stroke();
         }
     }
@@ -73,14 +73,14 @@ impl OverlayScene {
             // Draw at most 400 entries of a large table.
             let some = nodes.iter().step_by(nodes.len().div_ceil(400).max(1));
             if lines {
-                painter.begin_faint(ink, 1.0);
+                painter.begin_faint_path(ink, 1.0);
                 for node in some.clone() {
-                    painter.segment(from, viewport.to_screen(self.position(kind, *node)));
+                    painter.add_line(from, viewport.to_screen(self.position(kind, *node)));
                 }
                 painter.stroke();
             }
             for node in some {
-                painter.disc(viewport.to_screen(self.position(kind, *node)), 3.5, ink);
+                painter.draw_disc(viewport.to_screen(self.position(kind, *node)), 3.5, ink);
             }
         }
     }
@@ -105,10 +105,10 @@ impl OverlayScene {
                 "report" => (PaletteColour::Past, 2.0),
                 _ => (PaletteColour::Muted, 1.0),
             };
-            painter.begin(ink, wide);
-            painter.segment(viewport.to_screen(from), viewport.to_screen(here));
+            painter.begin_path(ink, wide);
+            painter.add_line(viewport.to_screen(from), viewport.to_screen(here));
             painter.stroke();
-            painter.disc(viewport.to_screen(here), 3.0, ink);
+            painter.draw_disc(viewport.to_screen(here), 3.0, ink);
         }
     }
 
@@ -121,7 +121,7 @@ impl OverlayScene {
         hops: usize,
     ) {
         let hops = hops.min(route.hops.len());
-        painter.circle(
+        painter.draw_circle(
             viewport.to_screen(self.position(kind, route.from)),
             6.0,
             PaletteColour::Highlight,
@@ -130,22 +130,22 @@ impl OverlayScene {
         for (nth, hop) in route.hops.iter().take(hops).enumerate() {
             let from = viewport.to_screen(self.position(kind, hop.from));
             let to = viewport.to_screen(self.position(kind, hop.to));
-            painter.arrow(from, to, if nth + 1 == hops { 3.0 } else { 2.0 });
+            painter.draw_arrow(from, to, if nth + 1 == hops { 3.0 } else { 2.0 });
         }
         for (nth, hop) in route.hops.iter().take(hops).enumerate() {
-            painter.number(nth + 1, viewport.to_screen(self.position(kind, hop.to)));
+            painter.draw_number_badge(nth + 1, viewport.to_screen(self.position(kind, hop.to)));
         }
         if kind == PictureKind::Ring {
-            let (x, y) = on_ring(route.at);
+            let (x, y) = point_on_ring(route.at);
             let at = viewport.to_screen((x * 0.955, y * 0.955));
-            painter.diamond(at, 8.0, PaletteColour::Value(1), PaletteColour::Foreground);
-            painter.text_with_halo(&id_label(route.at), (at.0 - x * 34.0, at.1 - y * 20.0));
+            painter.draw_diamond(at, 8.0, PaletteColour::Value(1), PaletteColour::Foreground);
+            painter.draw_text_with_halo(&id_label(route.at), (at.0 - x * 34.0, at.1 - y * 20.0));
         }
         if let Some(owner) = route.owner {
             let at = viewport.to_screen(self.position(kind, owner));
             let ink = if route.right { PaletteColour::Foreground } else { PaletteColour::Violated };
-            painter.circle(at, 10.0, ink, 1.5);
-            painter.circle(at, 14.0, ink, 1.5);
+            painter.draw_circle(at, 10.0, ink, 1.5);
+            painter.draw_circle(at, 14.0, ink, 1.5);
         }
     }
 }

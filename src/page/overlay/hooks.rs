@@ -1,8 +1,8 @@
 //! Hooks that update the overlay page in response to the engine: the selected node, the active tab,
 //! the route animation and screen reader announcements.
 
-use super::status_bar::liveness_summary;
-use super::tabs::{MEASURES, NODE, ROUTE};
+use super::status_bar::describe_live_nodes;
+use super::tabs::{MEASUREMENTS_TAB, NODE_TAB, ROUTE_TAB};
 use crate::platform::browser;
 use crate::session::SessionHandle;
 use crate::state::IdentityRc;
@@ -18,7 +18,7 @@ const HOP_MS: i32 = 550;
 
 /// Selects the node at which a manually routed lookup waits, so that its routing entries are shown.
 #[hook]
-pub fn use_select_holder(held: Option<u32>, selected: UseStateSetter<Option<u32>>) {
+pub fn use_follow_manual_lookup(held: Option<u32>, selected: UseStateSetter<Option<u32>>) {
     use_effect_with(held, move |held| {
         if held.is_some() {
             selected.set(*held);
@@ -28,7 +28,7 @@ pub fn use_select_holder(held: Option<u32>, selected: UseStateSetter<Option<u32>
 
 /// Selects the node that the current lesson section is about, once the lesson is loaded.
 #[hook]
-pub fn use_select_lesson_node(
+pub fn use_node_selection_from_lesson(
     lesson_node: Option<u32>,
     selected: UseStateSetter<Option<u32>>,
     tab: UseStateSetter<usize>,
@@ -36,7 +36,7 @@ pub fn use_select_lesson_node(
     use_effect_with(lesson_node, move |lesson_node| {
         if lesson_node.is_some() {
             selected.set(*lesson_node);
-            tab.set(NODE);
+            tab.set(NODE_TAB);
         }
     });
 }
@@ -44,7 +44,7 @@ pub fn use_select_lesson_node(
 /// Clears the node selection if that node does not exist, as after opening a smaller overlay
 /// network.
 #[hook]
-pub fn use_valid_selection(nodes: u32, selected: &UseStateHandle<Option<u32>>) {
+pub fn use_clear_invalid_selection(nodes: u32, selected: &UseStateHandle<Option<u32>>) {
     let selected = selected.clone();
     use_effect_with((nodes, *selected), move |(nodes, node)| {
         if node.is_some_and(|node| node >= *nodes) {
@@ -63,7 +63,7 @@ pub fn use_fetch_node(session: &SessionHandle, overlay: &OverlayState, selected:
         let session = session.clone();
         move |(selected, _, _, is_idle)| {
             if let Some(node) = selected.filter(|_| *is_idle) {
-                session.send_overlay(OverlayCommand::Look { node });
+                session.send_overlay_command(OverlayCommand::Look { node });
             }
         }
     });
@@ -72,7 +72,7 @@ pub fn use_fetch_node(session: &SessionHandle, overlay: &OverlayState, selected:
 /// Opens the route tab after a single lookup, and the measurements tab after a batch of lookups or
 /// new statistics.
 #[hook]
-pub fn use_auto_tab(view: &IdentityRc<OverlayView>, tab: UseStateSetter<usize>) {
+pub fn use_automatic_tab_switch(view: &IdentityRc<OverlayView>, tab: UseStateSetter<usize>) {
     let before = use_mut_ref(|| (0_u64, 0_usize));
     let route = view.route.as_ref().map(|route| (route.from, route.key.clone()));
     use_effect_with((view.measured.lookups, view.samples.len()), {
@@ -80,20 +80,20 @@ pub fn use_auto_tab(view: &IdentityRc<OverlayView>, tab: UseStateSetter<usize>) 
         move |now| {
             let before = before.replace(*now);
             if now.0 > before.0 + 1 || now.1 > before.1 {
-                tab.set(MEASURES);
+                tab.set(MEASUREMENTS_TAB);
             }
         }
     });
     use_effect_with(route, move |route| {
         if route.is_some() {
-            tab.set(ROUTE);
+            tab.set(ROUTE_TAB);
         }
     });
 }
 
 /// Returns the verdicts as a screen reader announcement, updated when no computation is running.
 #[hook]
-pub fn use_announcement(
+pub fn use_verdict_announcement(
     language: Language,
     view: &IdentityRc<OverlayView>,
 ) -> UseStateHandle<String> {
@@ -111,7 +111,7 @@ pub fn use_announcement(
                 let all: Vec<String> = view.lanes.iter().map(verdict).collect();
                 announcement.set(format!(
                     "{} {}",
-                    liveness_summary(*language, &view),
+                    describe_live_nodes(*language, &view),
                     all.join(" ")
                 ));
             }

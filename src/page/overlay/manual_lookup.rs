@@ -4,8 +4,8 @@
 use super::node::routing_tables;
 use super::route::route_title;
 use super::units::split_key_digits;
-use crate::context::use_page;
-use crate::platform::viewport::use_narrow;
+use crate::context::use_page_context;
+use crate::platform::viewport::use_is_narrow_layout;
 use crate::state::IdentityRc;
 use bivalent_wire::overlay::{HopView, ManualLookupView, NodeView, RouteView};
 use bivalent_wire::phrase;
@@ -35,11 +35,11 @@ pub struct ManualRouteProps {
 /// to choose the next hop.
 #[component]
 pub fn ManualRoutePanel(props: &ManualRouteProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let ManualRouteProps { hand, route, node, onpass } = props;
     let language = page.language;
     // In the wide layout, the caption below the picture announces the lookup's result.
-    let role = use_narrow().then_some("status");
+    let role = use_is_narrow_layout().then_some("status");
     html! {
         <section class="hand" aria-label={route_title(language, route)}>
             <p class="route-head">{ route_title(language, route) }</p>

@@ -1,10 +1,10 @@
 //! The panels for lookup statistics and for the comparison of Pastry, One-Hop, Chord and Kademlia.
 
-use super::chart::{histogram, series};
-use super::status_bar::CANCEL;
+use super::chart::{histogram, line_chart};
+use super::status_bar::CANCEL_LABEL;
 use super::units::{format_bytes, format_duration, format_percent, format_thousandths};
 use crate::components::use_field_value;
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::state::IdentityRc;
 use crate::state::overlay::OverlayComparison;
 use bivalent_wire::overlay::{
@@ -46,7 +46,7 @@ pub struct MeasurementsProps {
 /// Shows the lookup and traffic statistics since the last change to the overlay network.
 #[component]
 pub fn MeasurementsPanel(props: &MeasurementsProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let measured = &props.view.measured;
     if measured.lookups == 0 && props.view.samples.is_empty() {
@@ -98,7 +98,7 @@ fn time_series(language: Language, samples: &[IntervalStatsView]) -> Html {
         html! {
             <>
                 <h3>{ word.say(language) }{ " " }<span class="quiet">{ now }</span></h3>
-                { series(samples, of, word.say(language).into()) }
+                { line_chart(samples, of, word.say(language).into()) }
             </>
         }
     };
@@ -192,7 +192,7 @@ pub struct CompareProps {
 /// Compares Pastry, One-Hop, Chord and Kademlia on the same nodes.
 #[component]
 pub fn ComparePanel(props: &CompareProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let dead = use_field_value("100");
     let many = use_field_value("2000");
@@ -216,7 +216,7 @@ pub fn ComparePanel(props: &CompareProps) -> Html {
             let number = |field: &NodeRef| {
                 field.cast::<HtmlInputElement>().and_then(|field| field.value().parse::<u32>().ok())
             };
-            session.send_overlay(OverlayCommand::Compare {
+            session.send_overlay_command(OverlayCommand::Compare {
                 dead: number(&dead).unwrap_or(0).min(999) as u16,
                 lookups: number(&many).unwrap_or(1000).clamp(1, 1_000_000),
                 session: stay * 60,
@@ -226,7 +226,7 @@ pub fn ComparePanel(props: &CompareProps) -> Html {
     };
     let oncancel = {
         let session = page.session.clone();
-        Callback::from(move |_: MouseEvent| session.send_overlay(OverlayCommand::Cancel))
+        Callback::from(move |_: MouseEvent| session.send_overlay_command(OverlayCommand::Cancel))
     };
     html! {
         <section class="compare-overlays">
@@ -323,7 +323,7 @@ fn side_by_side(
                     <progress max={work.total.max(1).to_string()} value={work.done.to_string()}
                         aria-label={work.what.clone()} />
                     <button type="button" class="chip" onclick={oncancel}>
-                        { CANCEL.say(language) }
+                        { CANCEL_LABEL.say(language) }
                     </button>
                 </div>
             }

@@ -24,8 +24,9 @@ mod units;
 use self::actions::ActionsPanel;
 use self::dissemination::DisseminationSlider;
 use self::hooks::{
-    use_announcement, use_auto_tab, use_fetch_node, use_select_holder, use_select_lesson_node,
-    use_valid_selection, use_visible_hops,
+    use_automatic_tab_switch, use_clear_invalid_selection, use_fetch_node,
+    use_follow_manual_lookup, use_node_selection_from_lesson, use_verdict_announcement,
+    use_visible_hops,
 };
 use self::manual_lookup::ManualRoutePanel;
 use self::metrics::{ComparePanel, MeasurementsPanel};
@@ -33,17 +34,20 @@ use self::node::NodePanel;
 use self::picture::{OverlayPicture, PictureInput};
 use self::route::RoutePanel;
 use self::scene::PictureKind;
-use self::status_bar::{liveness_summary, status_bar};
-use self::tabs::{COMPARE, MEASURES, NODE, PANELS, ROUTE, TABS, drawer_tabs, show_panel};
+use self::status_bar::{describe_live_nodes, status_bar};
+use self::tabs::{
+    COMPARE_TAB, MEASUREMENTS_TAB, NODE_TAB, PANELS_LABEL, ROUTE_TAB, TAB_TITLES, drawer_tabs,
+    show_panel,
+};
 use crate::components::{Tabs, icons};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::course::lesson::{LessonPanel, LessonSubject};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
-use crate::platform::viewport::{use_narrow, use_resolved_theme};
+use crate::platform::viewport::{use_is_narrow_layout, use_resolved_theme};
 use crate::session::SessionHandle;
 use crate::state::OpenLesson;
-use crate::state::overlay::{OverlayState, is_set};
+use crate::state::overlay::{OverlayState, is_bit_set};
 use crate::texts;
 use bivalent_wire::overlay::{OverlayPropertyStatus, OverlayView};
 use bivalent_wire::words::{Language, Phrase};
@@ -71,18 +75,18 @@ pub struct OverlayPageProps {
 /// panels and the status bar.
 #[component]
 pub fn OverlayPage(props: &OverlayPageProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let PageContext { session, language, .. } = page;
     let overlay = &props.overlay;
     let language = *language;
     let view = &overlay.view;
-    let narrow = use_narrow();
+    let narrow = use_is_narrow_layout();
     let shade = use_resolved_theme(props.theme);
     let open = use_state_eq(|| false);
     let kind = use_state_eq(|| PictureKind::Ring);
     let moment = use_state_eq(|| None::<u64>);
     let hops = use_visible_hops(view.route.as_ref(), view.hand.is_some());
-    let announcement = use_announcement(language, view);
+    let announcement = use_verdict_announcement(language, view);
     let held = view.hand.as_ref().filter(|hand| !hand.over).map(|hand| hand.at);
     let selection = use_selection(props, held);
     let OverlaySelection { selected, hovered, is_picking_key, tab } = &selection;
@@ -94,32 +98,32 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
     };
     // While a node's tab is open, show its routing entries instead of the route, unless a lookup is
     // routed by hand.
-    let routed = **tab != NODE || selected.is_none() || view.hand.is_some();
+    let routed = **tab != NODE_TAB || selected.is_none() || view.hand.is_some();
     let picture = |kind: PictureKind| {
         html! {
             <OverlayPicture {kind} {shade} overlay={overlay.clone()} selected={**selected} hovered={**hovered}
                 hops={routed.then_some(*hops)} moment={*moment} aiming={**is_picking_key}
-                summary={liveness_summary(language, view)} ongesture={ongesture.clone()} />
+                summary={describe_live_nodes(language, view)} ongesture={ongesture.clone()} />
         }
     };
-    let words: Vec<AttrValue> = TABS.iter().map(|word| word.say(language).into()).collect();
+    let words: Vec<AttrValue> = TAB_TITLES.iter().map(|word| word.say(language).into()).collect();
     // Beside a lesson the list scrolls and may have no focusable content, so it must be focusable
     // itself.
     let reached = props.reading.is_some().then_some("0");
     let properties = html! {
-        <section class="panel lanes" aria-label={texts::PROPERTIES.say(language)} tabindex={reached}>
+        <section class="panel lanes" aria-label={texts::PROPERTIES_TITLE.say(language)} tabindex={reached}>
             <p class="hidden narration" aria-live="polite">{ (*announcement).clone() }</p>
             <ul class="plain">{ for view.lanes.iter().map(|property| property_row(page, property, tab)) }</ul>
         </section>
     };
     let panel = html! {
-        <div class="panel overlay-panel" role="tabpanel" aria-label={TABS[**tab].say(language)}
+        <div class="panel overlay-panel" role="tabpanel" aria-label={TAB_TITLES[**tab].say(language)}
             tabindex="0">
             { active_panel(session, overlay, &selection, &hops) }
         </div>
     };
     let tabs = html! {
-        <Tabs label={PANELS.say(language)} {words} open={**tab}
+        <Tabs label={PANELS_LABEL.say(language)} {words} open={**tab}
             onopen={let tab = tab.setter(); Callback::from(move |to| show_panel(&tab, to))} />
     };
     let line = html! {
@@ -135,7 +139,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
     };
     if let Some(reading) = &props.reading {
         let lesson = html! {
-            <LessonPanel reading={reading.clone()} beside={LessonSubject::overlay(view)} />
+            <LessonPanel reading={reading.clone()} beside={LessonSubject::from_overlay(view)} />
         };
         return html! {
             <>
@@ -190,19 +194,19 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
 /// node at which a manually routed lookup waits.
 #[hook]
 fn use_selection(props: &OverlayPageProps, held: Option<u32>) -> OverlaySelection {
-    let session = &use_page().session;
+    let session = &use_page_context().session;
     let overlay = &props.overlay;
     let view = &overlay.view;
     let looked = lesson_node(props);
     let selected = use_state_eq(|| looked);
     let hovered = use_state_eq(|| None::<u32>);
     let is_picking_key = use_state_eq(|| false);
-    let tab = use_state_eq(|| if looked.is_some() { NODE } else { ROUTE });
-    use_select_holder(held, selected.setter());
-    use_select_lesson_node(looked, selected.setter(), tab.setter());
-    use_valid_selection(view.nodes, &selected);
+    let tab = use_state_eq(|| if looked.is_some() { NODE_TAB } else { ROUTE_TAB });
+    use_follow_manual_lookup(held, selected.setter());
+    use_node_selection_from_lesson(looked, selected.setter(), tab.setter());
+    use_clear_invalid_selection(view.nodes, &selected);
     use_fetch_node(session, overlay, *selected);
-    use_auto_tab(view, tab.setter());
+    use_automatic_tab_switch(view, tab.setter());
     OverlaySelection { selected, hovered, is_picking_key, tab }
 }
 
@@ -226,32 +230,32 @@ fn active_panel(
     };
     let onpass = {
         let session = session.clone();
-        Callback::from(move |node: u32| session.intervene(format!("pass.{node}")))
+        Callback::from(move |node: u32| session.apply_action_text(format!("pass.{node}")))
     };
     let onrandom = {
         let session = session.clone();
         Callback::from(move |node: u32| {
             if let Some(key) = browser::random_seed() {
-                session.intervene(format!("route.{node}.{}", hex(key)));
+                session.apply_action_text(format!("route.{node}.{}", hex(key)));
             }
         })
     };
     match (**tab, &view.hand, &view.route) {
-        (ROUTE, Some(hand), Some(route)) => html! {
+        (ROUTE_TAB, Some(hand), Some(route)) => html! {
             <ManualRoutePanel hand={hand.clone()} route={route.clone()}
                 node={overlay.node.clone().filter(|node| node.node == hand.at)} {onpass} />
         },
-        (ROUTE, ..) => html! {
+        (ROUTE_TAB, ..) => html! {
             <RoutePanel view={view.clone()} hops={**hops} onhops={set(hops)}
                 onnode={look_at} />
         },
-        (NODE, ..) => html! {
+        (NODE_TAB, ..) => html! {
             <NodePanel view={view.clone()}
                 node={overlay.node.clone().filter(|node| Some(node.node) == **selected)}
                 onnode={choose} {onrandom} />
         },
-        (MEASURES, ..) => html! { <MeasurementsPanel view={view.clone()} /> },
-        (COMPARE, ..) => html! {
+        (MEASUREMENTS_TAB, ..) => html! { <MeasurementsPanel view={view.clone()} /> },
+        (COMPARE_TAB, ..) => html! {
             <ComparePanel compared={overlay.comparison.clone()} />
         },
         _ => html! { <ActionsPanel view={view.clone()} /> },
@@ -302,7 +306,7 @@ struct OverlaySelection {
 impl OverlaySelection {
     fn select(&self, node: u32) {
         self.selected.set(Some(node));
-        self.tab.set(NODE);
+        self.tab.set(NODE_TAB);
     }
 
     /// Handles input from the ring or plane view. `held` is the node at which a manually routed
@@ -320,15 +324,17 @@ impl OverlaySelection {
                 self.look_up(session, overlay, id_prefix(overlay, node))
             }
             PictureInput::ClickNode(node) if held.is_some_and(|at| at != node) => {
-                session.intervene(format!("pass.{node}"));
+                session.apply_action_text(format!("pass.{node}"));
             }
             PictureInput::ClickNode(node) => self.select(node),
             PictureInput::ClickRing(top) => self.look_up(session, overlay, top),
             PictureInput::LookUp(node) => self.look_up(session, overlay, id_prefix(overlay, node)),
-            PictureInput::Move(node, x, y) => session.intervene(format!("move.{node}.{x}.{y}")),
+            PictureInput::Move(node, x, y) => {
+                session.apply_action_text(format!("move.{node}.{x}.{y}"))
+            }
             PictureInput::Toggle(node) => {
                 let verb = if overlay.is_up(node) { "kill" } else { "revive" };
-                session.intervene(format!("{verb}.{node}"));
+                session.apply_action_text(format!("{verb}.{node}"));
             }
         }
     }
@@ -337,8 +343,8 @@ impl OverlaySelection {
     fn look_up(&self, session: &SessionHandle, overlay: &OverlayState, key: u32) {
         if let Some(from) = self.selected.filter(|node| overlay.is_up(*node)) {
             self.is_picking_key.set(false);
-            self.tab.set(ROUTE);
-            session.intervene(format!("route.{from}.{}", hex(key)));
+            self.tab.set(ROUTE_TAB);
+            session.apply_action_text(format!("route.{from}.{}", hex(key)));
         }
     }
 }
@@ -417,7 +423,7 @@ fn caption(language: Language, view: &OverlayView, chosen: Option<u32>, routed: 
             "Choose a node to see which nodes it knows.",
             "点一个节点，看看它认识哪些节点。"
         ),
-        Some(node) if !is_set(&view.up, node) => say!(
+        Some(node) if !is_bit_set(&view.up, node) => say!(
             language,
             "Node #{node} is down. Look up keys from another node, or restart it.",
             "节点 #{node} 已失效：请从别的节点查找键，或重启它。"
@@ -442,8 +448,8 @@ fn property_row(
         let onclick = Callback::from(move |_: MouseEvent| {
             // Open the route tab even if the example lookup is already the latest one, because the
             // node tab would hide it.
-            tab.set(ROUTE);
-            session.intervene(act.clone());
+            tab.set(ROUTE_TAB);
+            session.apply_action_text(act.clone());
         });
         html! { <button type="button" class="chip" {onclick}>{ SHOW.say(language) }</button> }
     });

@@ -2,7 +2,7 @@
 //! act on the node.
 
 use crate::components::use_field_value;
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::state::IdentityRc;
 use bivalent_wire::overlay::{EntryView, NodeView, OverlayView, TableView};
 use bivalent_wire::phrase;
@@ -39,7 +39,7 @@ pub struct NodeProps {
 
 #[component]
 pub fn NodePanel(props: &NodeProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let Some(node) = &props.node else {
         return html! { <p class="quiet">{ NONE_YET.say(language) }</p> };
@@ -62,7 +62,7 @@ fn action_buttons(page: &PageContext, props: &NodeProps, node: &NodeView) -> Htm
     let number = node.node;
     let action_button = |word: Phrase, act: String| {
         let session = page.session.clone();
-        let onclick = Callback::from(move |_: MouseEvent| session.intervene(act.clone()));
+        let onclick = Callback::from(move |_: MouseEvent| session.apply_action_text(act.clone()));
         html! { <button type="button" class="chip" {onclick}>{ word.say(language) }</button> }
     };
     let drops = props.view.droppers.binary_search(&number).is_ok();
@@ -99,7 +99,7 @@ struct KillArcProps {
 /// A form that takes down a number of adjacent nodes.
 #[component]
 fn KillArcForm(props: &KillArcProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let field = use_field_value(props.usual.to_string());
     let onsubmit = {
         let session = page.session.clone();
@@ -108,7 +108,7 @@ fn KillArcForm(props: &KillArcProps) -> Html {
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let count = field.cast::<HtmlInputElement>().map(|field| field.value());
-            session.intervene(format!("kill.{node}.{}", count.unwrap_or_default()));
+            session.apply_action_text(format!("kill.{node}.{}", count.unwrap_or_default()));
         })
     };
     html! {

@@ -6,12 +6,12 @@
 use super::background::BaseLayer;
 use super::bitmap::PixelBuffer;
 use super::brush::CanvasPainter;
-use super::camera::{OverlayCamera, OverlayViewport, turn_of};
+use super::camera::{OverlayCamera, OverlayViewport, angle_in_turns};
 use super::scene::{OverlayScene, PictureKind, sort_by_x};
 use crate::components::{IconButton, icons};
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::platform::browser;
-use crate::platform::viewport::use_size;
+use crate::platform::viewport::use_element_size;
 use crate::state::overlay::OverlayState;
 use bivalent_draw::Point;
 use bivalent_wire::ColourTheme;
@@ -136,13 +136,13 @@ impl PartialEq for PictureController {
 /// buttons.
 #[component]
 pub fn OverlayPicture(props: &OverlayPictureProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let kind = props.kind;
     let room = use_node_ref();
     let base = use_node_ref();
     let over = use_node_ref();
-    let size = use_size(&room);
+    let size = use_element_size(&room);
     let controller = use_memo((), |()| PictureController::new(kind, base.clone(), over.clone()));
     let controller = (*controller).clone();
     *controller.ongesture.borrow_mut() = props.ongesture.clone();
@@ -166,7 +166,7 @@ pub fn OverlayPicture(props: &OverlayPictureProps) -> Html {
                 <h2>{ title.say(language) }</h2>
                 <span class="lens-tools">
                     { zoom(icons::zoom_out(), ZOOM_OUT, Some(1.0 / ZOOM_STEP)) }
-                    { zoom(icons::fit(), FIT, None) }
+                    { zoom(icons::zoom_to_fit(), FIT, None) }
                     { zoom(icons::zoom_in(), ZOOM_IN, Some(ZOOM_STEP)) }
                 </span>
             </div>
@@ -290,7 +290,7 @@ impl PictureController {
     }
 
     fn viewport(&self, state: &PictureState) -> OverlayViewport {
-        state.camera.viewport(state.size, self.kind.span())
+        state.camera.viewport(state.size, self.kind.world_size())
     }
 
     fn set_camera(&self, camera: OverlayCamera) {
@@ -346,7 +346,7 @@ impl PictureController {
         let state = self.state.borrow();
         let reach = if touch { HIT_RADIUS.1 } else { HIT_RADIUS.0 };
         let viewport = self.viewport(&state);
-        state.scene.as_ref()?.nearest(self.kind, &viewport, at, reach)
+        state.scene.as_ref()?.nearest_node(self.kind, &viewport, at, reach)
     }
 
     fn press(&self, event: PointerEvent) {
@@ -446,7 +446,7 @@ impl PictureController {
                 self.emit(PictureInput::ClickNode(node));
             }
             (_, PictureKind::Ring) => {
-                self.emit(PictureInput::ClickRing(super::camera::id_prefix_at(turn_of(
+                self.emit(PictureInput::ClickRing(super::camera::id_prefix_at(angle_in_turns(
                     viewport.to_world(at),
                 ))));
             }

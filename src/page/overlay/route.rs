@@ -2,7 +2,7 @@
 //! key.
 
 use super::units::{format_thousandths, split_key_digits};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::state::IdentityRc;
 use bivalent_wire::overlay::{HopView, OverlayView, RouteView};
 use bivalent_wire::phrase;
@@ -33,7 +33,7 @@ pub struct RouteProps {
 /// The user's latest single lookup, with controls to step through its hops.
 #[component]
 pub fn RoutePanel(props: &RouteProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let Some(route) = &props.view.route else {
         return html! { <p class="quiet">{ NONE_YET.say(language) }</p> };

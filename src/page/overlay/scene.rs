@@ -1,9 +1,9 @@
 //! The data drawn in the ring and plane views of an overlay network, with node positions and
 //! spatial queries.
 
-use super::camera::{FULL_TURN, OverlayViewport, id_prefix_at, on_ring, turn_of};
+use super::camera::{FULL_TURN, OverlayViewport, angle_in_turns, id_prefix_at, point_on_ring};
 use crate::state::IdentityRc;
-use crate::state::overlay::is_set;
+use crate::state::overlay::is_bit_set;
 use bivalent_draw::Point;
 use bivalent_wire::ColourTheme;
 use bivalent_wire::overlay::{NodePositionsView, NodeView, OverlayView, RouteView};
@@ -45,7 +45,7 @@ pub enum PictureKind {
 
 impl PictureKind {
     /// Returns the number of world units that must fit on the canvas.
-    pub fn span(self) -> f64 {
+    pub fn world_size(self) -> f64 {
         match self {
             Self::Ring => 2.42,
             Self::Plane => 1.06,
@@ -66,7 +66,7 @@ impl OverlayScene {
     pub fn position(&self, kind: PictureKind, node: u32) -> Point {
         match (kind, self.dragged) {
             (PictureKind::Ring, _) => {
-                on_ring(self.outline.ids.get(node as usize).copied().unwrap_or_default())
+                point_on_ring(self.outline.ids.get(node as usize).copied().unwrap_or_default())
             }
             (PictureKind::Plane, Some((moving, at))) if moving == node => at,
             (PictureKind::Plane, _) => self.plane_position(node),
@@ -81,11 +81,11 @@ impl OverlayScene {
 
     /// Returns true if `node` is up.
     pub fn is_up(&self, node: u32) -> bool {
-        is_set(&self.view.up, node)
+        is_bit_set(&self.view.up, node)
     }
 
     /// Returns true if `node` is up and drops the messages that it should forward.
-    pub fn drops(&self, node: u32) -> bool {
+    pub fn drops_messages(&self, node: u32) -> bool {
         self.is_up(node) && self.view.droppers.binary_search(&node).is_ok()
     }
 
@@ -101,7 +101,7 @@ impl OverlayScene {
     }
 
     /// Returns the node nearest to a screen point, if it is within `reach` pixels.
-    pub fn nearest(
+    pub fn nearest_node(
         &self,
         kind: PictureKind,
         viewport: &OverlayViewport,
@@ -113,7 +113,7 @@ impl OverlayScene {
             (x - at.0).hypot(y - at.1)
         };
         let near: Box<dyn Iterator<Item = u32>> = match kind {
-            PictureKind::Ring => Box::new(self.around(turn_of(viewport.to_world(at)))),
+            PictureKind::Ring => Box::new(self.around(angle_in_turns(viewport.to_world(at)))),
             PictureKind::Plane => {
                 let across = viewport.to_world((at.0 - reach, 0.0)).0
                     ..viewport.to_world((at.0 + reach, 0.0)).0;

@@ -10,22 +10,22 @@ use bivalent_wire::words::{Language, Phrase, group_digits};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
-pub const CANCEL: Phrase = phrase!("Stop", "停止");
+pub const CANCEL_LABEL: Phrase = phrase!("Stop", "停止");
 
 pub fn status_bar(session: &SessionHandle, language: Language, view: &OverlayView) -> Html {
     let tool = |icon: Html, word: Phrase, possible: bool, command: Command| {
         let session = session.clone();
-        let onclick = Callback::from(move |()| session.execute(command.clone()));
+        let onclick = Callback::from(move |()| session.execute_command(command.clone()));
         html! { <IconButton {icon} label={word.say(language)} disabled={!possible} {onclick} /> }
     };
     html! {
         <footer class="timeline overlay-bar">
-            { tool(icons::undo(), texts::UNDO, view.can_undo, Command::Undo) }
-            { tool(icons::redo(), texts::REDO, view.can_redo, Command::Redo) }
+            { tool(icons::undo(), texts::UNDO_LABEL, view.can_undo, Command::Undo) }
+            { tool(icons::redo(), texts::REDO_LABEL, view.can_redo, Command::Redo) }
             if let Some(work) = &view.work {
                 { progress_bar(session, language, work) }
             } else {
-                <p class="overlay-told">{ liveness_summary(language, view) }</p>
+                <p class="overlay-told">{ describe_live_nodes(language, view) }</p>
             }
         </footer>
     }
@@ -35,7 +35,8 @@ pub fn status_bar(session: &SessionHandle, language: Language, view: &OverlayVie
 pub fn progress_bar(session: &SessionHandle, language: Language, work: &JobProgressView) -> Html {
     let part = work.done * 100 / work.total.max(1);
     let session = session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| session.send_overlay(OverlayCommand::Cancel));
+    let onclick =
+        Callback::from(move |_: MouseEvent| session.send_overlay_command(OverlayCommand::Cancel));
     html! {
         <>
             <label class="overlay-work">
@@ -43,14 +44,14 @@ pub fn progress_bar(session: &SessionHandle, language: Language, work: &JobProgr
                 <progress max={work.total.max(1).to_string()} value={work.done.to_string()} />
             </label>
             if work.can_cancel {
-                <button type="button" class="chip" {onclick}>{ CANCEL.say(language) }</button>
+                <button type="button" class="chip" {onclick}>{ CANCEL_LABEL.say(language) }</button>
             }
         </>
     }
 }
 
 /// Returns a sentence that says how many nodes are up.
-pub fn liveness_summary(language: Language, view: &OverlayView) -> String {
+pub fn describe_live_nodes(language: Language, view: &OverlayView) -> String {
     let nodes = group_digits(view.nodes.into());
     let live = group_digits(view.live.into());
     match view.nodes == view.live {

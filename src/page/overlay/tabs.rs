@@ -5,8 +5,8 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
 
-pub const PANELS: Phrase = phrase!("Panels beside the pictures", "图旁的面板");
-pub const TABS: [Phrase; 5] = [
+pub const PANELS_LABEL: Phrase = phrase!("Panels beside the pictures", "图旁的面板");
+pub const TAB_TITLES: [Phrase; 5] = [
     phrase!("Route", "路由"),
     phrase!("Node", "节点"),
     phrase!("Actions", "操作"),
@@ -14,15 +14,15 @@ pub const TABS: [Phrase; 5] = [
     phrase!("Compare", "比较"),
 ];
 /// Indices into `TAB_TITLES`.
-pub const ROUTE: usize = 0;
-pub const NODE: usize = 1;
-pub const MEASURES: usize = 3;
-pub const COMPARE: usize = 4;
+pub const ROUTE_TAB: usize = 0;
+pub const NODE_TAB: usize = 1;
+pub const MEASUREMENTS_TAB: usize = 3;
+pub const COMPARE_TAB: usize = 4;
 
 /// Opens a tab, and scrolls to its panel if that is below the ring and plane views.
 pub fn show_panel(tab: &UseStateSetter<usize>, to: usize) {
     tab.set(to);
-    browser::next_frame(|_| browser::reveal_selector(".overlay-panels", ".overlay-places"));
+    browser::next_frame(|_| browser::scroll_to_selector(".overlay-panels", ".overlay-places"));
 }
 
 /// The tab bar that opens a panel over the lesson in the narrow layout.
@@ -46,8 +46,8 @@ pub fn drawer_tabs(
         }
     };
     html! {
-        <nav class="tabs" aria-label={PANELS.say(language)}>
-            { for TABS.iter().enumerate().map(button) }
+        <nav class="tabs" aria-label={PANELS_LABEL.say(language)}>
+            { for TAB_TITLES.iter().enumerate().map(button) }
         </nav>
     }
 }

@@ -19,7 +19,7 @@ pub fn document() -> Option<Document> {
 }
 
 /// Returns the root element, which carries the language and the theme.
-pub fn root() -> Option<Element> {
+pub fn root_element() -> Option<Element> {
     document()?.document_element()
 }
 
@@ -41,7 +41,7 @@ pub fn placeholder_html() -> String {
 /// Returns true if the page is embedded in a host page.
 pub fn is_embedded() -> bool {
     let path = || window()?.location().pathname().ok();
-    query("embed").is_some() || path().is_some_and(|path| path.ends_with("/embed.html"))
+    query_parameter("embed").is_some() || path().is_some_and(|path| path.ends_with("/embed.html"))
 }
 
 /// Returns `localStorage`. An embed has none, so that only its host page configures it.
@@ -58,7 +58,7 @@ pub fn load_local(key: &str) -> Option<String> {
 }
 
 /// The storage key of the name with which the student last signed a solution.
-pub const SIGNATURE_KEY: &str = "bivalent.signature";
+pub const SIGNATURE_STORAGE_KEY: &str = "bivalent.signature";
 
 /// Opens the browser's print dialog.
 pub fn print() {
@@ -122,7 +122,7 @@ pub fn next_frame(then: impl FnOnce(f64) + 'static) {
 }
 
 /// Dispatches a plain event on the window.
-pub fn emit(event: &str) {
+pub fn dispatch_window_event(event: &str) {
     if let (Some(window), Ok(event)) = (window(), web_sys::Event::new(event)) {
         // The event cannot be cancelled, so the result carries no information.
         let _ = window.dispatch_event(&event);
@@ -130,7 +130,10 @@ pub fn emit(event: &str) {
 }
 
 /// Adds a window event listener for the lifetime of the page.
-pub fn on<E: FromWasmAbi + 'static>(name: &str, listener: impl Fn(E) + 'static) {
+pub fn add_permanent_listener<E: FromWasmAbi + 'static>(
+    name: &str,
+    listener: impl Fn(E) + 'static,
+) {
     let listener = Closure::<dyn Fn(E)>::new(listener);
     if let Some(window) = window() {
         // Adding a function as a listener cannot fail.
@@ -140,7 +143,10 @@ pub fn on<E: FromWasmAbi + 'static>(name: &str, listener: impl Fn(E) + 'static) 
 }
 
 /// Listens to a window event until the returned function is called.
-pub fn listen(name: &'static str, listener: impl Fn(Event) + 'static) -> impl FnOnce() {
+pub fn add_removable_listener(
+    name: &'static str,
+    listener: impl Fn(Event) + 'static,
+) -> impl FnOnce() {
     let listener = Closure::<dyn Fn(Event)>::new(listener);
     if let Some(window) = window() {
         let _ = window.add_event_listener_with_callback(name, listener.as_ref().unchecked_ref());
@@ -165,7 +171,7 @@ pub fn set_timeout(milliseconds: i32, then: impl FnOnce() + 'static) {
 }
 
 /// Returns the time since the page was loaded, in milliseconds.
-pub fn now() -> f64 {
+pub fn now_ms() -> f64 {
     window().and_then(|window| window.performance()).map_or(0.0, |clock| clock.now())
 }
 
@@ -200,7 +206,7 @@ pub fn is_fullscreen() -> bool {
 
 /// Returns the height of the viewport in CSS pixels.
 pub fn viewport_height() -> f64 {
-    root().map_or(0.0, |root| f64::from(root.client_height()))
+    root_element().map_or(0.0, |root| f64::from(root.client_height()))
 }
 
 /// Returns true if the user prefers reduced motion. The query is cached because this is called on
@@ -224,25 +230,25 @@ pub fn processor_count() -> u32 {
 
 /// Returns the root font size as a multiple of the default 16 px.
 pub fn font_scale() -> f64 {
-    let style = root().and_then(|root| window()?.get_computed_style(&root).ok()?);
+    let style = root_element().and_then(|root| window()?.get_computed_style(&root).ok()?);
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
     let pixels = size.and_then(|size| size.trim_end_matches("px").parse::<f64>().ok());
     pixels.map_or(1.0, |pixels| pixels / 16.0)
 }
 
 /// The media query of the narrow (phone) layout. It must match the style sheet.
-pub const NARROW_QUERY: &str = "(max-width: 56.1875em)";
+pub const NARROW_LAYOUT_MEDIA_QUERY: &str = "(max-width: 56.1875em)";
 
 /// The media query for a dark colour scheme.
-pub const DARK_QUERY: &str = "(prefers-color-scheme: dark)";
+pub const DARK_THEME_MEDIA_QUERY: &str = "(prefers-color-scheme: dark)";
 
 /// Returns true if the narrow (phone) layout applies.
 pub fn is_narrow_layout() -> bool {
-    matches_media(NARROW_QUERY)
+    matches_media(NARROW_LAYOUT_MEDIA_QUERY)
 }
 
 /// Returns the URL fragment including `#`, or an empty string.
-pub fn fragment() -> String {
+pub fn url_fragment() -> String {
     window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }
 
@@ -265,7 +271,7 @@ pub fn base_url() -> String {
 }
 
 /// Returns a query parameter of the URL.
-pub fn query(name: &str) -> Option<String> {
+pub fn query_parameter(name: &str) -> Option<String> {
     let search = window()?.location().search().ok()?;
     web_sys::UrlSearchParams::new_with_str(&search).ok()?.get(name)
 }
@@ -304,7 +310,7 @@ pub fn go_back() {
 
 /// Returns the page's path with a new fragment and changed query parameters. `None` removes a
 /// parameter.
-pub fn url_with(changes: &[(&str, Option<&str>)], fragment: &str) -> String {
+pub fn url_with_changes(changes: &[(&str, Option<&str>)], fragment: &str) -> String {
     let Some(location) = window().map(|window| window.location()) else { return String::new() };
     let search = location.search().unwrap_or_default();
     let path = location.pathname().unwrap_or_default();
@@ -351,24 +357,24 @@ fn boot_member(name: &str) -> Option<JsValue> {
 }
 
 /// Calls a function that www/boot.js defines.
-pub fn call_boot(name: &str, arguments: &[JsValue]) -> Option<JsValue> {
+pub fn call_boot_script(name: &str, arguments: &[JsValue]) -> Option<JsValue> {
     let function: js_sys::Function = boot_member(name)?.dyn_into().ok()?;
     function.apply(&JsValue::NULL, &arguments.iter().cloned().collect()).ok()
 }
 
 /// Returns true if the engine's WebAssembly module has been downloaded.
 pub fn is_engine_loaded() -> bool {
-    call_boot("isEngineThere", &[]).is_some_and(|answer| answer.is_truthy())
+    call_boot_script("isEngineThere", &[]).is_some_and(|answer| answer.is_truthy())
 }
 
 /// Returns true if a new version of the page is waiting to be activated.
 pub fn is_update_waiting() -> bool {
-    call_boot("isUpdateWaiting", &[]).is_some_and(|answer| answer.is_truthy())
+    call_boot_script("isUpdateWaiting", &[]).is_some_and(|answer| answer.is_truthy())
 }
 
 /// Activates the waiting version and reloads the page.
 pub fn apply_update() {
-    call_boot("letUpdateIn", &[]);
+    call_boot_script("letUpdateIn", &[]);
 }
 
 /// Reloads the page.
@@ -386,7 +392,7 @@ pub fn has_element(selector: &str) -> bool {
 
 /// Scrolls the ancestor that matches `holder` down until the elements from `first` to `last` are
 /// visible. `first` never scrolls out of view or under a sticky dialog header.
-pub fn reveal(first: &Element, last: &Element, holder: &str) {
+pub fn scroll_into_view(first: &Element, last: &Element, holder: &str) {
     const MARGIN: f64 = 12.0;
     let Ok(Some(holder)) = last.closest(holder) else { return };
     let room = holder.get_bounding_client_rect();
@@ -400,20 +406,20 @@ pub fn reveal(first: &Element, last: &Element, holder: &str) {
 }
 
 /// Scrolls to the first element that matches the selector `part`.
-pub fn reveal_selector(part: &str, holder: &str) {
+pub fn scroll_to_selector(part: &str, holder: &str) {
     let found = document().and_then(|document| document.query_selector(part).ok().flatten());
     if let Some(part) = found {
-        reveal(&part, &part, holder);
+        scroll_into_view(&part, &part, holder);
     }
 }
 
 /// Scrolls to the target of a toggle event if it is now open. At the bottom edge it would otherwise
 /// open out of view.
-pub fn reveal_opened(event: &Event, holder: &str) {
+pub fn scroll_to_opened_section(event: &Event, holder: &str) {
     let part = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let part = part.filter(|part| part.has_attribute("open"));
     if let Some(part) = part {
-        reveal(&part, &part, holder);
+        scroll_into_view(&part, &part, holder);
     }
 }
 
@@ -427,7 +433,7 @@ pub fn focus(selector: &str) {
 
 /// Closes the open dialog, if any, after a run was selected in it. The focus moves to the run's
 /// title instead of the button that opened the dialog, so that the space bar plays the run.
-pub fn leave_dialog() {
+pub fn close_open_dialog() {
     let dialog = document().and_then(|page| page.query_selector("dialog[open]").ok().flatten());
     if let Some(dialog) = dialog.and_then(|it| it.dyn_into::<HtmlDialogElement>().ok()) {
         dialog.close();
@@ -461,7 +467,7 @@ pub fn set_style(element: &HtmlElement, property: &str, value: &str) {
 }
 
 /// Copies `text` to the clipboard and calls `on_done` with true on success.
-pub fn copy(text: &str, on_done: impl Fn(bool) + Clone + 'static) {
+pub fn copy_to_clipboard(text: &str, on_done: impl Fn(bool) + Clone + 'static) {
     let Some(window) = window() else { return };
     // The clipboard is undefined outside secure contexts, despite its type.
     let clipboard = js_sys::Reflect::get(&window.navigator(), &"clipboard".into());

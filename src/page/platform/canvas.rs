@@ -1,6 +1,6 @@
 //! Paints shapes on a canvas.
 
-use bivalent_draw::{Point, Primitive, Shape, ShapeStyle, TextAnchor, style};
+use bivalent_draw::{Point, Primitive, Shape, ShapeStyle, TextAnchor, shape_style};
 use bivalent_wire::ColourTheme;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
@@ -10,9 +10,9 @@ const FONT_FAMILY: &str = "system-ui, sans-serif";
 /// Clears the canvas and paints `shapes` back to front. `size` is in CSS pixels. Does nothing if
 /// the browser has no 2D context.
 pub fn paint(canvas: &HtmlCanvasElement, size: (f64, f64), shapes: &[Shape], theme: ColourTheme) {
-    let Some(context) = prepare(canvas, size) else { return };
+    let Some(context) = prepare_canvas(canvas, size) else { return };
     for group in shapes.chunk_by(|a, b| (a.role, a.tone) == (b.role, b.tone)) {
-        let look = style(group[0].role, group[0].tone);
+        let look = shape_style(group[0].role, group[0].tone);
         apply_style(&context, &look, theme);
         context.begin_path();
         group.iter().for_each(|shape| add_to_path(&context, &shape.form, size, &look));
@@ -23,7 +23,10 @@ pub fn paint(canvas: &HtmlCanvasElement, size: (f64, f64), shapes: &[Shape], the
 
 /// Resizes a canvas to `size` CSS pixels at the screen's resolution, and clears it. Returns a context
 /// that draws in CSS pixels.
-pub fn prepare(canvas: &HtmlCanvasElement, size: (f64, f64)) -> Option<CanvasRenderingContext2d> {
+pub fn prepare_canvas(
+    canvas: &HtmlCanvasElement,
+    size: (f64, f64),
+) -> Option<CanvasRenderingContext2d> {
     let density = super::browser::pixel_ratio();
     let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
     resize(canvas, (size.0 * density, size.1 * density));

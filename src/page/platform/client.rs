@@ -75,7 +75,7 @@ impl EngineClient {
 
     /// Removes and returns the request that a response answers. If it opened a document, pending
     /// requests for the previous document become stale.
-    pub fn complete(&mut self, id: u32, is_error: bool) -> Option<PendingRequest> {
+    pub fn complete_request(&mut self, id: u32, is_error: bool) -> Option<PendingRequest> {
         self.response_count = self.response_count.wrapping_add(1);
         let request = self.pending.remove(&id)?;
         if request.opens && !is_error {
@@ -86,11 +86,11 @@ impl EngineClient {
 
     /// Returns true if a request to open a document is pending. Until it completes, responses
     /// concern the previous document.
-    pub fn is_opening(&self) -> bool {
+    pub fn is_opening_document(&self) -> bool {
         self.pending.values().any(|request| request.opens)
     }
 
-    pub fn is_waiting(&self) -> bool {
+    pub fn has_pending_requests(&self) -> bool {
         !self.pending.is_empty()
     }
 }
@@ -101,7 +101,7 @@ impl WorkerConnection {
         on_response: impl Fn(Response) + 'static,
         on_error: impl Fn(String) + Clone + 'static,
     ) -> Option<Self> {
-        let worker: Worker = browser::call_boot("engine", &[])?.dyn_into().ok()?;
+        let worker: Worker = browser::call_boot_script("engine", &[])?.dyn_into().ok()?;
         let refuse = on_error.clone();
         let on_response =
             Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| match decode_response(
@@ -170,7 +170,7 @@ mod tests {
         let ask = |client: &mut EngineClient, command| client.send(command, 0, None);
         let open = || Command::Open { link: String::new() };
         let is_stale = |client: &mut EngineClient, id, is_error| {
-            client.complete(id, is_error).expect("it was asked").is_stale
+            client.complete_request(id, is_error).expect("it was asked").is_stale
         };
         let before = ask(&mut client, Command::Look);
         let opening = ask(&mut client, open());
@@ -180,9 +180,9 @@ mod tests {
         assert!(!is_stale(&mut client, before, true));
         assert!(!is_stale(&mut client, opening, false));
         assert!(is_stale(&mut client, between, true));
-        assert!(client.is_opening());
+        assert!(client.is_opening_document());
         assert!(!is_stale(&mut client, refused, true), "what could not be opened is told");
-        assert!(!client.is_opening());
+        assert!(!client.is_opening_document());
         assert!(is_stale(&mut client, after, true));
         let now = ask(&mut client, Command::Look);
         assert!(!is_stale(&mut client, now, true), "asked of what is open now");

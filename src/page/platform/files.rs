@@ -12,7 +12,7 @@ use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 const REVOKE_URL_MS: i32 = 60_000;
 
 /// Offers `file` as a download.
-pub fn save(file: &wire::ExportedFile) {
+pub fn download_file(file: &wire::ExportedFile) {
     let options = BlobPropertyBag::new();
     options.set_type(&file.media);
     let parts = Array::of1(&Uint8Array::from(file.content.bytes()));

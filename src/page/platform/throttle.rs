@@ -56,7 +56,7 @@ pub fn use_throttle<T: Clone + PartialEq + 'static, const PARTS: usize>(
     let mut throttle = memory.borrow_mut();
     if !is_throttled {
         *throttle = Throttle { is_timer_set: throttle.is_timer_set, ..Throttle::new(&latest) };
-    } else if let Some(wait) = throttle.update(&latest, browser::now(), interval)
+    } else if let Some(wait) = throttle.update(&latest, browser::now_ms(), interval)
         && !throttle.is_timer_set
     {
         throttle.is_timer_set = true;

@@ -36,7 +36,7 @@ fn observe_size(element: Element, notify: impl Fn((f64, f64)) + 'static) -> Opti
 
 /// Returns the width and height of an element in CSS pixels, or zeros until they are known.
 #[hook]
-pub fn use_size(node: &NodeRef) -> (f64, f64) {
+pub fn use_element_size(node: &NodeRef) -> (f64, f64) {
     let size = use_state_eq(|| (0.0, 0.0));
     let notify = size.setter();
     use_effect_with(node.clone(), move |node| {
@@ -112,7 +112,7 @@ fn observe_visibility(
 
 /// Returns true once an element has been in the viewport.
 #[hook]
-pub fn use_seen(node: &NodeRef) -> bool {
+pub fn use_has_been_visible(node: &NodeRef) -> bool {
     let seen = use_state_eq(|| false);
     let notify = seen.setter();
     use_effect_with(node.clone(), move |node| {
@@ -180,14 +180,14 @@ fn use_media(query: &'static str) -> bool {
 
 /// Returns true while the narrow (phone) layout applies.
 #[hook]
-pub fn use_narrow() -> bool {
-    use_media(browser::NARROW_QUERY)
+pub fn use_is_narrow_layout() -> bool {
+    use_media(browser::NARROW_LAYOUT_MEDIA_QUERY)
 }
 
 /// Resolves a theme to light or dark, following the system setting for `Theme::System`.
 #[hook]
 pub fn use_resolved_theme(theme: Theme) -> ColourTheme {
-    let prefers_dark = use_media(browser::DARK_QUERY);
+    let prefers_dark = use_media(browser::DARK_THEME_MEDIA_QUERY);
     match theme {
         Theme::Dark => ColourTheme::Dark,
         Theme::System if prefers_dark => ColourTheme::Dark,

@@ -1,8 +1,8 @@
 //! Screen reader announcements: one sentence at a time, slowly enough to be read aloud.
 
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::platform::browser;
-use crate::state::pacing::is_followable;
+use crate::state::pacing::shows_individual_events;
 use crate::state::{IdentityRc, current_branch_id};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
@@ -20,7 +20,7 @@ pub struct NarratorProps {
     pub view: IdentityRc<RunView>,
     /// True during playback.
     pub playing: bool,
-    /// The playback speed, as an index into [`SPEEDS`](crate::state::pacing::SPEEDS).
+    /// The playback speed, as an index into [`PLAYBACK_SPEEDS`](crate::state::pacing::PLAYBACK_SPEEDS).
     pub speed: usize,
 }
 
@@ -93,10 +93,10 @@ fn verdict(property: &PropertyStatus, language: Language) -> String {
 /// follow.
 #[component]
 pub fn Narrator(props: &NarratorProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let said = use_state_eq(String::new);
     let announcer = use_mut_ref(Announcer::default);
-    let is_followed = !props.playing || is_followable(props.speed);
+    let is_followed = !props.playing || shows_individual_events(props.speed);
     let saying = said.setter();
     let language = page.language;
     use_effect_with((props.view.clone(), is_followed), move |(view, is_followed)| {
@@ -116,7 +116,7 @@ fn schedule_announcement(
     milliseconds: f64,
 ) {
     browser::set_timeout(milliseconds.ceil() as i32, move || {
-        let announcement = announcer.borrow_mut().poll(browser::now());
+        let announcement = announcer.borrow_mut().poll(browser::now_ms());
         match announcement {
             Ok(sentence) => {
                 say(sentence);

@@ -1,7 +1,7 @@
 //! Estimates, for each step of a run, whether a property violation could still have been avoided.
 
-use crate::components::tenths;
-use crate::context::{PageContext, use_page};
+use crate::components::format_tenths;
+use crate::context::{PageContext, use_page_context};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Answer, Command};
@@ -41,7 +41,7 @@ struct StepSample {
 /// bar chart shows the share that violate the property.
 #[component]
 pub fn Avoidability(props: &AvoidabilityProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let samples = use_state_eq(|| None::<Vec<StepSample>>);
     let is_mounted = use_memo((), |()| Cell::new(true));
     use_effect_with((), {
@@ -70,8 +70,8 @@ pub fn Avoidability(props: &AvoidabilityProps) -> Html {
             <svg viewBox={format!("0 0 {} 100", wide * 10)} preserveAspectRatio="none"
                 aria-hidden="true">
                 { for found.iter().enumerate().map(|(nth, one)| html! {
-                    <rect x={((wide - steps.len()) * 5 + nth * 10).to_string()} width="9" y={tenths(98.0 - 98.0 * one.violation_rate)}
-                        height={tenths(2.0 + 98.0 * one.violation_rate)} />
+                    <rect x={((wide - steps.len()) * 5 + nth * 10).to_string()} width="9" y={format_tenths(98.0 - 98.0 * one.violation_rate)}
+                        height={format_tenths(2.0 + 98.0 * one.violation_rate)} />
                 }) }
             </svg>
             <p role="status">{ summary }</p>
@@ -104,7 +104,7 @@ impl StepSampler {
             return;
         };
         let retry = Command::Retry { property: self.property.clone(), step };
-        self.page.session.clone().request_then(retry, move |answer| {
+        self.page.session.clone().send_request_then(retry, move |answer| {
             if let Answer::Retried { violated, runs } = answer {
                 let violation_rate = f64::from(*violated) / f64::from((*runs).max(1));
                 found.push(StepSample { step, violation_rate });
@@ -146,7 +146,7 @@ fn jump(page: &PageContext, found: &[StepSample]) -> Html {
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| session.go_to_event(step));
     html! {
-        <p><button type="button" class="chip" {onclick}>{ texts::step(page.language, step) }</button></p>
+        <p><button type="button" class="chip" {onclick}>{ texts::format_step_number(page.language, step) }</button></p>
     }
 }
 

@@ -1,7 +1,7 @@
 //! A line chart of a measurement over virtual time, with its bound.
 
-use crate::components::tenths;
-use crate::context::use_page;
+use crate::components::format_tenths;
+use crate::context::use_page_context;
 use bivalent_wire::TimeSeriesView;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
@@ -23,7 +23,7 @@ pub struct TimeSeriesChartProps {
 
 #[component]
 pub fn TimeSeriesChart(props: &TimeSeriesChartProps) -> Html {
-    let language = use_page().language;
+    let language = use_page_context().language;
     let TimeSeriesView { title, points, bound, since, promised } = &props.curve;
     let end = props.now.max(*since).max(1) as f64 * 1.02;
     let most = points.iter().map(|(_, value)| *value).chain([*bound]).max().unwrap_or(1).max(1);
@@ -33,7 +33,7 @@ pub fn TimeSeriesChart(props: &TimeSeriesChartProps) -> Html {
     };
     let point = |(nth, (time, value)): (usize, &(u64, u64))| {
         let letter = if nth == 0 { 'M' } else { 'L' };
-        format!("{letter}{} {}", tenths(x(*time)), tenths(y(*value)))
+        format!("{letter}{} {}", format_tenths(x(*time)), format_tenths(y(*value)))
     };
     let line: String = points.iter().enumerate().map(point).collect();
     let last = points.last().map_or(0, |(_, value)| *value);
@@ -42,12 +42,12 @@ pub fn TimeSeriesChart(props: &TimeSeriesChartProps) -> Html {
         <figure class="curve">
             <figcaption title={promised.clone()}>{ &label }</figcaption>
             <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} role="img" aria-label={label.clone()}>
-                <path class="ground" d={format!("M0 {}h{WIDTH}", tenths(HEIGHT - BOTTOM_MARGIN))} />
-                <path class="bound" d={format!("M{} {}H{WIDTH}", tenths(x(*since)), tenths(y(*bound)))} />
+                <path class="ground" d={format!("M0 {}h{WIDTH}", format_tenths(HEIGHT - BOTTOM_MARGIN))} />
+                <path class="bound" d={format!("M{} {}H{WIDTH}", format_tenths(x(*since)), format_tenths(y(*bound)))} />
                 <path class="line" d={line} />
-                <text x="0" y={tenths(HEIGHT - 4.0)}>{ millis(0, language) }</text>
+                <text x="0" y={format_tenths(HEIGHT - 4.0)}>{ millis(0, language) }</text>
                 if props.now > 0 {
-                    <text class="end" x={tenths(x(props.now).max(80.0))} y={tenths(HEIGHT - 4.0)}>{ millis(props.now, language) }</text>
+                    <text class="end" x={format_tenths(x(props.now).max(80.0))} y={format_tenths(HEIGHT - 4.0)}>{ millis(props.now, language) }</text>
                 }
             </svg>
         </figure>

@@ -1,12 +1,12 @@
 //! The event list. It is virtualized: only rows near the viewport are in the DOM.
 
 use crate::components::{ValueBadge, icons};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::platform::viewport::use_after_layout;
 use crate::session::SessionHandle;
-use crate::state::event_log::{EventConsumer, MAX_WANTED_STEPS, causal_cone};
-use crate::state::{IdentityRc, SelectionAction, WitnessHighlight};
+use crate::state::event_log::{EventConsumer, MAX_REQUESTED_STEPS, causal_cone};
+use crate::state::{IdentityRc, PropertyHighlight, SelectionAction};
 use crate::texts;
 use bivalent_draw::EventCache;
 use bivalent_wire::words::{Language, Phrase};
@@ -104,7 +104,7 @@ pub struct EventListProps {
     /// The step that is hovered or focused.
     pub hovered_step: Option<u32>,
     /// The property whose evidence (the events that explain its verdict) is highlighted.
-    pub highlight: Option<WitnessHighlight>,
+    pub highlight: Option<PropertyHighlight>,
 }
 
 /// The steps shown in the event list, in ascending order.
@@ -150,7 +150,7 @@ struct ListViewport {
 }
 
 impl ListViewport {
-    fn of(list: &HtmlElement, row_height: f64) -> Self {
+    fn from_element(list: &HtmlElement, row_height: f64) -> Self {
         Self {
             top: f64::from(list.scroll_top()),
             height: f64::from(list.client_height()),
@@ -188,7 +188,7 @@ impl ListViewport {
 /// A filterable list of the run's events. Clicking an event seeks to its step.
 #[component]
 pub fn EventList(props: &EventListProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let list = use_node_ref();
     let space = use_node_ref();
     let rows_node = use_node_ref();
@@ -220,11 +220,11 @@ pub fn EventList(props: &EventListProps) -> Html {
     // With a filter, any event may be listed.
     let wanted = match *rows {
         ListedSteps::All(_) => (first, last),
-        ListedSteps::Filtered(_) => (view.steps.saturating_sub(MAX_WANTED_STEPS), view.steps),
+        ListedSteps::Filtered(_) => (view.steps.saturating_sub(MAX_REQUESTED_STEPS), view.steps),
     };
     let session = page.session.clone();
     use_effect_with(wanted, move |wanted| {
-        session.want_events(EventConsumer::List, vec![*wanted]);
+        session.request_events(EventConsumer::List, vec![*wanted]);
     });
 
     use_effect_with(
@@ -242,7 +242,7 @@ pub fn EventList(props: &EventListProps) -> Html {
     let look = {
         let wake = use_force_update();
         move |list: &HtmlElement| {
-            let seen = ListViewport::of(list, height);
+            let seen = ListViewport::from_element(list, height);
             *window.borrow_mut() = seen;
             if seen.rows(count) != (first, last) {
                 wake.force_update();
@@ -284,14 +284,14 @@ pub fn EventList(props: &EventListProps) -> Html {
     let described = in_document.and_then(|row| rows.step(row)).map(|step| format!("event-{step}"));
     let found = if filter.is_empty() { None } else { Some(count) };
     html! {
-        <section class="panel events" aria-label={texts::EVENTS.say(page.language)}>
+        <section class="panel events" aria-label={texts::EVENTS_TITLE.say(page.language)}>
             { filters(page, props, &filter) }
             <p class="hidden" role="status">
                 { found.map(|count| match_count_label(page.language, count)) }
             </p>
             if count == 0 { <p class="quiet none-fits">{ NO_MATCHES.say(page.language) }</p> }
             <div ref={&list} class="event-list" role="listbox" tabindex="0" {onscroll}
-                aria-label={texts::EVENTS.say(page.language)} aria-activedescendant={described}
+                aria-label={texts::EVENTS_TITLE.say(page.language)} aria-activedescendant={described}
                 onkeydown={scene.keys(roving, reveal)}
                 onclick={on_row_click(&page.session)} onpointerover={on_row_hover(&page.session)}
                 onpointerleave={on_pointer_leave(&page.session)} onfocusout={on_focus_out(&page.session)}>
@@ -314,7 +314,7 @@ fn match_count_label(language: Language, count: u32) -> String {
 
 /// Scrolls the list, but not its ancestors, so that `row` is visible.
 fn show_row(list: &HtmlElement, row: u32, count: u32, height: f64) {
-    let window = ListViewport::of(list, height);
+    let window = ListViewport::from_element(list, height);
     let to = window.showing(row, count).top;
     if to != window.top {
         list.set_scroll_top(to as i32);
@@ -452,7 +452,7 @@ fn filters(
                 { for KINDS.iter().map(|(name, word)| {
                     option((*name).to_owned(), word.say(language), filter.category == *name)
                 }) }
-                <optgroup label={texts::MESSAGES.say(language)}>
+                <optgroup label={texts::MESSAGES_TITLE.say(language)}>
                     { for props.view.kinds.iter().map(kind) }
                 </optgroup>
             </select>
@@ -468,7 +468,7 @@ fn filters(
 }
 
 /// Returns the `data-step` of a DOM event's target or its nearest ancestor.
-pub fn step_of(event: &Event) -> Option<u32> {
+pub fn step_of_event_target(event: &Event) -> Option<u32> {
     let element = event.target()?.dyn_into::<Element>().ok()?;
     element.closest("[data-step]").ok()??.get_attribute("data-step")?.parse().ok()
 }
@@ -476,7 +476,7 @@ pub fn step_of(event: &Event) -> Option<u32> {
 fn on_row_click(session: &SessionHandle) -> Callback<MouseEvent> {
     let session = session.clone();
     Callback::from(move |event: MouseEvent| {
-        if let Some(step) = step_of(&event) {
+        if let Some(step) = step_of_event_target(&event) {
             session.go_to_event(step);
         }
     })
@@ -487,7 +487,7 @@ fn on_row_hover(session: &SessionHandle) -> Callback<PointerEvent> {
     Callback::from(move |event: PointerEvent| {
         // Touch has no hover: a tap seeks directly.
         if event.pointer_type() == "mouse" {
-            session.dispatch(SelectionAction::HoverStep(step_of(&event)));
+            session.dispatch(SelectionAction::HoverStep(step_of_event_target(&event)));
         }
     })
 }

@@ -2,9 +2,9 @@
 //! is slow to keep the others from deciding.
 
 use crate::components::{LinkField, ValueBadge};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
-use crate::search::form::ExploreForm;
+use crate::search::form::SearchForm;
 use crate::state::IdentityRc;
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
@@ -19,7 +19,7 @@ use yew::prelude::*;
 /// The name of the game's scenario.
 const GAME_SCENARIO: &str = "undecided";
 /// The URL fragment of the FLP game's scenario.
-pub const GAME_LINK: &str = "#v1/paxos?name=undecided&n=3&jitter=0";
+pub const FLP_GAME_URL_FRAGMENT: &str = "#v1/paxos?name=undecided&n=3&jitter=0";
 
 /// The prefix of the storage key for the best score, in rounds.
 const BEST_SCORE_KEY: &str = "bivalent.rounds";
@@ -57,7 +57,7 @@ pub struct FlpGameProps {
 /// also makes the move that the engine suggests.
 #[hook]
 fn use_valence(view: &IdentityRc<RunView>, computer_plays: bool) -> ValenceView {
-    let page = &use_page();
+    let page = &use_page_context();
     let valence = use_state_eq(ValenceView::default);
     use_effect_with((view.clone(), page.language, computer_plays), {
         let page = page.clone();
@@ -65,7 +65,7 @@ fn use_valence(view: &IdentityRc<RunView>, computer_plays: bool) -> ValenceView 
         move |_| {
             let is_wanted = Rc::new(Cell::new(true));
             let wanted = is_wanted.clone();
-            page.session.clone().request_then(
+            page.session.clone().send_request_then(
                 Command::Foresee { advise: computer_plays },
                 move |answer| {
                     let Answer::Outlook(found) = answer else { return };
@@ -91,7 +91,7 @@ fn use_valence(view: &IdentityRc<RunView>, computer_plays: bool) -> ValenceView 
 /// FLP game.
 #[component]
 pub fn ValenceSummary(props: &ValenceSummaryProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let valence = use_valence(&props.view, false);
     html! {
         if valence.futures.iter().any(|future| future.value.is_some()) {
@@ -101,7 +101,7 @@ pub fn ValenceSummary(props: &ValenceSummaryProps) -> Html {
                 if let Some(value) = only_value(&valence).filter(|_| !valence.is_answer) {
                     <details>
                         <summary>{ OTHER.say(page.language) }</summary>
-                        <ExploreForm view={props.view.clone()} sought={SearchTarget::DecisionOtherThan(value)} />
+                        <SearchForm view={props.view.clone()} sought={SearchTarget::DecisionOtherThan(value)} />
                     </details>
                 }
             </div>
@@ -118,7 +118,7 @@ pub struct ValenceSummaryProps {
 /// then be decided. Clicking one plays on to the next choice.
 #[component]
 pub fn FlpGame(props: &FlpGameProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let computer = use_state_eq(|| false);
     let valence = use_valence(&props.view, *computer && !props.playing);
     let language = page.language;
@@ -208,8 +208,8 @@ fn choose(page: &PageContext, future: &ContinuationView, until: u32) {
     let session = page.session.clone();
     session.pause();
     let Some(act) = future.act.clone() else { return session.play_to(until) };
-    session.intervene(act);
-    session.clone().request_then(Command::Foresee { advise: false }, move |answer| {
+    session.apply_action_text(act);
+    session.clone().send_request_then(Command::Foresee { advise: false }, move |answer| {
         if let Answer::Outlook(valence) = answer {
             session.play_to(valence.until);
         }
@@ -220,9 +220,11 @@ fn choose(page: &PageContext, future: &ContinuationView, until: u32) {
 fn game_over(page: &PageContext, view: &RunView, rounds: u32) -> Html {
     let language = page.language;
     let session = page.session.clone();
-    let undo = Callback::from(move |_: MouseEvent| session.execute(Command::Undo));
+    let undo = Callback::from(move |_: MouseEvent| session.execute_command(Command::Undo));
     let session = page.session.clone();
-    let again = Callback::from(move |_: MouseEvent| session.open(GAME_LINK, false));
+    let again = Callback::from(move |_: MouseEvent| {
+        session.open_scenario_url(FLP_GAME_URL_FRAGMENT, false)
+    });
     html! {
         <>
             <div class="futures">
@@ -250,7 +252,7 @@ fn challenge(rounds: u32, language: Language) -> Option<String> {
         "让它们在 {more} 个公平轮次内都做不出决定。不许崩溃，每条消息都必须到达。"
     );
     let condition = format!("rounds >= {more}");
-    Question::task(&text, &condition).in_link(GAME_LINK)
+    Question::task(&text, &condition).in_link(FLP_GAME_URL_FRAGMENT)
 }
 
 /// Returns a decided value, if any process has decided.

@@ -1,7 +1,7 @@
 //! The inspector panel: details of the selected process, message or event.
 
 use crate::components::{Fields, ValueBadge, icons, use_field_value};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::state::event_log::EventConsumer;
 use crate::state::{IdentityRc, Selection, SelectionAction};
 use crate::texts;
@@ -54,7 +54,7 @@ pub struct InspectorProps {
 /// Shows the selected item, or lists the processes and messages if there is no selection.
 #[component]
 pub fn Inspector(props: &InspectorProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let scene = InspectorSections { page, props, log: &props.log };
     let (title, body) = match &props.selected {
         Some(Selection::Process(id)) => match props.view.process(*id) {
@@ -63,13 +63,13 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         },
         Some(Selection::Message(id)) => scene.message_details(id),
         Some(Selection::Event(step)) => {
-            (texts::step(page.language, *step), scene.event_details(*step))
+            (texts::format_step_number(page.language, *step), scene.event_details(*step))
         }
         _ => scene.overview(),
     };
     let session = page.session.clone();
     use_effect_with(scene.needed_steps(), move |steps| {
-        session.want_events(
+        session.request_events(
             EventConsumer::Inspector,
             steps.iter().map(|step| (*step, *step)).collect(),
         );
@@ -77,7 +77,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| session.dispatch(SelectionAction::Deselect));
     html! {
-        <section class="panel inspector" aria-label={texts::INSPECTOR.say(page.language)}>
+        <section class="panel inspector" aria-label={texts::INSPECTOR_TITLE.say(page.language)}>
             <div class="panel-head">
                 <h2>{ title }</h2>
                 if props.selected.is_some() {
@@ -137,16 +137,16 @@ impl InspectorSections<'_> {
     fn overview(&self) -> (String, Html) {
         let body = html! {
             <>
-                <p class="quiet">{ self.say(texts::NO_SELECTION) }</p>
+                <p class="quiet">{ self.say(texts::NO_SELECTION_HINT) }</p>
                 <h3>{ self.say(PROCESSES) }</h3>
                 <ul class="plain">
                     { for self.view().processes.iter().map(|process| self.process_row(process)) }
                 </ul>
-                <h3>{ self.say(texts::IN_FLIGHT) }</h3>
-                { self.message_list(self.view().messages.iter(), texts::NONE_IN_FLIGHT) }
+                <h3>{ self.say(texts::MESSAGES_IN_FLIGHT_TITLE) }</h3>
+                { self.message_list(self.view().messages.iter(), texts::NO_MESSAGES_IN_FLIGHT_TEXT) }
             </>
         };
-        (self.say(texts::INSPECTOR).to_owned(), body)
+        (self.say(texts::INSPECTOR_TITLE).to_owned(), body)
     }
 
     fn value(&self, value: u32) -> String {
@@ -163,7 +163,7 @@ impl InspectorSections<'_> {
                     <b>{ &process.name }</b>
                     if let Some(value) = process.decided {
                         <ValueBadge {value} double={true} />
-                        <span class="hidden">{ texts::decided(self.language(), &self.value(value)) }</span>
+                        <span class="hidden">{ texts::decision_label(self.language(), &self.value(value)) }</span>
                     }
                     <span>
                         if let Some(traitor) = texts::byzantine_label(self.language(), process) {
@@ -190,7 +190,7 @@ impl InspectorSections<'_> {
         none: Phrase,
     ) -> Html {
         let rows: Vec<Html> = messages.map(|message| self.message_row(message)).collect();
-        let unlisted = texts::unlisted(self.language(), self.view());
+        let unlisted = texts::omitted_messages_notice(self.language(), self.view());
         let none = rows.is_empty().then(|| self.say(none).to_owned());
         html! {
             <>
@@ -208,7 +208,7 @@ impl InspectorSections<'_> {
                         <button type="button" class="row" onclick={self.on_select(Selection::Message(message.id.clone()))}>
                             if let Some(value) = message.mark { <ValueBadge {value} /> }
                             <span>
-        { texts::message_kind(self.language(), &message.title, message.forged) }{ " " }{ &message.text }
+        { texts::message_kind_label(self.language(), &message.title, message.forged) }{ " " }{ &message.text }
         </span>
                             <span class="quiet">{ format!("{from} → {to}") }</span>
                         </button>
@@ -224,7 +224,7 @@ impl InspectorSections<'_> {
         html! {
             <li key={step}>
                 <button type="button" class="row told" {onclick}>
-                    <span class="event-step">{ texts::step(self.language(), step) }</span>
+                    <span class="event-step">{ texts::format_step_number(self.language(), step) }</span>
                     <span>{ text }</span>
                 </button>
             </li>
@@ -239,11 +239,11 @@ impl InspectorSections<'_> {
                 { self.status(process) }
                 <div class="memories">
                     <div>
-                        <h3>{ self.say(texts::STATE) }</h3>
+                        <h3>{ self.say(texts::VOLATILE_STATE_TITLE) }</h3>
                         <Fields fields={process.state.clone()} />
                     </div>
                     <div class="stable">
-                        <h3>{ self.say(texts::STABLE) }</h3>
+                        <h3>{ self.say(texts::PERSISTENT_STATE_TITLE) }</h3>
                         <Fields fields={process.stable.clone()} />
                     </div>
                 </div>
@@ -253,7 +253,7 @@ impl InspectorSections<'_> {
                 <h3>{ self.say(INBOX) }</h3>
                 { self.message_list(inbox, EMPTY_INBOX) }
                 if !process.timers.is_empty() {
-                    <h3>{ self.say(texts::TIMERS) }</h3>
+                    <h3>{ self.say(texts::TIMERS_TITLE) }</h3>
                     <ul class="plain">
                         { for process.timers.iter().map(|timer| self.timer(timer)) }
                     </ul>
@@ -277,14 +277,14 @@ impl InspectorSections<'_> {
                     <span>{ icons::byzantine() }{ traitor }</span>
                 }
                 if let Some(value) = process.decided {
-                    <span><ValueBadge {value} double={true} />{ texts::decided(language, &self.value(value)) }</span>
+                    <span><ValueBadge {value} double={true} />{ texts::decision_label(language, &self.value(value)) }</span>
                 }
                 if let Some(effects) = process.doomed {
-                    <span>{ texts::pending_crash(language, effects) }</span>
+                    <span>{ texts::scheduled_crash_label(language, effects) }</span>
                 }
                 if let Some(gathering) = &process.gathering {
                     <span>
-                        { texts::quorum_progress(language, &gathering.title, gathering.have.len(),
+                        { texts::describe_quorum_progress(language, &gathering.title, gathering.have.len(),
                             gathering.need) }
                     </span>
                 }
@@ -295,12 +295,12 @@ impl InspectorSections<'_> {
     fn timer(&self, timer: &TimerView) -> Html {
         let session = self.page.session.clone();
         let act = TimerId::parse(&timer.id).map(Action::Fire);
-        let onclick = Callback::from(move |_: MouseEvent| session.apply(act.as_slice()));
+        let onclick = Callback::from(move |_: MouseEvent| session.apply_actions(act.as_slice()));
         html! {
             <li class="timer" key={timer.id.clone()}>
                 <span>{ &timer.title }</span>
-                <span class="quiet">{ texts::time(self.language(), timer.due) }</span>
-                <button type="button" class="chip" {onclick}>{ self.say(texts::FIRE) }</button>
+                <span class="quiet">{ texts::format_virtual_time(self.language(), timer.due) }</span>
+                <button type="button" class="chip" {onclick}>{ self.say(texts::FIRE_TIMER_LABEL) }</button>
             </li>
         }
     }
@@ -367,20 +367,20 @@ impl InspectorSections<'_> {
         };
         html! {
             <dl class="fields">
-                { self.field(texts::FROM_TO,
-                    html! { texts::from_to(language, &self.name(from), &self.name(to)) }) }
-                { self.field(texts::CONTENT, html! { text.clone() }) }
+                { self.field(texts::MESSAGE_ROUTE_LABEL,
+                    html! { texts::describe_sender_and_receiver(language, &self.name(from), &self.name(to)) }) }
+                { self.field(texts::MESSAGE_CONTENT_LABEL, html! { text.clone() }) }
                 if let Some(value) = mark {
-                    { self.field(texts::VALUE, html! { <><ValueBadge {value} />{ self.value(value) }</> }) }
+                    { self.field(texts::MESSAGE_VALUE_LABEL, html! { <><ValueBadge {value} />{ self.value(value) }</> }) }
                 }
                 if let Some(message) = lifecycle.in_flight {
-                    { self.field(texts::SENT, html! { texts::time(language, message.sent) }) }
-                    { self.field(texts::DUE, if message.held {
-                        html! { self.say(texts::HELD) }
+                    { self.field(texts::SEND_TIME_LABEL, html! { texts::format_virtual_time(language, message.sent) }) }
+                    { self.field(texts::ARRIVAL_TIME_LABEL, if message.held {
+                        html! { self.say(texts::MESSAGE_HELD_LABEL) }
                     } else if !self.view().timed {
-                        html! { self.say(texts::ANY_TIME) }
+                        html! { self.say(texts::ARRIVES_ANY_TIME_LABEL) }
                     } else {
-                        html! { texts::time(language, message.due) }
+                        html! { texts::format_virtual_time(language, message.due) }
                     }) }
                 }
             </dl>
@@ -406,8 +406,10 @@ impl InspectorSections<'_> {
         if let Some(lost) = lifecycle.sent.and_then(|sent| sent.lost.as_ref()) {
             return html! { <p>{ self.say(WAS_LOST) }{ " " }{ lost }</p> };
         }
-        let description = match (lifecycle.in_flight, texts::unlisted(self.language(), self.view()))
-        {
+        let description = match (
+            lifecycle.in_flight,
+            texts::omitted_messages_notice(self.language(), self.view()),
+        ) {
             (Some(_), _) => self.say(STILL_IN_FLIGHT).to_owned(),
             (None, Some(unlisted)) => unlisted,
             (None, None) => self.say(FATE_UNKNOWN).to_owned(),
@@ -427,7 +429,8 @@ impl InspectorSections<'_> {
     fn event_details(&self, step: u32) -> Html {
         let language = self.language();
         let Some(event) = self.log.get(&step) else {
-            let description = if step > self.view().steps { NO_SUCH_STEP } else { texts::LOADING };
+            let description =
+                if step > self.view().steps { NO_SUCH_STEP } else { texts::LOADING_RUN_TEXT };
             return html! { <p class="quiet">{ self.say(description) }</p> };
         };
         let notes = self.view().notes.iter().filter(|note| note.step == step);
@@ -435,7 +438,7 @@ impl InspectorSections<'_> {
             <>
                 <p>{ &event.text }</p>
                 { for notes.map(|note| html! {
-                    <p class="note"><b>{ self.say(texts::NOTE) }</b>{ " " }{ &note.text }</p>
+                    <p class="note"><b>{ self.say(texts::NOTE_LABEL) }</b>{ " " }{ &note.text }</p>
                 }) }
                 <dl class="fields">
                     if let Some(process) = event.process {
@@ -445,7 +448,7 @@ impl InspectorSections<'_> {
                             </button>
                         }) }
                     }
-                    { self.field(TIME, html! { texts::time(language, event.time) }) }
+                    { self.field(TIME, html! { texts::format_virtual_time(language, event.time) }) }
                     { self.field(LAMPORT, html! { event.lamport }) }
                     if let Some(clock) = event.clock { { self.field(TIMESTAMP, html! { clock }) } }
                     if let Some(value) = event.proposed {
@@ -477,7 +480,7 @@ impl InspectorSections<'_> {
                 <button type="button" class="row" onclick={self.on_select(Selection::Message(sent.id.clone()))}>
                     if let Some(value) = sent.mark { <ValueBadge {value} /> }
                     <span>
-                        { texts::message_kind(self.language(), &self.kind_title(&sent.kind), sent.forged) }{ " " }{ &sent.text }
+                        { texts::message_kind_label(self.language(), &self.kind_title(&sent.kind), sent.forged) }{ " " }{ &sent.text }
                         if let Some(lost) = &sent.lost {
                             <span class="quiet">{ format!(" {} {lost}", self.say(WAS_LOST)) }</span>
                         }
@@ -500,7 +503,7 @@ struct ClockFormProps {
 /// Shows a process's local clock, with a form to set its offset and drift.
 #[component]
 fn ClockForm(props: &ClockFormProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let ahead = use_field_value((props.offset / 1000).to_string());
     let drift = use_field_value(props.drift.to_string());
     let onsubmit = {
@@ -512,24 +515,24 @@ fn ClockForm(props: &ClockFormProps) -> Html {
             event.prevent_default();
             let offset = number(&ahead).saturating_mul(1000);
             let drift = number(&drift).clamp(i32::MIN.into(), i32::MAX.into()) as i32;
-            session.apply(&[Action::SetClock(ProcessId(id), LocalClock { offset, drift })]);
+            session.apply_actions(&[Action::SetClock(ProcessId(id), LocalClock { offset, drift })]);
         })
     };
     let language = page.language;
     html! {
         <details class="clock">
             <summary>
-                { texts::CLOCK.say(language) }{ " " }
-                <span class="quiet">{ texts::time(language, props.clock) }</span>
+                { texts::PROCESS_CLOCK_LABEL.say(language) }{ " " }
+                <span class="quiet">{ texts::format_virtual_time(language, props.clock) }</span>
             </summary>
             <form {onsubmit}>
-                <label>{ texts::AHEAD_MS.say(language) }
+                <label>{ texts::CLOCK_OFFSET_LABEL.say(language) }
                     <input ref={ahead} type="number" />
                 </label>
-                <label>{ texts::DRIFT_PPM.say(language) }
+                <label>{ texts::CLOCK_DRIFT_LABEL.say(language) }
                     <input ref={drift} type="number" />
                 </label>
-                <button class="chip">{ texts::SET_CLOCK.say(language) }</button>
+                <button class="chip">{ texts::SET_CLOCK_LABEL.say(language) }</button>
             </form>
         </details>
     }

@@ -1,6 +1,6 @@
 //! The message matrix: counts of sent, delivered and lost messages by sender, receiver and kind.
 
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::throttle::use_throttle;
 use crate::state::{IdentityRc, current_branch_id};
 use crate::texts;
@@ -48,7 +48,7 @@ struct MessageTotals {
 }
 
 impl MessageTotals {
-    fn of<'a>(cells: impl Iterator<Item = &'a MessageMatrixCell>) -> Self {
+    fn from_cells<'a>(cells: impl Iterator<Item = &'a MessageMatrixCell>) -> Self {
         cells.fold(Self::default(), Self::plus)
     }
 
@@ -83,7 +83,7 @@ fn sums(matrix: &MessageMatrix, kind: Option<u32>) -> TotalsByRoute {
 /// A table of message counts by sender and receiver, and a table of totals by message kind.
 #[component]
 pub fn MessageMatrixPanel(props: &MessageMatrixPanelProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let view = &props.view;
     let kind = use_state_eq(|| None::<u32>);
@@ -91,12 +91,12 @@ pub fn MessageMatrixPanel(props: &MessageMatrixPanelProps) -> Html {
     let [place] = use_throttle(place, props.playing, REFRESH_MS);
     let session = page.session.clone();
     use_effect_with(place, move |_| {
-        session.request(Command::Matrix);
+        session.send_request(Command::Matrix);
     });
     let Some(matrix) = &props.matrix else {
         return html! {
-            <section class="panel matrix" aria-label={texts::MESSAGES.say(language)}>
-                <p class="quiet">{ texts::LOADING.say(language) }</p>
+            <section class="panel matrix" aria-label={texts::MESSAGES_TITLE.say(language)}>
+                <p class="quiet">{ texts::LOADING_RUN_TEXT.say(language) }</p>
             </section>
         };
     };
@@ -115,7 +115,7 @@ pub fn MessageMatrixPanel(props: &MessageMatrixPanelProps) -> Html {
         }
     };
     html! {
-        <section class="panel matrix" aria-label={texts::MESSAGES.say(language)}>
+        <section class="panel matrix" aria-label={texts::MESSAGES_TITLE.say(language)}>
             <div class="matrix-head">
                 <p class="quiet">{ ABOUT.say(language) }</p>
                 <select aria-label={KIND.say(language)} {onchange}>
@@ -153,7 +153,7 @@ fn table(
         }
     };
     html! {
-        <div class="matrix-room" tabindex="0" role="region" aria-label={texts::MESSAGES.say(language)}>
+        <div class="matrix-room" tabindex="0" role="region" aria-label={texts::MESSAGES_TITLE.say(language)}>
             <table class="counts">
                 <thead>
                     <tr>
@@ -241,7 +241,9 @@ fn totals_by_kind(language: Language, matrix: &MessageMatrix) -> Html {
     let whole = complexity
         .map(|complexity| (complexity.formula.as_str(), messages_per_request(complexity)));
     let of = |place: usize| {
-        MessageTotals::of(matrix.cells.iter().filter(move |cell| cell.kind as usize == place))
+        MessageTotals::from_cells(
+            matrix.cells.iter().filter(move |cell| cell.kind as usize == place),
+        )
     };
     let kinds = matrix.kinds.iter().enumerate();
     html! {
@@ -259,7 +261,7 @@ fn totals_by_kind(language: Language, matrix: &MessageMatrix) -> Html {
                     </tr>
                 </thead>
                 <tbody>{ for kinds.map(|(place, (_, title))| row(title, of(place), expected_count(place))) }</tbody>
-                <tfoot>{ row(ALL.say(language), MessageTotals::of(matrix.cells.iter()), whole) }</tfoot>
+                <tfoot>{ row(ALL.say(language), MessageTotals::from_cells(matrix.cells.iter()), whole) }</tfoot>
             </table>
             if let Some(complexity) = complexity { <p class="quiet">{ expected(complexity, language) }</p> }
         </>

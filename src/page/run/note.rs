@@ -1,7 +1,7 @@
 //! The dialog for the user's notes on steps. Notes are stored in the scenario URL.
 
 use crate::components::use_field_value;
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::state::{IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::phrase;
@@ -27,7 +27,7 @@ pub struct NoteFormProps {
 /// Edits the note on the current step and lists all notes of the run.
 #[component]
 pub fn NoteForm(props: &NoteFormProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let view = &props.view;
     let here = view.notes.iter().find(|note| note.step == view.step);
@@ -50,7 +50,7 @@ pub fn NoteForm(props: &NoteFormProps) -> Html {
     });
     html! {
         <form class="note-form" {onsubmit}>
-            <label for="note-text">{ texts::step(language, view.step) }</label>
+            <label for="note-text">{ texts::format_step_number(language, view.step) }</label>
             <textarea id="note-text" ref={text} rows="4" maxlength={MAX_NOTE_CHARS} autofocus=true
                 aria-describedby="note-about" />
             <p class="quiet" id="note-about">{ ABOUT.say(language) }</p>
@@ -78,7 +78,7 @@ fn row(page: &PageContext, note: &StepNote) -> Html {
     html! {
         <li key={step}>
             <button type="button" class="row told" {onclick}>
-                <span class="event-step">{ texts::step(page.language, step) }</span>
+                <span class="event-step">{ texts::format_step_number(page.language, step) }</span>
                 <span>{ &note.text }</span>
             </button>
         </li>

@@ -2,7 +2,7 @@
 //! happen next.
 
 use crate::components::ValueBadge;
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::state::{IdentityRc, Selection, SelectionAction};
 use crate::texts;
 use bivalent_wire::intervention::{Action, MessageId, TimerId};
@@ -88,7 +88,7 @@ fn pending_events(view: &RunView) -> Vec<PendingEvent<'_>> {
 /// them.
 #[component]
 pub fn PendingEventList(props: &PendingEventListProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let view = &props.view;
     let session = page.session.clone();
@@ -100,7 +100,7 @@ pub fn PendingEventList(props: &PendingEventListProps) -> Html {
                 .filter_map(PendingEvent::intervention)
                 .collect();
             if !acts.is_empty() {
-                session.check_interventions(&acts);
+                session.validate_actions(&acts);
             }
         }
     });
@@ -113,7 +113,7 @@ pub fn PendingEventList(props: &PendingEventListProps) -> Html {
     };
     let more = all.len().saturating_sub(MAX_LISTED) + view.unlisted();
     html! {
-        <section class="panel pending" aria-label={texts::NEXT.say(language)}>
+        <section class="panel pending" aria-label={texts::NEXT_EVENTS_TITLE.say(language)}>
             <p class="quiet">{ intro.say(language) }</p>
             <ol class="plain">
                 { for all.iter().take(MAX_LISTED).map(|event| row(page, props, event, is_timed)) }
@@ -190,12 +190,12 @@ fn due_label(
 ) -> String {
     let language = page.language;
     if event.is_held() {
-        return texts::HELD.say(language).to_owned();
+        return texts::MESSAGE_HELD_LABEL.say(language).to_owned();
     }
     if !is_timed {
-        return texts::ANY_TIME.say(language).to_owned();
+        return texts::ARRIVES_ANY_TIME_LABEL.say(language).to_owned();
     }
-    let wait = texts::time(language, event.due().saturating_sub(props.view.now));
+    let wait = texts::format_virtual_time(language, event.due().saturating_sub(props.view.now));
     say!(language, "in {wait}", "{wait}后")
 }
 
@@ -205,10 +205,10 @@ fn event_buttons(
     event: &PendingEvent<'_>,
 ) -> Html {
     let Some(act) = event.intervention() else { return html! {} };
-    let id = act.message();
+    let id = act.affected_message();
     let word = match event {
         PendingEvent::Message(_) => MAKE_NEXT,
-        PendingEvent::Timer(..) => texts::FIRE,
+        PendingEvent::Timer(..) => texts::FIRE_TIMER_LABEL,
     };
     let refusal = props.refusals.get(&act.to_string()).cloned().flatten();
     let next = match refusal {
@@ -221,13 +221,13 @@ fn event_buttons(
     };
     let (PendingEvent::Message(message), Some(id)) = (event, id) else { return next };
     let (hold, action) = match message.held {
-        true => (texts::RELEASE, Action::Release(id)),
-        false => (texts::HOLD, Action::Hold(id)),
+        true => (texts::RELEASE_MESSAGE_LABEL, Action::Release(id)),
+        false => (texts::HOLD_MESSAGE_LABEL, Action::Hold(id)),
     };
     html! {
         <>
             { next }
-            { intervention_button(page, texts::DROP, Action::Drop(id)) }
+            { intervention_button(page, texts::DROP_MESSAGE_LABEL, Action::Drop(id)) }
             { intervention_button(page, hold, action) }
         </>
     }
@@ -237,7 +237,7 @@ fn intervention_button(page: &PageContext, word: Phrase, act: Action) -> Html {
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         session.pause();
-        session.apply(std::slice::from_ref(&act));
+        session.apply_actions(std::slice::from_ref(&act));
     });
     html! { <button type="button" class="chip" {onclick}>{ word.say(page.language) }</button> }
 }

@@ -3,8 +3,8 @@
 use super::avoidability::Avoidability;
 use super::flp_game::{ValenceSummary, is_flp_game};
 use crate::components::icons;
-use crate::context::{PageContext, use_page};
-use crate::state::{IdentityRc, SelectionAction, WitnessHighlight, current_branch_id};
+use crate::context::{PageContext, use_page_context};
+use crate::state::{IdentityRc, PropertyHighlight, SelectionAction, current_branch_id};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::property::TERMINATION;
@@ -18,13 +18,13 @@ const HISTORY: Phrase = phrase!("View and edit the history of operations", "æŸ¥ç
 pub struct PropertyListProps {
     pub view: IdentityRc<RunView>,
     /// The highlighted property.
-    pub highlight: Option<WitnessHighlight>,
+    pub highlight: Option<PropertyHighlight>,
 }
 
 /// A row of all properties with their verdict icons. Clicking one expands its explanation.
 #[component]
 pub fn PropertyList(props: &PropertyListProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let lit =
         props.highlight.as_ref().filter(|highlight| highlight.is_expanded).and_then(|highlight| {
             let property =
@@ -32,7 +32,7 @@ pub fn PropertyList(props: &PropertyListProps) -> Html {
             Some((property, highlight))
         });
     html! {
-        <section class="verdicts" aria-label={texts::PROPERTIES.say(page.language)}>
+        <section class="verdicts" aria-label={texts::PROPERTIES_TITLE.say(page.language)}>
             // The key preserves the list and its focus when the explanation is added after it.
             <ul class="plain" key="lanes">
                 { for props.view.lanes.iter().map(|property| entry(page, props, property)) }
@@ -48,7 +48,7 @@ fn entry(page: &PageContext, props: &PropertyListProps, property: &PropertyStatu
     let property_name = property.name.clone();
     let witness = property.witness.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        let lit = WitnessHighlight {
+        let lit = PropertyHighlight {
             property: property_name.clone(),
             witness: witness.clone(),
             is_expanded: true,
@@ -78,7 +78,7 @@ fn explanation(
     page: &PageContext,
     props: &PropertyListProps,
     property: &PropertyStatus,
-    highlight: &WitnessHighlight,
+    highlight: &PropertyHighlight,
 ) -> Html {
     html! {
         <div class="explanation" key={property.name.clone()}>
@@ -105,13 +105,13 @@ fn violation_step(property: &PropertyStatus) -> Option<u32> {
 }
 
 /// Buttons that seek to the steps that prove a verdict.
-fn evidence(page: &PageContext, highlight: &WitnessHighlight) -> Html {
+fn evidence(page: &PageContext, highlight: &PropertyHighlight) -> Html {
     let jump = |step: &u32| {
         let session = page.session.clone();
         let step = *step;
         let onclick = Callback::from(move |_: MouseEvent| session.go_to_event(step));
         html! {
-            <button type="button" class="chip" {onclick}>{ texts::step(page.language, step) }</button>
+            <button type="button" class="chip" {onclick}>{ texts::format_step_number(page.language, step) }</button>
         }
     };
     if highlight.witness.is_empty() {
@@ -119,7 +119,7 @@ fn evidence(page: &PageContext, highlight: &WitnessHighlight) -> Html {
     }
     html! {
         <p class="jumps">
-            <span>{ texts::WITNESS.say(page.language) }</span>
+            <span>{ texts::EVIDENCE_STEPS_LABEL.say(page.language) }</span>
             { for highlight.witness.iter().map(jump) }
         </p>
     }

@@ -8,7 +8,7 @@ use bivalent_wire::{ProcessStatus, RunView};
 
 /// The keys that act on the focused process, message or network link, with descriptions for the
 /// help dialog.
-pub const STAGE_KEYS: &[(Phrase, Phrase)] = &[
+pub const NETWORK_VIEW_SHORTCUTS: &[(Phrase, Phrase)] = &[
     (phrase!("C", "C"), phrase!("crash the process", "使进程崩溃")),
     (phrase!("R", "R"), phrase!("recover it with its disk", "重启进程（磁盘数据还在）")),
     (phrase!("F", "F"), phrase!("recover it with an empty disk", "重启进程（数据全丢）")),
@@ -27,17 +27,17 @@ pub const STAGE_KEYS: &[(Phrase, Phrase)] = &[
 ];
 
 /// Returns the action that partitions `group` from the other processes.
-pub fn partition_intervention(group: &[u32]) -> Action {
+pub fn partition_action(group: &[u32]) -> Action {
     Action::Partition(group.iter().copied().map(ProcessId).collect())
 }
 
 /// Returns the actions that shortcut `key` performs on a process, message or network link.
-pub fn interventions_for_key(view: &RunView, thing: &Selection, key: &str) -> Vec<Action> {
+pub fn actions_for_shortcut(view: &RunView, thing: &Selection, key: &str) -> Vec<Action> {
     let key = key.to_lowercase();
     match thing {
         Selection::Process(id) => process_intervention(view, *id, &key).into_iter().collect(),
         Selection::Message(id) => message_intervention(view, id, &key).into_iter().collect(),
-        Selection::Link(a, b) if key == "x" => cut_or_heal(view, *a, *b),
+        Selection::Link(a, b) if key == "x" => toggle_network_link_actions(view, *a, *b),
         Selection::Link(..) | Selection::Network | Selection::Event(_) => Vec::new(),
     }
 }
@@ -77,7 +77,7 @@ fn message_intervention(view: &RunView, id: &str, key: &str) -> Option<Action> {
 
 /// Returns the actions that restore the network link between `a` and `b` if both directions are
 /// cut, and that cut both directions otherwise.
-pub fn cut_or_heal(view: &RunView, a: u32, b: u32) -> Vec<Action> {
+pub fn toggle_network_link_actions(view: &RunView, a: u32, b: u32) -> Vec<Action> {
     let directions = [(a, b), (b, a)];
     let is_cut = |link: &(u32, u32)| view.cuts.contains(link);
     if directions.iter().all(is_cut) {

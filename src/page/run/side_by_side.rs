@@ -2,7 +2,7 @@
 
 use super::replicated_log::table;
 use crate::components::Tabs;
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::state::LayoutAction;
 use bivalent_wire::words::Phrase;
@@ -10,14 +10,15 @@ use bivalent_wire::{Answer, Command, SceneView, SideBySideRun};
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
-pub const TITLE: Phrase = phrase!("The same scenario, side by side", "同一场景，并排对照");
+pub const COMPARISON_TITLE: Phrase =
+    phrase!("The same scenario, side by side", "同一场景，并排对照");
 const SCENES: Phrase = phrase!("Scenes", "各幕");
 const OPEN: Phrase = phrase!("Go on from here", "从这里继续");
 
 /// Shows the replicated logs of two protocols side by side for the current scenario.
 #[component]
-pub fn SideBySide() -> Html {
-    let page = &use_page();
+pub fn ProtocolComparison() -> Html {
+    let page = &use_page_context();
     let language = page.language;
     let variants = use_state_eq(Vec::<SideBySideRun>::new);
     let open = use_state_eq(|| 0);
@@ -26,7 +27,7 @@ pub fn SideBySide() -> Html {
         let variants = variants.setter();
         move |_| {
             session.pause();
-            session.request_then(Command::SideBySide, move |answer| {
+            session.send_request_then(Command::SideBySide, move |answer| {
                 if let Answer::SideBySide(both) = answer {
                     variants.set(both.clone());
                 }
@@ -54,7 +55,7 @@ fn side(page: &PageContext, title: &str, SceneView { about, link, ledger }: &Sce
     let link = link.clone();
     let language = page.language;
     let onclick = Callback::from(move |_: MouseEvent| {
-        browser::leave_dialog();
+        browser::close_open_dialog();
         session.dispatch(LayoutAction::Close);
         session.navigate_to(&link, false);
     });
@@ -62,13 +63,13 @@ fn side(page: &PageContext, title: &str, SceneView { about, link, ledger }: &Sce
         <div class="telling">
             <h3>{ title }</h3>
             <div class="ledger-room" tabindex="0" role="region" aria-label={title.to_owned()}>
-                { table::table(ledger, &|process| html! { format!("p{process}") }, language) }
+                { table::render_log_table(ledger, &|process| html! { format!("p{process}") }, language) }
             </div>
             <p aria-live="polite">{ about }</p>
             <button type="button" class="chip" {onclick}>
                 { OPEN.say(language) }<span class="hidden">{ " (" }{ title }{ ")" }</span>
             </button>
-            <p class="quiet">{ table::caption(ledger, language) }</p>
+            <p class="quiet">{ table::log_table_caption(ledger, language) }</p>
         </div>
     }
 }

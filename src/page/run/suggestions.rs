@@ -1,8 +1,8 @@
 //! Buttons that suggest what to do next, depending on whether the run is in progress, has finished
 //! or has violated a property.
 
-use super::flp_game::GAME_LINK;
-use crate::context::{PageContext, use_page};
+use super::flp_game::FLP_GAME_URL_FRAGMENT;
+use crate::context::{PageContext, use_page_context};
 use crate::session::lesson;
 use crate::state::outcome::RunOutcome;
 use crate::state::{Dialog, IdentityRc, LayoutAction};
@@ -81,7 +81,7 @@ impl Suggestion {
     /// search produced this run.
     fn all(view: &RunView, is_found: bool) -> Vec<Self> {
         if is_found {
-            let watch = match RunOutcome::of(view) {
+            let watch = match RunOutcome::from_view(view) {
                 RunOutcome::Violated(_, step) => {
                     Some(Self::Watch(step.saturating_sub(REPLAY_LEAD_STEPS)))
                 }
@@ -99,14 +99,14 @@ impl Suggestion {
         let begin = if view.target < view.step { view.target } else { 0 };
         if view.program.is_some() {
             let go_on = if view.quiescent { Self::Restart(0) } else { Self::Play };
-            match RunOutcome::of(view) {
+            match RunOutcome::from_view(view) {
                 RunOutcome::Violated(..) => {}
                 RunOutcome::Running | RunOutcome::Finished => {
                     return [Self::Search, go_on].into_iter().chain(Self::learn(view)).collect();
                 }
             }
         }
-        match (RunOutcome::of(view), view.can_undo) {
+        match (RunOutcome::from_view(view), view.can_undo) {
             // The fault or error has yet to propagate to other processes.
             (RunOutcome::Violated(lane, _), _)
                 if ["no-fault", "no-error"].contains(&lane.name.as_str()) =>
@@ -199,19 +199,19 @@ impl Suggestion {
         match self {
             Self::Hold(id) => {
                 if let Some(id) = MessageId::parse(id) {
-                    session.apply(&[Action::Hold(id)]);
+                    session.apply_actions(&[Action::Hold(id)]);
                 }
             }
-            Self::Crash(id) => session.apply(&[Action::Crash(ProcessId(*id))]),
-            Self::Flip => session.apply(&[Action::Input(ProcessId(1), FLIP.to_owned())]),
+            Self::Crash(id) => session.apply_actions(&[Action::Crash(ProcessId(*id))]),
+            Self::Flip => session.apply_actions(&[Action::Input(ProcessId(1), FLIP.to_owned())]),
             Self::Reveal => {
-                if let Some(view) = session.state().view() {
+                if let Some(view) = session.state().run_view() {
                     session.show_clocks(ShownClocks { hidden: false, ..view.clocks });
                 }
             }
             Self::Learn(lesson) => lesson::open_lesson(session, lesson, 0),
             Self::Play => session.play(),
-            Self::Undo | Self::Back => session.execute(Command::Undo),
+            Self::Undo | Self::Back => session.execute_command(Command::Undo),
             Self::Restart(step) => session.seek(*step),
             Self::Watch(step) => session.play_from(Some(*step)),
             Self::Search => {
@@ -221,7 +221,7 @@ impl Suggestion {
             }
             Self::Compare(_) => session.dispatch(LayoutAction::OpenDialog(Dialog::SideBySide)),
             Self::Harder => session.navigate_to(CORRECT_PROTOCOL_LINK, true),
-            Self::Stall => session.navigate_to(GAME_LINK, false),
+            Self::Stall => session.navigate_to(FLP_GAME_URL_FRAGMENT, false),
         }
     }
 }
@@ -242,7 +242,7 @@ pub struct SuggestionsProps {
 /// Buttons that suggest what the user could do next. The first is emphasized.
 #[component]
 pub fn Suggestions(props: &SuggestionsProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let button = |prompt: Suggestion| {
         let said = match prompt {
             // During playback the message changes too fast to name it.

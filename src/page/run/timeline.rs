@@ -4,9 +4,10 @@
 use super::branches::branch_count_label;
 use super::branches::strip::BranchStrip;
 use crate::components::{
-    IconButton, icons, play_button, scrubber, speed_select, tenths, verdict_strip,
+    IconButton, format_tenths, icons, play_button, render_verdict_bar, speed_select,
+    timeline_slider,
 };
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::state::{Dialog, IdentityRc, LayoutAction, Pane};
 use crate::texts;
 use bivalent_wire::phrase;
@@ -18,9 +19,9 @@ use yew::prelude::*;
 const STOP: Phrase = phrase!("Stop here", "停在这里");
 const PANELS: Phrase = phrase!("Panels", "面板");
 const PANEL_LABELS: [(Pane, Phrase); 3] = [
-    (Pane::Diagram, texts::DIAGRAM_SHORT),
-    (Pane::Inspector, texts::INSPECTOR),
-    (Pane::Tabs, texts::EVENTS),
+    (Pane::Diagram, texts::DIAGRAM_SHORT_TITLE),
+    (Pane::Inspector, texts::INSPECTOR_TITLE),
+    (Pane::Tabs, texts::EVENTS_TITLE),
 ];
 
 #[derive(PartialEq, Properties)]
@@ -38,27 +39,27 @@ pub struct TimelineProps {
 /// The timeline bar at the bottom of the page.
 #[component]
 pub fn Timeline(props: &TimelineProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let view = &props.view;
     let language = page.language;
     html! {
-        <footer class="timeline" aria-label={texts::TIMELINE.say(language)} role="group">
+        <footer class="timeline" aria-label={texts::TIMELINE_LABEL.say(language)} role="group">
             <div class="transport">
-                { command(page, "ends", icons::start(), texts::TO_START, "Home", Command::Seek { step: 0 }, view.step == 0) }
-                { command(page, "", icons::back(), texts::BACK, "←", Command::Back { steps: 1 }, view.step == 0) }
+                { command(page, "ends", icons::skip_to_start(), texts::FIRST_STEP_LABEL, "Home", Command::Seek { step: 0 }, view.step == 0) }
+                { command(page, "", icons::step_back(), texts::STEP_BACK_LABEL, "←", Command::Back { steps: 1 }, view.step == 0) }
                 { play_button(&page.session, page.language, &props.view, props.playing) }
-                { command(page, "", icons::step(), texts::STEP, "→", Command::Step { steps: 1 }, view.quiescent) }
-                { command(page, "ends", icons::end(), texts::TO_END, "End", Command::Seek { step: view.steps },
+                { command(page, "", icons::step_forward(), texts::STEP_FORWARD_LABEL, "→", Command::Step { steps: 1 }, view.quiescent) }
+                { command(page, "ends", icons::skip_to_end(), texts::LATEST_STEP_LABEL, "End", Command::Seek { step: view.steps },
                     view.step == view.steps) }
-                { dialog_button(page, "more", icons::until(), texts::UNTIL.say(language).into(), "U", Dialog::RunUntil) }
-                { dialog_button(page, "more", icons::explore(), texts::EXPLORE.say(language).into(), "E", Dialog::Search) }
+                { dialog_button(page, "more", icons::run_until(), texts::RUN_UNTIL_LABEL.say(language).into(), "U", Dialog::RunUntil) }
+                { dialog_button(page, "more", icons::explore(), texts::FIND_COUNTEREXAMPLE_LABEL.say(language).into(), "E", Dialog::Search) }
             </div>
             <div class="history">
-                { command(page, "", icons::undo(), texts::UNDO, "Ctrl+Z", Command::Undo, !view.can_undo) }
-                { command(page, "more", icons::redo(), texts::REDO, "Ctrl+Y", Command::Redo, !view.can_redo) }
+                { command(page, "", icons::undo(), texts::UNDO_LABEL, "Ctrl+Z", Command::Undo, !view.can_undo) }
+                { command(page, "more", icons::redo(), texts::REDO_LABEL, "Ctrl+Y", Command::Redo, !view.can_redo) }
                 { dialog_button(page, "more", icons::branches(), branch_count_label(language, view.branches.len()).into(), "B",
                     Dialog::Branches) }
-                { dialog_button(page, "more", icons::note(), texts::NOTE.say(language).into(), "N", Dialog::Note) }
+                { dialog_button(page, "more", icons::note(), texts::NOTE_LABEL.say(language).into(), "N", Dialog::Note) }
             </div>
             { speed_select(&page.session, page.language, props.speed) }
             <div class="track-room">
@@ -66,12 +67,12 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                     <BranchStrip view={view.clone()} />
                 }
                 { strips(view) }
-                { scrubber(&page.session, page.language, &props.view) }
+                { timeline_slider(&page.session, page.language, &props.view) }
             </div>
             if let Some(from) = props.searching {
                 { progress(page, props, from) }
             } else {
-                <p class="where">{ texts::step_of(language, view.step, view.steps) }</p>
+                <p class="where">{ texts::format_step_of_total(language, view.step, view.steps) }</p>
             }
             if let Some(open) = &props.panels { { panels(page, open) } }
         </footer>
@@ -109,7 +110,7 @@ fn command(
     disabled: bool,
 ) -> Html {
     let session = page.session.clone();
-    let onclick = Callback::from(move |()| session.execute(command.clone()));
+    let onclick = Callback::from(move |()| session.execute_command(command.clone()));
     html! { <IconButton {class} {icon} label={word.say(page.language)} key_hint={key} {disabled} {onclick} /> }
 }
 
@@ -151,13 +152,13 @@ fn strips(view: &RunView) -> Html {
     let x = |step: u32| f64::from(step) * 1000.0 / f64::from(view.steps.max(1));
     let note = |note: &StepNote| {
         html! {
-            <path class="noted" d={format!("M{} 0V{height}", tenths(x(note.step)))} />
+            <path class="noted" d={format!("M{} 0V{height}", format_tenths(x(note.step)))} />
         }
     };
     let property =
-        |(row, property): (usize, &PropertyStatus)| verdict_strip(row, property, view.steps);
+        |(row, property): (usize, &PropertyStatus)| render_verdict_bar(row, property, view.steps);
     let violated = |(step, _): &(u32, VerdictStatus)| {
-        html! { <path class="violated" d={format!("M{} 0V{height}", tenths(x(*step)))} /> }
+        html! { <path class="violated" d={format!("M{} 0V{height}", format_tenths(x(*step)))} /> }
     };
     html! {
         <svg class="strips" viewBox={format!("0 0 1000 {height}")} preserveAspectRatio="none"
@@ -165,7 +166,7 @@ fn strips(view: &RunView) -> Html {
             { for view.lanes.iter().enumerate().map(property) }
             { for view.lanes.iter().flat_map(|property| &property.strip).filter(|(_, is)| *is == VerdictStatus::Violated).map(violated) }
             { for view.notes.iter().map(note) }
-            <path class="here" d={format!("M{} 0V{height}", tenths(x(view.step)))} />
+            <path class="here" d={format!("M{} 0V{height}", format_tenths(x(view.step)))} />
         </svg>
     }
 }

@@ -1,6 +1,6 @@
 //! The "Run until" dialog, which advances the run until a condition holds.
 
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::state::{IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::phrase;
@@ -50,7 +50,7 @@ const KINDS: [(ConditionKind, Phrase); 4] = [
 /// A form that selects a stop condition and runs the simulation until it holds.
 #[component]
 pub fn UntilForm(props: &UntilFormProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let view = &props.view;
     let kind = use_state_eq(|| ConditionKind::Decision);
@@ -97,7 +97,7 @@ pub fn UntilForm(props: &UntilFormProps) -> Html {
         <form class="until" {onsubmit}>
             <p class="quiet">{ ABOUT.say(language) }</p>
             <fieldset>
-                <legend class="hidden">{ texts::UNTIL.say(language) }</legend>
+                <legend class="hidden">{ texts::RUN_UNTIL_LABEL.say(language) }</legend>
                 { for KINDS.iter().map(choice) }
             </fieldset>
             if *kind == ConditionKind::Message {

@@ -11,14 +11,14 @@ use serde::Serialize;
 use wasm_bindgen::JsValue;
 
 /// The window event that makes an embedded page reread its options from the URL.
-pub const SETTINGS_EVENT: &str = "bivalent-settings";
+pub const RELOAD_SETTINGS_EVENT: &str = "bivalent-settings";
 
 /// Sends scripts an event for each change between two consecutive views of the run.
-pub fn emit_changes(before: Option<&RunView>, after: &RunView) {
+pub fn emit_change_events(before: Option<&RunView>, after: &RunView) {
     let step = after.step;
     for item in script_events(before, after) {
         match item {
-            ScriptEvent::Step => emit_event("step", &RunPosition::of(after)),
+            ScriptEvent::Step => emit_event("step", &RunPosition::from_view(after)),
             ScriptEvent::Verdict { property: lane, was } => {
                 let PropertyStatus { name: property, title, verdict, why, .. } = lane;
                 emit_event(
@@ -39,7 +39,7 @@ pub fn emit_error(message: &str) {
 }
 
 /// Sends scripts the `failed` event, which means that the embedded page has no run to show.
-pub fn emit_failed(message: &str) {
+pub fn emit_load_failure(message: &str) {
     emit_event("failed", &ErrorDetail { message });
 }
 
@@ -49,7 +49,7 @@ pub fn emit_height(height: f64) {
 }
 
 fn emit_event(event: &str, detail: &impl Serialize) {
-    browser::call_boot("tell", &[event.into(), to_js(detail)]);
+    browser::call_boot_script("tell", &[event.into(), to_js(detail)]);
 }
 
 pub fn to_js(value: &impl Serialize) -> JsValue {
@@ -70,7 +70,7 @@ pub struct RunPosition<'a> {
 }
 
 impl<'a> RunPosition<'a> {
-    pub fn of(view: &'a RunView) -> Self {
+    pub fn from_view(view: &'a RunView) -> Self {
         let RunView { step, steps, now, quiescent, happened, .. } = view;
         Self { step: *step, steps: *steps, time: *now as f64, over: *quiescent, happened }
     }

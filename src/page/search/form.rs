@@ -1,8 +1,8 @@
 //! The "Find a counterexample" dialog, which runs the model checker from the current step.
 
 use super::pool::{SearchProgress, SearchRequest, WorkerPool};
-use crate::context::{PageContext, use_page};
-use crate::gallery::counterexample::{bug_scenario, bug_scenario_hint};
+use crate::context::{PageContext, use_page_context};
+use crate::gallery::counterexample::{bug_scenario_hint, find_bug_scenario};
 use crate::session::SessionHandle;
 use crate::state::{Dialog, IdentityRc, LayoutAction, OpenQuestion, PageAction, current_branch_id};
 use bivalent_wire::words::{Language, Phrase, group_digits};
@@ -67,7 +67,7 @@ const FAULT_FIELDS: [FaultField; 4] = [
 ];
 
 #[derive(PartialEq, Properties)]
-pub struct ExploreFormProps {
+pub struct SearchFormProps {
     pub view: IdentityRc<RunView>,
     #[prop_or_default]
     pub sought: SearchTarget,
@@ -75,8 +75,8 @@ pub struct ExploreFormProps {
 
 /// Runs the counterexample search, shows its progress and suggests what to try next.
 #[component]
-pub fn ExploreForm(props: &ExploreFormProps) -> Html {
-    let page = &use_page();
+pub fn SearchForm(props: &SearchFormProps) -> Html {
+    let page = &use_page_context();
     let language = page.language;
     let progress = use_state_eq(|| None::<SearchProgress>);
     let pool = use_mut_ref(|| None::<WorkerPool>);
@@ -101,7 +101,7 @@ pub fn ExploreForm(props: &ExploreFormProps) -> Html {
                 let finding = news.search.counterexample().filter(|_| !news.is_running).cloned();
                 progress.set(Some(news));
                 if let Some(finding) = finding {
-                    play_finding(&session, step, finding);
+                    play_counterexample(&session, step, finding);
                 }
             });
             pool.replace(Some(WorkerPool::start(request, on_progress)));
@@ -189,19 +189,19 @@ fn already_violated(title: &str, language: Language) -> String {
 
 /// Explains a counterexample: why the property fails, the faults it needs and the rule that would
 /// have prevented it.
-pub fn explain_finding(finding: &Counterexample, language: Language) -> String {
+pub fn explain_counterexample(finding: &Counterexample, language: Language) -> String {
     let late = finding.faults.is_empty().then(|| MESSAGES_LATE.say(language).to_owned());
     let parts = [finding.why.clone()].into_iter().chain(late).chain(finding.faults.clone());
-    let parts = parts.chain(finding.prevented(language)).collect::<Vec<_>>();
+    let parts = parts.chain(finding.describe_bug_fix_effect(language)).collect::<Vec<_>>();
     parts.join(if language == Language::English { " " } else { "" })
 }
 
 /// Plays a counterexample from the step at which the search started.
-pub fn play_finding(session: &SessionHandle, start: u32, finding: Counterexample) {
+pub fn play_counterexample(session: &SessionHandle, start: u32, finding: Counterexample) {
     session.dispatch(LayoutAction::Close);
     let act = finding.way.clone();
     let shown = session.clone();
-    session.request_then(Command::Act { act }, move |answer| {
+    session.send_request_then(Command::Act { act }, move |answer| {
         if let Answer::View(view) = answer {
             shown.dispatch(PageAction::Found(current_branch_id(view), finding));
         }
@@ -210,13 +210,13 @@ pub fn play_finding(session: &SessionHandle, start: u32, finding: Counterexample
 }
 
 /// A button that plays a trace in which the protocol stops making progress.
-fn watch_stuck_button(page: &PageContext, props: &ExploreFormProps, trace: &str) -> Html {
+fn watch_stuck_button(page: &PageContext, props: &SearchFormProps, trace: &str) -> Html {
     let session = page.session.clone();
     let start = props.view.step;
     let trace = trace.to_owned();
     let onclick = Callback::from(move |_: MouseEvent| {
         session.dispatch(LayoutAction::Close);
-        session.intervene(trace.clone());
+        session.apply_action_text(trace.clone());
         session.play_from(Some(start));
     });
     html! {
@@ -225,17 +225,13 @@ fn watch_stuck_button(page: &PageContext, props: &ExploreFormProps, trace: &str)
 }
 
 /// The progress of the search, and the cases that it has ruled out.
-fn progress_report(
-    page: &PageContext,
-    props: &ExploreFormProps,
-    progress: &SearchProgress,
-) -> Html {
+fn progress_report(page: &PageContext, props: &SearchFormProps, progress: &SearchProgress) -> Html {
     let language = page.language;
     if let Some(why) = &progress.error {
         return html! { <p>{ why }</p> };
     }
-    let stuck = progress.search.stuck().filter(|_| !progress.is_running);
-    let configurations = group_digits(progress.search.configurations());
+    let stuck = progress.search.stuck_trace().filter(|_| !progress.is_running);
+    let configurations = group_digits(progress.search.visited_state_count());
     html! {
         <>
             if progress.search.counterexample().is_some() {
@@ -255,10 +251,11 @@ fn progress_report(
 /// `SAMPLES_BEFORE_HINT` random samples or ended without a result.
 fn prepared_counterexample(
     page: &PageContext,
-    props: &ExploreFormProps,
+    props: &SearchFormProps,
     progress: &SearchProgress,
 ) -> Option<Html> {
-    let is_early = progress.is_running && progress.search.samples() < SAMPLES_BEFORE_HINT;
+    let is_early =
+        progress.is_running && progress.search.random_search_count() < SAMPLES_BEFORE_HINT;
     if is_early
         || props.sought != SearchTarget::Violation
         || progress.search.counterexample().is_some()
@@ -268,12 +265,12 @@ fn prepared_counterexample(
     let gallery = page.session.state().gallery.clone()?;
     let view = &props.view;
     let shown =
-        view.parameters.iter().find_map(|one| bug_scenario(&gallery, &view.protocol, one))?;
+        view.parameters.iter().find_map(|one| find_bug_scenario(&gallery, &view.protocol, one))?;
     Some(bug_scenario_hint(page, shown))
 }
 
 /// Suggestions for when the search has found no counterexample.
-fn suggestions(page: &PageContext, props: &ExploreFormProps) -> Html {
+fn suggestions(page: &PageContext, props: &SearchFormProps) -> Html {
     if props.sought != SearchTarget::Violation {
         return html! {};
     }
@@ -303,7 +300,7 @@ fn suggestions(page: &PageContext, props: &ExploreFormProps) -> Html {
                 { button(FEWER, Rc::new(move || {
                     let parameter = "n".to_owned();
                     let value = FEW_PROCESSES.to_string();
-                    fewer.execute(Command::Set { parameter, value });
+                    fewer.execute_command(Command::Set { parameter, value });
                 })) }
             }
             if view.parameters.iter().any(is_variant) {
@@ -322,7 +319,7 @@ struct FaultLimitsProps {
 /// A form for the maximum number of faults of each kind that the search may inject.
 #[component]
 fn FaultLimits(props: &FaultLimitsProps) -> Html {
-    let language = use_page().language;
+    let language = use_page_context().language;
     let chosen = use_mut_ref(|| {
         props.limits.unwrap_or(FaultBudget { crashes: 1, timeouts: 1, ..FaultBudget::default() })
     });

@@ -58,7 +58,7 @@ impl WorkerPool {
     pub fn start(request: SearchRequest, on_progress: Callback<SearchProgress>) -> Self {
         let mut search = SearchPortfolio::new(request.goal, request.limits);
         if let Some(rounds) = request.rounds {
-            search = search.with_rounds(rounds);
+            search = search.with_max_searches(rounds);
         }
         let progress = SearchProgress { search, error: None, is_running: true };
         let work = PoolState { request, progress, workers: Vec::new(), on_progress };
@@ -130,7 +130,7 @@ impl PoolState {
     /// Sends the next search job to a worker.
     fn assign_round(&mut self, engine: usize) {
         let (Some(engine), sought) = (self.workers.get(engine), self.request.goal) else { return };
-        if let Some((id, round)) = self.progress.search.next_round() {
+        if let Some((id, round)) = self.progress.search.assign_next_search() {
             engine.send(&Request { id, command: Command::Search { sought, round }, lacks: None });
         }
     }

@@ -45,9 +45,9 @@ impl SessionHandle {
         self.address.fallback_link.borrow_mut().clear();
         let turn = self.next_write();
         let session = self.clone();
-        let before = browser::fragment();
+        let before = browser::url_fragment();
         browser::set_timeout(URL_DEBOUNCE_MS, move || {
-            let now = browser::fragment();
+            let now = browser::url_fragment();
             // The user has just entered another URL, which is about to be opened.
             let is_left = now != before && now != *session.address.written.borrow();
             if session.address.writes.get() == turn && !is_left {
@@ -69,11 +69,11 @@ impl SessionHandle {
             return;
         }
         // The worker is about to hold another document, which must not be saved under this link.
-        if self.client.borrow().is_opening() {
+        if self.client.borrow().is_opening_document() {
             return;
         }
         // While a lesson is open, the URL stays that of the lesson.
-        if state.course.open_lesson.is_none() && link != browser::fragment() {
+        if state.course.open_lesson.is_none() && link != browser::url_fragment() {
             browser::replace_url(link, self.address.entry.get());
             self.remember_fragment();
         }
@@ -83,17 +83,17 @@ impl SessionHandle {
     /// Records the current URL fragment as that of the open run.
     fn remember_fragment(&self) {
         // Read it back, because the browser may escape characters differently.
-        *self.address.written.borrow_mut() = browser::fragment();
+        *self.address.written.borrow_mut() = browser::url_fragment();
     }
 
     /// Saves the run's branch tree under the current URL fragment.
     fn save_branches(&self) {
-        if self.state().view().is_none() {
+        if self.state().run_view().is_none() {
             return;
         }
         let session = self.clone();
-        let link = browser::fragment();
-        self.request_then(Command::Keep, move |answer| {
+        let link = browser::url_fragment();
+        self.send_request_then(Command::Keep, move |answer| {
             if let Answer::Kept(tree) = answer {
                 session.saved_runs.borrow_mut().save(&link, tree.clone());
             }
@@ -103,14 +103,14 @@ impl SessionHandle {
     /// Pushes a browser history entry for the scenario URL `link`, so that the Back button returns
     /// to what is open now.
     pub(super) fn push_run(&self, link: &str) {
-        self.push(&browser::url_with(&NO_LESSON, link));
+        self.push(&browser::url_with_changes(&NO_LESSON, link));
     }
 
     /// Updates the address bar and saves the open run at once. Call this before the worker opens
     /// anything else.
-    pub(super) fn save(&self) {
+    pub(super) fn save_open_run(&self) {
         self.next_write();
-        if let Some(link) = self.state().link().cloned() {
+        if let Some(link) = self.state().scenario_url().cloned() {
             self.write_url(&link);
         }
     }
@@ -119,11 +119,11 @@ impl SessionHandle {
     /// `save_open_run` before opening it.
     pub(super) fn push_opened(&self, link: &str) {
         self.next_write();
-        self.push_entry(&browser::url_with(&NO_LESSON, link));
+        self.push_entry(&browser::url_with_changes(&NO_LESSON, link));
     }
 
     fn push(&self, address: &str) {
-        self.save();
+        self.save_open_run();
         self.push_entry(address);
     }
 
@@ -139,8 +139,8 @@ impl SessionHandle {
     pub fn write_lesson_url(&self, lesson: &str, beat: usize) {
         let number = (beat + 1).to_string();
         let changes = [(LESSON, Some(lesson)), (BEAT, Some(&*number))];
-        let address = browser::url_with(&changes, "");
-        match browser::query(LESSON).as_deref() == Some(lesson) {
+        let address = browser::url_with_changes(&changes, "");
+        match browser::query_parameter(LESSON).as_deref() == Some(lesson) {
             true => browser::replace_url(&address, self.address.entry.get()),
             false => self.push(&address),
         }
@@ -150,26 +150,26 @@ impl SessionHandle {
     /// Replaces the lesson's URL in the address bar with the run's scenario URL, after the lesson
     /// is closed.
     pub fn write_run_url(&self) {
-        let link = self.state().link().cloned().unwrap_or_default();
-        let address = browser::url_with(&NO_LESSON, &link);
+        let link = self.state().scenario_url().cloned().unwrap_or_default();
+        let address = browser::url_with_changes(&NO_LESSON, &link);
         browser::replace_url(&address, self.address.entry.get());
         self.remember_fragment();
     }
 
     /// Sets a query parameter in the URL.
-    pub(super) fn write_query(&self, name: &str, value: &str) {
-        let address = browser::url_with(&[(name, Some(value))], &browser::fragment());
+    pub(super) fn set_query_parameter(&self, name: &str, value: &str) {
+        let address = browser::url_with_changes(&[(name, Some(value))], &browser::url_fragment());
         browser::replace_url(&address, self.address.entry.get());
     }
 
     /// Pushes a browser history entry when a dialog, menu or maximized view opens, so that the Back
     /// button closes it.
-    pub fn set_covered(&self, is_covered: bool) {
+    pub fn set_dialog_open(&self, is_covered: bool) {
         let entry = self.address.entry.get();
         // The odd entry is still there if the last one was closed without the Back button.
         if is_covered && entry.is_multiple_of(2) {
             self.address.entry.set(entry + 1);
-            browser::push_url(&browser::url_with(&[], &browser::fragment()), entry + 1);
+            browser::push_url(&browser::url_with_changes(&[], &browser::url_fragment()), entry + 1);
         }
     }
 
@@ -177,7 +177,7 @@ impl SessionHandle {
     pub(super) fn begin_history(&self) {
         let entry = browser::history_entry().unwrap_or_default();
         self.address.entry.set(entry);
-        browser::replace_url(&browser::url_with(&[], &browser::fragment()), entry);
+        browser::replace_url(&browser::url_with_changes(&[], &browser::url_fragment()), entry);
     }
 
     /// Handles history navigation and manual edits of the URL.
@@ -186,7 +186,7 @@ impl SessionHandle {
         let Some(now) = browser::history_entry() else {
             let next = (before | 1) + 1;
             self.address.entry.set(next);
-            let address = browser::url_with(&NO_LESSON, &browser::fragment());
+            let address = browser::url_with_changes(&NO_LESSON, &browser::url_fragment());
             browser::replace_url(&address, next);
             return self.open_url();
         };
@@ -195,11 +195,11 @@ impl SessionHandle {
             return self.open_url();
         }
         let is_back = now < before;
-        if is_back && !layout::close_topmost(self) {
+        if is_back && !layout::close_topmost_view(self) {
             return browser::go_back();
         }
         // This is the same run, but the entry's link may be out of date.
-        if let Some(link) = self.state().link().cloned() {
+        if let Some(link) = self.state().scenario_url().cloned() {
             self.write_url(&link);
         }
     }
@@ -214,7 +214,7 @@ impl SessionHandle {
             }
             return;
         }
-        let fragment = browser::fragment();
+        let fragment = browser::url_fragment();
         if state.course.open_lesson.is_none() && fragment == *self.address.written.borrow() {
             return;
         }
@@ -225,7 +225,7 @@ impl SessionHandle {
 
     /// Returns the scenario URL of whatever is open, or the address bar's fragment if nothing is
     /// open yet.
-    pub fn link(&self) -> String {
-        self.state().link().cloned().unwrap_or_else(browser::fragment)
+    pub fn current_scenario_url(&self) -> String {
+        self.state().scenario_url().cloned().unwrap_or_else(browser::url_fragment)
     }
 }

@@ -2,7 +2,7 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
-use crate::script::{RunPosition, SETTINGS_EVENT, to_js};
+use crate::script::{RELOAD_SETTINGS_EVENT, RunPosition, to_js};
 use bivalent_wire::{Answer, Command};
 use js_sys::Function;
 use wasm_bindgen::{JsValue, closure::Closure};
@@ -26,7 +26,7 @@ impl ScriptReply {
     /// Resolves with the run's position, or rejects with the error message.
     fn settle(&self, answer: &Answer) {
         match answer {
-            Answer::View(view) => self.resolve_with(&to_js(&RunPosition::of(view))),
+            Answer::View(view) => self.resolve_with(&to_js(&RunPosition::from_view(view))),
             Answer::Error { message } => self.reject_with(message),
             _ => self.resolve_with(&JsValue::UNDEFINED),
         }
@@ -44,14 +44,14 @@ impl ScriptReply {
 }
 
 /// Registers the handler through which JavaScript on the page controls the session.
-pub fn expose(session: &SessionHandle) {
+pub fn register_script_api(session: &SessionHandle) {
     let session = session.clone();
     let ask = Closure::<dyn Fn(String, JsValue, Function, Function)>::new(
         move |call: String, argument: JsValue, resolve, reject| {
             handle_call(&session, &call, &argument, ScriptReply { resolve, reject });
         },
     );
-    browser::call_boot("offer", &[ask.as_ref().clone()]);
+    browser::call_boot_script("offer", &[ask.as_ref().clone()]);
     ask.forget();
 }
 
@@ -60,8 +60,11 @@ fn handle_call(session: &SessionHandle, call: &str, argument: &JsValue, reply: S
     match call {
         "play" => session.play(),
         "pause" => session.pause(),
-        "settings" => browser::emit(SETTINGS_EVENT),
-        "link" => return reply.resolve_with(&(browser::page_url() + &session.link()).into()),
+        "settings" => browser::dispatch_window_event(RELOAD_SETTINGS_EVENT),
+        "link" => {
+            return reply
+                .resolve_with(&(browser::page_url() + &session.current_scenario_url()).into());
+        }
         "step" => {
             let step = Command::Step { steps: number };
             return session.execute_for_script(step, move |answer| reply.settle(answer));
@@ -80,6 +83,6 @@ fn handle_call(session: &SessionHandle, call: &str, argument: &JsValue, reply: S
         }
     }
     let state = session.state();
-    let moment = state.view().map(|view| to_js(&RunPosition::of(view)));
+    let moment = state.run_view().map(|view| to_js(&RunPosition::from_view(view)));
     reply.resolve_with(&moment.unwrap_or_default());
 }

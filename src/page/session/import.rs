@@ -21,7 +21,7 @@ const TOO_LARGE: Phrase = phrase!(
 const UNREADABLE: Phrase = phrase!("This file could not be read.", "无法读取这个文件。");
 
 /// Opens an exported run from a file. On failure, `on_error` receives the reason.
-pub fn open(session: &SessionHandle, file: File, on_error: impl FnOnce(&str) + 'static) {
+pub fn import_file(session: &SessionHandle, file: File, on_error: impl FnOnce(&str) + 'static) {
     let (session, language) = (session.clone(), session.state().language);
     if file.size() > MAX_FILE_BYTES {
         return on_error(TOO_LARGE.say(language));
@@ -30,21 +30,21 @@ pub fn open(session: &SessionHandle, file: File, on_error: impl FnOnce(&str) + '
         let bytes = JsFuture::from(file.array_buffer()).await.ok();
         let text = bytes.map(|bytes| wire::decode_lossy(Uint8Array::new(&bytes).to_vec()));
         match text {
-            Some(text) => session.import(text, on_error),
+            Some(text) => session.import_run(text, on_error),
             None => on_error(UNREADABLE.say(language)),
         }
     });
 }
 
 /// Listens for dropped files, and for runs pasted outside of text fields.
-pub fn listen(session: &SessionHandle) {
-    browser::on("dragover", |event: DragEvent| {
+pub fn listen_for_drop_and_paste(session: &SessionHandle) {
+    browser::add_permanent_listener("dragover", |event: DragEvent| {
         if has_files(&event) {
             event.prevent_default();
         }
     });
     let dropping = session.clone();
-    browser::on("drop", move |event: DragEvent| {
+    browser::add_permanent_listener("drop", move |event: DragEvent| {
         if !has_files(&event) {
             return;
         }
@@ -52,11 +52,11 @@ pub fn listen(session: &SessionHandle) {
         let files = event.data_transfer().and_then(|transfer| transfer.files());
         if let Some(file) = files.and_then(|files| files.get(0)) {
             let session = dropping.clone();
-            open(&dropping, file, move |why| report_read_error(&session, why));
+            import_file(&dropping, file, move |why| report_read_error(&session, why));
         }
     });
     let pasting = session.clone();
-    browser::on("paste", move |event: ClipboardEvent| {
+    browser::add_permanent_listener("paste", move |event: ClipboardEvent| {
         let field = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let in_field =
             field.is_some_and(|it| it.closest("input, textarea").is_ok_and(|it| it.is_some()));
@@ -64,7 +64,7 @@ pub fn listen(session: &SessionHandle) {
         let text = text.filter(|text| !in_field && looks_importable(text));
         if let Some(text) = text {
             event.prevent_default();
-            pasting.import(text, |_| {});
+            pasting.import_run(text, |_| {});
         }
     });
 }

@@ -5,7 +5,7 @@ use crate::platform::browser;
 use crate::state::{LayoutAction, PageState, Pane, SelectionAction};
 
 /// Closes the topmost dialog, menu, panel or maximized view. Returns false if none is open.
-pub fn close_topmost(session: &SessionHandle) -> bool {
+pub fn close_topmost_view(session: &SessionHandle) -> bool {
     let state = session.state();
     let has_dialog = state.layout.dialog.is_some();
     if has_dialog {
@@ -21,7 +21,7 @@ pub fn handle_escape(session: &SessionHandle, state: &PageState) -> bool {
     } else if state.layout.drawer.is_some() {
         session.dispatch(LayoutAction::Close);
     } else if state.layout.is_presenting() {
-        set_presenting(session, false);
+        set_presentation_mode(session, false);
     } else if state.layout.maximized.is_some() {
         session.dispatch(LayoutAction::Maximize(None));
     } else {
@@ -31,7 +31,7 @@ pub fn handle_escape(session: &SessionHandle, state: &PageState) -> bool {
 }
 
 /// Enters or leaves presentation mode, in which the network view fills the screen.
-pub fn set_presenting(session: &SessionHandle, is_on: bool) {
+pub fn set_presentation_mode(session: &SessionHandle, is_on: bool) {
     session.dispatch(LayoutAction::Maximize(is_on.then_some(Pane::Stage)));
     browser::set_fullscreen(is_on);
 }

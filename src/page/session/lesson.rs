@@ -2,7 +2,7 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
-use crate::state::worksheet::import_sheet_entry;
+use crate::state::worksheet::import_legacy_progress;
 use crate::state::{CourseAction, IdentityRc, OpenLesson, progress};
 use crate::texts;
 use bivalent_wire::phrase;
@@ -64,7 +64,7 @@ impl LessonProgress {
     }
 
     /// Saves section `beat` of a lesson as completed.
-    pub fn finish(lesson: &str, beat: &str) {
+    pub fn mark_section_completed(lesson: &str, beat: &str) {
         let mut progress = Self::load(lesson);
         if progress.done.insert(beat.to_owned()) {
             progress.save(lesson);
@@ -79,7 +79,7 @@ impl LessonProgress {
 }
 
 /// Records the answer to the question in lesson section `beat`. `None` resets the question.
-pub fn answer(session: &SessionHandle, lesson: &Lesson, beat: usize, answer: Option<usize>) {
+pub fn record_answer(session: &SessionHandle, lesson: &Lesson, beat: usize, answer: Option<usize>) {
     let mut progress = LessonProgress::load(&lesson.id);
     let name = lesson.beats[beat].id.clone();
     match answer {
@@ -102,7 +102,7 @@ pub fn open_lesson(session: &SessionHandle, id: &str, beat: usize) {
 }
 
 /// Reloads the open lesson in another language without restarting the run.
-pub fn translate(session: &SessionHandle, language: Language, id: &str) {
+pub fn reload_in_language(session: &SessionHandle, language: Language, id: &str) {
     fetch(session, language, id, None);
 }
 
@@ -114,42 +114,42 @@ fn fetch(session: &SessionHandle, language: Language, id: &str, beat: Option<usi
         let Some(lesson) = lesson else {
             session.dispatch(CourseAction::SetLesson(None));
             session.report_error(NO_LESSON.say(language).to_owned());
-            return session.open_default();
+            return session.open_fallback_run();
         };
         let lesson = IdentityRc::new(lesson);
         let answers = LessonProgress::load(&lesson.id).answers_in(&lesson);
         session.dispatch(CourseAction::LessonLoaded(lesson.clone(), answers));
         if let Some(beat) = beat {
-            open_beat_run(&session, &lesson, beat);
+            open_section_run(&session, &lesson, beat);
         }
     });
 }
 
-pub fn list(language: Language, then: impl FnOnce(Option<LessonList>) + 'static) {
+pub fn fetch_lesson_list(language: Language, then: impl FnOnce(Option<LessonList>) + 'static) {
     fetch_lesson_file(language, "index", then);
 }
 
-pub fn exercises(language: Language, then: impl FnOnce(Option<ExerciseList>) + 'static) {
+pub fn fetch_exercise_list(language: Language, then: impl FnOnce(Option<ExerciseList>) + 'static) {
     fetch_lesson_file(language, "exercises", then);
 }
 
 /// Returns the comma-separated exercise names in the URL, unless the URL also has a fragment.
 pub fn exercises_from_url() -> Option<String> {
-    let names = browser::query("exercise")?;
-    (browser::fragment().len() <= 1).then_some(names)
+    let names = browser::query_parameter("exercise")?;
+    (browser::url_fragment().len() <= 1).then_some(names)
 }
 
 /// Opens exercises by their comma-separated names. Several exercises form a worksheet. Calls `then`
 /// once the request to open them is sent or the error is reported.
 pub fn open_exercises(session: &SessionHandle, names: &str, then: fn(&SessionHandle)) {
     let (session, names, language) = (session.clone(), names.to_owned(), session.state().language);
-    exercises(language, move |all| {
+    fetch_exercise_list(language, move |all| {
         let all = all.unwrap_or_default();
         let chosen: Vec<&ExerciseView> = names.split(',').filter_map(|it| all.named(it)).collect();
-        chosen.iter().copied().for_each(progress::migrate_exercise);
+        chosen.iter().copied().for_each(progress::migrate_exercise_progress);
         let tasks: Vec<String> = chosen.iter().map(|it| it.link.clone()).collect();
         let is_complete = tasks.len() == names.split(',').filter(|name| !name.is_empty()).count();
-        let default_title = texts::EXERCISES.say(language).to_owned();
+        let default_title = texts::EXERCISES_LABEL.say(language).to_owned();
         // Progress may be stored under the link that this URL had before its exercises were
         // revised.
         let previous =
@@ -157,17 +157,17 @@ pub fn open_exercises(session: &SessionHandle, names: &str, then: fn(&SessionHan
         if let Some(link) =
             (Worksheet { title: default_title.clone(), tasks: previous.collect() }).link()
         {
-            import_sheet_entry(&link, &tasks);
+            import_legacy_progress(&link, &tasks);
         }
-        let link = match (&tasks[..], browser::query("title")) {
+        let link = match (&tasks[..], browser::query_parameter("title")) {
             ([only], None) => Some(only.clone()),
             (_, title) => Worksheet { title: title.unwrap_or(default_title), tasks }.link(),
         };
         if let Some(link) = link.filter(|_| is_complete || !browser::is_embedded()) {
-            session.open(&link, false);
+            session.open_scenario_url(&link, false);
         } else {
             session.report_error(NO_EXERCISE.say(language).to_owned());
-            session.open_default();
+            session.open_fallback_run();
         }
         then(&session);
     });
@@ -178,7 +178,7 @@ fn fetch_lesson_file<T: DeserializeOwned>(
     name: &str,
     then: impl FnOnce(Option<T>) + 'static,
 ) {
-    let code = texts::code(language);
+    let code = texts::language_tag(language);
     let version = browser::version();
     browser::fetch(&format!("lessons/{name}.{code}.bin?{version}"), move |bytes| {
         then(bytes.and_then(|bytes| unpack(&bytes)));
@@ -186,17 +186,17 @@ fn fetch_lesson_file<T: DeserializeOwned>(
 }
 
 /// Goes to the section with index `beat` of the open lesson, and opens its run.
-pub fn go_to_beat(session: &SessionHandle, lesson: &IdentityRc<Lesson>, beat: usize) {
+pub fn go_to_section(session: &SessionHandle, lesson: &IdentityRc<Lesson>, beat: usize) {
     session.dispatch(CourseAction::GoToBeat(beat));
-    open_beat_run(session, lesson, beat);
+    open_section_run(session, lesson, beat);
 }
 
 /// Opens the run of lesson section `beat`, at the step at which the section begins.
-pub fn open_beat_run(session: &SessionHandle, lesson: &Lesson, beat: usize) {
+pub fn open_section_run(session: &SessionHandle, lesson: &Lesson, beat: usize) {
     let beat = beat.min(lesson.beats.len().saturating_sub(1));
     let runs = lesson.beats.iter().take(beat + 1).rev();
     if let Some(run) = runs.filter_map(|beat| beat.run.as_ref()).next() {
-        session.open(run, false);
+        session.open_scenario_url(run, false);
     }
     let progress = LessonProgress { last_beat: Some(beat), ..LessonProgress::load(&lesson.id) };
     progress.save(&lesson.id);

@@ -14,7 +14,7 @@ mod player;
 mod saved_runs;
 
 use self::address::UrlState;
-use self::overlay::OverlayDriver;
+use self::overlay::OverlayBatchSizer;
 use self::player::Player;
 pub use self::player::PlayheadListener;
 use self::saved_runs::SavedRuns;
@@ -55,7 +55,7 @@ pub struct PageSession {
     address: UrlState,
     /// The branch trees of recent runs, saved in the browser, including that of the open run.
     saved_runs: RefCell<SavedRuns>,
-    driver: OverlayDriver,
+    driver: OverlayBatchSizer,
 }
 
 /// A shared reference to the session. Handles are compared by pointer.
@@ -89,17 +89,17 @@ impl SessionHandle {
             fetcher: RefCell::default(),
             address: UrlState::default(),
             saved_runs: RefCell::new(SavedRuns::load()),
-            driver: OverlayDriver::default(),
+            driver: OverlayBatchSizer::default(),
         }));
         session.connect();
-        session.request(Command::Speak { language });
+        session.send_request(Command::Speak { language });
         if browser::is_embedded() {
             session.open_embedded();
         } else {
-            api::expose(&session);
-            session.open_initial();
+            api::register_script_api(&session);
+            session.open_on_page_load();
         }
-        session.request(Command::List);
+        session.send_request(Command::List);
         session
     }
 
@@ -113,13 +113,13 @@ impl SessionHandle {
     }
 
     /// Returns how often the worker was replaced after a failure.
-    pub fn restarts(&self) -> u32 {
+    pub fn worker_restart_count(&self) -> u32 {
         self.restarts.get()
     }
 
     /// Returns true if the worker has answered every request.
     pub fn is_idle(&self) -> bool {
-        !self.client.borrow().is_waiting()
+        !self.client.borrow().has_pending_requests()
     }
 
     fn connect(&self) {
@@ -136,20 +136,20 @@ impl SessionHandle {
     }
 
     /// Sends a command to the simulation worker and returns the request's id.
-    pub fn request(&self, command: Command) -> u32 {
+    pub fn send_request(&self, command: Command) -> u32 {
         self.send(command, None)
     }
 
     /// Sends a command to the simulation worker. `then` is called with the response before the
     /// page's state changes.
-    pub fn request_then(&self, command: Command, then: impl FnOnce(&Answer) + 'static) {
+    pub fn send_request_then(&self, command: Command, then: impl FnOnce(&Answer) + 'static) {
         self.send(command, Some(Box::new(then)));
     }
 
     fn send(&self, command: Command, listener: Option<AnswerCallback>) -> u32 {
         let state = self.state();
         let command = if state.reveals_answer(&command) {
-            self.report_error(texts::ANSWER_FIRST.say(state.language).to_owned());
+            self.report_error(texts::ANSWER_REQUIRED_NOTICE.say(state.language).to_owned());
             Command::Look
         } else {
             command
@@ -177,7 +177,7 @@ impl SessionHandle {
             session.is_watchdog_set.set(false);
             let (is_waiting, now) = {
                 let client = session.client.borrow();
-                (client.is_waiting(), client.response_count)
+                (client.has_pending_requests(), client.response_count)
             };
             let has_stopped = matches!(session.state().failure, Some(EngineFailure::Stopped(_)));
             if is_waiting && !has_stopped {
@@ -196,12 +196,13 @@ impl SessionHandle {
         if state.failure == Some(EngineFailure::Unresponsive) {
             self.dispatch(PageAction::Recover);
         }
-        let waits = state.playback.playing && self.player.borrow().awaits(response.id);
+        let waits =
+            state.playback.playing && self.player.borrow().is_awaiting_response(response.id);
         if !waits {
             self.handle_deferred();
         }
         let is_error = matches!(response.answer, Answer::Error { .. });
-        let request = self.client.borrow_mut().complete(response.id, is_error);
+        let request = self.client.borrow_mut().complete_request(response.id, is_error);
         let Some(request) = request else { return };
         if waits {
             self.player.borrow_mut().deferred = Some((response, request));
@@ -218,19 +219,21 @@ impl SessionHandle {
     }
 
     fn handle(&self, Response { id, answer, news }: Response, request: PendingRequest) {
-        let is_of_playback = self.player.borrow_mut().complete(id);
+        let is_of_playback = self.player.borrow_mut().complete_request(id);
         if let Some(listener) = request.listener {
             listener(&answer);
         }
         match answer {
             Answer::View(view) => self.show_view(view, news),
-            Answer::Ran { view, met } if is_of_playback => self.show_played(view, news, met),
+            Answer::Ran { view, met } if is_of_playback => {
+                self.show_playback_result(view, news, met)
+            }
             Answer::Ran { view, met } => self.continue_run_until(view, news, met),
             Answer::Events(events) => self.dispatch(PageAction::Events(events)),
             Answer::Gallery(gallery) => self.dispatch(PageAction::Gallery(gallery)),
             Answer::Comparison(comparison) => self.dispatch(PageAction::SetComparison(comparison)),
             Answer::Matrix(matrix) => self.dispatch(PageAction::Matrix(matrix)),
-            Answer::Overlay(answer) => self.handle_overlay_answer(answer),
+            Answer::Overlay(answer) => self.handle_overlay_response(answer),
             Answer::Lab(lab) => self.show_history(lab),
             // The request was meant for the previous run.
             Answer::Error { .. } if request.is_stale => {}
@@ -261,16 +264,16 @@ impl SessionHandle {
     }
 
     fn show_history(&self, lab: Box<HistoryView>) {
-        let is_first = !self.state().is_open();
+        let is_first = !self.state().has_open_document();
         self.schedule_url_update(lab.link.clone());
         self.dispatch(PageAction::History(lab));
         if is_first {
-            browser::emit(SHOWN_EVENT);
+            browser::dispatch_window_event(SHOWN_EVENT);
         }
     }
 
     fn show_view(&self, view: Box<RunView>, news: Option<LogUpdate>) {
-        let before = self.state().view().cloned();
+        let before = self.state().run_view().cloned();
         let view = IdentityRc::new(*view);
         if news.as_ref().is_some_and(|news| news.changed.is_some()) {
             self.fetcher.borrow_mut().reset();
@@ -285,17 +288,17 @@ impl SessionHandle {
                 false => LayoutAction::ShowPane(Pane::Diagram, true),
             });
         }
-        script::emit_changes(before.as_deref(), &view);
+        script::emit_change_events(before.as_deref(), &view);
         if before.is_none() {
-            browser::emit(SHOWN_EVENT);
+            browser::dispatch_window_event(SHOWN_EVENT);
         }
         self.after_view_shown(&view);
     }
 
     /// Records the inclusive step ranges whose events `consumer` needs, and fetches those that are
     /// not cached.
-    pub fn want_events(&self, consumer: EventConsumer, steps: Vec<(u32, u32)>) {
-        if self.fetcher.borrow_mut().set_wanted(consumer, steps) {
+    pub fn request_events(&self, consumer: EventConsumer, steps: Vec<(u32, u32)>) {
+        if self.fetcher.borrow_mut().set_displayed_ranges(consumer, steps) {
             self.fetch();
         }
     }
@@ -303,21 +306,21 @@ impl SessionHandle {
     /// Requests the next missing events, if any.
     fn fetch(&self) {
         let state = self.state();
-        let Some(view) = state.view() else { return };
+        let Some(view) = state.run_view() else { return };
         let next =
             self.fetcher.borrow_mut().next_range(&state.log, view.steps, !state.playback.playing);
         if let Some((from, to)) = next {
-            self.request(Command::Events { from, to });
+            self.send_request(Command::Events { from, to });
         }
     }
 
     /// Executes a user command. Playback pauses if the command changes the current step or run.
-    pub fn execute(&self, command: Command) {
+    pub fn execute_command(&self, command: Command) {
         if let Command::Seek { step } = command {
             return self.seek(step);
         }
         self.prepare(&command);
-        self.request(command);
+        self.send_request(command);
     }
 
     /// Executes a command from a script and passes the answer to `then`.
@@ -350,14 +353,14 @@ impl SessionHandle {
 
     /// Applies user actions, given in text form, at the current step. In a lesson, a finished run
     /// then resumes playback.
-    pub fn intervene(&self, act: impl Into<String>) {
+    pub fn apply_action_text(&self, act: impl Into<String>) {
         let resume = self.state().course.open_lesson.is_some();
         self.send_intervention(act.into(), resume);
     }
 
     /// Applies user actions, such as injected faults, at the current step, as one undo entry.
-    pub fn apply(&self, actions: &[Action]) {
-        self.intervene(format_actions(actions));
+    pub fn apply_actions(&self, actions: &[Action]) {
+        self.apply_action_text(format_actions(actions));
     }
 
     /// Makes one process send a message to another, after a drag between them. A finished run
@@ -370,12 +373,12 @@ impl SessionHandle {
     /// Adds a hand-drawn message that is sent at step `sent` and received at step `arrival`.
     pub fn draw_message(&self, (from, to): (u32, u32), sent: u32, arrival: u32) {
         self.pause();
-        self.request(Command::Send { from, to, sent, arrival });
+        self.send_request(Command::Send { from, to, sent, arrival });
     }
 
     /// Selects the logical clocks whose timestamps are shown at events.
     pub fn show_clocks(&self, clocks: ShownClocks) {
-        self.request(Command::Set {
+        self.send_request(Command::Set {
             parameter: ShownClocks::FIELD.to_owned(),
             value: clocks.to_string(),
         });
@@ -384,10 +387,10 @@ impl SessionHandle {
     /// Applies user actions, given in text form, at the current step. If `resume` is true, a
     /// finished run resumes playback.
     fn send_intervention(&self, act: String, resume: bool) {
-        let was_over = self.state().view().is_some_and(|view| view.quiescent);
+        let was_over = self.state().run_view().is_some_and(|view| view.quiescent);
         let session = self.clone();
         let resume = resume && was_over;
-        self.request_then(Command::Act { act }, move |answer| {
+        self.send_request_then(Command::Act { act }, move |answer| {
             if resume && matches!(answer, Answer::View(view) if !view.quiescent) {
                 browser::next_frame(move |_| session.play_from(None));
             }
@@ -396,13 +399,18 @@ impl SessionHandle {
 
     /// Sets the note on the current step. Empty text removes it.
     pub fn set_note(&self, text: &str) {
-        self.execute(Command::Note { text: text.trim().to_owned() });
+        self.execute_command(Command::Note { text: text.trim().to_owned() });
     }
 
     /// Moves the delivery of a message to another step. On failure, `on_error` receives the reason.
-    pub fn redeliver(&self, message: String, step: u32, on_error: impl FnOnce(&str) + 'static) {
+    pub fn reschedule_delivery(
+        &self,
+        message: String,
+        step: u32,
+        on_error: impl FnOnce(&str) + 'static,
+    ) {
         self.pause();
-        self.request_then(Command::Redeliver { message, step }, move |answer| {
+        self.send_request_then(Command::Redeliver { message, step }, move |answer| {
             if let Answer::Error { message } = answer {
                 on_error(message);
             }
@@ -411,10 +419,10 @@ impl SessionHandle {
 
     /// Asks the engine which of `actions` are possible at the current step, and stores the reasons
     /// for those that are not.
-    pub fn check_interventions(&self, actions: &[Action]) {
+    pub fn validate_actions(&self, actions: &[Action]) {
         let acts: Vec<String> = actions.iter().map(Action::to_string).collect();
         let session = self.clone();
-        self.request_then(Command::Possible { acts: acts.clone() }, move |answer| {
+        self.send_request_then(Command::Possible { acts: acts.clone() }, move |answer| {
             if let Answer::Possible(reasons) = answer {
                 let reasons = acts.into_iter().zip(reasons.iter().cloned());
                 session.dispatch(PageAction::AddRefusals(reasons.collect()));
@@ -424,22 +432,22 @@ impl SessionHandle {
 
     /// Selects a process, message or other item, and pauses playback so that the user can act on
     /// it.
-    pub fn select(&self, thing: Selection) {
+    pub fn select_and_pause(&self, thing: Selection) {
         self.pause();
         self.dispatch(SelectionAction::Select(thing));
     }
 
     /// Switches the language and saves the preference.
     pub fn set_language(&self, language: Language) {
-        browser::save_local("bivalent.language", texts::code(language));
-        if browser::query("lang").is_some() {
-            self.write_query("lang", texts::code(language));
+        browser::save_local("bivalent.language", texts::language_tag(language));
+        if browser::query_parameter("lang").is_some() {
+            self.set_query_parameter("lang", texts::language_tag(language));
         }
         self.dispatch(PageAction::SetLanguage(language));
-        self.request(Command::Speak { language });
-        self.request(Command::List);
+        self.send_request(Command::Speak { language });
+        self.send_request(Command::List);
         if let Some(reading) = &self.state().course.open_lesson {
-            lesson::translate(self, language, &reading.id);
+            lesson::reload_in_language(self, language, &reading.id);
         }
     }
 
@@ -447,8 +455,8 @@ impl SessionHandle {
     /// `failed`, so that the host page shows its fallback image.
     pub fn report_error(&self, message: String) {
         self.pause();
-        match browser::is_embedded() && !self.state().is_open() {
-            true => script::emit_failed(&message),
+        match browser::is_embedded() && !self.state().has_open_document() {
+            true => script::emit_load_failure(&message),
             false => script::emit_error(&message),
         }
         self.dispatch(PageAction::ShowToast(message));

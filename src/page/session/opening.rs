@@ -11,7 +11,7 @@ use bivalent_wire::words::{LocalizedError, Phrase};
 use bivalent_wire::{Answer, Command, Question, Worksheet};
 
 /// The empty scenario URL, which the worker interprets as the default run.
-pub(super) const DEFAULT_LINK: &str = "";
+pub(super) const DEFAULT_SCENARIO_URL: &str = "";
 
 const NO_EMBEDDED_LESSON: Phrase = phrase!(
     "A lesson cannot be embedded. To embed one of its runs, open that part of the lesson and use Share.",
@@ -20,11 +20,11 @@ const NO_EMBEDDED_LESSON: Phrase = phrase!(
 
 impl SessionHandle {
     /// Opens the lesson or scenario named in the address bar, or else the default run.
-    pub(super) fn open_initial(&self) {
+    pub(super) fn open_on_page_load(&self) {
         self.begin_history();
         match &self.state().course.open_lesson {
             Some(reading) => lesson::open_lesson(self, &reading.id, reading.beat),
-            None => self.open_fragment(browser::fragment()),
+            None => self.open_fragment(browser::url_fragment()),
         }
     }
 
@@ -32,11 +32,11 @@ impl SessionHandle {
     /// API.
     pub(super) fn open_embedded(&self) {
         if let Some(names) = lesson::exercises_from_url() {
-            return lesson::open_exercises(self, &names, api::expose);
+            return lesson::open_exercises(self, &names, api::register_script_api);
         }
-        api::expose(self);
-        let fragment = browser::fragment();
-        if fragment.len() <= 1 && browser::query("lesson").is_some() {
+        api::register_script_api(self);
+        let fragment = browser::url_fragment();
+        if fragment.len() <= 1 && browser::query_parameter("lesson").is_some() {
             return self.report_error(NO_EMBEDDED_LESSON.say(self.state().language).to_owned());
         }
         self.open_fragment(fragment);
@@ -49,19 +49,19 @@ impl SessionHandle {
             return lesson::open_exercises(self, &names, |_| {});
         }
         if fragment.len() <= 1 {
-            return self.open(DEFAULT_LINK, false);
+            return self.open_scenario_url(DEFAULT_SCENARIO_URL, false);
         }
-        let saved = self.saved_runs.borrow().tree(&fragment).map(str::to_owned);
+        let saved = self.saved_runs.borrow().branch_tree(&fragment).map(str::to_owned);
         match saved {
             Some(saved) => self.restore(saved, fragment),
-            None => self.open(&fragment, false),
+            None => self.open_scenario_url(&fragment, false),
         }
     }
 
     /// Closes the open dialog and opens the default run.
     pub fn go_home(&self) {
         self.dispatch(LayoutAction::Close);
-        self.navigate_to(DEFAULT_LINK, false);
+        self.navigate_to(DEFAULT_SCENARIO_URL, false);
     }
 
     /// Restores a run's saved branch tree, or opens the scenario URL `link` if the tree can no
@@ -69,9 +69,9 @@ impl SessionHandle {
     fn restore(&self, saved: String, link: String) {
         self.leave_run(false);
         let session = self.clone();
-        self.request_then(Command::Restore { kept: saved }, move |answer| {
+        self.send_request_then(Command::Restore { kept: saved }, move |answer| {
             if matches!(answer, Answer::Error { .. }) {
-                session.open(&link, false);
+                session.open_scenario_url(&link, false);
             }
         });
     }
@@ -81,7 +81,7 @@ impl SessionHandle {
     pub fn navigate_to(&self, link: &str, autoplay: bool) {
         self.push_run(link);
         self.leave_lesson();
-        self.open(link, autoplay);
+        self.open_scenario_url(link, autoplay);
     }
 
     fn leave_lesson(&self) {
@@ -92,11 +92,11 @@ impl SessionHandle {
 
     /// Opens an exported run in a new history entry. On failure the current run stays open and
     /// `on_error` receives the reason.
-    pub fn import(&self, text: String, on_error: impl FnOnce(&str) + 'static) {
+    pub fn import_run(&self, text: String, on_error: impl FnOnce(&str) + 'static) {
         self.pause();
-        self.save();
+        self.save_open_run();
         let session = self.clone();
-        self.request_then(Command::Import { text }, move |answer| {
+        self.send_request_then(Command::Import { text }, move |answer| {
             let link = match answer {
                 Answer::View(view) => &view.link,
                 Answer::Lab(lab) => &lab.link,
@@ -104,7 +104,7 @@ impl SessionHandle {
                 _ => return,
             };
             session.leave_run(false);
-            browser::leave_dialog();
+            browser::close_open_dialog();
             session.dispatch(LayoutAction::Close);
             session.push_opened(link);
             session.leave_lesson();
@@ -113,27 +113,27 @@ impl SessionHandle {
 
     /// Restarts a failed worker and restores the run at the step before the last one shown.
     pub fn restart_and_resume(&self) {
-        let last = self.state().view().map(|view| (view.link.clone(), view.step));
+        let last = self.state().run_view().map(|view| (view.link.clone(), view.step));
         let asked = self.state().course.open_question.clone();
         if let Some(asked) = asked {
             // Branches are not saved while a question is open.
-            let link = self.link();
+            let link = self.current_scenario_url();
             let first = asked.start.as_ref().map_or(0, |start| start.step);
             self.restart_with_question(asked, link);
             if let Some((_, step)) = last.filter(|(_, step)| *step > first) {
-                self.request(Command::Seek { step: step - 1 });
+                self.send_request(Command::Seek { step: step - 1 });
             }
             return;
         }
-        let saved = self.saved_runs.borrow().latest().map(str::to_owned);
+        let saved = self.saved_runs.borrow().latest_branch_tree().map(str::to_owned);
         self.restart_worker();
         match (saved, last) {
             (Some(saved), Some((link, step))) => {
                 self.restore(saved, link);
-                self.request(Command::Seek { step: step.saturating_sub(1) });
+                self.send_request(Command::Seek { step: step.saturating_sub(1) });
             }
-            (_, Some((link, _))) => self.open(&link, false),
-            (_, None) => self.open(&browser::fragment(), false),
+            (_, Some((link, _))) => self.open_scenario_url(&link, false),
+            (_, None) => self.open_scenario_url(&browser::url_fragment(), false),
         }
     }
 
@@ -146,13 +146,13 @@ impl SessionHandle {
         }
         let link = self.initial_link();
         self.restart_worker();
-        self.open(&link.unwrap_or_default(), false);
+        self.open_scenario_url(&link.unwrap_or_default(), false);
     }
 
     /// Returns the URL of the open scenario without the user's actions.
     fn initial_link(&self) -> Option<String> {
         let state = self.state();
-        let view = state.view()?;
+        let view = state.run_view()?;
         if view.program.is_some() {
             // The program is one of the link's settings, which a built-in scenario would replace.
             let link = LinkFragment::read(&view.link).ok()?;
@@ -173,53 +173,53 @@ impl SessionHandle {
     fn restart_with_question(&self, asked: OpenQuestion, link: String) {
         self.restart_worker();
         if asked.start.is_none() && asked.allows_editing() {
-            return self.open_single(&asked.opened, false);
+            return self.open_single_scenario(&asked.opened, false);
         }
         self.dispatch(CourseAction::SetQuestion(Some(Box::new(asked))));
-        self.request(Command::Mend { link });
+        self.send_request(Command::Mend { link });
     }
 
     fn restart_worker(&self) {
         self.restarts.set(self.restarts.get() + 1);
         self.leave_run(false);
-        self.player.borrow_mut().forget_requests();
+        self.player.borrow_mut().clear_pending_requests();
         self.fetcher.borrow_mut().reset();
         self.connect();
         self.dispatch(PageAction::Recover);
         let language = self.state().language;
-        self.request(Command::Speak { language });
-        self.request(Command::List);
+        self.send_request(Command::Speak { language });
+        self.send_request(Command::List);
     }
 
     /// Opens a scenario or worksheet URL, skipping any parts that cannot be parsed. With
     /// `autoplay`, the run plays as soon as it is loaded.
-    pub fn open(&self, link: &str, autoplay: bool) {
+    pub fn open_scenario_url(&self, link: &str, autoplay: bool) {
         let sheet = Worksheet::of_link(link);
         let working = sheet.clone().ok().flatten().map(|sheet| OpenWorksheet::open(sheet, link));
         self.dispatch(CourseAction::SetWorksheet(working.clone()));
         match (working, sheet) {
-            (Some(working), _) => self.open_single(working.task(), false),
+            (Some(working), _) => self.open_single_scenario(working.current_task_url(), false),
             (None, Err(error)) => {
                 self.dispatch(PageAction::ShowToast(error.explain(self.state().language)));
-                self.open_default();
+                self.open_fallback_run();
             }
-            _ => self.open_single(link, autoplay),
+            _ => self.open_single_scenario(link, autoplay),
         }
     }
 
     /// Opens a scenario URL at step 0 and plays it to the step given by its final `at=` field. A
     /// URL without that field is only opened.
-    pub fn demonstrate(&self, link: &str) {
+    pub fn open_and_replay(&self, link: &str) {
         let parts = link.rsplit_once("&at=").and_then(|(run, end)| Some((run, end.parse().ok()?)));
-        let Some((run, end)) = parts else { return self.open(link, false) };
-        self.open(run, false);
+        let Some((run, end)) = parts else { return self.open_scenario_url(link, false) };
+        self.open_scenario_url(run, false);
         let session = self.clone();
         // The worker answers in order, so the run is open when this answer arrives.
-        self.request_then(Command::Look, move |_| session.play_to(end));
+        self.send_request_then(Command::Look, move |_| session.play_to(end));
     }
 
     /// Opens the URL of a single scenario or worksheet task, as opposed to a whole worksheet.
-    pub fn open_single(&self, link: &str, autoplay: bool) {
+    pub fn open_single_scenario(&self, link: &str, autoplay: bool) {
         self.leave_run(autoplay && !browser::prefers_reduced_motion());
         match Question::of_link(link) {
             Ok(question) => {
@@ -230,13 +230,13 @@ impl SessionHandle {
                 self.dispatch(PageAction::ShowToast(error.explain(self.state().language)))
             }
         }
-        if link == DEFAULT_LINK {
-            self.request(Command::Open { link: DEFAULT_LINK.to_owned() });
+        if link == DEFAULT_SCENARIO_URL {
+            self.send_request(Command::Open { link: DEFAULT_SCENARIO_URL.to_owned() });
             return;
         }
         let session = self.clone();
         let link = link.to_owned();
-        self.request_then(Command::Mend { link: link.clone() }, move |answer| match answer {
+        self.send_request_then(Command::Mend { link: link.clone() }, move |answer| match answer {
             Answer::View(view) => {
                 let program = view.program.as_ref().map(|program| program.source.clone());
                 session.dispatch(CourseAction::QuestionStarted(
@@ -244,7 +244,7 @@ impl SessionHandle {
                     QuestionStart { step: view.step, program },
                 ));
             }
-            Answer::Error { .. } => session.open_default(),
+            Answer::Error { .. } => session.open_fallback_run(),
             _ => {}
         });
     }
@@ -264,19 +264,22 @@ impl SessionHandle {
     pub fn close_question(&self) {
         self.dispatch(CourseAction::SetQuestion(None));
         self.dispatch(CourseAction::SetWorksheet(None));
-        self.schedule_url_update(self.link());
+        self.schedule_url_update(self.current_scenario_url());
     }
 
     /// Opens the default run if nothing is open because a URL or lesson failed to load. The failed
     /// URL stays in the address bar. Does nothing in an embedded page.
-    pub fn open_default(&self) {
-        if !self.state().is_open() && !browser::is_embedded() {
+    pub fn open_fallback_run(&self) {
+        if !self.state().has_open_document() && !browser::is_embedded() {
             let session = self.clone();
-            self.request_then(Command::Open { link: DEFAULT_LINK.to_owned() }, move |answer| {
-                if let Answer::View(view) = answer {
-                    session.address.fallback_link.borrow_mut().clone_from(&view.link);
-                }
-            });
+            self.send_request_then(
+                Command::Open { link: DEFAULT_SCENARIO_URL.to_owned() },
+                move |answer| {
+                    if let Answer::View(view) = answer {
+                        session.address.fallback_link.borrow_mut().clone_from(&view.link);
+                    }
+                },
+            );
         }
     }
 }

@@ -18,7 +18,7 @@ const BATCH_MS: f64 = 48.0;
 const BUDGET_RANGE: (f64, f64) = (1.0, 1_000_000.0);
 
 /// Splits an overlay network's long computations into batches that take about `BATCH_MS` each.
-pub struct OverlayDriver {
+pub struct OverlayBatchSizer {
     /// The amount of work to request in the next batch.
     budget: Cell<f64>,
     /// The time at which the unanswered batch was requested, in milliseconds.
@@ -27,7 +27,7 @@ pub struct OverlayDriver {
     pub(super) is_outline_stale: Cell<bool>,
 }
 
-impl Default for OverlayDriver {
+impl Default for OverlayBatchSizer {
     fn default() -> Self {
         Self {
             budget: Cell::new(64.0),
@@ -37,11 +37,11 @@ impl Default for OverlayDriver {
     }
 }
 
-impl OverlayDriver {
+impl OverlayBatchSizer {
     /// Scales the amount of work per batch so that the next batch takes about `BATCH_MS`.
     fn adapt_budget(&self) {
         if let Some(asked) = self.requested_at.take() {
-            let took = (browser::now() - asked).max(1.0);
+            let took = (browser::now_ms() - asked).max(1.0);
             // Limit the factor, because the first batches are too short to measure.
             let factor = (BATCH_MS / took).clamp(0.25, 4.0);
             self.budget.set((self.budget.get() * factor).clamp(BUDGET_RANGE.0, BUDGET_RANGE.1));
@@ -51,19 +51,19 @@ impl OverlayDriver {
 
 impl SessionHandle {
     /// Sends a command to the open overlay network.
-    pub fn send_overlay(&self, command: OverlayCommand) {
+    pub fn send_overlay_command(&self, command: OverlayCommand) {
         if command == OverlayCommand::Cancel {
             self.driver.is_outline_stale.set(true);
         }
-        self.request(Command::Overlay(command));
+        self.send_request(Command::Overlay(command));
     }
 
     /// Applies the worker's response about the overlay network, and requests the next batch if work
     /// remains.
-    pub fn handle_overlay_answer(&self, answer: OverlayAnswer) {
+    pub fn handle_overlay_response(&self, answer: OverlayAnswer) {
         let (is_first, had_run) = {
             let state = self.state();
-            (state.overlay().is_none(), state.view().is_some())
+            (state.overlay_network().is_none(), state.run_view().is_some())
         };
         let is_under_way = match &answer {
             OverlayAnswer::View(view) => {
@@ -79,14 +79,14 @@ impl SessionHandle {
         if is_first {
             self.pause();
             if !had_run {
-                browser::emit(SHOWN_EVENT);
+                browser::dispatch_window_event(SHOWN_EVENT);
             }
         }
         if moves {
             self.driver.adapt_budget();
             if is_under_way {
-                self.driver.requested_at.set(Some(browser::now()));
-                self.send_overlay(OverlayCommand::Advance {
+                self.driver.requested_at.set(Some(browser::now_ms()));
+                self.send_overlay_command(OverlayCommand::Advance {
                     budget: self.driver.budget.get() as u32,
                 });
             }
@@ -97,7 +97,7 @@ impl SessionHandle {
     fn fetch_outline(&self, is_first: bool, is_under_way: bool) {
         if is_first || (self.driver.is_outline_stale.get() && !is_under_way) {
             self.driver.is_outline_stale.set(is_under_way);
-            self.send_overlay(OverlayCommand::Outline);
+            self.send_overlay_command(OverlayCommand::Outline);
         }
     }
 }

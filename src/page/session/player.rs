@@ -4,7 +4,7 @@ use super::SessionHandle;
 use crate::platform::browser;
 use crate::platform::client::PendingRequest;
 use crate::state::pacing::{PacingDecision, Playback};
-use crate::state::{PageAction, PlaybackAction, Selection, SelectionAction, WitnessHighlight};
+use crate::state::{PageAction, PlaybackAction, PropertyHighlight, Selection, SelectionAction};
 use crate::texts;
 use bivalent_draw::StageMotion;
 use bivalent_wire::{Command, LogUpdate, Response, RunView, StopCondition, VerdictStatus};
@@ -46,17 +46,17 @@ impl Player {
     }
 
     /// Forgets all unanswered requests, because the worker has terminated.
-    pub fn forget_requests(&mut self) {
+    pub fn clear_pending_requests(&mut self) {
         (self.playback.pending_request, self.seeking, self.deferred) = (None, None, None);
     }
 
     /// Returns true if playback is waiting for the response to request `id`.
-    pub fn awaits(&self, id: u32) -> bool {
+    pub fn is_awaiting_response(&self, id: u32) -> bool {
         self.playback.pending_request == Some(id)
     }
 
     /// Marks request `id` as answered. Returns true if playback was waiting for it.
-    pub fn complete(&mut self, id: u32) -> bool {
+    pub fn complete_request(&mut self, id: u32) -> bool {
         self.playback.pending_request.take_if(|request_id| *request_id == id).is_some()
     }
 
@@ -69,10 +69,14 @@ impl Player {
 
 impl SessionHandle {
     /// Returns the animation state, or `None` if the user prefers reduced motion.
-    pub fn motion(&self) -> Option<StageMotion> {
+    pub fn animation_state(&self) -> Option<StageMotion> {
         let state = self.state();
-        let motion =
-            || self.player.borrow().playback.motion(state.playback.playing, state.playback.speed);
+        let motion = || {
+            self.player
+                .borrow()
+                .playback
+                .animation_state(state.playback.playing, state.playback.speed)
+        };
         (!browser::prefers_reduced_motion()).then(motion)
     }
 
@@ -83,7 +87,7 @@ impl SessionHandle {
             *wanted = Some(step);
             return;
         }
-        let request_id = self.request(Command::Seek { step });
+        let request_id = self.send_request(Command::Seek { step });
         self.player.borrow_mut().seeking = Some((request_id, None));
     }
 
@@ -91,7 +95,7 @@ impl SessionHandle {
     pub(super) fn continue_seek(&self, id: u32) {
         let done = self.player.borrow_mut().seeking.take_if(|(request_id, _)| *request_id == id);
         if let Some((_, Some(step))) = done {
-            let request_id = self.request(Command::Seek { step });
+            let request_id = self.send_request(Command::Seek { step });
             self.player.borrow_mut().seeking = Some((request_id, None));
         }
     }
@@ -102,14 +106,14 @@ impl SessionHandle {
 
     /// Starts playback. A finished run restarts from step 0.
     pub fn play(&self) {
-        let is_over = self.state().view().is_some_and(|view| view.quiescent);
+        let is_over = self.state().run_view().is_some_and(|view| view.quiescent);
         self.play_from(is_over.then_some(0));
     }
 
     /// Starts playback from `step`, or from the current step.
     pub fn play_from(&self, step: Option<u32>) {
         let state = self.state();
-        let Some(view) = state.view().cloned() else { return };
+        let Some(view) = state.run_view().cloned() else { return };
         let is_empty = view.quiescent && view.step == 0;
         if is_empty || state.playback.playing {
             return;
@@ -121,7 +125,7 @@ impl SessionHandle {
         }
         if let Some(step) = step {
             self.dispatch(SelectionAction::SetHighlight(None));
-            let request_id = self.request(Command::Seek { step });
+            let request_id = self.send_request(Command::Seek { step });
             self.player.borrow_mut().playback.pending_request = Some(request_id);
         }
         self.next_tick();
@@ -131,7 +135,7 @@ impl SessionHandle {
     /// finished or the user prefers reduced motion.
     pub fn play_to(&self, step: u32) {
         let state = self.state();
-        let is_over = state.view().is_none_or(|view| view.quiescent || view.step >= step);
+        let is_over = state.run_view().is_none_or(|view| view.quiescent || view.step >= step);
         if is_over || browser::prefers_reduced_motion() {
             return self.seek(step);
         }
@@ -173,7 +177,7 @@ impl SessionHandle {
 
     fn tick(&self, now: f64) {
         let state = self.state();
-        let (true, Some(view)) = (state.playback.playing, state.view()) else { return };
+        let (true, Some(view)) = (state.playback.playing, state.run_view()) else { return };
         let action = {
             let playback = &mut self.player.borrow_mut().playback;
             playback.tick(now, view, state.playback.speed, browser::prefers_reduced_motion())
@@ -182,7 +186,7 @@ impl SessionHandle {
             PacingDecision::Wait => {}
             PacingDecision::Steps(steps) => {
                 let request_id =
-                    self.request(Command::Until { until: StopCondition::Violation, steps });
+                    self.send_request(Command::Until { until: StopCondition::Violation, steps });
                 self.player.borrow_mut().playback.pending_request = Some(request_id);
             }
             PacingDecision::Stop => return self.pause(),
@@ -195,7 +199,7 @@ impl SessionHandle {
     /// view is shown.
     pub(super) fn after_view_shown(&self, view: &RunView) {
         let step = view.step;
-        let is_opening = self.client.borrow().is_opening();
+        let is_opening = self.client.borrow().is_opening_document();
         let (stop, autoplay) = {
             let mut player = self.player.borrow_mut();
             let stop = player.stop_at.take_if(|stop| step >= *stop);
@@ -219,7 +223,7 @@ impl SessionHandle {
     pub fn run_until(&self, until: StopCondition) {
         self.pause();
         self.dispatch(PlaybackAction::RunUntil(Some(until.clone())));
-        self.request(Command::Until { until, steps: RUN_UNTIL_BATCH_STEPS });
+        self.send_request(Command::Until { until, steps: RUN_UNTIL_BATCH_STEPS });
     }
 
     /// Cancels "Run until" at the current step.
@@ -238,19 +242,19 @@ impl SessionHandle {
         let state = self.state();
         let Some((until, _)) = state.playback.running_until.clone() else { return };
         if !met && !is_over {
-            self.request(Command::Until { until, steps: RUN_UNTIL_BATCH_STEPS });
+            self.send_request(Command::Until { until, steps: RUN_UNTIL_BATCH_STEPS });
             return;
         }
         self.cancel_run_until();
         if !met {
-            let told = texts::CONDITION_NEVER_MET.say(state.language);
+            let told = texts::CONDITION_NEVER_MET_NOTICE.say(state.language);
             self.dispatch(PageAction::ShowToast(told.to_owned()));
         }
     }
 
     /// Shows the result of a playback request. On a violation, highlights the property and pauses,
     /// unless playing to a given step.
-    pub(super) fn show_played(
+    pub(super) fn show_playback_result(
         &self,
         view: Box<RunView>,
         news: Option<LogUpdate>,
@@ -259,7 +263,7 @@ impl SessionHandle {
         let is_playing = self.state().playback.playing;
         self.show_view(view, news);
         let state = self.state();
-        let Some(view) = state.view().filter(|_| is_playing && is_violated) else { return };
+        let Some(view) = state.run_view().filter(|_| is_playing && is_violated) else { return };
         let is_here = |(step, verdict): &(u32, VerdictStatus)| {
             *step == view.step && *verdict == VerdictStatus::Violated
         };
@@ -274,7 +278,7 @@ impl SessionHandle {
         // lesson on a small screen, whose text explains it and needs the space.
         let is_expanded = !browser::is_embedded()
             && (state.course.open_lesson.is_none() || !browser::is_narrow_layout());
-        let highlight = WitnessHighlight {
+        let highlight = PropertyHighlight {
             property: property.name.clone(),
             witness: property.witness.clone(),
             is_expanded,

@@ -34,12 +34,12 @@ impl SavedRuns {
     }
 
     /// Returns the branch tree saved for the scenario URL `link`.
-    pub fn tree(&self, link: &str) -> Option<&str> {
+    pub fn branch_tree(&self, link: &str) -> Option<&str> {
         self.runs.iter().find(|(saved, _)| saved == link).map(|(_, tree)| tree.as_str())
     }
 
     /// Returns the most recently saved branch tree.
-    pub fn latest(&self) -> Option<&str> {
+    pub fn latest_branch_tree(&self) -> Option<&str> {
         self.runs.last().map(|(_, tree)| tree.as_str())
     }
 
@@ -79,7 +79,7 @@ mod tests {
         saved_runs.put("#v1/paxos?at=3", "v1\t0\t3\n0\t-\t0\t3\t\t#v1/paxos\n".to_owned());
         saved_runs.put("#v1/lamport", "another".to_owned());
         assert_eq!(SavedRuns::parse(&saved_runs.encode()), saved_runs);
-        assert_eq!(saved_runs.tree("#v1/lamport"), Some("another"));
+        assert_eq!(saved_runs.branch_tree("#v1/lamport"), Some("another"));
         assert_eq!(SavedRuns::parse("nonsense"), SavedRuns::default());
     }
 
@@ -89,10 +89,10 @@ mod tests {
         for run in 0..20 {
             saved_runs.put(&format!("#{run}"), "tree".to_owned());
         }
-        assert_eq!((saved_runs.runs.len(), saved_runs.tree("#11")), (MAX_RUNS, None));
+        assert_eq!((saved_runs.runs.len(), saved_runs.branch_tree("#11")), (MAX_RUNS, None));
         saved_runs.put("#19", "x".repeat(MAX_BYTES - 8));
         assert_eq!(saved_runs.runs.len(), 1);
         saved_runs.put("#20", "x".repeat(MAX_BYTES));
-        assert_eq!(saved_runs.latest(), None, "what does not fit is not kept");
+        assert_eq!(saved_runs.latest_branch_tree(), None, "what does not fit is not kept");
     }
 }

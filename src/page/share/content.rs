@@ -23,7 +23,7 @@ pub struct ShareTarget {
 
 impl ShareTarget {
     /// Returns the data for sharing whatever is open, or `None` if nothing is.
-    pub fn of(state: &PageState) -> Option<Self> {
+    pub fn from_page_state(state: &PageState) -> Option<Self> {
         let document = state.document.as_ref()?;
         let (properties, has_history) = match document {
             Document::Run(view) => {
@@ -48,11 +48,13 @@ impl ShareTarget {
         };
         Some(Self {
             title: document.title().to_owned().into(),
-            link: document.link().clone().into(),
+            link: document.scenario_url().clone().into(),
             properties,
-            run: state.view().cloned(),
+            run: state.run_view().cloned(),
             has_history,
-            scenario: document.scenario().map(|name| format!("{}-{name}", document.protocol())),
+            scenario: document
+                .scenario_name()
+                .map(|name| format!("{}-{name}", document.protocol_name())),
         })
     }
 }

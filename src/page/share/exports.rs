@@ -3,7 +3,7 @@
 
 use super::content::ShareTarget;
 use super::snapshot;
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::platform::files;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
@@ -126,7 +126,7 @@ const KINDS: [ExportKind; 10] = [
 ];
 
 #[derive(PartialEq, Properties)]
-pub struct ExportsProps {
+pub struct ExportPanelProps {
     pub theme: Theme,
     pub given: ShareTarget,
 }
@@ -136,12 +136,12 @@ pub type ExportResult = Option<Result<ExportedFile, String>>;
 
 /// Exports `given` as a file, and again whenever it changes. Does nothing if `format` is `None`.
 #[hook]
-pub fn use_export(
+pub fn use_exported_file(
     given: &ShareTarget,
     format: Option<ExportFormat>,
     shade: ColourTheme,
 ) -> ExportResult {
-    let page = &use_page();
+    let page = &use_page_context();
     let file = use_state_eq(ExportResult::default);
     use_effect_with((format, shade, page.language, given.link.clone()), {
         let session = page.session.clone();
@@ -161,7 +161,7 @@ pub fn use_export(
                 }
             };
             if let Some(format) = format {
-                session.request_then(Command::Export { format, figure }, on_answer);
+                session.send_request_then(Command::Export { format, figure }, on_answer);
             }
             move || is_wanted.set(false)
         }
@@ -173,7 +173,7 @@ pub fn use_export(
 /// `None`.
 #[hook]
 fn use_snapshot(given: &ShareTarget, format: Option<ExportFormat>) -> ExportResult {
-    let language = use_page().language;
+    let language = use_page_context().language;
     let file = use_state_eq(ExportResult::default);
     let view = given.run.as_ref();
     let name = view.map(|view| format!("{}-step{}-stage", view.protocol, view.step));
@@ -183,7 +183,8 @@ fn use_snapshot(given: &ShareTarget, format: Option<ExportFormat>) -> ExportResu
             file.set(None);
             if let Some((name, format)) = name.clone().zip(*format) {
                 spawn_local(async move {
-                    let made = snapshot::file(&name, format == ExportFormat::Png).await;
+                    let made =
+                        snapshot::export_network_image(&name, format == ExportFormat::Png).await;
                     file.set(Some(made.ok_or_else(|| NO_STAGE.say(language).to_owned())));
                 });
             }
@@ -194,8 +195,8 @@ fn use_snapshot(given: &ShareTarget, format: Option<ExportFormat>) -> ExportResu
 
 /// Lists the available export formats, with a preview and a download button.
 #[component]
-pub fn Exports(props: &ExportsProps) -> Html {
-    let page = &use_page();
+pub fn ExportPanel(props: &ExportPanelProps) -> Html {
+    let page = &use_page_context();
     let language = page.language;
     let given = &props.given;
     let fits = |kind: &ExportKind| match kind.format {
@@ -208,7 +209,7 @@ pub fn Exports(props: &ExportsProps) -> Html {
     let chosen = use_state_eq(|| None::<ColourTheme>);
     let shade = (*chosen).unwrap_or(usual);
     let ExportKind { format, is_snapshot, about, .. } = kinds[*kind];
-    let of_run = use_export(given, (!is_snapshot).then_some(format), shade);
+    let of_run = use_exported_file(given, (!is_snapshot).then_some(format), shade);
     let seen = use_snapshot(given, is_snapshot.then_some(format));
     let made = if is_snapshot { seen } else { of_run };
     let is_pending = made.is_none();
@@ -221,7 +222,7 @@ pub fn Exports(props: &ExportsProps) -> Html {
         let file = file.clone();
         Callback::from(move |_: MouseEvent| {
             if let Some(file) = &file {
-                files::save(file);
+                files::download_file(file);
             }
         })
     };

@@ -6,15 +6,15 @@ mod snapshot;
 mod snippet;
 
 pub use self::content::ShareTarget;
-use self::exports::Exports;
+use self::exports::ExportPanel;
 use self::snippet::EmbedSnippet;
 use crate::components::{Collapsible, LinkField, use_field_value};
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::session::import;
 use crate::state::IdentityRc;
-use crate::state::outcome::share_message;
+use crate::state::outcome::violation_share_text;
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -72,7 +72,7 @@ pub struct SharePanelProps {
 #[component]
 pub fn SharePanel(props: &SharePanelProps) -> Html {
     let SharePanelProps { theme, given, authoring } = props;
-    let language = use_page().language;
+    let language = use_page_context().language;
     html! {
         <div class="share">
             <ShareLink given={given.clone()} />
@@ -81,7 +81,7 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
             }
             <Collapsible title={ASK.say(language)}>{ authoring.clone() }</Collapsible>
             <Collapsible title={EMBED.say(language)}><EmbedSnippet given={given.clone()} /></Collapsible>
-            <Collapsible title={FILE.say(language)}><Exports theme={*theme} given={given.clone()} /></Collapsible>
+            <Collapsible title={FILE.say(language)}><ExportPanel theme={*theme} given={given.clone()} /></Collapsible>
             <Collapsible title={OPEN.say(language)}><OpenFileForm /></Collapsible>
         </div>
     }
@@ -95,7 +95,7 @@ struct ShareLinkProps {
 /// Shows the scenario URL in readable or compressed form, with its length and the run's digest.
 #[component]
 fn ShareLink(props: &ShareLinkProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let given = &props.given;
     // The open document's link is packed only if it would otherwise be long.
@@ -105,7 +105,7 @@ fn ShareLink(props: &ShareLinkProps) -> Html {
         let session = page.session.clone();
         let link = link.setter();
         move |(_, packed)| {
-            session.request_then(Command::Link { packed: *packed }, move |answer| {
+            session.send_request_then(Command::Link { packed: *packed }, move |answer| {
                 if let Answer::Link(text) = answer {
                     link.set(text.clone().into());
                 }
@@ -123,7 +123,7 @@ fn ShareLink(props: &ShareLinkProps) -> Html {
         }
     };
     let characters = address.chars().count();
-    let boast = given.run.as_ref().and_then(|view| share_message(view, language));
+    let boast = given.run.as_ref().and_then(|view| violation_share_text(view, language));
     let title = boast.map_or_else(|| given.title.clone(), AttrValue::from);
     html! {
         <section>
@@ -133,9 +133,9 @@ fn ShareLink(props: &ShareLinkProps) -> Html {
                 <span class="chips" role="group" aria-label={FORM.say(language)}>
                     { form(READABLE, false) }{ form(PACKED, true) }
                 </span>
-                <span class="quiet share-length">{ texts::length(language, characters) }</span>
+                <span class="quiet share-length">{ texts::format_character_count(language, characters) }</span>
                 if let Some(view) = &given.run {
-                    <span class="quiet">{ texts::DIGEST.say(language) }{ " " }
+                    <span class="quiet">{ texts::RUN_DIGEST_LABEL.say(language) }{ " " }
                         <code class="digest">{ &view.digest }</code></span>
                 }
             </div>
@@ -153,7 +153,7 @@ fn ShareLink(props: &ShareLinkProps) -> Html {
 
 /// Returns the path of a scenario's link-preview page, which the build generates.
 fn preview(scenario: &str, language: Language) -> String {
-    format!("previews/{scenario}.{}.html", texts::code(language))
+    format!("previews/{scenario}.{}.html", texts::language_tag(language))
 }
 
 #[derive(PartialEq, Properties)]
@@ -164,7 +164,7 @@ struct NoteProps {
 /// A form for the note on the current step.
 #[component]
 fn InlineNoteForm(props: &NoteProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let view = &props.view;
     let saved = use_state_eq(|| false);
@@ -197,7 +197,7 @@ fn InlineNoteForm(props: &NoteProps) -> Html {
 /// A file picker that opens an exported run or a recorded history.
 #[component]
 fn OpenFileForm() -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let error = use_state_eq(|| None::<AttrValue>);
     let onchange = {
@@ -209,7 +209,9 @@ fn OpenFileForm() -> Html {
             error.set(None);
             if let Some(file) = file {
                 let error = error.clone();
-                import::open(&session, file, move |why| error.set(Some(why.to_owned().into())));
+                import::import_file(&session, file, move |why| {
+                    error.set(Some(why.to_owned().into()))
+                });
             }
             // Clear the field, so that the same file can be picked again after it is fixed.
             field.set_value("");

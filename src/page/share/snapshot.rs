@@ -48,7 +48,7 @@ const PAGE_ONLY_ATTRIBUTES: [&str; 11] = [
 const PNG_SCALE: u32 = 2;
 
 /// Returns the network view as a PNG or SVG file, or `None` if it is not on the page.
-pub async fn file(name: &str, as_png: bool) -> Option<ExportedFile> {
+pub async fn export_network_image(name: &str, as_png: bool) -> Option<ExportedFile> {
     let svg = stage_svg()?;
     let (end, media, content) = match as_png {
         true => ("png", "image/png", FileContent::Bytes(rasterize(&svg).await?)),

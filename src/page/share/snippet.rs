@@ -1,9 +1,9 @@
 //! Generates the HTML snippet that embeds the open document in another page.
 
 use super::content::ShareTarget;
-use super::exports::use_export;
+use super::exports::use_exported_file;
 use crate::components::CopyField;
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::{browser, files};
 use crate::texts;
 use bivalent_wire::phrase;
@@ -62,16 +62,16 @@ pub struct EmbedSnippetProps {
 /// until the embed loads.
 #[component]
 pub fn EmbedSnippet(props: &EmbedSnippetProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let given = &props.given;
     let attributes = use_state_eq(|| EmbedAttributes {
         width: "",
         theme: "auto",
-        language: texts::code(language),
+        language: texts::language_tag(language),
     });
     let shade = if attributes.theme == "dark" { ColourTheme::Dark } else { ColourTheme::Light };
-    let file = use_export(given, Some(ExportFormat::Svg), shade);
+    let file = use_exported_file(given, Some(ExportFormat::Svg), shade);
     let picture = file.as_ref().and_then(|made| made.as_ref().ok());
     let text = snippet(&browser::base_url(), given, *attributes, picture);
     let set = |change: fn(EmbedAttributes, &'static str) -> EmbedAttributes| {
@@ -127,7 +127,7 @@ fn fallback_image_section(language: Language, made: Option<&Result<ExportedFile,
         Some(Ok(file)) => {
             let about = picture_about(language, &file.name);
             let file = file.clone();
-            let onclick = Callback::from(move |_: MouseEvent| files::save(&file));
+            let onclick = Callback::from(move |_: MouseEvent| files::download_file(&file));
             html! {
                 <>
                     <p>{ about }</p>

@@ -1,10 +1,10 @@
 //! Shows the open dialog.
 
-use super::help::Help;
+use super::help::HelpContent;
 use super::run_layout::LayoutProps;
-use super::setup::SetupForm;
-use super::toast::toast;
-use crate::context::use_page;
+use super::setup::ScenarioSettingsForm;
+use super::toast::render_error_toast;
+use crate::context::use_page_context;
 use crate::course::authoring::QuestionForm;
 use crate::course::exercises::ExerciseIndex;
 use crate::gallery::fault_tolerance::{self, FailureTable};
@@ -12,9 +12,9 @@ use crate::gallery::lessons::LessonIndex;
 use crate::gallery::scenarios::GalleryList;
 use crate::run::branches::Branches;
 use crate::run::note::NoteForm;
-use crate::run::side_by_side::{self, SideBySide};
+use crate::run::side_by_side::{self, ProtocolComparison};
 use crate::run::until::UntilForm;
-use crate::search::form::ExploreForm;
+use crate::search::form::SearchForm;
 use crate::session::SessionHandle;
 use crate::share::{SharePanel, ShareTarget};
 use crate::state::{Dialog, Document, LayoutAction, PageState};
@@ -36,12 +36,12 @@ const SETUP_HISTORY: Phrase = phrase!(
 /// Renders the open modal dialog, if any.
 #[component]
 pub fn ActiveDialog(props: &LayoutProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let session = &page.session;
     let state = &props.state;
     let Some(dialog) = state.layout.dialog else { return html! {} };
     let Some((title, content)) = title_and_content(dialog, session, state) else {
-        return toast(state);
+        return render_error_toast(state);
     };
     let closing = session.clone();
     let onclose = Callback::from(move |()| closing.dispatch(LayoutAction::Close));
@@ -57,7 +57,7 @@ pub fn ActiveDialog(props: &LayoutProps) -> Html {
     html! {
         <components::Dialog title={title.say(state.language)} class={classes!(wide.then_some("wide"))} {onclose}>
             { content }
-            { toast(state) }
+            { render_error_toast(state) }
         </components::Dialog>
     }
 }
@@ -70,48 +70,55 @@ fn title_and_content(
     state: &PageState,
 ) -> Option<(Phrase, Html)> {
     let theme = state.theme;
-    let run = state.view().cloned();
+    let run = state.run_view().cloned();
     Some(match dialog {
         Dialog::Gallery => {
             let gallery = state.gallery.clone()?;
             let protocol = protocol(state);
-            let scenario = state.document.as_ref().and_then(Document::scenario);
+            let scenario = state.document.as_ref().and_then(Document::scenario_name);
             let scenario = scenario.map(|name| AttrValue::from(name.to_owned()));
-            (texts::GALLERY, html! { <GalleryList {theme} {gallery} {protocol} {scenario} /> })
+            (
+                texts::GALLERY_LABEL,
+                html! { <GalleryList {theme} {gallery} {protocol} {scenario} /> },
+            )
         }
         Dialog::Lessons => {
-            (texts::LESSONS, html! { <LessonIndex gallery={state.gallery.clone()} /> })
+            (texts::LESSONS_LABEL, html! { <LessonIndex gallery={state.gallery.clone()} /> })
         }
-        Dialog::Exercises => (texts::EXERCISES, html! { <ExerciseIndex /> }),
-        Dialog::FaultTolerance => (fault_tolerance::TITLE, html! { <FailureTable {theme} /> }),
+        Dialog::Exercises => (texts::EXERCISES_LABEL, html! { <ExerciseIndex /> }),
+        Dialog::FaultTolerance => {
+            (fault_tolerance::FAULT_TABLE_TITLE, html! { <FailureTable {theme} /> })
+        }
         Dialog::Setup => {
             let (about, parameters) = match state.document.as_ref()? {
-                Document::Run(view) => (texts::SETUP_ABOUT, view.parameters.as_slice()),
+                Document::Run(view) => (texts::SETTINGS_HELP_TEXT, view.parameters.as_slice()),
                 Document::Overlay(overlay) => (SETUP_OVERLAY, overlay.view.parameters.as_slice()),
                 Document::History(_) => (SETUP_HISTORY, [].as_slice()),
             };
-            (texts::SETUP, setup(session, state, about, parameters))
+            (texts::SETTINGS_LABEL, setup(session, state, about, parameters))
         }
         Dialog::Share => {
-            let given = ShareTarget::of(state)?;
+            let given = ShareTarget::from_page_state(state)?;
             let authoring = html! { <QuestionForm given={given.clone()} /> };
-            (texts::SHARE, html! { <SharePanel {theme} {given} {authoring} /> })
+            (texts::SHARE_LABEL, html! { <SharePanel {theme} {given} {authoring} /> })
         }
         Dialog::Branches => {
             let comparison = state.comparison.clone();
-            (texts::BRANCHES, html! { <Branches view={run?} {comparison} /> })
+            (texts::BRANCHES_TITLE, html! { <Branches view={run?} {comparison} /> })
         }
-        Dialog::SideBySide => run.map(|_| (side_by_side::TITLE, html! { <SideBySide /> }))?,
-        Dialog::RunUntil => (texts::UNTIL, html! { <UntilForm view={run?} /> }),
-        Dialog::Search => (texts::EXPLORE, html! { <ExploreForm view={run?} /> }),
-        Dialog::Note => (texts::NOTE, html! { <NoteForm view={run?} /> }),
-        Dialog::Help => (texts::HELP, html! { <Help shortcuts={state.shortcuts} /> }),
+        Dialog::SideBySide => {
+            run.map(|_| (side_by_side::COMPARISON_TITLE, html! { <ProtocolComparison /> }))?
+        }
+        Dialog::RunUntil => (texts::RUN_UNTIL_LABEL, html! { <UntilForm view={run?} /> }),
+        Dialog::Search => (texts::FIND_COUNTEREXAMPLE_LABEL, html! { <SearchForm view={run?} /> }),
+        Dialog::Note => (texts::NOTE_LABEL, html! { <NoteForm view={run?} /> }),
+        Dialog::Help => (texts::HELP_LABEL, html! { <HelpContent shortcuts={state.shortcuts} /> }),
     })
 }
 
 /// Returns the name of the current protocol as written in scenario URLs.
 fn protocol(state: &PageState) -> AttrValue {
-    state.document.as_ref().map_or("", Document::protocol).to_owned().into()
+    state.document.as_ref().map_or("", Document::protocol_name).to_owned().into()
 }
 
 /// The parameter form of a run or overlay network. `about` explains the effect of a change.
@@ -123,10 +130,10 @@ fn setup(
 ) -> Html {
     let session = session.clone();
     let onset = Callback::from(move |(parameter, value)| {
-        session.execute(Command::Set { parameter, value })
+        session.execute_command(Command::Set { parameter, value })
     });
     html! {
-        <SetupForm about={about.say(state.language)} gallery={state.gallery.clone()}
+        <ScenarioSettingsForm about={about.say(state.language)} gallery={state.gallery.clone()}
             protocol={protocol(state)} parameters={parameters.to_vec()} {onset} />
     }
 }

@@ -2,7 +2,7 @@
 //! options.
 
 use crate::components::LinkField;
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::state::EngineFailure;
 use crate::texts;
@@ -36,7 +36,7 @@ pub struct EngineFailureAlertProps {
 /// buttons to recover.
 #[component]
 pub fn EngineFailureAlert(props: &EngineFailureAlertProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let first = use_node_ref();
     use_effect_with(first.clone(), |first| {
         if let Some(first) = first.cast::<web_sys::Element>() {
@@ -62,7 +62,7 @@ pub fn EngineFailureAlert(props: &EngineFailureAlertProps) -> Html {
                     { RESTART.say(language) }
                 </button>
                 <button type="button" class="deed" onclick={|_: MouseEvent| browser::reload()}>
-                    { texts::RELOAD.say(language) }
+                    { texts::RELOAD_PAGE_LABEL.say(language) }
                 </button>
             </p>
             <LinkField {title} {address} />

@@ -2,15 +2,15 @@
 
 use super::seeded_bugs::SeededBugList;
 use crate::components::{HomeLink, IconButton, icons};
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::platform::theme::Theme;
-use crate::search::form::explain_finding;
+use crate::search::form::explain_counterexample;
 use crate::session::SessionHandle;
 use crate::state::outcome::RunOutcome;
 use crate::state::overlay::OverlayState;
 use crate::state::{
-    Dialog, Document, LayoutAction, OpenLesson, PageAction, PageState, WitnessHighlight,
+    Dialog, Document, LayoutAction, OpenLesson, PageAction, PageState, PropertyHighlight,
 };
 use crate::texts;
 use bivalent_wire::say;
@@ -35,7 +35,7 @@ pub struct Heading {
 
 impl Heading {
     /// Creates a heading from a title, a subtitle and the enabled bugs.
-    pub fn of_run(title: &str, about: &str, rules: &[SeededBug]) -> Self {
+    pub fn from_title(title: &str, about: &str, rules: &[SeededBug]) -> Self {
         let title = title.to_owned().into();
         let about = about.to_owned().into();
         Self { title, about, bugs: rules.to_vec(), ..Self::default() }
@@ -43,28 +43,32 @@ impl Heading {
 
     /// Creates the heading of a run outside a lesson: its result so far, such as a violated
     /// property, or else its title.
-    pub fn of_outcome(view: &RunView, lit: Option<&WitnessHighlight>, language: Language) -> Self {
-        let (title, about) = RunOutcome::of(view)
+    pub fn from_run_result(
+        view: &RunView,
+        lit: Option<&PropertyHighlight>,
+        language: Language,
+    ) -> Self {
+        let (title, about) = RunOutcome::from_view(view)
             .describe(view, language)
             .unwrap_or_else(|| (view.title.clone(), view.about.clone()));
         // Do not repeat an explanation that is expanded below the stage.
         let lit = lit.filter(|lit| lit.is_expanded);
         let open = lit.and_then(|lit| view.lanes.iter().find(|lane| lane.name == lit.property));
         let rest = open.and_then(|lane| about.strip_prefix(&lane.why)).unwrap_or(&about);
-        Self::of_run(&title, rest.trim_start(), &view.broken_rules)
+        Self::from_title(&title, rest.trim_start(), &view.broken_rules)
     }
 
     /// Creates the heading of a counterexample: the violated property, the reason and the faults
     /// needed.
-    pub fn of_finding(finding: &Counterexample, language: Language) -> Self {
+    pub fn from_counterexample(finding: &Counterexample, language: Language) -> Self {
         Self {
             is_finding: true,
-            ..Self::of_run(&finding.told, &explain_finding(finding, language), &[])
+            ..Self::from_title(&finding.told, &explain_counterexample(finding, language), &[])
         }
     }
 
     /// Creates the heading of a lesson. `bugs` are the injected bugs enabled in its current run.
-    pub fn of_lesson(reading: &OpenLesson, bugs: Vec<SeededBug>, language: Language) -> Self {
+    pub fn from_lesson(reading: &OpenLesson, bugs: Vec<SeededBug>, language: Language) -> Self {
         let words = reading.lesson.as_ref().map(|lesson| {
             let steps = lesson.beats.len();
             let step = (reading.beat + 1).min(steps);
@@ -78,24 +82,26 @@ impl Heading {
 
 /// Returns the heading for whatever is open. A lesson shows its own title, because the run's title
 /// may give away an answer.
-pub fn heading(state: &PageState) -> Heading {
+pub fn current_heading(state: &PageState) -> Heading {
     let of_run = match &state.document {
-        Some(Document::Run(view)) => match state.finding() {
-            Some(finding) => Heading::of_finding(finding, state.language),
-            None => Heading::of_outcome(view, state.selection.highlight.as_ref(), state.language),
+        Some(Document::Run(view)) => match state.current_counterexample() {
+            Some(finding) => Heading::from_counterexample(finding, state.language),
+            None => {
+                Heading::from_run_result(view, state.selection.highlight.as_ref(), state.language)
+            }
         },
         Some(Document::Overlay(OverlayState { view, .. })) => {
-            Heading::of_run(&view.title, &view.about, &view.broken_rules)
+            Heading::from_title(&view.title, &view.about, &view.broken_rules)
         }
-        Some(Document::History(view)) => Heading::of_run(&view.title, &view.about, &[]),
+        Some(Document::History(view)) => Heading::from_title(&view.title, &view.about, &[]),
         None => Heading::default(),
     };
     match &state.course.open_lesson {
         // The run's title may give away the answer.
-        None if state.course.awaits_answer() => {
-            Heading::of_run(texts::QUESTION.say(state.language), "", &[])
+        None if state.course.has_unanswered_question() => {
+            Heading::from_title(texts::QUESTION_TITLE.say(state.language), "", &[])
         }
-        Some(reading) => Heading::of_lesson(reading, of_run.bugs, state.language),
+        Some(reading) => Heading::from_lesson(reading, of_run.bugs, state.language),
         None => of_run,
     }
 }
@@ -114,7 +120,7 @@ pub struct HeaderProps {
 /// The header, with the title, the navigation buttons, and the language and theme switches.
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let Heading { title, about, bugs, is_lesson, is_finding } = &props.heading;
     let opener = |icon: Html, word: bivalent_wire::words::Phrase, dialog: Dialog| {
@@ -130,10 +136,10 @@ pub fn Header(props: &HeaderProps) -> Html {
                 <SeededBugList rules={bugs.clone()} restorable={!is_lesson} />
             </div>
             <div class="top-tools">
-                { opener(icons::lesson(), texts::LESSONS, Dialog::Lessons) }
-                { opener(icons::gallery(), texts::GALLERY, Dialog::Gallery) }
-                { opener(icons::setup(), texts::SETUP, Dialog::Setup) }
-                { opener(icons::share(), texts::SHARE, Dialog::Share) }
+                { opener(icons::lesson(), texts::LESSONS_LABEL, Dialog::Lessons) }
+                { opener(icons::gallery(), texts::GALLERY_LABEL, Dialog::Gallery) }
+                { opener(icons::setup(), texts::SETTINGS_LABEL, Dialog::Setup) }
+                { opener(icons::share(), texts::SHARE_LABEL, Dialog::Share) }
                 { language_button(&page.session, language) }
                 { theme_button(&page.session, language, props.theme) }
                 { help_button(&page.session, language) }
@@ -154,17 +160,17 @@ fn language_button(session: &SessionHandle, language: Language) -> Html {
     let session = session.clone();
     let onclick = Callback::from(move |_: MouseEvent| session.set_language(other));
     html! {
-        <button type="button" class="tool worded" lang={texts::code(other)} {onclick}>
-            { texts::OTHER_LANGUAGE.say(language) }
+        <button type="button" class="tool worded" lang={texts::language_tag(other)} {onclick}>
+            { texts::SWITCH_LANGUAGE_LABEL.say(language) }
         </button>
     }
 }
 
 fn theme_button(session: &SessionHandle, language: Language, theme: Theme) -> Html {
     let label = match theme {
-        Theme::System => texts::THEME_SYSTEM,
-        Theme::Light => texts::THEME_LIGHT,
-        Theme::Dark => texts::THEME_DARK,
+        Theme::System => texts::SYSTEM_THEME_LABEL,
+        Theme::Light => texts::LIGHT_THEME_LABEL,
+        Theme::Dark => texts::DARK_THEME_LABEL,
     };
     let session = session.clone();
     let onclick = Callback::from(move |()| {
@@ -178,5 +184,5 @@ fn help_button(session: &SessionHandle, language: Language) -> Html {
     let session = session.clone();
     let onclick =
         Callback::from(move |()| session.dispatch(LayoutAction::OpenDialog(Dialog::Help)));
-    html! { <IconButton icon={icons::help()} label={texts::HELP.say(language)} key_hint="?" {onclick} /> }
+    html! { <IconButton icon={icons::help()} label={texts::HELP_LABEL.say(language)} key_hint="?" {onclick} /> }
 }

@@ -2,11 +2,11 @@
 
 use super::keyboard;
 use crate::components::{Collapsible, ValueBadge, icons};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::gallery::fault_tolerance;
 use crate::platform::browser;
-use crate::run::shortcuts::STAGE_KEYS;
-use crate::state::{PageAction, SHORTCUTS_KEY};
+use crate::run::shortcuts::NETWORK_VIEW_SHORTCUTS;
+use crate::state::{PageAction, SHORTCUTS_STORAGE_KEY};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -182,41 +182,41 @@ const GESTURE_ROWS: [(Phrase, Phrase, Phrase, Phrase); 10] = [
 ];
 
 const STATUSES: [(ProcessStatus, Phrase); 4] = [
-    (ProcessStatus::Up, texts::LEGEND_UP),
-    (ProcessStatus::Paused, texts::LEGEND_PAUSED),
-    (ProcessStatus::Crashed, texts::LEGEND_CRASHED),
-    (ProcessStatus::Stopped, texts::LEGEND_STOPPED),
+    (ProcessStatus::Up, texts::LEGEND_RUNNING_LABEL),
+    (ProcessStatus::Paused, texts::LEGEND_PAUSED_LABEL),
+    (ProcessStatus::Crashed, texts::LEGEND_CRASHED_LABEL),
+    (ProcessStatus::Stopped, texts::LEGEND_PERMANENT_CRASH_LABEL),
 ];
 
 #[derive(PartialEq, Properties)]
-pub struct HelpProps {
+pub struct HelpContentProps {
     /// True if single-key shortcuts are enabled.
     pub shortcuts: bool,
 }
 
 /// The content of the help dialog.
 #[component]
-pub fn Help(props: &HelpProps) -> Html {
-    let page = &use_page();
+pub fn HelpContent(props: &HelpContentProps) -> Html {
+    let page = &use_page_context();
     let language = page.language;
     let keys = html! {
         <>
             { shortcuts_checkbox(page, props) }
             <div class="key-columns">
-                { keys(language, EVERYWHERE, &keyboard::KEYS) }
+                { keys(language, EVERYWHERE, &keyboard::GLOBAL_SHORTCUTS) }
                 { keys(language, ON_FOCUS, &FOCUS_KEYS) }
-                { keys(language, ON_THE_STAGE, STAGE_KEYS) }
+                { keys(language, ON_THE_STAGE, NETWORK_VIEW_SHORTCUTS) }
                 { keys(language, IN_THE_DIAGRAM, &DIAGRAM_KEYS) }
                 { keys(language, IN_AN_OVERLAY, &OVERLAY_KEYS) }
             </div>
         </>
     };
-    let title = texts::HELP_KEYS.say(language);
+    let title = texts::KEYBOARD_SHORTCUTS_TITLE.say(language);
     let gestures = html! { <><h3>{ GESTURES.say(language) }</h3>{ gestures(language) }</> };
     html! {
         <>
-            <p>{ texts::HELP_ABOUT.say(language) }</p>
-            { fault_tolerance::entry(page) }
+            <p>{ texts::HELP_INTRO_TEXT.say(language) }</p>
+            { fault_tolerance::open_table_button(page) }
             // Touch devices usually have no keyboard, so the keys come last, collapsed.
             if browser::has_coarse_pointer() {
                 { legend(language) }
@@ -238,12 +238,12 @@ fn legend(language: Language) -> Html {
         (icons::leader(), LEADER),
         (icons::quorum(), QUORUM),
         (icons::timer(), TIMER),
-        (icons::held(), HELD),
+        (icons::held_message(), HELD),
         (icons::byzantine(), BYZANTINE),
     ];
     html! {
         <>
-            <h3>{ texts::HELP_LEGEND.say(language) }</h3>
+            <h3>{ texts::LEGEND_TITLE.say(language) }</h3>
             <ul class="plain signs">
                 { for STATUSES.iter().map(|(one, word)| status(*one, word.say(language))) }
                 { for VerdictStatus::ALL.iter().map(|verdict| html! {
@@ -262,11 +262,11 @@ fn legend(language: Language) -> Html {
 }
 
 /// The checkbox that enables single-key shortcuts.
-fn shortcuts_checkbox(page: &PageContext, props: &HelpProps) -> Html {
+fn shortcuts_checkbox(page: &PageContext, props: &HelpContentProps) -> Html {
     let session = page.session.clone();
     let onchange = Callback::from(move |event: Event| {
         if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-            browser::save_local(SHORTCUTS_KEY, if field.checked() { "on" } else { "off" });
+            browser::save_local(SHORTCUTS_STORAGE_KEY, if field.checked() { "on" } else { "off" });
             session.dispatch(PageAction::Shortcuts(field.checked()));
         }
     });

@@ -3,7 +3,7 @@
 use crate::platform::browser;
 use crate::platform::keys::{BUTTON_SELECTOR, is_handled_by_target, is_target_within};
 use crate::session::SessionHandle;
-use crate::session::layout::{handle_escape, set_presenting};
+use crate::session::layout::{handle_escape, set_presentation_mode};
 use crate::state::{Dialog, LayoutAction, PageState, Panel};
 use bivalent_wire::Command;
 use bivalent_wire::phrase;
@@ -11,7 +11,7 @@ use bivalent_wire::words::Phrase;
 use web_sys::KeyboardEvent;
 
 /// The shortcuts and their descriptions, for the help dialog.
-pub const KEYS: [(Phrase, Phrase); 16] = [
+pub const GLOBAL_SHORTCUTS: [(Phrase, Phrase); 16] = [
     (phrase!("Space", "空格"), phrase!("play or pause", "播放或暂停")),
     (phrase!("← →", "← →"), phrase!("one step back or forward", "后退或前进一步")),
     (phrase!("Shift + ← →", "Shift + ← →"), phrase!("ten steps", "十步")),
@@ -46,12 +46,12 @@ pub const KEYS: [(Phrase, Phrase); 16] = [
 ];
 
 /// Installs all keyboard shortcuts for the lifetime of the page.
-pub fn listen(session: &SessionHandle) {
+pub fn install_shortcuts(session: &SessionHandle) {
     listen_with(session, handle_key);
 }
 
 /// Installs only the keyboard shortcuts that play, step and seek.
-pub fn listen_for_playback(session: &SessionHandle) {
+pub fn install_playback_shortcuts(session: &SessionHandle) {
     listen_with(session, |session, event| {
         let other = event.alt_key() || event.ctrl_key() || event.meta_key();
         let state = session.state();
@@ -64,7 +64,7 @@ pub fn listen_for_playback(session: &SessionHandle) {
 
 fn listen_with(session: &SessionHandle, press: fn(&SessionHandle, &KeyboardEvent) -> bool) {
     let session = session.clone();
-    browser::on("keydown", move |event: KeyboardEvent| {
+    browser::add_permanent_listener("keydown", move |event: KeyboardEvent| {
         if !event.default_prevented() && press(&session, &event) {
             event.prevent_default();
         }
@@ -100,11 +100,11 @@ fn handle_plain_key(session: &SessionHandle, state: &PageState, event: &Keyboard
     match event.key().as_str() {
         // Presentation remotes send these keys to blank the screen.
         "b" | "B" | "." if is_presented => session.dispatch(LayoutAction::Blackout(true)),
-        "f" | "F" => set_presenting(session, !is_presented),
+        "f" | "F" => set_presentation_mode(session, !is_presented),
         "/" => show_panel(session, Panel::Events, ".event-search"),
         "x" | "X" => show_panel(session, Panel::Pending, ".pending button"),
         "m" | "M" => show_panel(session, Panel::Matrix, ".matrix select"),
-        "l" | "L" if state.view().is_some_and(|view| view.ledger.is_some()) => {
+        "l" | "L" if state.run_view().is_some_and(|view| view.ledger.is_some()) => {
             show_panel(session, Panel::Log, ".ledger button");
         }
         key => {
@@ -122,15 +122,15 @@ fn handle_playback_key(session: &SessionHandle, state: &PageState, event: &Keybo
     match event.key().as_str() {
         " " if is_target_within(event, BUTTON_SELECTOR) => return false,
         " " => session.toggle_playback(),
-        "ArrowRight" => session.execute(Command::Step { steps: stride(event) }),
-        "ArrowLeft" => session.execute(Command::Back { steps: stride(event) }),
+        "ArrowRight" => session.execute_command(Command::Step { steps: stride(event) }),
+        "ArrowLeft" => session.execute_command(Command::Back { steps: stride(event) }),
         // Presentation remotes send the page keys.
-        "PageDown" if is_presented => session.execute(Command::Step { steps: 1 }),
-        "PageUp" if is_presented => session.execute(Command::Back { steps: 1 }),
-        "Home" => session.execute(Command::Seek { step: 0 }),
+        "PageDown" if is_presented => session.execute_command(Command::Step { steps: 1 }),
+        "PageUp" if is_presented => session.execute_command(Command::Back { steps: 1 }),
+        "Home" => session.execute_command(Command::Seek { step: 0 }),
         "End" => {
-            let end = state.view().map_or(0, |view| view.steps);
-            session.execute(Command::Seek { step: end });
+            let end = state.run_view().map_or(0, |view| view.steps);
+            session.execute_command(Command::Seek { step: end });
         }
         _ => return false,
     }
@@ -187,7 +187,7 @@ fn handle_undo_redo(session: &SessionHandle, event: &KeyboardEvent) -> bool {
         ("y", _) | ("z", true) => false,
         _ => return false,
     };
-    session.execute(if back { Command::Undo } else { Command::Redo });
+    session.execute_command(if back { Command::Undo } else { Command::Redo });
     true
 }
 

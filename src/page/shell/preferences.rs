@@ -6,21 +6,22 @@ use crate::texts;
 use bivalent_wire::words::Language;
 
 /// Returns the language from the URL, the saved preference or the browser, in that order.
-pub fn language() -> Language {
-    let asked = browser::query("lang").or_else(|| browser::load_local("bivalent.language"));
+pub fn preferred_language() -> Language {
+    let asked =
+        browser::query_parameter("lang").or_else(|| browser::load_local("bivalent.language"));
     let asked = asked.into_iter().chain(browser::languages());
-    asked.filter_map(|name| texts::language(&name)).next().unwrap_or_default()
+    asked.filter_map(|name| texts::parse_language_tag(&name)).next().unwrap_or_default()
 }
 
-pub fn theme() -> Theme {
+pub fn preferred_theme() -> Theme {
     browser::load_local("bivalent.theme").map_or(Theme::System, |name| Theme::from_name(&name))
 }
 
 /// Sets the `lang` and `data-theme` attributes of the root element.
 pub fn apply_preferences(language: Language, theme: Theme) {
-    if let Some(root) = browser::root() {
+    if let Some(root) = browser::root_element() {
         // Both attributes can always be set.
-        let _ = root.set_attribute("lang", texts::code(language));
+        let _ = root.set_attribute("lang", texts::language_tag(language));
         let _ = root.set_attribute("data-theme", theme.name());
     }
 }

@@ -1,10 +1,10 @@
 //! Arranges the views of a run for wide and narrow screens.
 
 use crate::components::{Divider, IconButton, Tabs, icons};
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::course::lesson::{LessonPanel, LessonSubject};
 use crate::platform::throttle::{THROTTLE_MS, use_throttle};
-use crate::platform::viewport::use_narrow;
+use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::curve::TimeSeriesChart;
 use crate::run::diagram::Diagram;
 use crate::run::events::EventList;
@@ -15,7 +15,7 @@ use crate::run::pending::PendingEventList;
 use crate::run::program::{ProgramPanel, ProgramTask};
 use crate::run::properties::PropertyList;
 use crate::run::replicated_log::LogPanel;
-use crate::run::stage::stage;
+use crate::run::stage::render_network_view;
 use crate::run::timeline::Timeline;
 use crate::session::{SessionHandle, layout};
 use crate::state::{IdentityRc, LayoutAction, PageState, Pane, Panel};
@@ -46,18 +46,18 @@ pub struct LayoutProps {
 /// is open.
 #[component]
 pub fn RunLayout(props: &LayoutProps) -> Html {
-    let page = &use_page();
-    let narrow = use_narrow();
+    let page = &use_page_context();
+    let narrow = use_is_narrow_layout();
     let places = use_node_ref();
     let pictures = use_node_ref();
     let reasons = use_node_ref();
     // The drawings update on every frame. Text is throttled to a readable rate.
     let state = &props.state;
-    let latest = (state.view().cloned(), state.log.clone());
+    let latest = (state.run_view().cloned(), state.log.clone());
     let calm: [_; THROTTLED_REGIONS] = use_throttle(latest, state.playback.playing, THROTTLE_MS);
-    let Some(view) = state.view() else {
+    let Some(view) = state.run_view() else {
         return html! {
-            <main class="waiting"><p role="status">{ texts::LOADING.say(state.language) }</p></main>
+            <main class="waiting"><p role="status">{ texts::LOADING_RUN_TEXT.say(state.language) }</p></main>
         };
     };
     let [captions, room, lists, time] = calm.each_ref().map(|(calm, log)| RegionRenderer {
@@ -71,7 +71,7 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
         true => {
             html! { <div class="stage"><div class="stage-room">{ diagram.clone() }</div></div> }
         }
-        false => stage(state, view, captions.view),
+        false => render_network_view(state, view, captions.view),
     };
     let stage = html! { <>{ picture }{ captions.game() }{ captions.properties() }</> };
     if narrow {
@@ -110,11 +110,11 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
         <>
             <main ref={places.clone()} {class} data-alone={state.layout.maximized.map(Pane::name)}>
                 <div ref={pictures.clone()} class="pictures">
-                    { room.pane(Pane::Stage, texts::STAGE, stage) }
+                    { room.pane(Pane::Stage, texts::NETWORK_VIEW_TITLE, stage) }
                     if let Some(below) = below {
                         <Divider key={above} name="pictures" label={DIAGRAM_DIVIDER.say(language)} upright={false}
                             usual={above} low={25} high={85} room={pictures} />
-                        { room.pane(Pane::Diagram, texts::DIAGRAM, below) }
+                        { room.pane(Pane::Diagram, texts::DIAGRAM_TITLE, below) }
                     }
                 </div>
                 if is_beside {
@@ -124,7 +124,7 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
                         class={classes!("reasons", lesson.is_some().then_some("reading"))}>
                         { lesson }
                         if inspector {
-                            { room.pane(Pane::Inspector, texts::INSPECTOR, room.inspector()) }
+                            { room.pane(Pane::Inspector, texts::INSPECTOR_TITLE, room.inspector()) }
                         }
                         if inspector && tabs {
                             <Divider name="reasons" label={INSPECTOR_DIVIDER.say(language)} upright={false}
@@ -171,12 +171,16 @@ impl RegionRenderer<'_> {
         let (icon, label, key_hint) = match (is_alone, place) {
             (true, _) => (icons::restore(), RESTORE_VIEWS.say(language).to_owned(), Some("Esc")),
             (_, Pane::Stage) => (icons::maximize(), PRESENT.say(language).to_owned(), Some("F")),
-            _ => (icons::maximize(), texts::maximize(language, title.say(language)), None),
+            _ => (
+                icons::maximize(),
+                texts::maximize_button_label(language, title.say(language)),
+                None,
+            ),
         };
         let session = self.session();
         let to = (!is_alone).then_some(place);
         let onclick = Callback::from(move |()| match place {
-            Pane::Stage => layout::set_presenting(&session, to.is_some()),
+            Pane::Stage => layout::set_presentation_mode(&session, to.is_some()),
             _ => session.dispatch(LayoutAction::Maximize(to)),
         });
         html! {
@@ -213,19 +217,21 @@ impl RegionRenderer<'_> {
                 None => None,
             };
         let key = task.as_ref().map(|task| task.link.clone()).unwrap_or_default();
-        Some(html! { <ProgramPanel {key} {program} {task} restarts={self.session.restarts()} /> })
+        Some(
+            html! { <ProgramPanel {key} {program} {task} restarts={self.session.worker_restart_count()} /> },
+        )
     }
 
     fn lesson(&self) -> Option<Html> {
         let reading = self.state.course.open_lesson.clone()?;
         Some(html! {
-            <LessonPanel {reading} beside={LessonSubject::run(self.view)} />
+            <LessonPanel {reading} beside={LessonSubject::from_run(self.view)} />
         })
     }
 
     fn game(&self) -> Html {
         // The key resets the score and the computer player for each new game.
-        let key = format!("{}/{}", beat_key(self.state), self.view.processes.len());
+        let key = format!("{}/{}", lesson_section_key(self.state), self.view.processes.len());
         html! {
             <>
                 if is_flp_game(self.view) {
@@ -401,7 +407,7 @@ impl RegionRenderer<'_> {
 
 /// Returns a Yew key for the current lesson section, so that components are reset when the section
 /// changes.
-pub fn beat_key(state: &PageState) -> String {
+pub fn lesson_section_key(state: &PageState) -> String {
     let reading = state.course.open_lesson.as_ref();
     reading.map(|reading| format!("{}/{}", reading.id, reading.beat)).unwrap_or_default()
 }

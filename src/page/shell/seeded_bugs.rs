@@ -1,7 +1,7 @@
 //! Lists the deliberately injected bugs that are enabled in a run, so that the user does not blame
 //! the algorithm.
 
-use crate::context::use_page;
+use crate::context::use_page_context;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Command, SeededBug};
@@ -19,7 +19,7 @@ pub struct SeededBugListProps {
 /// One line per enabled bug, with a button that restarts the run without it.
 #[component]
 pub fn SeededBugList(props: &SeededBugListProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let line = |rule: &SeededBug| {
         let session = page.session.clone();
         let rule = rule.clone();
@@ -27,7 +27,7 @@ pub fn SeededBugList(props: &SeededBugListProps) -> Html {
         let restore = move |_: MouseEvent| {
             let parameter = rule.parameter.clone();
             let value = rule.restored.clone();
-            session.execute(Command::Set { parameter, value });
+            session.execute_command(Command::Set { parameter, value });
         };
         html! {
             <p key={title.clone()} class="broken-rule">

@@ -1,8 +1,8 @@
 //! The form for a scenario's parameters.
 
 use crate::components::{set_field_value, use_field_value};
-use crate::context::{PageContext, use_page};
-use crate::gallery::counterexample::{bug_scenario, bug_scenario_hint};
+use crate::context::{PageContext, use_page_context};
+use crate::gallery::counterexample::{bug_scenario_hint, find_bug_scenario};
 use crate::gallery::scenarios;
 use crate::platform::browser;
 use crate::state::{Dialog, IdentityRc, LayoutAction};
@@ -26,7 +26,7 @@ const ALGORITHM_HELP: Phrase = phrase!(
 const SEED: &str = "seed";
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct SetupFormProps {
+pub struct ScenarioSettingsFormProps {
     /// A sentence that explains the effect of a change.
     pub about: AttrValue,
     pub gallery: Option<IdentityRc<Gallery>>,
@@ -43,8 +43,8 @@ type InputError = Option<(String, String)>;
 /// A form with the scenario's parameters in groups, the basic ones first. Changes apply
 /// immediately.
 #[component]
-pub fn SetupForm(props: &SetupFormProps) -> Html {
-    let page = &use_page();
+pub fn ScenarioSettingsForm(props: &ScenarioSettingsFormProps) -> Html {
+    let page = &use_page_context();
     let input_error = use_state_eq(InputError::default);
     let onset = props.onset.clone();
     let setter = input_error.setter();
@@ -52,7 +52,7 @@ pub fn SetupForm(props: &SetupFormProps) -> Html {
         setter.set(None);
         onset.emit(change);
     });
-    let props = &SetupFormProps { onset, ..props.clone() };
+    let props = &ScenarioSettingsFormProps { onset, ..props.clone() };
     let group = |group: ParameterGroup| {
         let all: Vec<_> = props.parameters.iter().filter(|one| one.group == group).collect();
         let rows = html! {
@@ -65,7 +65,7 @@ pub fn SetupForm(props: &SetupFormProps) -> Html {
             ParameterGroup::Basics => rows,
             _ => html! {
                 <details class="parameter-group" key={group.title().en}
-                    ontoggle={|event: Event| browser::reveal_opened(&event, ".sheet")}>
+                    ontoggle={|event: Event| browser::scroll_to_opened_section(&event, ".sheet")}>
                     <summary>
                         { group.title().say(page.language) }
                         <span class="quiet">{ changed(&all, page.language) }</span>
@@ -103,7 +103,7 @@ struct AlgorithmSelectProps {
 /// A selector that opens another algorithm with its default parameters.
 #[component]
 fn AlgorithmSelect(props: &AlgorithmSelectProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let field = use_field_value(props.protocol.clone());
     let session = page.session.clone();
@@ -132,7 +132,7 @@ fn AlgorithmSelect(props: &AlgorithmSelectProps) -> Html {
 
 fn row(
     page: &PageContext,
-    props: &SetupFormProps,
+    props: &ScenarioSettingsFormProps,
     parameter: &ParameterView,
     input_error: &UseStateHandle<InputError>,
 ) -> Html {
@@ -153,7 +153,7 @@ fn row(
             if parameter.name == SEED { { new_seed(page, props, parameter) } }
             <p class="quiet" id={help}>{ &parameter.help }</p>
             if let Some(why) = why { <p class="warning" role="alert">{ why }</p> }
-            if let Some(scenario) = props.gallery.as_ref().and_then(|all| bug_scenario(all, &props.protocol, parameter)) { { bug_scenario_hint(page, scenario) } }
+            if let Some(scenario) = props.gallery.as_ref().and_then(|all| find_bug_scenario(all, &props.protocol, parameter)) { { bug_scenario_hint(page, scenario) } }
         </div>
     }
 }
@@ -174,7 +174,7 @@ struct ParameterFieldProps {
 /// rejected value is reverted when the field loses the focus.
 #[component]
 fn ParameterField(props: &ParameterFieldProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let ParameterFieldProps { parameter, help, onset, onrefuse } = props.clone();
     let ParameterView { name, value, low, high, options, per_mille, text, .. } = parameter.clone();
@@ -281,7 +281,7 @@ fn integer_error(value: &str, range: &RangeInclusive<u64>, language: Language) -
 }
 
 /// A checkbox for a parameter with two options. It is checked for the second.
-fn flag(props: &SetupFormProps, parameter: &ParameterView, help: &str) -> Html {
+fn flag(props: &ScenarioSettingsFormProps, parameter: &ParameterView, help: &str) -> Html {
     let onset = props.onset.clone();
     let name = parameter.name.clone();
     let value = |index: usize| parameter.options.get(index).map(|(value, _)| value.clone());
@@ -304,7 +304,11 @@ fn flag(props: &SetupFormProps, parameter: &ParameterView, help: &str) -> Html {
     }
 }
 
-fn new_seed(page: &PageContext, props: &SetupFormProps, parameter: &ParameterView) -> Html {
+fn new_seed(
+    page: &PageContext,
+    props: &ScenarioSettingsFormProps,
+    parameter: &ParameterView,
+) -> Html {
     let onset = props.onset.clone();
     let low = parameter.low;
     let high = parameter.high;
@@ -317,7 +321,7 @@ fn new_seed(page: &PageContext, props: &SetupFormProps, parameter: &ParameterVie
         }
     });
     html! {
-        <button type="button" class="chip" {onclick}>{ texts::NEW_SEED.say(page.language) }</button>
+        <button type="button" class="chip" {onclick}>{ texts::NEW_SEED_LABEL.say(page.language) }</button>
     }
 }
 

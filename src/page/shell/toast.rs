@@ -1,13 +1,13 @@
 //! A transient error message.
 
 use crate::components::{IconButton, icons};
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::state::{PageAction, PageState};
 use crate::texts;
 use yew::prelude::*;
 
 /// Renders the transient error notification, if there is one.
-pub fn toast(state: &PageState) -> Html {
+pub fn render_error_toast(state: &PageState) -> Html {
     let Some((number, message)) = state.toast.clone() else { return html! {} };
     html! { <Toast {number} {message} /> }
 }
@@ -20,7 +20,7 @@ struct ToastProps {
 
 #[component]
 fn Toast(props: &ToastProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     use_effect_with((page.session.clone(), props.number), |(session, number)| {
         session.dismiss_toast_later(*number);
     });
@@ -30,7 +30,7 @@ fn Toast(props: &ToastProps) -> Html {
     html! {
         <div class="toast" role="alert">
             <p>{ &props.message }</p>
-            <IconButton icon={icons::close()} label={texts::CLOSE.say(page.language)} {onclick} />
+            <IconButton icon={icons::close()} label={texts::CLOSE_LABEL.say(page.language)} {onclick} />
         </div>
     }
 }

@@ -1,6 +1,6 @@
 //! Notifies the user that a new version of the page is ready.
 
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::platform::browser;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -19,7 +19,7 @@ const EVENT: &str = "bivalent-update";
 /// A banner with a reload button, shown once a new version is waiting.
 #[component]
 pub fn UpdateBanner() -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let waits = use_state_eq(browser::is_update_waiting);
     let set_waiting = waits.setter();
     let waits_now = waits.setter();

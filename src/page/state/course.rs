@@ -47,8 +47,8 @@ impl CourseState {
     }
 
     /// Returns true if a question is open and the user has not answered it yet.
-    pub fn awaits_answer(&self) -> bool {
-        self.open_question.as_ref().is_some_and(OpenQuestion::awaits_answer)
+    pub fn has_unanswered_question(&self) -> bool {
+        self.open_question.as_ref().is_some_and(OpenQuestion::is_unanswered)
     }
 
     /// Returns true if the current lesson section asks the user for a prediction that has not been
@@ -57,7 +57,7 @@ impl CourseState {
         self.open_lesson.as_ref().is_some_and(|reading| {
             let lesson = reading.lesson.as_ref();
             let beat = lesson.and_then(|lesson| lesson.beats.get(reading.beat));
-            beat.is_none_or(|beat| beat.prediction.is_some()) && reading.answer().is_none()
+            beat.is_none_or(|beat| beat.prediction.is_some()) && reading.current_answer().is_none()
         })
     }
 
@@ -82,7 +82,7 @@ impl CourseState {
             CourseAction::Solve { task, run_link } => self.solve(&task, run_link),
             CourseAction::SetWorksheet(working) => self.open_worksheet = working,
             CourseAction::ReloadProgress => {
-                self.open_worksheet.iter_mut().for_each(OpenWorksheet::reload)
+                self.open_worksheet.iter_mut().for_each(OpenWorksheet::reload_solutions)
             }
         }
     }
@@ -106,7 +106,7 @@ impl CourseState {
         if let Some(asked) = &mut self.open_question {
             (asked.answer, asked.typed) = (Some(chosen), typed);
             if let Some(working) = &mut self.open_worksheet {
-                working.finish(&asked.link, &asked.link, asked.submitted_answer());
+                working.record_solution(&asked.link, &asked.link, asked.submitted_answer());
             }
         }
     }
@@ -115,7 +115,7 @@ impl CourseState {
         let asked = self.open_question.as_mut().filter(|it| it.link == task && it.solved.is_none());
         if let Some(asked) = asked {
             if let Some(working) = &mut self.open_worksheet {
-                working.finish(task, &run_link, String::new());
+                working.record_solution(task, &run_link, String::new());
             }
             asked.solved = Some(run_link);
         }

@@ -16,7 +16,7 @@ pub enum Document {
 
 impl Document {
     /// Returns the scenario URL that reproduces the document's current state.
-    pub fn link(&self) -> &String {
+    pub fn scenario_url(&self) -> &String {
         match self {
             Self::Run(view) => &view.link,
             Self::Overlay(overlay) => &overlay.view.link,
@@ -33,7 +33,7 @@ impl Document {
     }
 
     /// Returns the protocol's name as written in scenario URLs.
-    pub fn protocol(&self) -> &str {
+    pub fn protocol_name(&self) -> &str {
         match self {
             Self::Run(view) => &view.protocol,
             Self::Overlay(overlay) => &overlay.view.name,
@@ -43,7 +43,7 @@ impl Document {
 
     /// Returns the name of the built-in scenario that is open, if any. Always `None` for an overlay
     /// network.
-    pub fn scenario(&self) -> Option<&str> {
+    pub fn scenario_name(&self) -> Option<&str> {
         match self {
             Self::Run(view) => view.scenario.as_deref(),
             Self::Overlay(_) => None,

@@ -3,16 +3,16 @@
 //! The response to a command that moves the run includes the events around the current step. Other
 //! events that a view needs are fetched in chunks.
 
-use bivalent_draw::{CHUNK_STEPS, CausalCone, CausalRelation, EventCache, MAX_VISIBLE_STEPS};
+use bivalent_draw::{CausalCone, CausalRelation, EventCache, MAX_VISIBLE_STEPS, STEPS_PER_CHUNK};
 use bivalent_wire::EventBatch;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of steps whose events one panel may request.
-pub const MAX_WANTED_STEPS: u32 = 2 * MAX_VISIBLE_STEPS;
+pub const MAX_REQUESTED_STEPS: u32 = 2 * MAX_VISIBLE_STEPS;
 
 /// The number of cached chunks of events kept on each side of the latest fetch in a very long run.
 /// This is more than all panels together request.
-const RETAINED_CHUNKS: u32 = 2 * MAX_WANTED_STEPS / CHUNK_STEPS;
+const RETAINED_CHUNKS: u32 = 2 * MAX_REQUESTED_STEPS / STEPS_PER_CHUNK;
 
 /// A panel that needs events from the run's event log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -32,7 +32,11 @@ pub struct EventFetcher {
 
 impl EventFetcher {
     /// Sets the step ranges that the panel `consumer` displays. Returns true if they changed.
-    pub fn set_wanted(&mut self, consumer: EventConsumer, steps: Vec<(u32, u32)>) -> bool {
+    pub fn set_displayed_ranges(
+        &mut self,
+        consumer: EventConsumer,
+        steps: Vec<(u32, u32)>,
+    ) -> bool {
         let before = self.wanted.insert(consumer, steps);
         before.as_ref() != self.wanted.get(&consumer)
     }
@@ -50,7 +54,7 @@ impl EventFetcher {
         let wanted = self.wanted.values().flatten().copied().chain(rest);
         let piece = |(from, to): (u32, u32)| {
             let (first, last) = known.missing_range(from, to.min(steps))?;
-            Some((first, (last + 1).min(first - first % CHUNK_STEPS + CHUNK_STEPS)))
+            Some((first, (last + 1).min(first - first % STEPS_PER_CHUNK + STEPS_PER_CHUNK)))
         };
         let next = wanted.filter_map(piece).next();
         if self.last_request == next {
@@ -68,10 +72,10 @@ impl EventFetcher {
 
 /// Adds fetched events to the cache. In a very long run, evicts cached chunks far from the new
 /// events.
-pub fn add(known: &mut EventCache, events: EventBatch) {
+pub fn add_to_cache(known: &mut EventCache, events: EventBatch) {
     known.extend(events.events);
-    if known.len() > (2 * RETAINED_CHUNKS * CHUNK_STEPS) as usize {
-        let middle = events.from / CHUNK_STEPS;
+    if known.len() > (2 * RETAINED_CHUNKS * STEPS_PER_CHUNK) as usize {
+        let middle = events.from / STEPS_PER_CHUNK;
         known.retain_chunks(middle.saturating_sub(RETAINED_CHUNKS)..=middle + RETAINED_CHUNKS);
     }
 }
@@ -100,18 +104,21 @@ mod tests {
     fn displayed_steps_are_fetched_first_and_the_rest_when_idle() {
         let mut fetcher = EventFetcher::default();
         let mut known = EventCache::default();
-        add(&mut known, events(4500, 5001));
-        assert!(fetcher.set_wanted(EventConsumer::Diagram, vec![(700, 900)]));
-        assert!(!fetcher.set_wanted(EventConsumer::Diagram, vec![(700, 900)]), "nothing new");
+        add_to_cache(&mut known, events(4500, 5001));
+        assert!(fetcher.set_displayed_ranges(EventConsumer::Diagram, vec![(700, 900)]));
+        assert!(
+            !fetcher.set_displayed_ranges(EventConsumer::Diagram, vec![(700, 900)]),
+            "nothing new"
+        );
         let mut pieces = Vec::new();
         while let Some((from, to)) = fetcher.next_range(&known, 5000, false) {
             pieces.push((from, to));
-            add(&mut known, events(from, to));
+            add_to_cache(&mut known, events(from, to));
         }
         assert_eq!(pieces, [(700, 768), (768, 901)]);
         while let Some((from, to)) = fetcher.next_range(&known, 5000, true) {
-            assert!(to - from <= CHUNK_STEPS, "{from}..{to} is no small piece");
-            add(&mut known, events(from, to));
+            assert!(to - from <= STEPS_PER_CHUNK, "{from}..{to} is no small piece");
+            add_to_cache(&mut known, events(from, to));
         }
         assert_eq!(known.len(), 5001);
     }
@@ -129,11 +136,11 @@ mod tests {
     #[test]
     fn long_log_evicts_distant_chunks() {
         let mut known = EventCache::default();
-        for from in (0..200_000).step_by(CHUNK_STEPS as usize) {
-            add(&mut known, events(from, from + CHUNK_STEPS));
+        for from in (0..200_000).step_by(STEPS_PER_CHUNK as usize) {
+            add_to_cache(&mut known, events(from, from + STEPS_PER_CHUNK));
         }
-        assert!(known.len() <= ((2 * RETAINED_CHUNKS + 2) * CHUNK_STEPS) as usize);
-        assert!(known.contains_key(&199_999));
+        assert!(known.len() <= ((2 * RETAINED_CHUNKS + 2) * STEPS_PER_CHUNK) as usize);
+        assert!(known.contains_step(&199_999));
     }
 
     #[test]

@@ -57,13 +57,13 @@ impl Panel {
 
     pub fn title(self) -> Phrase {
         match self {
-            Self::Program => texts::PROGRAM,
-            Self::Diagram => texts::DIAGRAM_SHORT,
-            Self::Inspector => texts::INSPECTOR,
-            Self::Events => texts::EVENTS,
-            Self::Pending => texts::NEXT,
-            Self::Matrix => texts::MESSAGES,
-            Self::Log => texts::REPLICATED_LOG,
+            Self::Program => texts::PROGRAM_EDITOR_TITLE,
+            Self::Diagram => texts::DIAGRAM_SHORT_TITLE,
+            Self::Inspector => texts::INSPECTOR_TITLE,
+            Self::Events => texts::EVENTS_TITLE,
+            Self::Pending => texts::NEXT_EVENTS_TITLE,
+            Self::Matrix => texts::MESSAGES_TITLE,
+            Self::Log => texts::REPLICATED_LOG_TITLE,
         }
     }
 
@@ -86,7 +86,7 @@ pub enum Pane {
 
 impl Pane {
     /// The panes that the user can open and close.
-    pub const PANELS: [Self; 3] = [Self::Diagram, Self::Inspector, Self::Tabs];
+    pub const CLOSABLE: [Self; 3] = [Self::Diagram, Self::Inspector, Self::Tabs];
 
     /// Returns the pane's name as used in the style sheet and in `localStorage`.
     pub fn name(self) -> &'static str {
@@ -151,7 +151,7 @@ impl LayoutState {
     /// Creates the layout in which the panes with these space-separated names are open.
     fn with_panes(names: &str) -> Self {
         let is_open = |pane: &Pane| names.split(' ').any(|name| name == pane.name());
-        let panes = Pane::PANELS.into_iter().filter(is_open).collect();
+        let panes = Pane::CLOSABLE.into_iter().filter(is_open).collect();
         Self {
             dialog: None,
             drawer: None,
@@ -168,7 +168,7 @@ impl LayoutState {
     }
 
     /// Saves the list of open panes in `localStorage`.
-    pub fn save(&self) {
+    pub fn save_open_panes(&self) {
         let names: Vec<&str> = self.panes.iter().map(|pane| pane.name()).collect();
         browser::save_local(PANELS_KEY, &names.join(" "));
     }
@@ -183,7 +183,7 @@ impl LayoutState {
     }
 
     /// Closes the dialog or the drawer, and restores a maximized pane.
-    pub(super) fn uncover(&mut self) {
+    pub(super) fn reset_dialogs_and_maximized(&mut self) {
         self.open(None, None);
         self.maximized = None;
     }

@@ -22,7 +22,7 @@ use self::overlay::OverlayState;
 pub use self::playback::{PlaybackAction, PlaybackState};
 pub use self::question::{OpenQuestion, QuestionStart};
 pub use self::reading::OpenLesson;
-pub use self::selection::{SelectionAction, SelectionState, WitnessHighlight};
+pub use self::selection::{PropertyHighlight, SelectionAction, SelectionState};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
 use bivalent_draw::EventCache;
@@ -40,11 +40,11 @@ pub use bivalent_draw::Selection;
 pub use bivalent_wire::IdentityRc;
 
 /// The storage key of the setting that enables single-key shortcuts.
-pub const SHORTCUTS_KEY: &str = "bivalent.shortcuts";
+pub const SHORTCUTS_STORAGE_KEY: &str = "bivalent.shortcuts";
 
 /// Maps the text form of each user action to the reason why it is currently impossible, or to
 /// `None` if it is possible.
-pub type Refusals = BTreeMap<String, Option<String>>;
+pub type ActionRejectionReasons = BTreeMap<String, Option<String>>;
 
 /// A failure of the engine's worker.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -73,7 +73,7 @@ pub struct PageState {
     /// True if single-key shortcuts are enabled.
     pub shortcuts: bool,
     /// The results of checking which user actions are possible at the current step.
-    pub refusals: Refusals,
+    pub refusals: ActionRejectionReasons,
     /// The latest comparison of two branches of the run.
     pub comparison: Option<IdentityRc<BranchComparison>>,
     /// The latest message counts by sender and receiver.
@@ -162,7 +162,8 @@ impl PageState {
             course: CourseState::from_url(),
             gallery: None,
             log: IdentityRc::new(EventCache::default()),
-            shortcuts: browser::load_local(SHORTCUTS_KEY).is_none_or(|saved| saved != "off"),
+            shortcuts: browser::load_local(SHORTCUTS_STORAGE_KEY)
+                .is_none_or(|saved| saved != "off"),
             refusals: BTreeMap::new(),
             comparison: None,
             matrix: None,
@@ -173,7 +174,7 @@ impl PageState {
     }
 
     /// Returns the view of the open run, or `None` if no run is open.
-    pub fn view(&self) -> Option<&IdentityRc<RunView>> {
+    pub fn run_view(&self) -> Option<&IdentityRc<RunView>> {
         match &self.document {
             Some(Document::Run(view)) => Some(view),
             _ => None,
@@ -181,7 +182,7 @@ impl PageState {
     }
 
     /// Returns the state of the open overlay network, or `None` if none is open.
-    pub fn overlay(&self) -> Option<&OverlayState> {
+    pub fn overlay_network(&self) -> Option<&OverlayState> {
         match &self.document {
             Some(Document::Overlay(overlay)) => Some(overlay),
             _ => None,
@@ -191,17 +192,17 @@ impl PageState {
     /// Returns the display names of the values that processes can propose. Empty if values are
     /// shown as numbers.
     pub fn value_names(&self) -> Vec<String> {
-        self.view().map(|view| view.values.clone()).unwrap_or_default()
+        self.run_view().map(|view| view.values.clone()).unwrap_or_default()
     }
 
     /// Returns the counterexample that the current branch replays, if any.
-    pub fn finding(&self) -> Option<&Counterexample> {
+    pub fn current_counterexample(&self) -> Option<&Counterexample> {
         let (place, finding) = self.found.as_ref()?;
-        (current_branch_id(self.view()?) == *place).then_some(&**finding)
+        (current_branch_id(self.run_view()?) == *place).then_some(&**finding)
     }
 
     /// Returns true if a run, overlay network or operation history is open.
-    pub fn is_open(&self) -> bool {
+    pub fn has_open_document(&self) -> bool {
         self.document.is_some()
     }
 
@@ -212,8 +213,8 @@ impl PageState {
     }
 
     /// Returns the scenario URL of whatever is open.
-    pub fn link(&self) -> Option<&String> {
-        self.document.as_ref().map(Document::link)
+    pub fn scenario_url(&self) -> Option<&String> {
+        self.document.as_ref().map(Document::scenario_url)
     }
 
     fn show_toast(&mut self, message: String) {
@@ -224,7 +225,7 @@ impl PageState {
     /// Dismisses the error toast if the scenario URL has changed outside playback, since the error
     /// is then out of date.
     fn dismiss_stale_toast(&mut self, link: &str) {
-        let is_other = self.link().is_some_and(|before| before != link);
+        let is_other = self.scenario_url().is_some_and(|before| before != link);
         if is_other && !self.playback.playing {
             self.toast = None;
         }
@@ -233,7 +234,7 @@ impl PageState {
     /// Returns true if the current lesson section is about logical clocks and has no task, so that
     /// the space-time diagram matters more than the network view.
     pub fn prefers_diagram(&self) -> bool {
-        let is_about_time = self.view().is_some_and(|view| view.protocol == "lamport");
+        let is_about_time = self.run_view().is_some_and(|view| view.protocol == "lamport");
         let reading = self.course.open_lesson.as_ref();
         let beat = reading.and_then(|it| it.lesson.as_ref()?.beats.get(it.beat));
         is_about_time && beat.is_some_and(|beat| beat.task.is_none())
@@ -242,8 +243,8 @@ impl PageState {
     /// Returns true if `command` would reveal the answer to a question that the user has not
     /// answered yet.
     pub fn reveals_answer(&self, command: &Command) -> bool {
-        let (step, steps) = self.view().map_or((0, 0), |view| (view.step, view.steps));
-        self.course.awaits_answer()
+        let (step, steps) = self.run_view().map_or((0, 0), |view| (view.step, view.steps));
+        self.course.has_unanswered_question()
             && match command {
                 // Steps that have already happened may be replayed.
                 Command::Seek { step } => *step > steps,
@@ -258,7 +259,7 @@ impl PageState {
     /// Returns the first step that `command` could display and whose event has not been fetched
     /// yet.
     pub fn first_missing_step(&self, command: &Command) -> u32 {
-        let Some(view) = self.view() else { return 0 };
+        let Some(view) = self.run_view() else { return 0 };
         let from = match command {
             Command::Seek { step } => view.step.min(*step),
             Command::Back { steps } => view.step.saturating_sub(*steps),
@@ -282,7 +283,7 @@ impl PageState {
 
     fn add_events(&mut self, events: EventBatch) {
         if !events.events.is_empty() {
-            event_log::add(self.log.make_mut(), events);
+            event_log::add_to_cache(self.log.make_mut(), events);
         }
     }
 
@@ -305,11 +306,11 @@ impl Reducible for PageState {
             PageAction::Selection(action) => state.selection.apply(action),
             PageAction::Playback(action) => {
                 state.selection.is_menu_open &= !matches!(action, PlaybackAction::Play(true));
-                state.playback.apply(action, self.view().map_or(0, |view| view.step));
+                state.playback.apply(action, self.run_view().map_or(0, |view| view.step));
             }
             PageAction::Course(action) => {
                 if matches!(action, CourseAction::SetLesson(_)) {
-                    state.layout.uncover();
+                    state.layout.reset_dialogs_and_maximized();
                 }
                 state.course.apply(action);
             }
@@ -323,8 +324,9 @@ impl Reducible for PageState {
                 if let OverlayAnswer::View(view) = &answer {
                     state.dismiss_stale_toast(&view.link);
                 }
-                state.document = OverlayState::after_answer(self.overlay().cloned(), answer)
-                    .map(Document::Overlay);
+                state.document =
+                    OverlayState::apply_response(self.overlay_network().cloned(), answer)
+                        .map(Document::Overlay);
             }
             PageAction::History(lab) => {
                 state.dismiss_stale_toast(&lab.link);
@@ -354,7 +356,7 @@ impl Reducible for PageState {
             PageAction::Recover => {
                 state.failure = None;
                 if let Some(Document::Overlay(overlay)) = &mut state.document {
-                    overlay.recover();
+                    overlay.drop_unfinished_comparison();
                 }
             }
             PageAction::SetLanguage(language) => state.language = language,

@@ -25,7 +25,7 @@ pub enum RunOutcome<'a> {
 }
 
 impl<'a> RunOutcome<'a> {
-    pub fn of(view: &'a RunView) -> Self {
+    pub fn from_view(view: &'a RunView) -> Self {
         let is = |verdict: VerdictStatus| {
             let mut judged = view.lanes.iter().filter(|lane| lane.name != ASSUMPTIONS);
             judged.find(|lane| lane.verdict == verdict)
@@ -98,9 +98,9 @@ impl<'a> RunOutcome<'a> {
 }
 
 /// Returns a text for sharing the run, if the user's actions violated a property.
-pub fn share_message(view: &RunView, language: Language) -> Option<String> {
+pub fn violation_share_text(view: &RunView, language: Language) -> Option<String> {
     let is_theirs = view.can_undo && view.broken_rules.is_empty();
-    match RunOutcome::of(view) {
+    match RunOutcome::from_view(view) {
         RunOutcome::Violated(
             PropertyStatus { title, why, verdict: VerdictStatus::Violated, .. },
             _,
@@ -153,8 +153,8 @@ mod tests {
             test_property("agreement", VerdictStatus::Violated, 9),
         ];
         let mut view = RunView { lanes, quiescent: true, can_undo: true, ..RunView::default() };
-        let said = |view: &RunView| RunOutcome::of(view).describe(view, Language::English);
-        assert_eq!(RunOutcome::of(&view), RunOutcome::Violated(&view.lanes[2], 9));
+        let said = |view: &RunView| RunOutcome::from_view(view).describe(view, Language::English);
+        assert_eq!(RunOutcome::from_view(&view), RunOutcome::Violated(&view.lanes[2], 9));
         assert_eq!(said(&view).map(|said| said.0), Some("You violated agreement.".to_owned()));
         let name = "p1".to_owned();
         let decided = Some(2);
@@ -167,7 +167,7 @@ mod tests {
         view.can_undo = false;
         assert_eq!(said(&view).map(|said| said.0), Some("This run violates agreement.".to_owned()));
         view.lanes.truncate(1);
-        assert_eq!((RunOutcome::of(&view), said(&view)), (RunOutcome::Finished, None));
+        assert_eq!((RunOutcome::from_view(&view), said(&view)), (RunOutcome::Finished, None));
     }
 
     #[test]
@@ -178,7 +178,7 @@ mod tests {
         ];
         let view = RunView { lanes, quiescent: true, can_undo: true, ..RunView::default() };
         let (said, why) =
-            RunOutcome::of(&view).describe(&view, Language::English).expect("it is over");
+            RunOutcome::from_view(&view).describe(&view, Language::English).expect("it is over");
         assert_eq!(said, "No property was violated this time.");
         assert_eq!(why, "why termination");
 
@@ -189,7 +189,7 @@ mod tests {
         };
         let view = RunView { processes: vec![down], ..view };
         let (said, _) =
-            RunOutcome::of(&view).describe(&view, Language::English).expect("it is over");
+            RunOutcome::from_view(&view).describe(&view, Language::English).expect("it is over");
         assert!(said.starts_with("Too late"), "{said}");
     }
 }

@@ -30,7 +30,7 @@ pub struct OverlayComparison {
 impl OverlayState {
     /// Returns the overlay network's state after applying the worker's response, or `None` until a
     /// view has been received.
-    pub fn after_answer(before: Option<Self>, answer: OverlayAnswer) -> Option<Self> {
+    pub fn apply_response(before: Option<Self>, answer: OverlayAnswer) -> Option<Self> {
         let view = match answer {
             OverlayAnswer::View(view) => view,
             other => return before.map(|before| before.with_answer(other)),
@@ -66,18 +66,18 @@ impl OverlayState {
     }
 
     /// Drops an unfinished comparison after its worker has terminated.
-    pub fn recover(&mut self) {
+    pub fn drop_unfinished_comparison(&mut self) {
         self.comparison.take_if(|compared| compared.work.is_some());
     }
 
     /// Returns true if `node` is up.
     pub fn is_up(&self, node: u32) -> bool {
-        is_set(&self.view.up, node)
+        is_bit_set(&self.view.up, node)
     }
 }
 
 /// Returns true if the bit for `node` is set in the bitmap `bits`.
-pub fn is_set(bits: &[u8], node: u32) -> bool {
+pub fn is_bit_set(bits: &[u8], node: u32) -> bool {
     bits.get(node as usize / 8).is_some_and(|byte| byte >> (node % 8) & 1 == 1)
 }
 
@@ -90,10 +90,10 @@ mod tests {
         for (work, stays) in [(Some(JobProgressView::default()), false), (None, true)] {
             let view = OverlayAnswer::View(Box::default());
             let compared = OverlayAnswer::Compared { work, nodes: 9, overlays: Vec::new() };
-            let opened = OverlayState::after_answer(None, view);
+            let opened = OverlayState::apply_response(None, view);
             let mut overlay =
-                OverlayState::after_answer(opened, compared).expect("an overlay is open");
-            overlay.recover();
+                OverlayState::apply_response(opened, compared).expect("an overlay is open");
+            overlay.drop_unfinished_comparison();
             assert_eq!(overlay.comparison.is_some(), stays);
         }
     }

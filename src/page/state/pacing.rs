@@ -9,7 +9,7 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
 /// The playback speeds: a label and a factor relative to normal speed.
-pub const SPEEDS: [(Phrase, f64); 5] = [
+pub const PLAYBACK_SPEEDS: [(Phrase, f64); 5] = [
     (phrase!("Slow", "慢速"), 0.5),
     (phrase!("Normal", "正常"), 1.0),
     (phrase!("Fast", "4 倍"), 4.0),
@@ -18,7 +18,7 @@ pub const SPEEDS: [(Phrase, f64); 5] = [
 ];
 
 /// The initial playback speed, as an index into [`PLAYBACK_SPEEDS`].
-pub const NORMAL_SPEED: usize = 1;
+pub const NORMAL_SPEED_INDEX: usize = 1;
 
 /// The highest speed factor at which a viewer can follow single events. Above it, messages move
 /// continuously and a frame may take several steps.
@@ -67,8 +67,8 @@ impl Playback {
     }
 
     /// Returns the state that the network view needs to animate messages.
-    pub fn motion(&self, playing: bool, speed: usize) -> StageMotion {
-        StageMotion { playhead: self.playhead, playing, flows: !is_followable(speed) }
+    pub fn animation_state(&self, playing: bool, speed: usize) -> StageMotion {
+        StageMotion { playhead: self.playhead, playing, flows: !shows_individual_events(speed) }
     }
 
     /// Moves the playback position to the start of `step`, unless it is already within that step.
@@ -95,7 +95,7 @@ impl Playback {
             let least = if reduced_motion { MIN_REDUCED_MOTION_MS } else { 0.0 };
             self.playhead += elapsed / duration.max(least);
         }
-        if is_followable(speed) {
+        if shows_individual_events(speed) {
             self.playhead = self.playhead.min(step + 1.0);
         }
         match (self.playhead - step) as u32 {
@@ -108,12 +108,12 @@ impl Playback {
 }
 
 /// Returns true if a viewer can follow single events at `speed`, an index into [`PLAYBACK_SPEEDS`].
-pub fn is_followable(speed: usize) -> bool {
+pub fn shows_individual_events(speed: usize) -> bool {
     factor(speed) <= MAX_FOLLOWABLE_FACTOR
 }
 
 fn factor(speed: usize) -> f64 {
-    SPEEDS.get(speed).map_or(1.0, |(_, factor)| *factor)
+    PLAYBACK_SPEEDS.get(speed).map_or(1.0, |(_, factor)| *factor)
 }
 
 #[cfg(test)]
@@ -131,12 +131,12 @@ mod tests {
         let mut playback = Playback::default();
         let frames = |playback: &mut Playback, from: u32| {
             (0..).map(|nth| f64::from(from + nth * 100)).find(|now| {
-                playback.tick(*now, &view(0), NORMAL_SPEED, false) != PacingDecision::Wait
+                playback.tick(*now, &view(0), NORMAL_SPEED_INDEX, false) != PacingDecision::Wait
             })
         };
         assert_eq!(frames(&mut playback, 0), Some(500.0));
         playback.pending_request = Some(1);
-        assert_eq!(playback.tick(600.0, &view(0), NORMAL_SPEED, false), PacingDecision::Wait);
+        assert_eq!(playback.tick(600.0, &view(0), NORMAL_SPEED_INDEX, false), PacingDecision::Wait);
         assert_eq!(playback.playhead, 1.0, "the picture waits for the answer");
     }
 
@@ -144,18 +144,21 @@ mod tests {
     fn distant_target_plays_faster() {
         let mut playback = Playback::default();
         playback.start(Some(400));
-        playback.tick(0.0, &view(0), NORMAL_SPEED, false);
-        assert_eq!(playback.tick(50.0, &view(0), NORMAL_SPEED, false), PacingDecision::Steps(1));
+        playback.tick(0.0, &view(0), NORMAL_SPEED_INDEX, false);
+        assert_eq!(
+            playback.tick(50.0, &view(0), NORMAL_SPEED_INDEX, false),
+            PacingDecision::Steps(1)
+        );
         playback.start(None);
         playback.sync_to_step(1);
-        playback.tick(100.0, &view(1), NORMAL_SPEED, false);
-        assert_eq!(playback.tick(150.0, &view(1), NORMAL_SPEED, false), PacingDecision::Wait);
+        playback.tick(100.0, &view(1), NORMAL_SPEED_INDEX, false);
+        assert_eq!(playback.tick(150.0, &view(1), NORMAL_SPEED_INDEX, false), PacingDecision::Wait);
     }
 
     #[test]
     fn reduced_motion_limits_the_fastest_speed() {
         let mut playback = Playback::default();
-        let fastest = SPEEDS.len() - 1;
+        let fastest = PLAYBACK_SPEEDS.len() - 1;
         playback.tick(0.0, &view(0), fastest, true);
         assert_eq!(playback.tick(100.0, &view(0), fastest, true), PacingDecision::Wait);
     }

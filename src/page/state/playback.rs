@@ -25,7 +25,7 @@ pub enum PlaybackAction {
 
 impl Default for PlaybackState {
     fn default() -> Self {
-        Self { running_until: None, playing: false, speed: pacing::NORMAL_SPEED }
+        Self { running_until: None, playing: false, speed: pacing::NORMAL_SPEED_INDEX }
     }
 }
 

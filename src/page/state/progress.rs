@@ -31,7 +31,7 @@ impl TaskSolution {
 }
 
 /// Returns the stored solution of a task, given the URL of the task or of a solution.
-pub fn solution(task: &str) -> Option<TaskSolution> {
+pub fn load_solution(task: &str) -> Option<TaskSolution> {
     TaskSolution::parse(&load(&solution_key(task))?)
 }
 
@@ -41,29 +41,29 @@ pub fn save_solution(task: &str, TaskSolution { run_link, answer }: &TaskSolutio
 
 fn solution_key(task: &str) -> String {
     let unsolved = Question::unsolved_link(task);
-    format!("bivalent.solution.{}", digest(unsolved.as_deref().unwrap_or(task)))
+    format!("bivalent.solution.{}", fnv1a_hex(unsolved.as_deref().unwrap_or(task)))
 }
 
 /// Returns the program that the student last typed for the task with this URL.
-pub fn draft(task: &str) -> Option<String> {
+pub fn load_program_draft(task: &str) -> Option<String> {
     load(&draft_key(task))
 }
 
 /// Stores the program typed for the task with this URL. Returns false if the browser's storage is
 /// full or blocked.
-pub fn save_draft(task: &str, source: &str) -> bool {
+pub fn save_program_draft(task: &str, source: &str) -> bool {
     save(&draft_key(task), source)
 }
 
 fn draft_key(task: &str) -> String {
-    format!("bivalent.draft.{}", digest(task))
+    format!("bivalent.draft.{}", fnv1a_hex(task))
 }
 
 /// Moves the saved solution and draft of a built-in exercise to its current URL, which depends on
 /// the language and the version.
-pub fn migrate_exercise(exercise: &ExerciseView) {
+pub fn migrate_exercise_progress(exercise: &ExerciseView) {
     let key = format!("bivalent.exercise.{}", exercise.name);
-    let link = digest(&exercise.link);
+    let link = fnv1a_hex(&exercise.link);
     if let Some(before) = load(&key).filter(|before| *before != link) {
         for kind in ["solution", "draft"] {
             let [from, to] = [&before, &link].map(|link| format!("bivalent.{kind}.{link}"));
@@ -77,7 +77,7 @@ pub fn migrate_exercise(exercise: &ExerciseView) {
 
 /// Retries failed writes, and returns true if all of the student's work is stored and
 /// `localStorage` accepts more.
-pub fn is_saved() -> bool {
+pub fn is_all_work_saved() -> bool {
     UNSAVED.with_borrow_mut(|unsaved| {
         unsaved.retain(|key, value| !browser::try_save_local(key, value));
         unsaved.is_empty() && browser::can_save_local()
@@ -98,7 +98,7 @@ fn save(key: &str, value: &str) -> bool {
 }
 
 /// Returns the FNV-1a hash of `text`, in hexadecimal.
-pub fn digest(text: &str) -> String {
+pub fn fnv1a_hex(text: &str) -> String {
     let digest = text.bytes().fold(0xcbf2_9ce4_8422_2325_u64, |digest, byte| {
         (digest ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
     });

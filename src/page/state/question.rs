@@ -68,7 +68,7 @@ impl OpenQuestion {
     }
 
     /// Returns true if the question is unanswered. The run cannot advance until then.
-    pub fn awaits_answer(&self) -> bool {
+    pub fn is_unanswered(&self) -> bool {
         matches!(self.question.asks, QuestionKind::Answers(_)) && self.answer.is_none()
     }
 }

@@ -23,7 +23,7 @@ impl OpenLesson {
     }
 
     /// Returns the index of the option chosen for the current lesson section's question.
-    pub fn answer(&self) -> Option<usize> {
+    pub fn current_answer(&self) -> Option<usize> {
         self.answers.get(&self.beat).copied()
     }
 }
@@ -33,8 +33,9 @@ pub fn lesson_from_url() -> Option<OpenLesson> {
     if browser::is_embedded() {
         return None;
     }
-    let id = browser::query("lesson").filter(|id| is_valid_id(id))?;
-    let beat = browser::query("beat").and_then(|beat| beat.parse::<usize>().ok()).unwrap_or(1);
+    let id = browser::query_parameter("lesson").filter(|id| is_valid_id(id))?;
+    let beat =
+        browser::query_parameter("beat").and_then(|beat| beat.parse::<usize>().ok()).unwrap_or(1);
     Some(OpenLesson::new(id, beat.saturating_sub(1)))
 }
 

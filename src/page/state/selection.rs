@@ -5,7 +5,7 @@ use bivalent_draw::Selection;
 /// A highlighted property, with the steps that prove its verdict. The highlight persists while the
 /// user moves through the run.
 #[derive(Clone, Debug, PartialEq)]
-pub struct WitnessHighlight {
+pub struct PropertyHighlight {
     pub property: String,
     /// The steps that prove the verdict.
     pub witness: Vec<u32>,
@@ -23,7 +23,7 @@ pub struct SelectionState {
     /// The step that is hovered or focused.
     pub hovered_step: Option<u32>,
     /// The property whose supporting events are highlighted.
-    pub highlight: Option<WitnessHighlight>,
+    pub highlight: Option<PropertyHighlight>,
 }
 
 /// A change of the [`SelectionState`].
@@ -38,9 +38,9 @@ pub enum SelectionAction {
     HoverStep(Option<u32>),
     /// Highlights the steps that prove a property's verdict, or clears the highlight if that
     /// property is already expanded.
-    ToggleHighlight(WitnessHighlight),
+    ToggleHighlight(PropertyHighlight),
     /// Sets or clears the highlighted property.
-    SetHighlight(Option<WitnessHighlight>),
+    SetHighlight(Option<PropertyHighlight>),
 }
 
 impl SelectionState {
@@ -63,7 +63,7 @@ impl SelectionState {
         self.selected = Some(thing);
     }
 
-    fn toggle_highlight(&mut self, highlight: WitnessHighlight) {
+    fn toggle_highlight(&mut self, highlight: PropertyHighlight) {
         let again = self
             .highlight
             .as_ref()

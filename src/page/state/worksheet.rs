@@ -1,6 +1,6 @@
 //! The open worksheet with its saved progress, and the draft of a worksheet being composed.
 
-use super::progress::{self, TaskSolution, digest};
+use super::progress::{self, TaskSolution, fnv1a_hex};
 use crate::platform::browser;
 use bivalent_wire::fragment::{LinkFragment, unpack};
 use bivalent_wire::{Question, QuestionKind, Worksheet, without_question};
@@ -26,7 +26,7 @@ impl OpenWorksheet {
     /// Opens the worksheet from the URL `link` with the stored progress. Solutions contained in the
     /// URL are added to that progress.
     pub fn open(sheet: Worksheet, link: &str) -> Self {
-        import_sheet_entry(link, &sheet.tasks);
+        import_legacy_progress(link, &sheet.tasks);
         let mut solutions = BTreeMap::new();
         let mut submitted_by = None;
         for (index, link) in sheet.tasks.iter().enumerate() {
@@ -43,41 +43,42 @@ impl OpenWorksheet {
             solutions.insert(index, solution);
             submitted_by = Some(signature.by);
         }
-        let key = format!("bivalent.place.{}", digest(link));
+        let key = format!("bivalent.place.{}", fnv1a_hex(link));
         let mut working =
             Self { worksheet: Rc::new(sheet), task_index: 0, solutions, submitted_by, key };
-        working.reload();
+        working.reload_solutions();
         let last = browser::load_session(&working.key).and_then(|index| index.parse().ok());
         working.task_index =
             last.filter(|index| *index < working.worksheet.tasks.len()).unwrap_or(0);
-        working.task_index = working.next_unsolved().unwrap_or(working.task_index);
+        working.task_index = working.next_unsolved_task().unwrap_or(working.task_index);
         working
     }
 
     /// Merges in the stored solutions, which other tabs may have added to. A submitted worksheet is
     /// left unchanged.
-    pub fn reload(&mut self) {
+    pub fn reload_solutions(&mut self) {
         if self.submitted_by.is_none() {
             let tasks = self.worksheet.tasks.iter().enumerate();
-            self.solutions
-                .extend(tasks.filter_map(|(index, it)| Some((index, progress::solution(it)?))));
+            self.solutions.extend(
+                tasks.filter_map(|(index, it)| Some((index, progress::load_solution(it)?))),
+            );
         }
     }
 
     /// Opens the task with this index.
-    pub fn go_to(&mut self, index: usize) {
+    pub fn go_to_task(&mut self, index: usize) {
         self.task_index = index;
         browser::save_session(&self.key, &index.to_string());
-        self.reload();
+        self.reload_solutions();
     }
 
     /// Returns the URL of the open task.
-    pub fn task(&self) -> &str {
+    pub fn current_task_url(&self) -> &str {
         self.worksheet.tasks.get(self.task_index).map_or("", String::as_str)
     }
 
     /// Returns the index of the first unsolved task, starting at the open one and wrapping around.
-    pub fn next_unsolved(&self) -> Option<usize> {
+    pub fn next_unsolved_task(&self) -> Option<usize> {
         let count = self.worksheet.tasks.len();
         let indices = (self.task_index..count).chain(0..self.task_index);
         indices.into_iter().find(|index| !self.solutions.contains_key(index))
@@ -85,18 +86,18 @@ impl OpenWorksheet {
 
     /// Stores the run URL `way` and `answer` as the solution of the open task, if `task` is that
     /// task's URL.
-    pub fn finish(&mut self, task: &str, way: &str, answer: String) {
+    pub fn record_solution(&mut self, task: &str, way: &str, answer: String) {
         // The link of a solution differs from that of its task, so looking at one stores nothing.
-        if self.task() == task {
+        if self.current_task_url() == task {
             let done = TaskSolution { run_link: way.to_owned(), answer };
             progress::save_solution(task, &done);
             self.solutions.insert(self.task_index, done);
-            self.reload();
+            self.reload_solutions();
         }
     }
 
     /// Returns the URL that the student submits: all solutions, signed with the name `by`.
-    pub fn submission_link(&self, by: &str) -> Option<String> {
+    pub fn submission_url(&self, by: &str) -> Option<String> {
         let solved = |(index, TaskSolution { run_link, answer }): (&usize, &TaskSolution)| {
             let task = Question::unsolved_link(self.worksheet.tasks.get(*index)?)?;
             Question::solution(&task, run_link, by, answer)
@@ -131,7 +132,7 @@ impl WorksheetDraft {
     }
 
     /// Appends a task, or removes it if it is already listed.
-    pub fn toggle(mut self, link: &str) -> Self {
+    pub fn toggle_task(mut self, link: &str) -> Self {
         let count = self.tasks.len();
         self.tasks.retain(|task| task != link);
         if self.tasks.len() == count {
@@ -141,12 +142,12 @@ impl WorksheetDraft {
     }
 
     /// Swaps a task with the one before it.
-    pub fn move_up(mut self, index: usize) -> Self {
+    pub fn move_task_up(mut self, index: usize) -> Self {
         self.tasks.swap(index, index.saturating_sub(1));
         self
     }
 
-    pub fn link(&self, title: &str) -> Option<String> {
+    pub fn to_url(&self, title: &str) -> Option<String> {
         Worksheet { title: title.to_owned(), tasks: self.tasks.clone() }.link()
     }
 }
@@ -154,26 +155,28 @@ impl WorksheetDraft {
 /// Stores a solution from the URL `link`, and its program as the draft, unless the browser already
 /// has a solution or draft.
 fn restore(link: &str, asks: &QuestionKind, solution: &TaskSolution) {
-    if progress::solution(link).is_none() {
+    if progress::load_solution(link).is_none() {
         progress::save_solution(link, solution);
     }
     if matches!(asks, QuestionKind::Task(task) if task.means.program.is_some())
-        && let Some(task) = Question::unsolved_link(link).filter(|it| progress::draft(it).is_none())
+        && let Some(task) =
+            Question::unsolved_link(link).filter(|it| progress::load_program_draft(it).is_none())
         && let Ok(fragment) = LinkFragment::read(link)
         && let Some((_, code)) = fragment.fields().find(|(key, _)| *key == "code")
         && let Ok(source) = unpack(code)
     {
-        progress::save_draft(&task, &source);
+        progress::save_program_draft(&task, &source);
     }
 }
 
 /// Imports progress saved in the older format, which has one storage entry per worksheet, as
 /// solutions of `tasks`. `link` is the worksheet's URL.
-pub fn import_sheet_entry(link: &str, tasks: &[String]) {
+pub fn import_legacy_progress(link: &str, tasks: &[String]) {
     let entry =
-        browser::load_local(&format!("bivalent.worksheet.{}", digest(link))).unwrap_or_default();
+        browser::load_local(&format!("bivalent.worksheet.{}", fnv1a_hex(link))).unwrap_or_default();
     for (index, done) in parse_sheet_entry(&entry) {
-        if let Some(task) = tasks.get(index).filter(|task| progress::solution(task).is_none()) {
+        if let Some(task) = tasks.get(index).filter(|task| progress::load_solution(task).is_none())
+        {
             progress::save_solution(task, &done);
         }
     }

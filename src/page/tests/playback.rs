@@ -1,6 +1,6 @@
 //! Tests playback timing against the real worker, with a frame every 16 ms.
 
-use bivalent_page::pacing::{NORMAL_SPEED, PacingDecision, Playback, SPEEDS};
+use bivalent_page::pacing::{NORMAL_SPEED_INDEX, PLAYBACK_SPEEDS, PacingDecision, Playback};
 use bivalent_playground as session;
 use bivalent_playground::worker::Worker;
 use bivalent_wire::words::Language;
@@ -102,7 +102,7 @@ fn significant_events_are_shown_long_enough() {
     let links = [scenarios(), lessons_and_post()].concat();
     assert!(links.len() > 100, "{} links", links.len());
     for link in links {
-        let seen = play(&link, NORMAL_SPEED);
+        let seen = play(&link, NORMAL_SPEED_INDEX);
         for (step, (coming, shown)) in seen.steps.iter().enumerate() {
             let expected = match (coming.violates, coming.matters) {
                 (true, _) => 1400..=1600,
@@ -124,7 +124,7 @@ fn playback_stops_at_the_violation_at_every_speed() {
         let until = Command::Until { until: StopCondition::Violation, steps: 60 };
         let Answer::Ran { view, met: true } = ask(&mut worker, until) else { continue };
         found += 1;
-        for speed in 0..SPEEDS.len() {
+        for speed in 0..PLAYBACK_SPEEDS.len() {
             let seen = play(&link, speed);
             assert!(seen.violated && seen.last.step == view.step, "{link} from {from} at {speed}");
         }
@@ -140,7 +140,7 @@ fn default_run_with_held_message_reaches_violation_in_3_to_20_seconds() {
     session
         .act(&format!("hold.{}", message.expect("one is under way").id))
         .expect("it can be held");
-    let seen = play(&session.view(Language::English).link, NORMAL_SPEED);
+    let seen = play(&session.view(Language::English).link, NORMAL_SPEED_INDEX);
     let took: u32 = seen.steps.iter().map(|(_, shown)| shown).sum();
     assert!(seen.violated && (3_000..20_000).contains(&took), "{took} ms");
 }

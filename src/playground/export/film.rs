@@ -5,8 +5,8 @@
 
 use bivalent_draw::stage::{
     LabelSides, PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport, SvgElement,
-    choose_label_sides, hatch_pattern, links, process, process_unchanged, small_token, token,
-    tracks,
+    choose_label_sides, draw_bare_message, draw_links, draw_message, draw_process, draw_tracks,
+    hatch_pattern, is_process_unchanged,
 };
 use bivalent_draw::{Point, StageMotion};
 use bivalent_wire::words::Language;
@@ -131,18 +131,18 @@ impl StageRecorder {
         let scene = shot.scene(self.language);
         let mut now: BTreeMap<(usize, String), usize> = BTreeMap::new();
         now.insert((0, "pattern".to_owned()), self.intern(hatch_pattern()));
-        now.insert((0, "links".to_owned()), self.intern(links(&scene)));
+        now.insert((0, "links".to_owned()), self.intern(draw_links(&scene)));
         for one in &shot.picture.view.processes {
             let name = (1, format!("p{}", one.id));
             let is_alike = self.before.as_ref().is_some_and(|before| {
-                process_unchanged(&before.scene(self.language), &scene, one.id)
+                is_process_unchanged(&before.scene(self.language), &scene, one.id)
             });
             let known = self.parts.get(&name).copied().filter(|_| is_alike);
-            let drawn = || process(&scene, one);
+            let drawn = || draw_process(&scene, one);
             let node = known.or_else(|| drawn().map(|element| self.intern(element)));
             now.extend(node.map(|node| (name, node)));
         }
-        for track in tracks(&shot.picture) {
+        for track in draw_tracks(&shot.picture) {
             let name = track.key.clone().unwrap_or_default();
             now.insert((2, name), self.intern(track));
         }
@@ -164,11 +164,11 @@ impl StageRecorder {
             picture.channels.iter().flat_map(|lane| lane.tokens.iter().map(move |one| (lane, one)));
         let shown = all.filter(|(_, one)| one.count > 0);
         if picture.is_crowded() {
-            let small = |(lane, one)| small_token(scene, lane, one, (0.0, 0.0));
+            let small = |(lane, one)| draw_bare_message(scene, lane, one, (0.0, 0.0));
             return shown.map(|(lane, one)| (id(one.message_index), small((lane, one)))).collect();
         }
         self.spots = choose_label_sides(self.language, picture, &self.spots);
-        let whole = |one, spot| token(scene, one, (0.0, 0.0), false, spot);
+        let whole = |one, spot| draw_message(scene, one, (0.0, 0.0), false, spot);
         let spot = |name: &String| self.spots.get(name).copied();
         shown
             .map(|(_, one)| (id(one.message_index), whole(one, spot(&id(one.message_index)))))

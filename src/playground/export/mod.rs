@@ -112,14 +112,16 @@ pub fn export(
 ) -> Result<ExportedFile, ExportError> {
     let content = match format {
         ExportFormat::Json => FileContent::Text(json(session, language)),
-        ExportFormat::Text => FileContent::Text(text::text(&RunReport::of(session, language))),
+        ExportFormat::Text => {
+            FileContent::Text(text::render_text(&RunReport::of(session, language)))
+        }
         ExportFormat::Mermaid => {
-            FileContent::Text(sequence::mermaid(&RunReport::of(session, language)))
+            FileContent::Text(sequence::render_mermaid(&RunReport::of(session, language)))
         }
         ExportFormat::Plantuml => {
-            FileContent::Text(sequence::plantuml(&RunReport::of(session, language)))
+            FileContent::Text(sequence::render_plantuml(&RunReport::of(session, language)))
         }
-        ExportFormat::Html => FileContent::Text(player::html(session, figure, language)),
+        ExportFormat::Html => FileContent::Text(player::render_html(session, figure, language)),
         ExportFormat::Edn => {
             let history = session.history();
             if history.is_empty() {
@@ -184,7 +186,7 @@ pub fn export_history(
     if !format.is_picture() {
         return Err(ExportError::OnlyPictures);
     }
-    let svg = draw::history_svg(&lab.view(language), figure, language);
+    let svg = draw::render_history_svg(&lab.view(language), figure, language);
     image_file(svg, name, format, language, raster)
 }
 

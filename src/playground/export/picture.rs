@@ -18,7 +18,7 @@ const MAX_WORK: u64 = 200_000;
 pub fn session_svg(session: &mut Session, figure: FigureOptions, language: Language) -> String {
     let view = session.view(language);
     let events = recent_events(session, MAX_VISIBLE_STEPS + 1, language);
-    draw::run_svg(view, events, figure, language)
+    draw::render_run_svg(view, events, figure, language)
 }
 
 /// Renders a scenario link as SVG: the diagram of a run up to `step` (by default the link's step),
@@ -38,7 +38,7 @@ pub fn link_svg(
     }
     if fragment.name() == lab::NAME {
         let lab = HistoryEditor::of_fragment(&fragment)?;
-        return Ok(draw::history_svg(&lab.view(language), options, language));
+        return Ok(draw::render_history_svg(&lab.view(language), options, language));
     }
     let link = Link::of_fragment(&fragment)?;
     let step = step.unwrap_or(link.scenario.at);

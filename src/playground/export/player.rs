@@ -75,7 +75,7 @@ struct Frame {
 }
 
 /// Returns a self-contained HTML page that plays the run.
-pub fn html(session: &mut Session, figure: FigureOptions, language: Language) -> String {
+pub fn render_html(session: &mut Session, figure: FigureOptions, language: Language) -> String {
     let view = session.view(language);
     let picture = super::session_svg(session, FigureOptions { small: false, ..figure }, language);
     let data = record(session, &view, language);
@@ -166,7 +166,7 @@ fn record(session: &mut Session, view: &RunView, language: Language) -> PlayerDa
     for step in first..=view.step {
         // A step onward remembers the one before it, which a view is compared with; a jump has to play it again.
         session.step(u32::from(step > first));
-        let seen = session.stage_view(language);
+        let seen = session.network_view(language);
         let event = session.events(step, step + 1, language).events.pop().unwrap_or_default();
         let lanes = changed_verdicts(session.verdicts(language), &mut known, language);
         frames.push(Frame {

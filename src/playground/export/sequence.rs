@@ -32,7 +32,7 @@ enum DiagramItem {
 }
 
 /// Returns the run as a Mermaid sequence diagram.
-pub fn mermaid(report: &RunReport) -> String {
+pub fn render_mermaid(report: &RunReport) -> String {
     let mut text = format!("%% {}\nsequenceDiagram\n", report.view.link);
     put(&mut text, format_args!("  title {}\n", escape_mermaid(&report.heading())));
     for process in &report.view.processes {
@@ -60,7 +60,7 @@ pub fn mermaid(report: &RunReport) -> String {
 }
 
 /// Returns the run as a PlantUML sequence diagram.
-pub fn plantuml(report: &RunReport) -> String {
+pub fn render_plantuml(report: &RunReport) -> String {
     let mut text = format!("@startuml\n' {}\n", report.view.link);
     put(&mut text, format_args!("title {}\n", escape_plantuml(&report.heading())));
     for process in &report.view.processes {

@@ -5,7 +5,7 @@ use bivalent_wire::RunView;
 use bivalent_wire::say;
 
 /// Returns the run's title, its events and its current verdicts.
-pub fn text(report: &RunReport) -> String {
+pub fn render_text(report: &RunReport) -> String {
     let language = report.language;
     let RunView { title, about, link, lanes, digest, step, .. } = &report.view;
     let rules = report.view.broken_rules.iter().map(|rule| format!("{}\n", rule.title));

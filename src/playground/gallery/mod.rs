@@ -16,7 +16,7 @@ use bivalent_wire::words::Language;
 use bivalent_wire::{
     ExpectedVerdict, Gallery, MilestoneTarget, MilestoneView, ProtocolView, ScenarioView,
 };
-use topics::subjects;
+use topics::search_topics;
 
 /// The scenarios that a newcomer should see first: a naive protocol that fails, a correct
 /// algorithm, a Byzantine attack, an overlay network and a user's program.
@@ -36,7 +36,7 @@ pub fn gallery(language: Language) -> Gallery {
         protocols: AnyProtocol::ALL.iter().map(|one| protocol_view(*one, language)).collect(),
         overlays: overlays(language),
         histories: lab::gallery(language),
-        subjects: subjects(language),
+        subjects: search_topics(language),
     }
 }
 
@@ -101,7 +101,7 @@ mod tests {
 
     #[test]
     fn side_by_side_scenarios_refer_to_each_other() {
-        let scenarios = |name| AnyProtocol::named(name).expect("it is there").scenarios();
+        let scenarios = |name| AnyProtocol::from_name(name).expect("it is there").scenarios();
         let mut tried = 0;
         for ProtocolInfo { name, .. } in AnyProtocol::ALL.iter().map(Protocol::info) {
             for one in scenarios(name) {

@@ -223,7 +223,7 @@ const TOPICS: &[Topic] = &[
 ];
 
 /// Returns the searchable topics with their alternative names.
-pub(super) fn subjects(language: Language) -> Vec<SearchTopic> {
+pub(super) fn search_topics(language: Language) -> Vec<SearchTopic> {
     let owned = |list: &[&str]| list.iter().map(|&one| one.to_owned()).collect();
     let subject = |topic: &Topic| SearchTopic {
         names: topic.names.split('|').map(str::to_owned).collect(),

@@ -132,8 +132,8 @@ where
         self.0.is_goal_reached()
     }
 
-    fn waiting(&self) -> ProcessSet {
-        self.0.waiting()
+    fn waiting_processes(&self) -> ProcessSet {
+        self.0.waiting_processes()
     }
 
     fn violates_timing(&self) -> Option<bool> {

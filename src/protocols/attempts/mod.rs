@@ -51,7 +51,7 @@ mod termination;
 mod tests;
 
 use crate::consensus_text::consensus_output_text;
-use crate::proposals::{self, DISTINCT, Proposal, SAME};
+use crate::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
@@ -114,12 +114,12 @@ const PICKS: [EnumOption<PickRule>; 3] = [
 ];
 
 const PROPOSALS: [EnumOption<Proposal>; 3] = [
-    DISTINCT,
-    SAME,
+    DISTINCT_PROPOSALS,
+    IDENTICAL_PROPOSALS,
     (|p| if p.0 == 0 { 1 } else { 2 }, "odd-one-out", phrase!("only p0 differs", "只有 p0 不同")),
 ];
 
-const RULE: Parameter = Parameter::choice(
+const RULE: Parameter = Parameter::new_choice(
     "rule",
     phrase!("rule", "规则"),
     phrase!("How the processes try to agree.", "进程用什么办法达成一致。"),
@@ -127,14 +127,14 @@ const RULE: Parameter = Parameter::choice(
 )
 .in_group(ParameterGroup::Basics);
 
-const PICK: Parameter = Parameter::choice(
+const PICK: Parameter = Parameter::new_choice(
     "pick",
     phrase!("pick", "挑选"),
     phrase!("Which of the received values a process picks.", "收到多个值时取哪一个。",),
     &option_names(PICKS),
 );
 
-const PROPOSERS: Parameter = Parameter::processes(
+const PROPOSERS: Parameter = Parameter::new_process_count(
     "proposers",
     phrase!("proposers", "提案者数"),
     phrase!(
@@ -191,13 +191,13 @@ impl Protocol for Attempts {
     }
 
     fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> NaiveProcess {
-        let rule = settings.choice(&RULE, &RULES);
+        let rule = settings.selected_option(&RULE, &RULES);
         let proposes = p.0 < settings.get(&PROPOSERS);
         let proposal = match rule.is_two_phase_commit() {
             true => Some(if proposes { COMMIT } else { ABORT }),
-            false => proposes.then(|| Value(settings.choice(&VALUES, &PROPOSALS)(p))),
+            false => proposes.then(|| Value(settings.selected_option(&VALUES, &PROPOSALS)(p))),
         };
-        NaiveProcess::new(Config { rule, pick: settings.choice(&PICK, &PICKS), proposal })
+        NaiveProcess::new(Config { rule, pick: settings.selected_option(&PICK, &PICKS), proposal })
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<NaiveProcess>>> {
@@ -265,13 +265,13 @@ fn quorum_progress(process: &NaiveProcess, n: u32, language: Language) -> Option
     if disk.decided.is_some() {
         return None;
     }
-    if let Some(need) = process.rule().values_needed(n) {
+    if let Some(need) = process.strategy().values_needed(n) {
         let have = disk.received.keys().copied();
         return Some(run::quorum_progress(phrase!("values", "提议"), have, need, None, language));
     }
     let (value, voters) = disk.votes.iter().max_by_key(|(_, voters)| voters.len())?;
     let title = phrase!("votes", "赞成票");
-    let need = process.rule().quorum(*value, n);
+    let need = process.strategy().quorum(*value, n);
     Some(run::quorum_progress(title, voters.iter(), need, Some(*value), language))
 }
 
@@ -283,7 +283,7 @@ impl ProtocolText for Attempts {
         n: u32,
         language: Language,
     ) -> ProcessSummary {
-        let rule = process.rule();
+        let rule = process.strategy();
         let mut highlights = vec![proposed_entry(&process.state)];
         if rule == Strategy::GiveWay {
             highlights.push(preference_entry(&process.state));
@@ -340,7 +340,7 @@ impl ProtocolText for Attempts {
             Reason::AlreadyProposed(value) => {
                 say!(language, "it has proposed {value}", "它已提出 {value}")
             }
-            Reason::AlreadyDecided(value) => reasons::already_decided(*value, language),
+            Reason::AlreadyDecided(value) => reasons::describe_already_decided(*value, language),
             Reason::AlreadyReceived(p) => {
                 say!(language, "it already has {p}'s value", "它已收到过 {p} 的值")
             }

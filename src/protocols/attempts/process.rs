@@ -59,7 +59,7 @@ pub struct Config {
 /// commit.
 pub const APPOINTED: ProcessId = ProcessId(0);
 /// The fallback decision, 0. No process proposes it unless asked to.
-pub const CONSTANT: Value = Value(0);
+pub const FALLBACK_VALUE: Value = Value(0);
 /// The abort vote and the abort decision of two-phase commit.
 pub const ABORT: Value = Value(0);
 pub const COMMIT: Value = Value(1);
@@ -121,7 +121,7 @@ impl PickRule {
                 heard.clone().max_by_key(|v| (times(*v), std::cmp::Reverse(*v)))?
             }
             PickRule::Unanimous if heard.clone().all(|value| value == lowest) => lowest,
-            PickRule::Unanimous => CONSTANT,
+            PickRule::Unanimous => FALLBACK_VALUE,
         })
     }
 }
@@ -132,7 +132,7 @@ impl NaiveProcess {
         Self { config, state: Disk::default() }
     }
 
-    pub fn rule(&self) -> Strategy {
+    pub fn strategy(&self) -> Strategy {
         self.config.rule
     }
 
@@ -158,7 +158,7 @@ impl NaiveProcess {
         let message = Message::Value(value);
         match self.config.rule {
             Strategy::Own => self.decide(value, ProcessSet::default(), fx),
-            Strategy::Constant => self.decide(CONSTANT, ProcessSet::default(), fx),
+            Strategy::Constant => self.decide(FALLBACK_VALUE, ProcessSet::default(), fx),
             Strategy::Appointed => fx.send(APPOINTED, message),
             Strategy::First => fx.send_all(cx.others(), &message),
             Strategy::GiveWay => {

@@ -38,11 +38,11 @@ impl<'a> TerminationAnalysis<'a> {
     /// Returns the state of `p`. After a crash in the middle of a step, its disk may be ahead of
     /// its last volatile state.
     fn state(&self, p: ProcessId) -> &'a Disk {
-        self.configuration.state_of(p).persistent(|process| &process.state)
+        self.configuration.state_of(p).persistent_state(|process| &process.state)
     }
 
     fn rule(&self, p: ProcessId) -> Strategy {
-        self.configuration.state_of(p).process.rule()
+        self.configuration.state_of(p).process.strategy()
     }
 
     /// Returns the values that some process may still accept.
@@ -78,7 +78,7 @@ impl<'a> TerminationAnalysis<'a> {
                 is_proposed || !told.is_empty()
             }
         };
-        counted.or(sent).or(self.survivors.iter().filter(may).collect())
+        counted.union(sent).union(self.survivors.iter().filter(may).collect())
     }
 
     /// Finds the value closest to a majority at `p`. Returns its counted voters and its possible
@@ -95,8 +95,8 @@ impl<'a> TerminationAnalysis<'a> {
     fn possible_senders(&self, p: ProcessId) -> ProcessSet {
         let heard: ProcessSet = self.state(p).received.keys().copied().collect();
         heard
-            .or(self.in_flight(p, |message| matches!(message, Message::Value(_))))
-            .or(self.survivors)
+            .union(self.in_flight(p, |message| matches!(message, Message::Value(_))))
+            .union(self.survivors)
     }
 
     /// True if the surviving processes can reach a decision on their own. This is the common case.
@@ -253,7 +253,7 @@ impl Consensus for NaiveProcess {
                 let votes = outlook.state(p).votes.get(&COMMIT).copied().unwrap_or_default();
                 let need = rule.quorum(COMMIT, n).saturating_sub(votes.len());
                 let sent = outlook.in_flight(p, vote);
-                let from = outlook.survivors.or(sent).without(votes);
+                let from = outlook.survivors.union(sent).without(votes);
                 if from.len() < need {
                     return abort;
                 }
@@ -261,7 +261,7 @@ impl Consensus for NaiveProcess {
             }
             rule if rule.is_two_phase_commit() && outlook.state(p).accepted.is_none() => {
                 let sent = outlook.in_flight(p, value);
-                if outlook.survivors.or(sent).and(appointed).is_empty() {
+                if outlook.survivors.union(sent).intersection(appointed).is_empty() {
                     return abort;
                 }
                 (phrase!("proposal", "个提议"), 1, appointed, sent, ProcessSet::default())
@@ -310,7 +310,7 @@ impl Consensus for NaiveProcess {
 
     /// True for the strategies that guarantee agreement. The others violate it by design, even
     /// without lost state.
-    fn is_sound(configuration: &dyn GlobalState<Self>) -> bool {
+    fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {
         let rules = [
             Strategy::Constant,
             Strategy::Appointed,
@@ -318,12 +318,12 @@ impl Consensus for NaiveProcess {
             Strategy::VoteOnce,
             Strategy::TwoPhase,
         ];
-        configuration.ids().all(|p| rules.contains(&configuration.state_of(p).process.rule()))
+        configuration.ids().all(|p| rules.contains(&configuration.state_of(p).process.strategy()))
     }
 
     /// Returns whether `p` can still decide. Only a permanent crash or an irrevocable vote can rule
     /// that out.
-    fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
+    fn decision_prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
         let may = |may_forget| TerminationAnalysis::new(configuration, may_forget).may_decide(p);
         match may(false) {
             true => DecisionProspect::Possible,
@@ -332,7 +332,7 @@ impl Consensus for NaiveProcess {
         }
     }
 
-    fn obstacle(
+    fn explain_obstacle(
         configuration: &dyn GlobalState<Self>,
         p: ProcessId,
         language: Language,
@@ -340,7 +340,7 @@ impl Consensus for NaiveProcess {
         let outlook = TerminationAnalysis::new(configuration, false);
         let n = configuration.processes();
         let rule = outlook.rule(p);
-        let gone = ProcessSet::first(n).without(outlook.possible_senders(p));
+        let gone = ProcessSet::from_count(n).without(outlook.possible_senders(p));
         let who = list(language, gone.iter());
         let (why, gone) = match rule {
             Strategy::VoteOnce | Strategy::VoteAgain => return outlook.no_majority(p, language),
@@ -378,6 +378,6 @@ impl Consensus for NaiveProcess {
                 (why, gone)
             }
         };
-        ProgressObstacle::of_crashes(why, gone)
+        ProgressObstacle::from_crashes(why, gone)
     }
 }

@@ -2,7 +2,7 @@
 
 use super::Attempts;
 use super::messages::{Disk, Input, Message, Reason};
-use super::process::{ABORT, COMMIT, CONSTANT, NaiveProcess};
+use super::process::{ABORT, COMMIT, FALLBACK_VALUE, NaiveProcess};
 use bivalent_engine::check::{ConsensusEvent, Value};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{Context, Effect, Effects, Process, ProcessId};
@@ -51,7 +51,7 @@ fn decides(set: &[(&str, &str)], heard: &[(u32, u32)]) -> Option<Value> {
 #[test]
 fn own_constant_and_first_decide_without_a_quorum() {
     assert_eq!(decides(&[("rule", "own")], &[]), Some(Value(2)));
-    assert_eq!(decides(&[("rule", "constant")], &[]), Some(CONSTANT));
+    assert_eq!(decides(&[("rule", "constant")], &[]), Some(FALLBACK_VALUE));
     assert_eq!(decides(&[("rule", "first")], &[]), None);
     assert_eq!(decides(&[("rule", "first")], &[(2, 3), (0, 1)]), Some(Value(3)));
 }
@@ -65,7 +65,7 @@ fn waiting_strategies_pick_after_enough_distinct_senders() {
     assert_eq!(all("most", &[(1, 3), (2, 2), (0, 3)]), Some(Value(3)));
     assert_eq!(all("most", &[(1, 3), (2, 2), (0, 4)]), Some(Value(2)), "of several the lowest");
     assert_eq!(all("unanimous", &[(1, 2), (2, 2), (0, 2)]), Some(Value(2)));
-    assert_eq!(all("unanimous", &[(1, 2), (2, 2), (0, 1)]), Some(CONSTANT));
+    assert_eq!(all("unanimous", &[(1, 2), (2, 2), (0, 1)]), Some(FALLBACK_VALUE));
     let all_but_one = |heard: &[(u32, u32)]| decides(&[("rule", "all-but-one")], heard);
     assert_eq!(all_but_one(&[(0, 1), (1, 2)]), Some(Value(1)), "p0's view of the inputs 1, 2, 2");
     assert_eq!(all_but_one(&[(1, 2), (2, 2)]), Some(Value(2)), "p1's view of the same inputs");

@@ -30,7 +30,7 @@ mod tests;
 
 use crate::consensus_text::consensus_output_text;
 use crate::labels;
-use crate::proposals::{self, MIXED, Proposal, SAME};
+use crate::proposals::{self, ALTERNATING_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
@@ -76,11 +76,11 @@ const BUGS: [EnumOption<Bug>; 5] = [
     ),
 ];
 
-const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
+const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
 const PROPOSALS: [EnumOption<Proposal>; 3] = [
-    MIXED,
-    SAME,
+    ALTERNATING_PROPOSALS,
+    IDENTICAL_PROPOSALS,
     (|p| u32::from(p.0 == 0), "odd-one-out", phrase!("1 at p0 only", "只有 p0 为 1")),
 ];
 
@@ -124,8 +124,8 @@ impl Protocol for BenOr {
     }
 
     fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> BenOrProcess {
-        let proposal = Value(settings.choice(&VALUES, &PROPOSALS)(p));
-        BenOrProcess::new(Config { bug: settings.choice(&BUG, &BUGS), proposal })
+        let proposal = Value(settings.selected_option(&VALUES, &PROPOSALS)(p));
+        BenOrProcess::new(Config { bug: settings.selected_option(&BUG, &BUGS), proposal })
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<BenOrProcess>>> {
@@ -180,7 +180,13 @@ impl ProtocolText for BenOr {
             }
         };
         let gathering = state.decided.is_none().then(|| {
-            run::quorum_progress(title, state.current_senders().iter(), quorum(n), mark, language)
+            run::quorum_progress(
+                title,
+                state.current_phase_senders().iter(),
+                quorum(n),
+                mark,
+                language,
+            )
         });
         ProcessSummary {
             highlights: vec![
@@ -230,7 +236,7 @@ impl ProtocolText for BenOr {
     }
 
     fn timer_title(&self, _: RetryTimer) -> Phrase {
-        labels::RETRY
+        labels::RETRY_TIMER
     }
 
     fn describe_choice(&self, p: ProcessId, side: u32, language: Language) -> String {
@@ -246,9 +252,11 @@ impl ProtocolText for BenOr {
                 "it has enough reports for round {round}",
                 "第 {round} 轮的报告它已收够"
             ),
-            Reason::Stale(RoundPhase { round, .. }) => reasons::round_is_over(*round, language),
-            Reason::AlreadyReceived(p) => reasons::already_received(*p, language),
-            Reason::AlreadyDecided(value) => reasons::already_decided(*value, language),
+            Reason::Stale(RoundPhase { round, .. }) => {
+                reasons::describe_finished_round(*round, language)
+            }
+            Reason::AlreadyReceived(p) => reasons::describe_already_received(*p, language),
+            Reason::AlreadyDecided(value) => reasons::describe_already_decided(*value, language),
             Reason::NotReached(RoundPhase { round, .. }) => say!(
                 language,
                 "it has not reached that phase of round {round}",

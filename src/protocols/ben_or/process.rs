@@ -3,7 +3,7 @@
 use super::messages::{Disk, Input, Message, Phase, Reason, RetryTimer, RoundPhase};
 use bivalent_engine::check::{
     Ballot, Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait,
-    ProgressObstacle, Value, WaitingFor, senders_in_transit, too_few_survivors,
+    ProgressObstacle, Value, WaitingFor, explain_too_few_survivors, senders_in_transit,
 };
 use bivalent_engine::sim::{
     Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time,
@@ -70,7 +70,7 @@ impl Disk {
             .map(|((_, p), said)| (*p, *said))
     }
 
-    pub fn current_senders(&self) -> ProcessSet {
+    pub fn current_phase_senders(&self) -> ProcessSet {
         self.received_in(self.stage).map(|(p, _)| p).collect()
     }
 }
@@ -158,7 +158,7 @@ impl BenOrProcess {
     /// Requests a retransmission from one process whose message for this phase is missing, in
     /// round-robin order.
     fn request_resend(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let heard = self.state.current_senders();
+        let heard = self.state.current_phase_senders();
         let next =
             (1..=cx.processes).map(|more| ProcessId((self.last_asked.0 + more) % cx.processes));
         if let Some(silent) = next.into_iter().find(|p| !heard.contains(*p)) {
@@ -274,7 +274,7 @@ impl Process for BenOrProcess {
 }
 
 fn state_of(configuration: &dyn GlobalState<BenOrProcess>, p: ProcessId) -> &Disk {
-    configuration.state_of(p).persistent(|process| &process.state)
+    configuration.state_of(p).persistent_state(|process| &process.state)
 }
 
 /// Returns the senders of the in-flight messages to `p` for the given round and phase.
@@ -359,7 +359,8 @@ fn may_decide(
             let reporters: ProcessSet = reporters.collect();
             let can_vote = |q: ProcessId| {
                 let heard = state(q).received_in(reports).map(|(of, _)| of).collect();
-                reporters.or(in_flight(configuration, q, reports)).or(heard).len() >= quorum(n)
+                reporters.union(in_flight(configuration, q, reports)).union(heard).len()
+                    >= quorum(n)
             };
             let is_free = |q: &ProcessId| {
                 let may_say = forgetful.contains(*q) || state(*q).stage < stage;
@@ -443,7 +444,7 @@ fn may_any_decide(
 impl Consensus for BenOrProcess {
     const TERMINOLOGY: ConsensusTerminology = ConsensusTerminology {
         outcome: phrase!("decided", "已决定"),
-        ..ConsensusTerminology::BALLOTS
+        ..ConsensusTerminology::PAXOS_TERMS
     };
 
     fn consensus_event(output: &ConsensusEvent) -> Option<ConsensusEvent> {
@@ -476,14 +477,14 @@ impl Consensus for BenOrProcess {
             return WaitingFor::Coin;
         }
         let Disk { stage, .. } = state_of(configuration, p);
-        let heard = state_of(configuration, p).current_senders();
+        let heard = state_of(configuration, p).current_phase_senders();
         let need = quorum(configuration.processes()).saturating_sub(heard.len()).max(1);
         let sent = in_flight(configuration, p, *stage).without(heard);
         // It polls the processes that it has not heard from, in turn.
         let asked = configuration.surviving().without(heard);
         let knows = |q: &ProcessId| state_of(configuration, *q).decided.is_some();
         let informed: ProcessSet = asked.iter().filter(knows).collect();
-        let from = asked.or(sent);
+        let from = asked.union(sent);
         let is_behind = |q| state_of(configuration, q).stage.round > stage.round;
         let kind = match stage.phase {
             // They reply with `CatchUp`.
@@ -500,13 +501,13 @@ impl Consensus for BenOrProcess {
         }
     }
 
-    fn quorum(configuration: &dyn GlobalState<Self>) -> u32 {
+    fn quorum_size(configuration: &dyn GlobalState<Self>) -> u32 {
         quorum(configuration.processes())
     }
 
     /// Returns whether `p` can still decide: always if a quorum survives, and otherwise only if
     /// in-flight messages suffice.
-    fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
+    fn decision_prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
         let left = configuration.surviving();
         let is_enough = left.len() >= quorum(configuration.processes());
         if is_enough || may_any_decide(configuration, p, ProcessSet::default()) {
@@ -527,16 +528,16 @@ impl Consensus for BenOrProcess {
         may_any_decide(configuration, p, who)
     }
 
-    fn is_sound(configuration: &dyn GlobalState<Self>) -> bool {
+    fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {
         let is_sound = |bug| matches!(bug, Bug::None | Bug::NoCoin);
         configuration.ids().all(|p| is_sound(configuration.state_of(p).process.config.bug))
     }
 
-    fn obstacle(
+    fn explain_obstacle(
         configuration: &dyn GlobalState<Self>,
         _: ProcessId,
         language: Language,
     ) -> ProgressObstacle {
-        too_few_survivors(configuration, quorum(configuration.processes()), language)
+        explain_too_few_survivors(configuration, quorum(configuration.processes()), language)
     }
 }

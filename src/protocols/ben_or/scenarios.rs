@@ -2,7 +2,7 @@
 //! bug.
 
 use super::BenOr;
-use crate::labels::RULES;
+use crate::labels::INJECTED_BUGS_HEADING;
 use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Pending, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
@@ -22,8 +22,12 @@ fn slow_link(bug: &str, at: u32) -> Scenario {
 }
 
 pub fn all() -> Vec<BuiltInScenario> {
-    let one =
-        BuiltInScenario::with_properties(&["agreement", "validity", "termination", "integrity"]);
+    let one = BuiltInScenario::builder_for_properties(&[
+        "agreement",
+        "validity",
+        "termination",
+        "integrity",
+    ]);
     vec![
         one(
             "coins",
@@ -78,7 +82,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                     "p0 and p2 always receive each other's messages last. No process crashes and every message arrives, yet none decides. With coin flips, they soon would.",
                     "p0 和 p2 总是最后才收到对方的消息。没有进程崩溃，每条消息也都送达了，却始终没有决定。有了硬币，很快就会有。",
                 ),
-                RULES,
+                INJECTED_BUGS_HEADING,
                 slow_link("no-coin", 200),
                 [Holds, Holds, Pending],
             )
@@ -90,7 +94,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "p2 has decided 0. p0 and p1 have each received a vote for 0, but flip their coins anyway.",
                 "p2 已决定 0，p0 和 p1 也各自收到过投给 0 的票，却照样去抛硬币。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(
                 &[("n", "3"), ("bug", "always-flips")],
                 "next.0-1;next.0-2;next.2-1;next.1-3;next.2-4;next.0-4;choose.0.1;choose.1.1;next.1-5;next.0-5;next.1-7",
@@ -105,7 +109,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "Only p2 votes for 0, and it decides. The others have not received its vote, and their coins show 1.",
                 "只有 p2 投给 0，并做出决定。其余进程没有收到这一票，而它们的硬币是 1。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(
                 &[("n", "3"), ("bug", "one-is-enough")],
                 "next.0-1;next.0-2;next.1-1;next.1-3;next.1-4;next.0-3;choose.0.1;choose.1.1;next.0-5;next.1-5;next.1-7",
@@ -120,7 +124,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "p1 receives one 0 and one 1, and votes for 1. The others vote for 0, and p2 decides 0.",
                 "p1 收到一个 0 和一个 1，就投给 1。其余进程投给 0，p2 于是决定了 0。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(
                 &[("n", "3"), ("bug", "plurality")],
                 "next.0-1;next.0-2;next.2-1;next.1-3;next.2-4;next.0-4;next.1-5;next.0-5;next.1-7",

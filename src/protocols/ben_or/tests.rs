@@ -12,7 +12,7 @@ fn first_decision_round(seed: u32, set: &[(&str, &str)]) -> u32 {
     let mut first = None;
     while machine.step() < 20_000 {
         let configuration = machine.engine().configuration();
-        let all = configuration.ids().map(|p| &configuration.state_of(p).process.state);
+        let all = configuration.process_ids().map(|p| &configuration.state_of(p).process.state);
         let decided = all.filter(|state| state.decided.is_some());
         first = first.or_else(|| decided.map(|state| state.stage.round).max());
         if !machine.advance() {

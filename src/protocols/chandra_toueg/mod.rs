@@ -31,7 +31,7 @@ mod tests;
 
 use crate::consensus_text::consensus_output_text;
 use crate::labels;
-use crate::proposals::{self, DISTINCT, Proposal, SAME};
+use crate::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
@@ -73,13 +73,13 @@ const BUGS: [EnumOption<Bug>; 4] = [
     ),
 ];
 
-const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
+const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
-const PROPOSALS: [EnumOption<Proposal>; 2] = [DISTINCT, SAME];
+const PROPOSALS: [EnumOption<Proposal>; 2] = [DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS];
 
 const VALUES: Parameter = proposals::values_parameter(&option_names(PROPOSALS));
 
-const SUSPICION_TIMEOUT: Parameter = Parameter::number(
+const SUSPICION_TIMEOUT: Parameter = Parameter::new_number(
     "patience",
     phrase!("timeout (ms)", "超时（毫秒）"),
     phrase!(
@@ -136,8 +136,8 @@ impl Protocol for ChandraToueg {
     }
 
     fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> ChandraTouegProcess {
-        let proposal = Value(settings.choice(&VALUES, &PROPOSALS)(p));
-        let bug = settings.choice(&BUG, &BUGS);
+        let proposal = Value(settings.selected_option(&VALUES, &PROPOSALS)(p));
+        let bug = settings.selected_option(&BUG, &BUGS);
         let suspicion_timeout = settings.get(&SUSPICION_TIMEOUT);
         ChandraTouegProcess::new(Config { bug, proposal, suspicion_timeout })
     }
@@ -276,8 +276,8 @@ impl ProtocolText for ChandraToueg {
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::StaleRound(round) => reasons::round_is_over(*round, language),
-            Reason::AlreadyDecided(value) => reasons::already_decided(*value, language),
+            Reason::StaleRound(round) => reasons::describe_finished_round(*round, language),
+            Reason::AlreadyDecided(value) => reasons::describe_already_decided(*value, language),
             Reason::Redundant => {
                 say!(language, "it no longer needs this message", "它已不需要这条消息")
             }

@@ -4,7 +4,7 @@
 use super::messages::{Disk, Estimate, Input, Message, Reason, RoundState, Timer};
 use bivalent_engine::check::{
     Ballot, Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait,
-    ProgressObstacle, Value, WaitingFor, senders_in_transit, too_few_survivors,
+    ProgressObstacle, Value, WaitingFor, explain_too_few_survivors, senders_in_transit,
 };
 use bivalent_engine::sim::{
     Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time,
@@ -156,7 +156,7 @@ impl ChandraTouegProcess {
     /// and otherwise enters the next round.
     fn try_decide(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let RoundState::AwaitingAcks { acks, nacks } = self.state.round_state else { return };
-        if acks.or(nacks).len() < majority(cx.processes) {
+        if acks.union(nacks).len() < majority(cx.processes) {
             return;
         }
         let value = self.state.estimate.map(|estimate| estimate.value);
@@ -255,7 +255,7 @@ impl ChandraTouegProcess {
         if round != now {
             return fx.ignored(Reason::StaleRound(round));
         }
-        if acks.or(*nacks).contains(from) {
+        if acks.union(*nacks).contains(from) {
             return fx.ignored(Reason::Redundant);
         }
         if agrees {
@@ -286,7 +286,7 @@ impl ChandraTouegProcess {
         match (round_state, estimate) {
             (RoundState::AwaitingProposal, _) => self.send_estimate(cx, fx),
             (RoundState::AwaitingAcks { acks, nacks }, Some(Estimate { value, .. })) => {
-                let silent = cx.others().filter(|p| !acks.or(nacks).contains(*p));
+                let silent = cx.others().filter(|p| !acks.union(nacks).contains(*p));
                 fx.send_all(silent, &Message::Proposal(round, value));
             }
             _ => fx.send_all(cx.others(), &Message::Heartbeat(round)),
@@ -376,7 +376,7 @@ impl Process for ChandraTouegProcess {
 }
 
 fn state_of(configuration: &dyn GlobalState<ChandraTouegProcess>, p: ProcessId) -> &Disk {
-    configuration.state_of(p).persistent(|process| &process.state)
+    configuration.state_of(p).persistent_state(|process| &process.state)
 }
 
 /// True if `q` can still take part in `round`: it has not left the round, or its disk is `wiped`.
@@ -436,7 +436,7 @@ fn may_decide(
         true => configuration.surviving(),
         false => possible_ackers(configuration, round, others),
     };
-    let all = acks.or(nacks).or(coming).or(able);
+    let all = acks.union(nacks).union(coming).union(able);
     (nacks.is_empty() || ignores_nacks) && all.len() >= majority(configuration.processes())
 }
 
@@ -478,15 +478,15 @@ fn has_replies_in_flight(
             false => possible_ackers(configuration, round, wiped),
         };
         (begins_anew || !is_made)
-            && answers.or(able).len() >= majority(n)
-            && estimates.or(told).or(tellers).len() >= majority(n)
+            && answers.union(able).len() >= majority(n)
+            && estimates.union(told).union(tellers).len() >= majority(n)
     })
 }
 
 impl Consensus for ChandraTouegProcess {
     const TERMINOLOGY: ConsensusTerminology = ConsensusTerminology {
         outcome: phrase!("decide", "已决定"),
-        ..ConsensusTerminology::BALLOTS
+        ..ConsensusTerminology::PAXOS_TERMS
     };
 
     fn consensus_event(output: &ConsensusEvent) -> Option<ConsensusEvent> {
@@ -553,7 +553,7 @@ impl Consensus for ChandraTouegProcess {
             RoundState::AwaitingAcks { acks, nacks } => {
                 let is_match = |it: &Message| matches!(it, Message::Ack(of) | Message::Nack(of) if *of == round);
                 let sent = senders_in_transit(configuration, p, is_match);
-                (phrase!("reply", "个答复"), acks.or(nacks), majority(n), sent)
+                (phrase!("reply", "个答复"), acks.union(nacks), majority(n), sent)
             }
         };
         let sent = sent.without(have);
@@ -561,7 +561,7 @@ impl Consensus for ChandraTouegProcess {
         if sent.len() < need && !informed.is_empty() {
             return WaitingFor::Decision(informed);
         }
-        let from = others.or(sent).without(have);
+        let from = others.union(sent).without(have);
         let is_past = |q: ProcessId| round_of(q) > round && !sent.contains(q);
         let kind = match state.round_state {
             // A process in a later round sends no estimate for this one.
@@ -578,13 +578,13 @@ impl Consensus for ChandraTouegProcess {
         }
     }
 
-    fn retries(_: &dyn GlobalState<Self>, _: ProcessId) -> bool {
+    fn retries_by_itself(_: &dyn GlobalState<Self>, _: ProcessId) -> bool {
         true
     }
 
     /// Returns whether a decision is still possible: always if a majority survives, and otherwise
     /// only if replies already received or in flight suffice.
-    fn prospect(configuration: &dyn GlobalState<Self>, _: ProcessId) -> DecisionProspect {
+    fn decision_prospect(configuration: &dyn GlobalState<Self>, _: ProcessId) -> DecisionProspect {
         let left = configuration.surviving();
         let need = majority(configuration.processes());
         let may_decide = |wiped| left.iter().any(|q| self::may_decide(configuration, q, wiped));
@@ -605,15 +605,15 @@ impl Consensus for ChandraTouegProcess {
         configuration.surviving().iter().any(|q| may_decide(configuration, q, who))
     }
 
-    fn is_sound(configuration: &dyn GlobalState<Self>) -> bool {
+    fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {
         configuration.ids().all(|p| configuration.state_of(p).process.config.bug == Bug::None)
     }
 
-    fn obstacle(
+    fn explain_obstacle(
         configuration: &dyn GlobalState<Self>,
         _: ProcessId,
         language: Language,
     ) -> ProgressObstacle {
-        too_few_survivors(configuration, majority(configuration.processes()), language)
+        explain_too_few_survivors(configuration, majority(configuration.processes()), language)
     }
 }

@@ -1,7 +1,7 @@
 //! Built-in scenarios for Chandra-Toueg: correct and false suspicions, and one run per seeded bug.
 
 use super::ChandraToueg;
-use crate::labels::RULES;
+use crate::labels::INJECTED_BUGS_HEADING;
 use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Pending, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
@@ -14,8 +14,12 @@ fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
 }
 
 pub fn all() -> Vec<BuiltInScenario> {
-    let one =
-        BuiltInScenario::with_properties(&["agreement", "validity", "termination", "integrity"]);
+    let one = BuiltInScenario::builder_for_properties(&[
+        "agreement",
+        "validity",
+        "termination",
+        "integrity",
+    ]);
     vec![
         one(
             "one-round",
@@ -68,7 +72,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "p0 has decided 1, which p1 adopted. p1 then becomes coordinator and proposes p2's older estimate.",
                 "p0 已决定 1，p1 也采纳了它。随后 p1 当协调者，提出的却是 p2 更旧的估计值。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(
                 &[("bug", "oldest-estimate")],
                 "next.1-1;next.0-1;next.1-2;fire.2-2;next.2-3;next.1-4;next.2-4",
@@ -83,7 +87,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "p1 has adopted 1, and p2 still has its own 3. Without timestamps, a coordinator cannot tell which is newer.",
                 "p1 已采纳 1，p2 还留着自己的 3。没有时间戳，协调者就看不出哪个较新。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(
                 &[("bug", "no-stamp")],
                 "next.1-1;next.0-1;next.1-2;fire.2-2;next.2-3;next.1-4;next.2-4",
@@ -98,7 +102,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "p1 and p2 suspect p0 and do not adopt its value. p0 decides it anyway.",
                 "p1 和 p2 怀疑 p0，没有采纳它的值。p0 却照样决定了这个值。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(
                 &[("bug", "ignores-nacks")],
                 "next.1-1;fire.1-2;next.1-2;fire.2-2;next.2-3;next.1-4;next.2-4",

@@ -13,7 +13,7 @@ impl Outcome {
     pub const ALL: [Self; 2] = [Self::Abort, Self::Commit];
 
     /// Converts the outcome to a consensus value: 0 for abort, 1 for commit.
-    pub fn value(self) -> Value {
+    pub fn to_value(self) -> Value {
         Value(self as u32)
     }
 }

@@ -42,7 +42,7 @@ use messages::{
     TransactionState,
 };
 use process::{Bug, CommitProcess, Config};
-use properties::{Agreement, Assumptions, Unanimity, outcome};
+use properties::{Agreement, Assumptions, Unanimity, logged_outcome};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct TwoPhaseCommit;
@@ -80,9 +80,9 @@ const BUGS: [EnumOption<Bug>; 5] = [
     ),
 ];
 
-const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
+const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
-const AGAINST: Parameter = Parameter::processes(
+const AGAINST: Parameter = Parameter::new_process_count(
     "against",
     phrase!("votes against", "反对票"),
     phrase!(
@@ -141,7 +141,11 @@ impl Protocol for TwoPhaseCommit {
 
     fn process(&self, p: ProcessId, n: u32, settings: &ProtocolSettings) -> CommitProcess {
         let can_commit = p.0 + settings.get(&AGAINST) < n;
-        CommitProcess::new(Config { bug: settings.choice(&BUG, &BUGS), processes: n, can_commit })
+        CommitProcess::new(Config {
+            bug: settings.selected_option(&BUG, &BUGS),
+            processes: n,
+            can_commit,
+        })
     }
 
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<CommitProcess>>> {
@@ -228,7 +232,7 @@ impl ProtocolText for TwoPhaseCommit {
             stable: vec![StateEntry::new(phrase!("log", "日志"), or_dash(log))],
             quorum: is_collecting
                 .then(|| run::quorum_progress(votes, member.votes.iter(), n, None, language)),
-            decided: outcome(disk).map(Outcome::value),
+            decided: logged_outcome(disk).map(Outcome::to_value),
         }
     }
 
@@ -250,7 +254,7 @@ impl ProtocolText for TwoPhaseCommit {
 
     fn proposed_value(&self, message: &Message) -> Option<Value> {
         match message {
-            Message::Outcome(outcome) => Some(outcome.value()),
+            Message::Outcome(outcome) => Some(outcome.to_value()),
             _ => None,
         }
     }
@@ -320,7 +324,7 @@ impl ProtocolText for TwoPhaseCommit {
 
     fn values(&self, notice: &CommitOutput) -> (Option<Value>, Option<Value>) {
         match notice {
-            CommitOutput::Decided(record) => (outcome(record).map(Outcome::value), None),
+            CommitOutput::Decided(record) => (logged_outcome(record).map(Outcome::to_value), None),
             _ => (None, None),
         }
     }

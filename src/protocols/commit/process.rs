@@ -7,7 +7,7 @@ use super::messages::{
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
 
 /// The time that a process waits before it aborts or retransmits.
-pub const TIMEOUT: Time = Time::millis(400);
+pub const RESPONSE_TIMEOUT: Time = Time::millis(400);
 
 /// The process that collects the votes and decides. It also has a vote.
 pub const COORDINATOR: ProcessId = ProcessId(0);
@@ -52,7 +52,7 @@ impl CommitProcess {
     }
 
     fn start_timer(fx: &mut Effects<Self>) {
-        fx.set_timer(Timeout, TIMEOUT, TIMEOUT);
+        fx.set_timer(Timeout, RESPONSE_TIMEOUT, RESPONSE_TIMEOUT);
     }
 
     /// Persists the commit or abort decision, then reports it as an output.

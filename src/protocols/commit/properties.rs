@@ -2,7 +2,7 @@
 //! section 7.3) and for its assumptions.
 
 use super::messages::{AbortCause, CommitOutput, LogRecord, Outcome, TransactionState};
-use super::process::{COORDINATOR, CommitProcess, TIMEOUT};
+use super::process::{COORDINATOR, CommitProcess, RESPONSE_TIMEOUT};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{
     GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, Schedule, digest_of,
@@ -11,7 +11,7 @@ use bivalent_wire::property::{AGREEMENT, ASSUMPTIONS};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
 
-pub fn outcome(record: &LogRecord) -> Option<Outcome> {
+pub fn logged_outcome(record: &LogRecord) -> Option<Outcome> {
     match record.stage {
         TransactionState::Decided(outcome) => Some(outcome),
         TransactionState::Working | TransactionState::Prepared => None,
@@ -39,7 +39,7 @@ impl Monitor<CommitProcess> for Agreement {
     }
 
     fn on_state(&mut self, step: u32, p: ProcessId, local_state: LocalState<'_, CommitProcess>) {
-        match outcome(local_state.stable) {
+        match logged_outcome(local_state.stable) {
             Some(Outcome::Commit) => self.committed.get_or_insert((step, p)),
             Some(Outcome::Abort) => self.aborted.get_or_insert((step, p)),
             None => return,
@@ -140,8 +140,9 @@ impl Monitor<CommitProcess> for Unanimity {
     }
 
     fn on_state(&mut self, step: u32, p: ProcessId, local_state: LocalState<'_, CommitProcess>) {
-        let Some(outcome) = outcome(local_state.stable) else { return };
-        let missing = ProcessSet::first(local_state.process.config.processes).without(self.yes);
+        let Some(outcome) = logged_outcome(local_state.stable) else { return };
+        let missing =
+            ProcessSet::from_count(local_state.process.config.processes).without(self.yes);
         let is_explained = match outcome {
             Outcome::Commit => missing.is_empty(),
             Outcome::Abort => self.cause.is_some() || local_state.stable.is_heuristic,
@@ -260,7 +261,7 @@ impl Assumptions {
         };
         engine.schedule() == Schedule::Timed
             && engine.ids().all(is_up)
-            && engine.untimely_links(TIMEOUT).is_empty()
+            && engine.untimely_links(RESPONSE_TIMEOUT).is_empty()
     }
 }
 
@@ -306,7 +307,7 @@ impl Monitor<CommitProcess> for Assumptions {
                 "所有进程都在参与，消息按时到达。"
             ),
             (VerdictStatus::Impossible, true, true) => {
-                let gone = ProcessSet::first(engine.processes()).without(engine.surviving());
+                let gone = ProcessSet::from_count(engine.processes()).without(engine.surviving());
                 let gone = list(language, gone.iter());
                 let guarantee = match self.has_bug {
                     true => say!(

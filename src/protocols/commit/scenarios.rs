@@ -2,7 +2,7 @@
 //! seeded bugs.
 
 use super::TwoPhaseCommit;
-use crate::labels::RULES;
+use crate::labels::INJECTED_BUGS_HEADING;
 use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Pending, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
@@ -17,8 +17,12 @@ fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
 }
 
 pub fn all() -> Vec<BuiltInScenario> {
-    let one =
-        BuiltInScenario::with_properties(&["agreement", "unanimity", "termination", "assumptions"]);
+    let one = BuiltInScenario::builder_for_properties(&[
+        "agreement",
+        "unanimity",
+        "termination",
+        "assumptions",
+    ]);
     vec![
         one(
             "all-yes",
@@ -82,7 +86,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "p1 votes yes and crashes. It restarts with no record of its vote and aborts. The others have committed.",
                 "p1 投了赞成票后崩溃，重启后没有投票记录，于是中止。其他进程却已经提交。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(&[("bug", "unlogged-vote")], "3:crash.1;8:recover.1", 8),
             [Violated, Holds, Holds, Holds],
         ),
@@ -93,7 +97,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "p1 votes yes, times out, and aborts. The commit message was only delayed.",
                 "p1 投了赞成票，超时后就中止了。提交消息其实只是延迟了。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(&[("bug", "impatient")], "5:delay.0-3.900", 8),
             [Violated, Holds, Holds, Pending],
         ),
@@ -104,7 +108,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "p2's no vote is lost. p0 times out and commits.",
                 "p2 的反对票丢失了。p0 超时后就提交了。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(&[("against", "1"), ("bug", "silence-is-yes")], "3:drop.2-1", 7),
             [Violated, Violated, Holds, Holds],
         ),
@@ -115,7 +119,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "p0 tells all to commit and crashes. It restarts with an empty log, so it aborts.",
                 "p0 通知所有进程提交后崩溃。重启时它的日志是空的，于是中止。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(&[("bug", "late-log")], "5:crash.0;8:recover.0", 8),
             [Violated, Holds, Holds, Holds],
         ),

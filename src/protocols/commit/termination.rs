@@ -3,7 +3,7 @@
 
 use super::messages::{CommitOutput, Message, Outcome, TransactionState};
 use super::process::{COORDINATOR, CommitProcess};
-use super::properties::{can_report_outcome, outcome};
+use super::properties::{can_report_outcome, logged_outcome};
 use bivalent_engine::check::{
     self, Consensus, DecisionProspect, MessageWait, ProgressObstacle, Value, WaitingFor,
     senders_in_transit,
@@ -19,7 +19,7 @@ impl Consensus for CommitProcess {
     }
 
     fn decision(local_state: LocalState<'_, Self>) -> Option<Value> {
-        outcome(local_state.stable).map(Outcome::value)
+        logged_outcome(local_state.stable).map(Outcome::to_value)
     }
 
     fn proposal(_: LocalState<'_, Self>) -> Option<Value> {
@@ -35,7 +35,7 @@ impl Consensus for CommitProcess {
         let (kind, need, from, sent) = match member.record.stage {
             TransactionState::Decided(_) => {
                 let sent = sent(|it| *it == Message::Acknowledgement);
-                let from = others.or(sent).without(member.acknowledged);
+                let from = others.union(sent).without(member.acknowledged);
                 if from.is_empty() {
                     return WaitingFor::Retry;
                 }
@@ -43,7 +43,7 @@ impl Consensus for CommitProcess {
             }
             TransactionState::Working if p == COORDINATOR => {
                 let sent = sent(|it| *it == Message::Yes);
-                let from = ProcessSet::first(configuration.processes()).without(member.votes);
+                let from = ProcessSet::from_count(configuration.processes()).without(member.votes);
                 (phrase!("yes vote", "张赞成票"), from.len(), from, sent)
             }
             TransactionState::Working => {
@@ -53,7 +53,7 @@ impl Consensus for CommitProcess {
             TransactionState::Prepared => {
                 let sent = sent(|it| matches!(it, Message::Outcome(_)));
                 let can_tell = |q: &ProcessId| can_report_outcome(*q, configuration.state_of(*q));
-                let from = others.iter().filter(can_tell).collect::<ProcessSet>().or(sent);
+                let from = others.iter().filter(can_tell).collect::<ProcessSet>().union(sent);
                 if from.is_empty() {
                     return WaitingFor::Request(phrase!(
                         "commit or abort manually",
@@ -66,22 +66,22 @@ impl Consensus for CommitProcess {
         WaitingFor::Messages(MessageWait { sent, ..MessageWait::new(p, kind, need.max(1), from) })
     }
 
-    fn is_sound(configuration: &dyn GlobalState<Self>) -> bool {
+    fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {
         let bug = |p| configuration.state_of(p).process.config.bug;
         configuration.ids().all(|p| bug(p) == super::process::Bug::None)
     }
 
     /// Returns whether `p` can still decide. An operator or a restart can always end the
     /// transaction, unless `p` has already announced a decision that it has not logged.
-    fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
-        let stays = configuration.crashes_of(p).recovery == Recovery::Never;
+    fn decision_prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
+        let stays = configuration.crash_semantics_of(p).recovery == Recovery::Never;
         match stays && !lost_acknowledgements(configuration, p).is_empty() {
             true => DecisionProspect::Impossible,
             false => DecisionProspect::Possible,
         }
     }
 
-    fn obstacle(
+    fn explain_obstacle(
         configuration: &dyn GlobalState<Self>,
         p: ProcessId,
         language: Language,
@@ -93,7 +93,7 @@ impl Consensus for CommitProcess {
             "it logs the outcome only after all have acknowledged it, and {who} crashed permanently",
             "它要等所有进程都确认之后才把结果写入日志，而 {who} 已永久停止"
         );
-        ProgressObstacle::of_crashes(why, gone)
+        ProgressObstacle::from_crashes(why, gone)
     }
 }
 
@@ -106,10 +106,10 @@ fn lost_acknowledgements(
     let local_state = configuration.state_of(p);
     let is_told = matches!(local_state.process.record.stage, TransactionState::Decided(_))
         && !local_state.status.is_down();
-    if !is_told || outcome(local_state.stable).is_some() {
+    if !is_told || logged_outcome(local_state.stable).is_some() {
         return ProcessSet::default();
     }
     let sent = senders_in_transit(configuration, p, |it| *it == Message::Acknowledgement);
-    let heard = local_state.process.acknowledged.or(sent).or(configuration.surviving());
-    ProcessSet::first(configuration.processes()).without(heard)
+    let heard = local_state.process.acknowledged.union(sent).union(configuration.surviving());
+    ProcessSet::from_count(configuration.processes()).without(heard)
 }

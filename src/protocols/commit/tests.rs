@@ -14,8 +14,8 @@ fn run_to_end(
     let mut machine = TimeMachine::new(TwoPhaseCommit, &scenario).expect("it is a run");
     while machine.step() < 3_000 && machine.advance() {}
     let configuration = machine.engine().configuration();
-    let outcome = |p| super::outcome(&configuration.state_of(p).stable).map(|it| it as u32);
-    (machine.state().statuses().collect(), configuration.ids().map(outcome).collect())
+    let outcome = |p| super::logged_outcome(&configuration.state_of(p).stable).map(|it| it as u32);
+    (machine.state().statuses().collect(), configuration.process_ids().map(outcome).collect())
 }
 
 fn status(statuses: &[(&'static str, VerdictStatus)], name: &str) -> VerdictStatus {

@@ -69,7 +69,7 @@ impl Protocol for Diagram {
     }
 
     fn parse_input(&self, text: &str) -> Result<Input, InputError> {
-        events::parse(text)
+        events::parse_input(text)
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {

@@ -19,7 +19,7 @@ pub fn round_bound(n: u32) -> u32 {
 /// GST is known only in hindsight. The monitor takes it to be the round after the last user action
 /// or the last round in which a message could be lost or late.
 #[derive(Clone, Debug, Default)]
-pub struct Deadline {
+pub struct DeadlineMonitor {
     /// True if a bug is injected, in which case the paper's termination bound does not apply.
     has_bug: bool,
     /// The first round of the current synchronous period, or `None` if the system is not
@@ -32,7 +32,7 @@ pub struct Deadline {
     missed: Option<(ProcessId, u32, u32)>,
 }
 
-impl Deadline {
+impl DeadlineMonitor {
     pub fn new(has_bug: bool) -> Self {
         Self { has_bug, ..Self::default() }
     }
@@ -52,7 +52,7 @@ fn is_synchronous(engine: &dyn GlobalState<DlsProcess>, up: ProcessSet) -> bool 
         && !engine.untimely_links(span).iter().any(is_between)
 }
 
-impl Monitor<DlsProcess> for Deadline {
+impl Monitor<DlsProcess> for DeadlineMonitor {
     fn name(&self) -> &'static str {
         "deadline"
     }
@@ -81,7 +81,7 @@ impl Monitor<DlsProcess> for Deadline {
                 |p: &ProcessId| configuration.state_of(*p).process.state.decided.is_none();
             let last = from + round_bound(configuration.processes());
             let late = up.iter().filter(is_undecided).find(|p| round(*p) > last);
-            self.missed = late.map(|p| (p, round(p), engine.steps()));
+            self.missed = late.map(|p| (p, round(p), engine.step_count()));
         }
     }
 

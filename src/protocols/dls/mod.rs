@@ -26,7 +26,9 @@ mod scenarios;
 mod tests;
 
 use crate::labels;
-use crate::proposals::{self, DISTINCT, MIXED, Proposal, SAME};
+use crate::proposals::{
+    self, ALTERNATING_PROPOSALS, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal,
+};
 use crate::reasons;
 use bivalent_engine::check::{Ballot, ConsensusEvent, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
@@ -37,7 +39,7 @@ use bivalent_engine::sim::{ProcessId, Time};
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
 use bivalent_wire::{ParameterGroup, QuorumProgress};
 use bivalent_wire::{phrase, say};
-use deadline::Deadline;
+use deadline::DeadlineMonitor;
 use messages::{Disk, Message, Payload, Reason, RoundTimer};
 use process::{Bug, Config, DlsProcess, RoundKind, coordinator, max_faults, round_kind};
 
@@ -73,13 +75,14 @@ const BUGS: [EnumOption<Bug>; 5] = [
     (Bug::KeepsLocks, "keeps-locks", phrase!("locks are never released", "锁定从不释放")),
 ];
 
-const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
+const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
-const PROPOSALS: [EnumOption<Proposal>; 3] = [MIXED, DISTINCT, SAME];
+const PROPOSALS: [EnumOption<Proposal>; 3] =
+    [ALTERNATING_PROPOSALS, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS];
 
 const VALUES: Parameter = proposals::values_parameter(&option_names(PROPOSALS));
 
-const ROUND: Parameter = Parameter::number(
+const ROUND: Parameter = Parameter::new_number(
     "round",
     phrase!("round (ms)", "一轮（毫秒）"),
     phrase!(
@@ -129,13 +132,18 @@ impl Protocol for Dls {
     }
 
     fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> DlsProcess {
-        let proposal = Value(settings.choice(&VALUES, &PROPOSALS)(p));
+        let proposal = Value(settings.selected_option(&VALUES, &PROPOSALS)(p));
         let round_duration = Time::millis(settings.get(&ROUND).into());
-        DlsProcess::new(Config { bug: settings.choice(&BUG, &BUGS), proposal, round_duration })
+        DlsProcess::new(Config {
+            bug: settings.selected_option(&BUG, &BUGS),
+            proposal,
+            round_duration,
+        })
     }
 
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<DlsProcess>>> {
-        let deadline: Box<dyn Monitor<DlsProcess>> = Box::new(Deadline::new(settings.has_bug()));
+        let deadline: Box<dyn Monitor<DlsProcess>> =
+            Box::new(DeadlineMonitor::new(settings.has_bug()));
         consensus_monitors().into_iter().chain([deadline]).collect()
     }
 
@@ -260,9 +268,9 @@ impl ProtocolText for Dls {
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::Late(round) => reasons::round_is_over(*round, language),
-            Reason::AlreadyReceived(p) => reasons::already_received(*p, language),
-            Reason::AlreadyDecided(value) => reasons::already_decided(*value, language),
+            Reason::Late(round) => reasons::describe_finished_round(*round, language),
+            Reason::AlreadyReceived(p) => reasons::describe_already_received(*p, language),
+            Reason::AlreadyDecided(value) => reasons::describe_already_decided(*value, language),
         }
     }
 }

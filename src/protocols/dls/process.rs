@@ -3,7 +3,7 @@
 use super::messages::{Disk, Input, Message, Payload, Reason, RoundTimer};
 use bivalent_engine::check::{
     Ballot, Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait,
-    ProgressObstacle, Value, WaitingFor, senders_in_transit, too_few_survivors,
+    ProgressObstacle, Value, WaitingFor, explain_too_few_survivors, senders_in_transit,
     waiting_for_crashed_senders,
 };
 
@@ -73,7 +73,7 @@ pub enum RoundKind {
 }
 
 /// Returns the 1-based number of the phase (a group of four rounds) that contains `round`.
-pub fn phase(round: u32) -> u32 {
+pub fn phase_of_round(round: u32) -> u32 {
     (round - 1) / ROUNDS_PER_PHASE + 1
 }
 
@@ -88,7 +88,7 @@ pub fn round_kind(round: u32) -> RoundKind {
 
 /// Returns the coordinator of a round. The role rotates from phase to phase.
 pub fn coordinator(round: u32, n: u32) -> ProcessId {
-    ProcessId((phase(round) - 1) % n)
+    ProcessId((phase_of_round(round) - 1) % n)
 }
 
 /// Returns t, the number of faults tolerated among `n` processes: fewer than half.
@@ -122,7 +122,7 @@ impl DlsProcess {
 
     fn begin_round(&mut self, cx: Context, round: u32, fx: &mut Effects<Self>) {
         let before = std::mem::replace(&mut self.state.round, round);
-        if before == 0 || phase(before) != phase(round) {
+        if before == 0 || phase_of_round(before) != phase_of_round(round) {
             self.state.chosen = None;
         }
         let leader = coordinator(round, cx.processes);
@@ -141,7 +141,7 @@ impl DlsProcess {
                 self.send(cx.others(), Payload::Lock(value), fx);
             }
             (RoundKind::Ack, _)
-                if self.state.locks.values().any(|since| *since == phase(round)) =>
+                if self.state.locks.values().any(|since| *since == phase_of_round(round)) =>
             {
                 match leads {
                     true => _ = heard.insert(cx.me, Payload::Ack),
@@ -168,7 +168,7 @@ impl DlsProcess {
             .collect();
         let need = self.config.acks_needed(cx.processes);
         if voters.len() >= need {
-            let ballot = Ballot { round: phase(*round), leader: cx.me };
+            let ballot = Ballot { round: phase_of_round(*round), leader: cx.me };
             self.decide(cx, (*value, ballot, voters), fx);
         }
     }
@@ -188,7 +188,7 @@ impl DlsProcess {
     /// Processes the messages received in the round that is ending.
     fn end_round(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let state = &mut self.state;
-        let phase = phase(state.round);
+        let phase = phase_of_round(state.round);
         match round_kind(state.round) {
             RoundKind::List => {
                 let lists: Vec<&BTreeSet<Value>> = state
@@ -312,7 +312,7 @@ impl Process for DlsProcess {
 }
 
 fn state_of(configuration: &dyn GlobalState<DlsProcess>, p: ProcessId) -> &Disk {
-    configuration.state_of(p).persistent(|process| &process.state)
+    configuration.state_of(p).persistent_state(|process| &process.state)
 }
 
 /// Returns the senders of the in-flight messages to `p` for `round`.
@@ -380,7 +380,7 @@ fn can_choose(
         };
         let able: ProcessSet = configuration.surviving().iter().filter(can_list).collect();
         let told = lists.iter().filter(|(_, values)| values.contains(&value)).map(|(q, _)| *q);
-        able.or(told.collect()).len() >= self::lists_needed(configuration)
+        able.union(told.collect()).len() >= self::lists_needed(configuration)
     };
     let proposals = configuration.ids().map(|q| configuration.state_of(q).process.config.proposal);
     proposals.collect::<BTreeSet<Value>>().into_iter().any(is_enough)
@@ -449,17 +449,17 @@ impl Consensus for DlsProcess {
         }
     }
 
-    fn retries(_: &dyn GlobalState<Self>, _: ProcessId) -> bool {
+    fn retries_by_itself(_: &dyn GlobalState<Self>, _: ProcessId) -> bool {
         true
     }
 
-    fn quorum(configuration: &dyn GlobalState<Self>) -> u32 {
+    fn quorum_size(configuration: &dyn GlobalState<Self>) -> u32 {
         configuration.processes() - max_faults(configuration.processes())
     }
 
     /// Returns whether a decision is still possible: always if enough processes survive, and
     /// otherwise only with messages that the crashed processes have already sent.
-    fn prospect(configuration: &dyn GlobalState<Self>, _: ProcessId) -> DecisionProspect {
+    fn decision_prospect(configuration: &dyn GlobalState<Self>, _: ProcessId) -> DecisionProspect {
         let left = configuration.surviving();
         let n = configuration.processes();
         if left.len() >= processes_needed(configuration) {
@@ -472,13 +472,13 @@ impl Consensus for DlsProcess {
         // A process that is past the ack round acknowledges again only if it loses its disk.
         let may_confirm = |p: ProcessId, of: u32, may_lose_disk: bool| {
             let Disk { round, received, .. } = state_of(configuration, p);
-            let count = (phase(of) - 1) * ROUNDS_PER_PHASE + 3;
+            let count = (phase_of_round(of) - 1) * ROUNDS_PER_PHASE + 3;
             let received = received.keys().copied().filter(|_| *round == count).collect();
             let can_confirm = |q: &ProcessId| {
                 *q == p || may_lose_disk || state_of(configuration, *q).round < count
             };
             let able: ProcessSet = left.iter().filter(can_confirm).collect();
-            let all = able.or(received).or(in_flight(configuration, p, count));
+            let all = able.union(received).union(in_flight(configuration, p, count));
             of <= count && all.len() >= acks_needed(configuration)
         };
         let may_count = |p: ProcessId, may_lose_disk: bool| {
@@ -516,7 +516,7 @@ impl Consensus for DlsProcess {
         }
     }
 
-    fn is_sound(configuration: &dyn GlobalState<Self>) -> bool {
+    fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {
         configuration.ids().all(|p| configuration.state_of(p).process.config.bug == Bug::None)
     }
 
@@ -529,14 +529,15 @@ impl Consensus for DlsProcess {
         voters: ProcessSet,
     ) -> bool {
         let locked = |p| configuration.state_of(p).stable.locks.get(&value).copied();
-        Self::is_sound(configuration) && voters.iter().all(|p| locked(p) >= Some(ballot.round))
+        Self::guarantees_agreement(configuration)
+            && voters.iter().all(|p| locked(p) >= Some(ballot.round))
     }
 
-    fn obstacle(
+    fn explain_obstacle(
         configuration: &dyn GlobalState<Self>,
         _: ProcessId,
         language: Language,
     ) -> ProgressObstacle {
-        too_few_survivors(configuration, processes_needed(configuration), language)
+        explain_too_few_survivors(configuration, processes_needed(configuration), language)
     }
 }

@@ -2,7 +2,7 @@
 //! seeded bug.
 
 use super::Dls;
-use crate::labels::RULES;
+use crate::labels::INJECTED_BUGS_HEADING;
 use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Pending, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
@@ -15,7 +15,7 @@ fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
 }
 
 pub fn all() -> Vec<BuiltInScenario> {
-    let one = BuiltInScenario::with_properties(&[
+    let one = BuiltInScenario::builder_for_properties(&[
         "agreement",
         "termination",
         "deadline",
@@ -74,7 +74,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "p0 has decided 0, which p2 locked. p2 tells p1 that it could accept 1 as well.",
                 "p0 已决定 0，p2 也锁定了它。p2 却告诉 p1，它同样能接受 1。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(
                 &[("bug", "forgets-locks")],
                 "next.1-1;next.2-1;fire.0-1;next.0-2;fire.2-2;next.2-2;fire.2-3;fire.2-4;next.2-5;fire.1-2;next.1-3;\
@@ -90,7 +90,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "p1 finds 1 acceptable and asks all to lock it, although 0 is already decided.",
                 "p1 自己能接受 1，就让所有进程锁定 1，而此时已有进程决定了 0。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(
                 &[("bug", "one-is-enough")],
                 "fire.0-1;next.0-2;fire.2-2;next.2-2;fire.2-3;next.2-4;fire.1-2;fire.1-3;next.1-5;fire.2-5;next.2-5",
@@ -105,7 +105,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "p0 decides 0 before any other process has locked it. The others do not know about it.",
                 "别的进程都还没有锁定 0，p0 就决定了它。其他进程对此一无所知。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(
                 &[("bug", "hasty")],
                 "next.2-1;fire.0-1;fire.0-2;fire.1-1;fire.1-2;fire.1-3;next.1-3;fire.2-2;next.2-4;fire.1-5;fire.1-6",
@@ -120,7 +120,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "p0 has locked 0 and p1 has locked 1. All messages arrive in time, but they never agree.",
                 "p0 锁定了 0，p1 锁定了 1。消息全都按时送达，它们却始终无法达成一致。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(
                 &[("bug", "keeps-locks"), ("crashes", "stop")],
                 "1:mute.0;22:mute.1;crash.2;30:join",

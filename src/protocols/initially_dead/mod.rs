@@ -24,7 +24,7 @@ mod tests;
 
 use crate::consensus_text::consensus_output_text;
 use crate::labels;
-use crate::proposals::{self, MIXED, Proposal, SAME};
+use crate::proposals::{self, ALTERNATING_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
@@ -57,9 +57,9 @@ const BUGS: [EnumOption<Bug>; 3] = [
     ),
 ];
 
-const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
+const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
-const PROPOSALS: [EnumOption<Proposal>; 2] = [MIXED, SAME];
+const PROPOSALS: [EnumOption<Proposal>; 2] = [ALTERNATING_PROPOSALS, IDENTICAL_PROPOSALS];
 
 const VALUES: Parameter = proposals::values_parameter(&option_names(PROPOSALS));
 
@@ -99,8 +99,8 @@ impl Protocol for InitiallyDead {
     }
 
     fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> InitiallyDeadProcess {
-        let proposal = Value(settings.choice(&VALUES, &PROPOSALS)(p));
-        InitiallyDeadProcess::new(Config { bug: settings.choice(&BUG, &BUGS), proposal })
+        let proposal = Value(settings.selected_option(&VALUES, &PROPOSALS)(p));
+        InitiallyDeadProcess::new(Config { bug: settings.selected_option(&BUG, &BUGS), proposal })
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<InitiallyDeadProcess>>> {
@@ -202,7 +202,7 @@ impl ProtocolText for InitiallyDead {
     }
 
     fn timer_title(&self, _: RetryTimer) -> Phrase {
-        labels::RETRY
+        labels::RETRY_TIMER
     }
 
     consensus_output_text!();
@@ -212,7 +212,7 @@ impl ProtocolText for InitiallyDead {
             Reason::Redundant => {
                 say!(language, "it has enough of these messages", "这类消息它已收够")
             }
-            Reason::AlreadyDecided(value) => reasons::already_decided(*value, language),
+            Reason::AlreadyDecided(value) => reasons::describe_already_decided(*value, language),
         }
     }
 }

@@ -48,7 +48,7 @@ pub fn majority(n: u32) -> u32 {
 fn ancestors(of: ProcessId, heard: impl Fn(ProcessId) -> ProcessSet) -> ProcessSet {
     let mut all = ProcessSet::from_iter([of]);
     loop {
-        let more = all.iter().fold(all, |more, p| more.or(heard(p)));
+        let more = all.iter().fold(all, |more, p| more.union(heard(p)));
         if more == all {
             return all;
         }
@@ -74,10 +74,10 @@ impl InitiallyDeadProcess {
     }
 
     /// Returns the processes whose reports are still needed for a decision.
-    pub fn awaited(&self, me: ProcessId) -> ProcessSet {
+    pub fn missing_reports(&self, me: ProcessId) -> ProcessSet {
         let Disk { heard, reports, .. } = &self.state;
         let known = |p: ProcessId| reports.get(&p).map_or(ProcessSet::default(), |it| it.heard);
-        let all = ancestors(me, known).or(*heard);
+        let all = ancestors(me, known).union(*heard);
         all.without(reports.keys().copied().collect()).without([me].into_iter().collect())
     }
 
@@ -92,7 +92,7 @@ impl InitiallyDeadProcess {
         let is_hasty =
             self.config.bug == Bug::DecidesEarly && self.state.reports.len() as u32 > need;
         let is_done = self.state.reports.contains_key(&cx.me)
-            && (self.awaited(cx.me).is_empty() || is_hasty)
+            && (self.missing_reports(cx.me).is_empty() || is_hasty)
             && self.state.decided.is_none();
         if is_done {
             let clique = initial_clique(cx.me, &self.state.reports);
@@ -115,7 +115,7 @@ impl InitiallyDeadProcess {
     fn request_resend(&self, cx: Context, fx: &mut Effects<Self>) {
         let is_second = self.state.reports.contains_key(&cx.me);
         let silent = cx.others().filter(|p| !self.state.heard.contains(*p)).collect();
-        let whom = if is_second { self.awaited(cx.me) } else { silent };
+        let whom = if is_second { self.missing_reports(cx.me) } else { silent };
         fx.send_all(whom.iter(), &Message::Resend);
         fx.set_timer(RetryTimer, RETRY_TIMEOUT, RETRY_TIMEOUT);
     }
@@ -180,7 +180,7 @@ impl Process for InitiallyDeadProcess {
 }
 
 fn state_of(configuration: &dyn GlobalState<InitiallyDeadProcess>, p: ProcessId) -> &Disk {
-    configuration.state_of(p).persistent(|process| &process.state)
+    configuration.state_of(p).persistent_state(|process| &process.state)
 }
 
 /// Returns the processes for which `p` can still get the reports of all ancestors. A survivor can
@@ -200,17 +200,18 @@ fn resolvable(
     for (_, sent) in configuration.messages().filter(|(_, it)| *it.message != Message::Resend) {
         signs[sent.to.0 as usize].insert(sent.id.from);
     }
-    let mut all = left.or(reports).or(reports_in_flight(configuration, p));
+    let mut all = left.union(reports).union(reports_in_flight(configuration, p));
     loop {
         let is_helpful = |q: &ProcessId| {
             if let Some(heard) = heard_by(*q) {
                 return heard.without(all).is_empty();
             }
             let heard = known(*q).map_or(ProcessSet::default(), |it| it.heard);
-            let signs = signs[q.0 as usize].and(all);
+            let signs = signs[q.0 as usize].intersection(all);
             let need =
                 configuration.state_of(*q).process.stage_one_quorum(configuration.processes());
-            let can_choose = || heard.or(signs).without([*q].into_iter().collect()).len() >= need;
+            let can_choose =
+                || heard.union(signs).without([*q].into_iter().collect()).len() >= need;
             let has_told = known(*q).is_some_and(|it| it.reports.contains_key(q));
             heard.without(all).is_empty() && (has_told || can_choose())
         };
@@ -268,7 +269,7 @@ fn may_decide_early(
     };
     let given: ProcessSet = configuration.surviving().iter().filter(gives).collect();
     let reports: ProcessSet = state_of(configuration, p).reports.keys().copied().collect();
-    let all = given.or(reports).or(coming);
+    let all = given.union(reports).union(coming);
     all.len() > configuration.state_of(p).process.stage_one_quorum(configuration.processes())
 }
 
@@ -294,7 +295,7 @@ impl Consensus for InitiallyDeadProcess {
             false => {
                 let need =
                     member.stage_one_quorum(configuration.processes()).saturating_sub(heard.len());
-                (phrase!("alive message", "个存活信号"), need, others.or(coming).without(*heard))
+                (phrase!("alive message", "个存活信号"), need, others.union(coming).without(*heard))
             }
             true => {
                 // A process that has sent its report has fixed its set of predecessors.
@@ -314,16 +315,16 @@ impl Consensus for InitiallyDeadProcess {
             }
         };
         let wait = MessageWait::new(p, kind, need.max(1), from);
-        WaitingFor::Messages(MessageWait { sent: coming.and(from), ..wait })
+        WaitingFor::Messages(MessageWait { sent: coming.intersection(from), ..wait })
     }
 
-    fn is_sound(configuration: &dyn GlobalState<Self>) -> bool {
+    fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {
         configuration.ids().all(|p| configuration.state_of(p).process.config.bug == Bug::None)
     }
 
     /// Returns whether `p` can still decide. A crash during the run can block it, because only the
     /// crashed process knew whom it had heard from.
-    fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
+    fn decision_prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
         let left = configuration.surviving();
         match left.len() == configuration.processes() {
             true => DecisionProspect::Possible,
@@ -343,7 +344,7 @@ impl Consensus for InitiallyDeadProcess {
         may_decide(configuration, p, who)
     }
 
-    fn obstacle(
+    fn explain_obstacle(
         configuration: &dyn GlobalState<Self>,
         p: ProcessId,
         language: Language,
@@ -359,8 +360,8 @@ impl Consensus for InitiallyDeadProcess {
                 "{need} processes must be alive from the start",
                 "从一开始就必须有 {need} 个进程存活"
             );
-            let all = ProcessSet::first(configuration.processes());
-            return ProgressObstacle::of_crashes(why, all.without(configuration.surviving()));
+            let all = ProcessSet::from_count(configuration.processes());
+            return ProgressObstacle::from_crashes(why, all.without(configuration.surviving()));
         }
         let who = list(language, lost.iter());
         let why = say!(
@@ -368,6 +369,6 @@ impl Consensus for InitiallyDeadProcess {
             "the decision depends on the predecessors of {who}, which no process can report now: {who} crashed permanently",
             "决定取决于 {who} 的前驱名单，而已没有进程能提供它：{who} 已永久停止"
         );
-        ProgressObstacle::of_crashes(why, lost)
+        ProgressObstacle::from_crashes(why, lost)
     }
 }

@@ -2,7 +2,7 @@
 //! seeded bugs.
 
 use super::InitiallyDead;
-use crate::labels::RULES;
+use crate::labels::INJECTED_BUGS_HEADING;
 use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Pending, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
@@ -18,8 +18,12 @@ fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
 }
 
 pub fn all() -> Vec<BuiltInScenario> {
-    let one =
-        BuiltInScenario::with_properties(&["agreement", "termination", "validity", "integrity"]);
+    let one = BuiltInScenario::builder_for_properties(&[
+        "agreement",
+        "termination",
+        "validity",
+        "integrity",
+    ]);
     vec![
         one(
             "two-of-five",
@@ -50,7 +54,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "p2 and p1 decide as soon as a majority has reported, and rely on different processes.",
                 "多数派一发来名单，p2 和 p1 就做出决定，依据的却是不同的进程。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(&[("n", "3"), ("bug", "hasty")], "next.0-1;next.1-4;next.2-4", 3),
             [Violated, Pending],
         ),
@@ -61,7 +65,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "Each process waits for only one other. Two pairs form, unaware of each other.",
                 "每个进程只等一个别的进程，于是形成互不知情的两对。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(&[("n", "4"), ("bug", "too-few")], "next.0-2;next.1-3;next.2-4;next.3-5", 4),
             [Violated, Pending],
         ),

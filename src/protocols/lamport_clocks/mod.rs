@@ -65,9 +65,9 @@ const PATTERNS: [EnumOption<Workload>; 3] = [
     (Workload::Quiet, "quiet", phrase!("no spontaneous events", "没有自发的事件")),
 ];
 
-const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
+const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
-const PATTERN: Parameter = Parameter::choice(
+const PATTERN: Parameter = Parameter::new_choice(
     "pattern",
     phrase!("workload", "负载"),
     phrase!("What the processes do spontaneously.", "进程自发地做什么。"),
@@ -75,7 +75,7 @@ const PATTERN: Parameter = Parameter::choice(
 )
 .in_group(ParameterGroup::Basics);
 
-const PACE: Parameter = Parameter::number(
+const PACE: Parameter = Parameter::new_number(
     "pace",
     phrase!("interval (ms)", "间隔（毫秒）"),
     phrase!(
@@ -119,8 +119,8 @@ impl Protocol for LamportClocks {
     }
 
     fn process(&self, _: ProcessId, _: u32, settings: &ProtocolSettings) -> LamportProcess {
-        let bug = settings.choice(&BUG, &BUGS);
-        let pattern = settings.choice(&PATTERN, &PATTERNS);
+        let bug = settings.selected_option(&BUG, &BUGS);
+        let pattern = settings.selected_option(&PATTERN, &PATTERNS);
         LamportProcess::new(bug, pattern, settings.get(&PACE))
     }
 
@@ -133,7 +133,7 @@ impl Protocol for LamportClocks {
     }
 
     fn parse_input(&self, text: &str) -> Result<Input, InputError> {
-        events::parse(text)
+        events::parse_input(text)
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {

@@ -50,7 +50,7 @@ impl LamportProcess {
 
     /// Outputs an event with its timestamp; the total order is by (clock, process). The clock is
     /// persisted, so that a recovered process does not restart from 0.
-    pub fn stamp(&mut self, event: ClockEventKind, fx: &mut Effects<Self>) {
+    pub fn record_event(&mut self, event: ClockEventKind, fx: &mut Effects<Self>) {
         self.events += 1;
         fx.persist(self.clock);
         fx.output(TimestampedEvent(StampedEvent { event, clock: self.clock }));
@@ -58,13 +58,13 @@ impl LamportProcess {
 
     fn internal(&mut self, fx: &mut Effects<Self>) {
         self.tick();
-        self.stamp(ClockEventKind::Internal, fx);
+        self.record_event(ClockEventKind::Internal, fx);
     }
 
     /// Sends a message that carries the timestamp of its send event (Lamport's rule IR2 (a)).
     fn send(&mut self, to: ProcessId, fx: &mut Effects<Self>) {
         self.tick();
-        self.stamp(ClockEventKind::Send, fx);
+        self.record_event(ClockEventKind::Send, fx);
         fx.send(to, Message { timestamp: self.clock });
     }
 
@@ -105,7 +105,7 @@ impl Process for LamportProcess {
             Some(Bug::NoJump) => (self.clock + 1).max(timestamp),
             Some(Bug::NoTick) => self.clock.max(timestamp + 1),
         };
-        self.stamp(ClockEventKind::Receive, fx);
+        self.record_event(ClockEventKind::Receive, fx);
         if self.workload == Workload::Ring {
             self.send(Self::next(cx), fx);
         }
@@ -144,7 +144,7 @@ impl Process for LamportProcess {
 }
 
 impl LogicalClock for LamportProcess {
-    fn stamp(output: &TimestampedEvent) -> Option<StampedEvent> {
+    fn stamped_event(output: &TimestampedEvent) -> Option<StampedEvent> {
         Some(output.0)
     }
 

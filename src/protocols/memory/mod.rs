@@ -47,7 +47,7 @@ const PROTECTIONS: [EnumOption<Protection>; 3] = [
     (Protection::Triple, "triple", phrase!("triple redundancy", "三模冗余")),
 ];
 
-const PROTECTION: Parameter = Parameter::choice(
+const PROTECTION: Parameter = Parameter::new_choice(
     "protection",
     phrase!("memory protection", "内存保护"),
     phrase!("What protects the balance from a flipped bit.", "位翻转之后，靠什么保护余额。"),
@@ -67,9 +67,9 @@ const BUGS: [EnumOption<bool>; 2] = [
     ),
 ];
 
-const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
+const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
-const REPORT_INTERVAL: Parameter = Parameter::number(
+const REPORT_INTERVAL: Parameter = Parameter::new_number(
     "pace",
     phrase!("interval (ms)", "间隔（毫秒）"),
     phrase!("How long a process waits between two reports.", "进程两次报告之间等待多久。"),
@@ -129,8 +129,10 @@ impl Protocol for BitFlips {
     }
 
     fn process(&self, _: ProcessId, _: u32, settings: &ProtocolSettings) -> BalanceReplica {
-        let protection = match settings.choice(&PROTECTION, &PROTECTIONS) {
-            Protection::Hamming if settings.choice(&BUG, &BUGS) => Protection::HammingWithoutParity,
+        let protection = match settings.selected_option(&PROTECTION, &PROTECTIONS) {
+            Protection::Hamming if settings.selected_option(&BUG, &BUGS) => {
+                Protection::HammingWithoutParity
+            }
             other => other,
         };
         BalanceReplica::new(protection, settings.get(&REPORT_INTERVAL))
@@ -171,7 +173,7 @@ impl ProtocolText for BitFlips {
         language: Language,
     ) -> ProcessSummary {
         let name = phrase!("balance", "余额");
-        let balance = match replica.reading().map(ReadResult::value) {
+        let balance = match replica.decode_balance().map(ReadResult::value) {
             None => StateEntry::new(name, phrase!("unknown", "未知").say(language)),
             Some(None) => StateEntry::new(name, phrase!("unreadable", "无法读出").say(language)),
             Some(Some(value)) => {

@@ -35,14 +35,14 @@ impl BalanceReplica {
         Self { protection, report_interval, stored: Some(copy) }
     }
 
-    pub fn reading(&self) -> Option<ReadResult> {
+    pub fn decode_balance(&self) -> Option<ReadResult> {
         self.stored.map(|copy| self.protection.decode(copy.word))
     }
 
     /// Reads the balance, and writes it back if the read corrected a flipped bit.
     fn read(&mut self, fx: &mut Effects<Self>) -> Option<Message> {
         let StoredBalance { deposits, .. } = self.stored?;
-        match self.reading()? {
+        match self.decode_balance()? {
             ReadResult::Intact(balance) => Some(Message { deposits, balance }),
             ReadResult::Corrected(balance) => {
                 fx.output(Output(BalanceEvent::Repaired));
@@ -116,7 +116,7 @@ impl Process for BalanceReplica {
         if message.deposits < mine {
             return fx.ignored(Reason::Outdated);
         }
-        let known = self.reading().and_then(ReadResult::value);
+        let known = self.decode_balance().and_then(ReadResult::value);
         if (mine, known) == (message.deposits, Some(message.balance)) {
             return fx.ignored(Reason::SameBalance);
         }
@@ -148,14 +148,14 @@ impl Process for BalanceReplica {
 }
 
 impl ReplicatedBalance for BalanceReplica {
-    const START: u8 = INITIAL_BALANCE;
+    const INITIAL_BALANCE: u8 = INITIAL_BALANCE;
 
     fn balance_event(output: &Output) -> Option<BalanceEvent> {
         Some(output.0)
     }
 
     fn balance_reading(&self) -> BalanceReading {
-        match (self.stored, self.reading().map(ReadResult::value)) {
+        match (self.stored, self.decode_balance().map(ReadResult::value)) {
             (Some(StoredBalance { deposits, .. }), Some(Some(balance))) => {
                 BalanceReading::Balance { deposits, balance }
             }

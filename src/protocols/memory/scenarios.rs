@@ -16,7 +16,7 @@ fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
 }
 
 pub fn all() -> Vec<BuiltInScenario> {
-    let one = BuiltInScenario::with_properties(&["no-fault", "no-error", "no-failure"]);
+    let one = BuiltInScenario::builder_for_properties(&["no-fault", "no-error", "no-failure"]);
     vec![
         one(
             "bit-flip",

@@ -32,7 +32,7 @@ pub struct ClusterLogs<'a> {
 
 impl<'a> ClusterLogs<'a> {
     pub fn new(all: &'a dyn GlobalState<Server>) -> Self {
-        let disk = |p| (p, all.state_of(p).persistent(|server| &server.disk));
+        let disk = |p| (p, all.state_of(p).persistent_state(|server| &server.disk));
         Self {
             disks: all.ids().map(disk).collect(),
             survivors: all.surviving(),
@@ -69,7 +69,7 @@ impl<'a> ClusterLogs<'a> {
     }
 
     /// Returns the distinct entries that servers have at `index`, highest ballot first.
-    pub fn contents(&self, index: u32) -> Vec<Entry> {
+    pub fn distinct_entries(&self, index: u32) -> Vec<Entry> {
         let mut all: Vec<Entry> =
             self.disks.iter().filter_map(|(_, disk)| disk.log.get(index)).collect();
         all.sort_by_key(|entry| std::cmp::Reverse(entry.ballot));
@@ -83,7 +83,7 @@ impl<'a> ClusterLogs<'a> {
     }
 
     /// Returns the last index at which any server has an entry.
-    pub fn length(&self) -> u32 {
+    pub fn max_length(&self) -> u32 {
         self.disks.iter().map(|(_, disk)| disk.log.length()).max().unwrap_or_default()
     }
 }

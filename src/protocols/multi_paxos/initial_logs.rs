@@ -8,21 +8,21 @@ use bivalent_engine::run::TextSyntax;
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::phrase;
 
-pub const FORM: TextSyntax = TextSyntax {
+pub const LOGS_SYNTAX: TextSyntax = TextSyntax {
     expected: phrase!(
         "the ballots in which each server accepted its entries, such as 42/402/102, where 0 is a gap (from ballot 10 on with \
          dots: 9.10.0)",
         "每个服务器接受各条目的轮次，如 42/402/102，其中 0 表示空缺（轮次到 10 以后用点隔开：9.10.0）"
     ),
-    parse: |text| initial_logs::parse(text).map(|(text, _)| text),
+    parse: |text| initial_logs::parse_logs(text).map(|(text, _)| text),
     program: None,
 };
 
 /// Returns the initial disk of server `p` of `n`. Every server has promised the highest given
 /// ballot, which has no leader any more. Ballot ownership is not checked, because the numbers in an
 /// exam question need not follow this implementation's scheme.
-pub fn disk(text: &str, p: ProcessId, n: u32) -> Disk {
-    let logs = initial_logs::read(text);
+pub fn initial_disk(text: &str, p: ProcessId, n: u32) -> Disk {
+    let logs = initial_logs::parse_or_empty(text);
     let promised = logs.iter().flatten().copied().max().unwrap_or_default();
     let mut disk = Disk { promised, ..Disk::default() };
     for (position, ballot) in logs.get(p.0 as usize).into_iter().flatten().copied().enumerate() {
@@ -31,7 +31,7 @@ pub fn disk(text: &str, p: ProcessId, n: u32) -> Disk {
         let accepted: Vec<Ballot> = accepted.map(Option::unwrap_or_default).collect();
         let index = position as u32 + 1;
         if ballot > 0 {
-            let command = initial_logs::command(first_proposed(ballot, &accepted), index);
+            let command = initial_logs::entry_command(first_proposed(ballot, &accepted), index);
             let content = SlotValue::Command(command);
             disk.log.set(index, Entry { ballot, content, is_chosen: false });
         }

@@ -72,7 +72,7 @@ impl Log {
     }
 
     /// Returns the entries after `index`, with their indices.
-    pub fn after(&self, index: u32) -> impl Iterator<Item = (u32, Entry)> {
+    pub fn entries_after(&self, index: u32) -> impl Iterator<Item = (u32, Entry)> {
         (index + 1..=self.length()).filter_map(|index| Some((index, self.get(index)?)))
     }
 }

@@ -33,7 +33,7 @@ mod text;
 use crate::access;
 use crate::broadcast::{TotalOrder, broadcast_monitors};
 use crate::service;
-use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant};
+use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant_monitor};
 use bivalent_engine::run::{
     BuiltInScenario, InputError, InputSpec, Milestone, Parameter, Protocol, ProtocolInfo,
     ProtocolSettings,
@@ -43,14 +43,14 @@ use bivalent_wire::phrase;
 use messages::Input;
 use process::Server;
 use properties::SlotAgreement;
-use settings::{BUG, CLIENTS, COMMANDS, HEARTBEATS, LOGS, OPERATIONS, TIMEOUT};
+use settings::{BUG, CLIENTS, COMMANDS, HEARTBEATS, INITIAL_LOGS, OPERATIONS, TIMEOUT};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct MultiPaxos;
 
 /// The inputs of a server, followed by those of its client, if there are clients.
 const INPUTS: [InputSpec; 4] = [
-    service::COMMAND,
+    service::SUBMIT_COMMAND_INPUT,
     InputSpec {
         name: "lead",
         title: phrase!("start phase 1", "发起第一阶段"),
@@ -71,7 +71,16 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     ),
     paper: "Lamport, Paxos Made Simple, SIGACT News 32(4), 2001, section 3; The Part-Time Parliament, TOCS 16(2), 1998, \
         section 3",
-    parameters: &[COMMANDS, LOGS, BUG, CLIENTS, OPERATIONS, TIMEOUT, HEARTBEATS, Parameter::PAUSE],
+    parameters: &[
+        COMMANDS,
+        INITIAL_LOGS,
+        BUG,
+        CLIENTS,
+        OPERATIONS,
+        TIMEOUT,
+        HEARTBEATS,
+        Parameter::OPERATION_PAUSE,
+    ],
     inputs: &INPUTS,
     kinds: &[
         ("prepare", phrase!("prepare", "准备")),
@@ -115,15 +124,15 @@ impl Protocol for MultiPaxos {
     }
 
     fn process(&self, p: ProcessId, n: u32, settings: &ProtocolSettings) -> Server {
-        let disk = initial_logs::disk(settings.text(&LOGS), p, n);
-        Server { disk, ..Server::new(settings::config(settings)) }
+        let disk = initial_logs::initial_disk(settings.text_value(&INITIAL_LOGS), p, n);
+        Server { disk, ..Server::new(settings::server_config(settings)) }
     }
 
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<Server>>> {
         let mut all = vec![
-            invariant::<_, SlotAgreement>(),
-            invariant::<_, TotalOrder<_>>(),
-            crate::progress::monitor(),
+            invariant_monitor::<_, SlotAgreement>(),
+            invariant_monitor::<_, TotalOrder<_>>(),
+            crate::progress::progress_monitor(),
         ];
         if settings::has_clients(settings) {
             all.extend(consistency_monitors());
@@ -137,7 +146,7 @@ impl Protocol for MultiPaxos {
         Ok(match name {
             "command" => Input::Command(Value(value)),
             "lead" => Input::Lead,
-            _ => Input::Client(access::parse(&access::INPUTS, text)?),
+            _ => Input::Client(access::parse_input(&access::INPUTS, text)?),
         })
     }
 

@@ -115,7 +115,7 @@ impl Server {
             Bug::PromiseAmnesia => Disk { promised: 0, ..disk },
             Bug::VoteAmnesia => {
                 let mut written = Disk { promised: disk.promised, ..Disk::default() };
-                let chosen = disk.log.after(0).filter(|(_, entry)| entry.is_chosen);
+                let chosen = disk.log.entries_after(0).filter(|(_, entry)| entry.is_chosen);
                 chosen.for_each(|(index, entry)| written.log.set(index, entry));
                 written
             }
@@ -165,7 +165,7 @@ impl Server {
         let before = self.applied;
         let mut command = None;
         let last = match self.has_bug(Bug::SkipGaps) {
-            true => self.disk.log.after(before).filter(|(_, it)| it.is_chosen).last(),
+            true => self.disk.log.entries_after(before).filter(|(_, it)| it.is_chosen).last(),
             false => None,
         };
         let last = last.map_or(0, |(index, _)| index);
@@ -203,7 +203,7 @@ impl Server {
         fx.send_all(cx.others(), &Message::Prepare { ballot, after });
         self.schedule_heartbeat(fx);
         self.reset_election_timer(cx, fx);
-        let own: Vec<_> = self.disk.log.after(after).collect();
+        let own: Vec<_> = self.disk.log.entries_after(after).collect();
         self.on_promise(cx, cx.me, ballot, &own, fx);
     }
 
@@ -328,7 +328,8 @@ impl Server {
         let ballot = ballot_above(cx, self.highest_seen.max(self.disk.promised));
         self.disk.promised = ballot;
         self.role = Role::Leading { ballot, votes: BTreeMap::new() };
-        let open: Vec<_> = self.disk.log.after(0).filter(|(_, entry)| !entry.is_chosen).collect();
+        let open: Vec<_> =
+            self.disk.log.entries_after(0).filter(|(_, entry)| !entry.is_chosen).collect();
         open.into_iter().for_each(|(index, entry)| self.propose(cx, index, entry.content, fx));
     }
 
@@ -399,7 +400,7 @@ impl Server {
                 self.leader = None;
                 self.reset_election_timer(cx, fx);
             }
-            let entries = Arc::new(self.disk.log.after(after).collect());
+            let entries = Arc::new(self.disk.log.entries_after(after).collect());
             fx.send(from, Message::Promise { ballot, entries });
         }
     }
@@ -455,7 +456,7 @@ impl Server {
     }
 
     fn on_catch_up(&self, from: ProcessId, after: u32, fx: &mut Effects<Self>) {
-        let chosen = self.disk.log.after(after).filter(|(_, entry)| entry.is_chosen);
+        let chosen = self.disk.log.entries_after(after).filter(|(_, entry)| entry.is_chosen);
         fx.send(from, Message::Chosen { entries: Arc::new(chosen.collect()) });
     }
 
@@ -553,7 +554,7 @@ impl Process for Server {
     }
 
     fn rebooted(&self) -> Self {
-        Self { client: self.client.rebooted(), ..Self::new(self.config) }
+        Self { client: self.client.after_reboot(), ..Self::new(self.config) }
     }
 
     fn recover(&mut self, cx: Context, disk: &Disk, fx: &mut Effects<Self>) {
@@ -598,7 +599,7 @@ impl ClientHost for Server {
 }
 
 impl RegisterProtocol for Server {
-    fn event(output: &ServerOutput) -> Option<(StoreKey, RegisterEvent)> {
-        output.event()
+    fn register_event(output: &ServerOutput) -> Option<(StoreKey, RegisterEvent)> {
+        output.to_register_event()
     }
 }

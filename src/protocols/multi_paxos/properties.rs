@@ -46,9 +46,9 @@ impl AtomicBroadcast for Server {
         let is_powerless = |server: &Server| match &server.role {
             _ if server.config.bug != Bug::None => false,
             Role::Follower => true,
-            Role::Preparing { promises, .. } => promises.or(left).len() < need,
+            Role::Preparing { promises, .. } => promises.union(left).len() < need,
             Role::Leading { votes, .. } => {
-                votes.values().all(|voters| voters.or(left).len() < need)
+                votes.values().all(|voters| voters.union(left).len() < need)
                     && !is_known_chosen(all, server.applied + 1)
             }
         };
@@ -106,7 +106,7 @@ impl Invariant<Server> for SlotAgreement {
         // Applied entries do not change.
         let before = self.checked_up_to.insert(p, *applied).unwrap_or_default().min(*applied);
         let mut breach = None;
-        for (index, entry) in disk.log.after(before).filter(|(_, entry)| entry.is_chosen) {
+        for (index, entry) in disk.log.entries_after(before).filter(|(_, entry)| entry.is_chosen) {
             let (known, q, then) = *self.chosen.entry(index).or_insert((entry.content, p, step));
             if known != entry.content {
                 breach = breach.or(Some((index, (q, then), (p, step))));
@@ -145,8 +145,11 @@ impl LogReplica for Server {
         let is_open = |entry: Entry| entry.is_chosen || entry.ballot == disk.promised;
         ReplicationState {
             commit_index: *applied,
-            has_uncommitted_entries: disk.log.after(*applied).any(|(_, entry)| is_open(entry)),
-            members: ProcessSet::first(ProcessSet::CAPACITY),
+            has_uncommitted_entries: disk
+                .log
+                .entries_after(*applied)
+                .any(|(_, entry)| is_open(entry)),
+            members: ProcessSet::from_count(ProcessSet::CAPACITY),
             recency: (0, 0, false),
         }
     }
@@ -163,13 +166,13 @@ impl LogReplica for Server {
 /// Entries that are only accepted do not count, because it waits for them only while their ballot
 /// lasts. For a server that is down, its disk is used.
 fn has_all_chosen(local_state: LocalState<'_, Server>, target: u32) -> bool {
-    let log = &local_state.persistent(|server| &server.disk).log;
+    let log = &local_state.persistent_state(|server| &server.disk).log;
     let is_chosen = |index: &u32| log.get(*index).is_some_and(|entry| entry.is_chosen);
     let known = match local_state.status.is_down() {
         true => (1..=log.length()).take_while(is_chosen).count() as u32,
         false => local_state.process.applied,
     };
-    known >= target.max(1) && log.after(known).all(|(_, entry)| !entry.is_chosen)
+    known >= target.max(1) && log.entries_after(known).all(|(_, entry)| !entry.is_chosen)
 }
 
 /// True if a surviving server or an in-flight message knows that the entry at `index` is chosen.
@@ -196,10 +199,10 @@ fn may_learn(all: &dyn GlobalState<Server>) -> bool {
     let need = majority(all.processes());
     let may_tell = |server: &Server| match &server.role {
         Role::Follower => false,
-        Role::Preparing { promises, .. } => promises.or(left).len() >= need,
+        Role::Preparing { promises, .. } => promises.union(left).len() >= need,
         Role::Leading { votes, .. } => {
-            server.disk.log.after(0).any(|(_, entry)| entry.is_chosen)
-                || votes.values().any(|voters| voters.or(left).len() >= need)
+            server.disk.log.entries_after(0).any(|(_, entry)| entry.is_chosen)
+                || votes.values().any(|voters| voters.union(left).len() >= need)
         }
     };
     let helps = |from: ProcessId, message: &Message| match message {

@@ -1,7 +1,7 @@
 //! Built-in scenarios for Multi-Paxos: leaders, slots, clients, and one run per seeded bug.
 
 use super::MultiPaxos;
-use crate::labels::RULES;
+use crate::labels::INJECTED_BUGS_HEADING;
 use bivalent_engine::check::VerdictStatus::{self, Holds, Impossible, Pending, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
@@ -48,7 +48,7 @@ pub fn all() -> Vec<BuiltInScenario> {
 }
 
 fn working() -> Vec<BuiltInScenario> {
-    let one = BuiltInScenario::with_properties(PROPERTIES);
+    let one = BuiltInScenario::builder_for_properties(PROPERTIES);
     let beside = |scenes, one: BuiltInScenario| BuiltInScenario {
         counterpart: Some(("raft", one.name)),
         scenes,
@@ -182,11 +182,11 @@ const FIGURE_8: &str = "ask.0.lead;next.0-1;next.0-2;next.1-1;next.2-1;ask.0.com
 fn seeded_bugs() -> Vec<BuiltInScenario> {
     let one = |name, title, about, n, interventions: &str, statuses: [VerdictStatus; 3]| {
         let set = [("n", n), ("bug", name)];
-        BuiltInScenario::with_properties(PROPERTIES)(
+        BuiltInScenario::builder_for_properties(PROPERTIES)(
             name,
             title,
             about,
-            RULES,
+            INJECTED_BUGS_HEADING,
             manual(&set, interventions),
             statuses,
         )
@@ -313,7 +313,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
 }
 
 fn with_clients() -> Vec<BuiltInScenario> {
-    let one = BuiltInScenario::with_properties(PROPERTIES);
+    let one = BuiltInScenario::builder_for_properties(PROPERTIES);
     let asked = [("n", "3"), ("clients", "log"), ("commands", "0"), ("operations", "0")];
     vec![
         one(

@@ -77,9 +77,9 @@ pub const BUGS: [EnumOption<Bug>; 11] = [
     ),
 ];
 
-pub const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
+pub const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
-pub const COMMANDS: Parameter = Parameter::number(
+pub const COMMANDS: Parameter = Parameter::new_number(
     "commands",
     phrase!("commands", "命令数"),
     phrase!("How many commands each new leader receives.", "每个新领导者收到多少条命令。"),
@@ -88,18 +88,18 @@ pub const COMMANDS: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Basics);
 
-pub const LOGS: Parameter = Parameter::text(
+pub const INITIAL_LOGS: Parameter = Parameter::new_text(
     "logs",
     phrase!("initial logs", "初始日志"),
     phrase!(
         "The ballots of the initial entries of p0, p1, ..., with 0 for a gap. 42/402/102 gives p0 two entries and leaves p1's slot 2 empty.",
         "p0、p1……各初始条目的轮次，0 表示空缺。42/402/102 表示 p0 有两个条目，p1 的槽位 2 为空。"
     ),
-    initial_logs::FORM,
+    initial_logs::LOGS_SYNTAX,
 )
 .in_group(ParameterGroup::Basics);
 
-pub const CLIENTS: Parameter = Parameter::choice(
+pub const CLIENTS: Parameter = Parameter::new_choice(
     "clients",
     phrase!("clients", "客户端"),
     phrase!(
@@ -114,9 +114,9 @@ const ALL_CLIENTS: [EnumOption<bool>; 2] = [
     (true, "log", phrase!("reads go through the log", "读取也写入日志")),
 ];
 
-pub const OPERATIONS: Parameter = Parameter::operations(3);
+pub const OPERATIONS: Parameter = Parameter::new_operation_count(3);
 
-pub const TIMEOUT: Parameter = Parameter::number(
+pub const TIMEOUT: Parameter = Parameter::new_number(
     "timeout",
     phrase!("leader timeout (ms)", "领导者超时（毫秒）"),
     phrase!(
@@ -130,7 +130,7 @@ pub const TIMEOUT: Parameter = Parameter::number(
 
 pub const HEARTBEATS: Parameter = Parameter {
     default: 1,
-    ..Parameter::flag(
+    ..Parameter::new_flag(
         "heartbeats",
         phrase!("heartbeats", "心跳"),
         phrase!(
@@ -142,13 +142,14 @@ pub const HEARTBEATS: Parameter = Parameter {
 
 /// True if the run has clients. The bug `run-twice` needs them and enables them.
 pub fn has_clients(settings: &ProtocolSettings) -> bool {
-    settings.choice(&CLIENTS, &ALL_CLIENTS) || settings.choice(&BUG, &BUGS) == Bug::ExecutesTwice
+    settings.selected_option(&CLIENTS, &ALL_CLIENTS)
+        || settings.selected_option(&BUG, &BUGS) == Bug::ExecutesTwice
 }
 
-pub fn config(settings: &ProtocolSettings) -> Config {
+pub fn server_config(settings: &ProtocolSettings) -> Config {
     let has_clients = has_clients(settings);
     Config {
-        bug: settings.choice(&BUG, &BUGS),
+        bug: settings.selected_option(&BUG, &BUGS),
         commands: settings.get(&COMMANDS),
         timeout: settings.get(&TIMEOUT),
         heartbeats: settings.is_on(&HEARTBEATS),

@@ -28,7 +28,7 @@ fn built_in(name: &str, step: u32) -> TimeMachine<MultiPaxos> {
 
 fn servers(machine: &TimeMachine<MultiPaxos>) -> Vec<&Server> {
     let configuration = machine.engine().configuration();
-    configuration.ids().map(|p| &configuration.state_of(p).process).collect()
+    configuration.process_ids().map(|p| &configuration.state_of(p).process).collect()
 }
 
 /// Returns each server's entry at `index` as (ballot, command, is chosen).
@@ -87,7 +87,8 @@ fn new_leader_fills_gaps_with_no_ops() {
     let control = found.and_then(|one| one.control).expect("it has one");
     let mut machine = TimeMachine::new(MultiPaxos, &control).expect("it runs");
     machine.seek(control.at);
-    let log: Vec<_> = servers(&machine)[1].disk.log.after(0).map(|(_, it)| it.content).collect();
+    let log: Vec<_> =
+        servers(&machine)[1].disk.log.entries_after(0).map(|(_, it)| it.content).collect();
     assert_eq!(log, [SlotValue::NoOp, SlotValue::Command(Value(2))]);
 }
 
@@ -99,7 +100,8 @@ fn initial_logs_keep_majority_accepted_entries() {
     assert_eq!(ballots(1), [Some(4), Some(4), Some(1)]);
     assert_eq!(ballots(2), [Some(2), None, None]);
     let outlook = ClusterLogs::new(machine.engine());
-    let fates = (1..=3).map(|index| outlook.durability(index, outlook.contents(index)[0].content));
+    let fates =
+        (1..=3).map(|index| outlook.durability(index, outlook.distinct_entries(index)[0].content));
     let fates: Vec<Durability> = fates.collect();
     assert!(
         matches!(fates[..], [Durability::Chosen, Durability::CanChange(_), Durability::Chosen]),
@@ -107,7 +109,7 @@ fn initial_logs_keep_majority_accepted_entries() {
     );
     let machine = built_in("given-logs", 10);
     let chosen = |(_, it): (u32, Entry)| it.is_chosen.then_some(it.content.command());
-    let log: Vec<_> = servers(&machine)[2].disk.log.after(0).map(chosen).collect();
+    let log: Vec<_> = servers(&machine)[2].disk.log.entries_after(0).map(chosen).collect();
     assert_eq!(log, [Some(Some(Value(401))), Some(None), Some(Some(Value(203)))]);
 }
 
@@ -149,8 +151,8 @@ fn entries_classified_as_chosen_survive_random_faults() {
         for step in (100..2500).step_by(40) {
             machine.seek(step);
             let outlook = ClusterLogs::new(machine.engine());
-            for index in outlook.length().saturating_sub(4) + 1..=outlook.length() {
-                for entry in outlook.contents(index) {
+            for index in outlook.max_length().saturating_sub(4) + 1..=outlook.max_length() {
+                for entry in outlook.distinct_entries(index) {
                     match outlook.durability(index, entry.content) {
                         Durability::Chosen => staying.push((index, entry.content)),
                         Durability::CanChange(_) => tried[1] += 1,

@@ -4,7 +4,7 @@ use super::MultiPaxos;
 use super::durability::{ClusterLogs, Durability};
 use super::messages::{Disk, Input, Log, Message, Reason, ServerOutput, SlotValue, Timer};
 use super::process::{Role, Server, majority};
-use super::settings::LOGS;
+use super::settings::INITIAL_LOGS;
 use crate::access;
 use crate::initial_logs;
 use crate::labels;
@@ -98,10 +98,10 @@ fn what_could_change(
     language: Language,
 ) -> (Phrase, Vec<SummaryLineView>) {
     let cluster = ClusterLogs::new(all);
-    let length = cluster.length();
+    let length = cluster.max_length();
     let shown = length.saturating_sub(logs::MAX_SHOWN_ENTRIES) + 1..=length;
     let durabilities = shown.flat_map(|index| {
-        let contents = cluster.contents(index).into_iter();
+        let contents = cluster.distinct_entries(index).into_iter();
         contents.map(|it| (index, it, cluster.durability(index, it.content))).collect::<Vec<_>>()
     });
     let durabilities: Vec<_> = durabilities.collect();
@@ -180,7 +180,7 @@ impl ProtocolText for MultiPaxos {
             .push(StateEntry::new(phrase!("known leader", "已知的领导者"), or_dash(server.leader)));
         state.extend(disk_fields(&server.disk));
         if server.config.has_clients {
-            state.extend(server.client.summary(&server.store, language));
+            state.extend(server.client.state_entries(&server.store, language));
         }
         let need = majority(n);
         let quorum = match &server.role {
@@ -317,8 +317,8 @@ impl ProtocolText for MultiPaxos {
         match timer {
             Timer::Election => phrase!("leader timeout", "领导者超时"),
             Timer::Heartbeat => phrase!("heartbeat", "心跳"),
-            Timer::NextOperation => labels::NEXT_OPERATION,
-            Timer::ClientRetry => labels::RETRY,
+            Timer::NextOperation => labels::NEXT_OPERATION_TIMER,
+            Timer::ClientRetry => labels::RETRY_TIMER,
         }
     }
 
@@ -377,7 +377,7 @@ impl ProtocolText for MultiPaxos {
             length: server.disk.log.length(),
             cell: Box::new(|index| cell(server, index)),
         });
-        Some(logs::side_by_side(phrase!("ballot", "轮次"), &logs.collect::<Vec<_>>(), language))
+        Some(logs::log_table_view(phrase!("ballot", "轮次"), &logs.collect::<Vec<_>>(), language))
     }
 
     fn progress_summary(
@@ -391,7 +391,7 @@ impl ProtocolText for MultiPaxos {
 
     fn warnings(&self, settings: &ProtocolSettings, n: u32, language: Language) -> Vec<String> {
         Vec::from_iter(initial_logs::extra_logs_warning(
-            &initial_logs::read(settings.text(&LOGS)),
+            &initial_logs::parse_or_empty(settings.text_value(&INITIAL_LOGS)),
             n,
             language,
         ))

@@ -35,7 +35,10 @@ mod tests;
 
 use crate::access::Workload;
 use crate::labels;
-use bivalent_engine::check::{Monitor, always, always_eventually_together, at_most_one, invariant};
+use bivalent_engine::check::{
+    Monitor, always_monitor, batched_always_eventually_monitor, invariant_monitor,
+    mutual_exclusion_violators,
+};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, InputSpec, MessageComplexity, MessageCount, Parameter,
     ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry,
@@ -46,7 +49,7 @@ use bivalent_wire::ParameterGroup;
 use bivalent_wire::words::{Language, Phrase, or_dash};
 use bivalent_wire::{phrase, say};
 use messages::{Message, MessageKind, MutexOutput, Reason, RequestInput, Timer};
-use process::{Bug, Config, MutexProcess, is_satisfied, obstacles};
+use process::{Bug, Config, MutexProcess, has_no_waiting_request, starved_processes};
 use properties::GrantOrder;
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -86,9 +89,9 @@ const BUGS: [EnumOption<Bug>; 6] = [
     ),
 ];
 
-const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
+const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
-const TURNS: Parameter = Parameter::number(
+const TURNS: Parameter = Parameter::new_number(
     "turns",
     phrase!("requests", "请求次数"),
     phrase!(
@@ -100,7 +103,7 @@ const TURNS: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Basics);
 
-const HOLD_TIME: Parameter = Parameter::number(
+const HOLD_TIME: Parameter = Parameter::new_number(
     "stay",
     phrase!("hold time (ms)", "占用时长（毫秒）"),
     phrase!(
@@ -112,7 +115,7 @@ const HOLD_TIME: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Timing);
 
-const GIVE_UP_AFTER: Parameter = Parameter::number(
+const GIVE_UP_AFTER: Parameter = Parameter::new_number(
     "patience",
     phrase!("timeout (ms)", "超时（毫秒）"),
     phrase!(
@@ -124,7 +127,7 @@ const GIVE_UP_AFTER: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Timing);
 
-const OMIT_ACKS: Parameter = Parameter::flag(
+const OMIT_ACKS: Parameter = Parameter::new_flag(
     "spare",
     phrase!("fewer ACKs", "省去多余的确认"),
     phrase!(
@@ -142,7 +145,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     ),
     paper: "Lamport, Time, Clocks, and the Ordering of Events in a \
         Distributed System, CACM 21(7), 1978",
-    parameters: &[TURNS, BUG, OMIT_ACKS, Parameter::PAUSE, HOLD_TIME, GIVE_UP_AFTER],
+    parameters: &[TURNS, BUG, OMIT_ACKS, Parameter::OPERATION_PAUSE, HOLD_TIME, GIVE_UP_AFTER],
     inputs: &[InputSpec {
         name: "request",
         title: phrase!("request the resource", "请求资源"),
@@ -180,7 +183,7 @@ impl Protocol for MutualExclusion {
     }
 
     fn process(&self, _: ProcessId, n: u32, settings: &ProtocolSettings) -> MutexProcess {
-        let bug = settings.choice(&BUG, &BUGS);
+        let bug = settings.selected_option(&BUG, &BUGS);
         let patience =
             Some(settings.get(&GIVE_UP_AFTER)).filter(|it| *it > 0 && bug != Bug::CentralScheduler);
         let rules = Config {
@@ -201,14 +204,19 @@ impl Protocol for MutualExclusion {
         let exclusion = phrase!("mutual exclusion", "互斥");
         let granted = phrase!("no starvation", "无饥饿");
         vec![
-            always(
+            always_monitor(
                 "exclusion",
                 exclusion,
                 |it| it.process.holds_resource() && !it.status.is_down(),
-                at_most_one,
+                mutual_exclusion_violators,
             ),
-            invariant::<_, GrantOrder>(),
-            always_eventually_together("progress", granted, is_satisfied, obstacles),
+            invariant_monitor::<_, GrantOrder>(),
+            batched_always_eventually_monitor(
+                "progress",
+                granted,
+                has_no_waiting_request,
+                starved_processes,
+            ),
         ]
     }
 
@@ -239,13 +247,14 @@ impl ProtocolText for MutualExclusion {
             ),
             StateEntry::new(phrase!("resource", "资源"), or_dash(inside)),
         ];
-        let quorum =
-            it.waiting().filter(|_| it.config.bug != Bug::CentralScheduler).map(|request| {
+        let quorum = it.waiting_request().filter(|_| it.config.bug != Bug::CentralScheduler).map(
+            |request| {
                 let later = phrase!("later messages", "更晚的消息");
                 let others = (0..n).map(ProcessId).filter(|q| *q != request.stamp.process);
-                let have = others.filter(|q| it.peer.is_past(*q, request.stamp));
+                let have = others.filter(|q| it.peer.has_heard_past(*q, request.stamp));
                 quorum_progress(later, have, n - 1, None, language)
-            });
+            },
+        );
         ProcessSummary { highlights: state.clone(), state, quorum, ..ProcessSummary::default() }
     }
 

@@ -5,7 +5,8 @@ use super::messages::{
 };
 use crate::access::Workload;
 use crate::ordering::{
-    Arrival, FifoProcess, LOST_STATE, Peer, Timestamp, blocked_reason, senders_in_flight, suspects,
+    Arrival, FifoProcess, LOST_STATE_REASON, Peer, Timestamp, blocked_reason, senders_in_flight,
+    unreliable_senders,
 };
 use bivalent_engine::sim::{
     Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time,
@@ -97,7 +98,7 @@ impl MutexProcess {
     }
 
     /// Returns this process's request for the resource, if it is still waiting to be granted.
-    pub fn waiting(&self) -> Option<&Request> {
+    pub fn waiting_request(&self) -> Option<&Request> {
         if let Phase::Waiting(request) = &self.phase { Some(request) } else { None }
     }
 
@@ -185,16 +186,16 @@ impl MutexProcess {
     /// Takes the resource if this process's request is first in the queue and no earlier one can
     /// still arrive (rule 5 of Lamport's algorithm).
     fn enter_if_granted(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let Some(&Request { stamp, .. }) = self.waiting() else { return };
+        let Some(&Request { stamp, .. }) = self.waiting_request() else { return };
         let is_first = !self.queue.iter().any(|other| self.is_before(*other, stamp));
-        let is_settled = cx.others().all(|q| self.peer.is_past(q, stamp));
+        let is_settled = cx.others().all(|q| self.peer.has_heard_past(q, stamp));
         if is_first && is_settled && self.config.bug != Bug::CentralScheduler {
             self.enter(fx);
         }
     }
 
     fn enter(&mut self, fx: &mut Effects<Self>) {
-        let Some(request) = self.waiting().cloned() else { return };
+        let Some(request) = self.waiting_request().cloned() else { return };
         self.phase = Phase::Holding(request);
         if self.config.give_up_after.is_some() {
             fx.cancel_timer(Timer::GiveUp);
@@ -265,14 +266,14 @@ impl MutexProcess {
 
     /// True if this process's waiting request cannot be granted without another message from `q`.
     fn needs(&self, me: ProcessId, q: ProcessId) -> bool {
-        let Some(&Request { stamp, .. }) = self.waiting() else { return false };
+        let Some(&Request { stamp, .. }) = self.waiting_request() else { return false };
         let blocks = |other: &Timestamp| other.process == q && self.is_before(*other, stamp);
         match self.config.bug {
             Bug::CentralScheduler if me.0 == 0 => self.scheduler_queue.first() == Some(&q),
             Bug::CentralScheduler => q.0 == 0,
             // Another RELEASE may remove the request of `q`.
-            Bug::RemovesFirst => !self.peer.is_past(q, stamp),
-            _ => !self.peer.is_past(q, stamp) || self.queue.iter().any(blocks),
+            Bug::RemovesFirst => !self.peer.has_heard_past(q, stamp),
+            _ => !self.peer.has_heard_past(q, stamp) || self.queue.iter().any(blocks),
         }
     }
 }
@@ -339,16 +340,16 @@ impl FifoProcess for MutexProcess {
 }
 
 /// True if a process is running, has not lost its state, and is not waiting for the resource.
-pub fn is_satisfied(it: LocalState<'_, MutexProcess>) -> bool {
-    !it.status.is_down() && !it.process.peer.has_restarted && it.process.waiting().is_none()
+pub fn has_no_waiting_request(it: LocalState<'_, MutexProcess>) -> bool {
+    !it.status.is_down() && !it.process.peer.has_restarted && it.process.waiting_request().is_none()
 }
 
 /// Returns the waiting processes that can never get the resource, each with the reason.
-pub fn obstacles(
+pub fn starved_processes(
     all: &dyn GlobalState<MutexProcess>,
     waiting: ProcessSet,
 ) -> Vec<(ProcessId, Phrase)> {
-    let suspects = suspects(all);
+    let suspects = unreliable_senders(all);
     if suspects.is_empty() {
         return Vec::new();
     }
@@ -356,7 +357,7 @@ pub fn obstacles(
     let why = |p: ProcessId| {
         let LocalState { process, status, .. } = all.state_of(p);
         if status.is_down() || process.peer.has_restarted {
-            return Some(LOST_STATE);
+            return Some(LOST_STATE_REASON);
         }
         // A process that eventually withdraws its request does not wait forever.
         if process.config.give_up_after.is_some() {

@@ -17,7 +17,7 @@ pub struct GrantOrder {
 
 /// A violation of [`GrantOrder`]: a request was granted while an earlier one was still waiting.
 #[derive(Clone, Copy, Debug)]
-pub struct Overtaken {
+pub struct GrantOrderViolation {
     earlier: (ProcessId, u32),
     granted: (ProcessId, u32),
 }
@@ -25,14 +25,14 @@ pub struct Overtaken {
 impl Invariant<MutexProcess> for GrantOrder {
     const NAME: &'static str = "order";
     const TITLE: Phrase = phrase!("happened-before order", "遵守先于关系");
-    type Violation = Overtaken;
+    type Violation = GrantOrderViolation;
 
     fn check(
         &mut self,
         step: u32,
         p: ProcessId,
         it: LocalState<'_, MutexProcess>,
-    ) -> Option<Overtaken> {
+    ) -> Option<GrantOrderViolation> {
         let before = self.waiting.remove(&p);
         match &it.process.phase {
             // The request of a crashed process is dropped.
@@ -48,13 +48,13 @@ impl Invariant<MutexProcess> for GrantOrder {
                 let is_earlier = |q: &ProcessId, nth: u32| past[q.0 as usize] >= nth;
                 let mut others = self.waiting.iter().filter(|_| before.is_some());
                 let (q, (_, made)) = others.find(|(q, (nth, _))| is_earlier(q, *nth))?;
-                Some(Overtaken { earlier: (*q, *made), granted: (p, step) })
+                Some(GrantOrderViolation { earlier: (*q, *made), granted: (p, step) })
             }
         }
     }
 
-    fn describe(breach: &Overtaken, language: Language) -> (String, Vec<u32>) {
-        let Overtaken { earlier: (q, made), granted: (p, step) } = *breach;
+    fn describe(breach: &GrantOrderViolation, language: Language) -> (String, Vec<u32>) {
+        let GrantOrderViolation { earlier: (q, made), granted: (p, step) } = *breach;
         let why = say!(
             language,
             "{q} requested the resource at step {made}, before {p} did. But {p} got it first, at step {step}.",

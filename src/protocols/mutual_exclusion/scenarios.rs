@@ -1,7 +1,7 @@
 //! Built-in scenarios for mutual exclusion: normal runs, faults, and one run per seeded bug.
 
 use super::MutualExclusion;
-use crate::labels::RULES;
+use crate::labels::INJECTED_BUGS_HEADING;
 use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Pending, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
@@ -14,7 +14,7 @@ fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
 }
 
 pub fn all() -> Vec<BuiltInScenario> {
-    let one = BuiltInScenario::with_properties(&["exclusion", "order", "progress"]);
+    let one = BuiltInScenario::builder_for_properties(&["exclusion", "order", "progress"]);
     vec![
         one(
             "in-turn",
@@ -56,7 +56,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "Without FIFO links, p1 gets p0's ACK first and concludes that p0 has no earlier request.",
                 "链路不是 FIFO 的：p1 先收到 p0 的确认，便认定 p0 没有更早的请求。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(
                 &[("n", "2"), ("turns", "0"), ("bug", "overtaking")],
                 "1:ask.0.request;ask.1.request;next.1-1;next.0-2",
@@ -71,7 +71,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "Each process puts itself first, and both enter the critical section.",
                 "两个进程都把自己排在前面，于是同时进入临界区。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(
                 &[("n", "2"), ("turns", "0"), ("stay", "200"), ("bug", "own-first")],
                 "1:ask.0.request;ask.1.request",
@@ -86,7 +86,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "p1 requests after receiving p0's request, yet gets the smaller timestamp.",
                 "p1 提出请求时已经知道 p0 的请求，得到的时间戳却更小。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(
                 &[("turns", "0"), ("bug", "no-jump")],
                 "1:ask.0.request;15:ask.0.request;next.0-9;next.0-10;next.0-11;next.0-12;ask.1.request",
@@ -101,7 +101,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "A waiting process withdraws, and its RELEASE removes the request of the resource's holder.",
                 "等待中的进程撤回请求，它的释放消息却移除了资源持有者的请求。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(&[("n", "4"), ("patience", "80"), ("bug", "removes-first")], "", 200),
             [Violated, Holds, Holds],
         ),
@@ -112,7 +112,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "p2 requests after learning of p1's request, but its message arrives first.",
                 "p2 得知 p1 请求之后才请求，消息却先到。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(
                 &[("n", "3"), ("turns", "0"), ("bug", "scheduler")],
                 "1:ask.1.request;next.1-2;ask.2.request;next.2-1",

@@ -109,7 +109,7 @@ fn next_process_enters_one_message_after_release() {
                 LoggedEffect::Output(p, MutexOutput::Leaves) => left = Some(*p),
                 LoggedEffect::Output(_, MutexOutput::Enters) => {
                     let before = left.take();
-                    let record = machine.log().record(step).expect("it is logged");
+                    let record = machine.log().step_record(step).expect("it is logged");
                     let Event::Deliver { id, .. } = record.event else { continue };
                     followed += u32::from(Some(id.from) == before);
                 }
@@ -132,7 +132,7 @@ fn crash_or_lost_message_blocks_progress() {
             !machine
                 .engine()
                 .configuration()
-                .ids()
+                .process_ids()
                 .any(|p| { machine.engine().configuration().state_of(p).process.holds_resource() })
         );
     }

@@ -34,17 +34,17 @@ use bivalent_wire::{DiagnosticView, ProgramView};
 use bivalent_wire::{phrase, say};
 use messages::{InternedName, Message, Output, Reason, ScriptInput};
 use process::{Disk, ScriptProcess};
-use program::{load_program, title};
+use program::{identifier_title, load_program};
 use properties::{NoErrors, TotalOrder, UserProperty, describe_diagnostic};
 use std::collections::BTreeSet;
 
-pub use bivalent_language::operations;
+pub use bivalent_language::operation_count;
 pub use scenarios::{exercise_on, in_language};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Own;
 
-pub const CODE: Parameter = Parameter::text(
+pub const CODE: Parameter = Parameter::new_text(
     "code",
     phrase!("program", "程序"),
     phrase!("The program that every process runs.", "每个进程运行的程序。"),
@@ -57,7 +57,7 @@ pub const CODE: Parameter = Parameter::text(
 
 /// The parameter that selects the version of the protocol language. The semantics of version 1
 /// never change.
-const LANGUAGE: Parameter = Parameter::number(
+const LANGUAGE: Parameter = Parameter::new_number(
     "lang",
     phrase!("language version", "语言版本"),
     phrase!("The language version that the program is written in.", "程序用哪个版本的语言写成。"),
@@ -89,15 +89,15 @@ impl Protocol for Own {
     }
 
     fn process(&self, p: ProcessId, n: u32, settings: &ProtocolSettings) -> ScriptProcess {
-        ScriptProcess::new(&load_program(settings.text(&CODE)), p, n, settings)
+        ScriptProcess::new(&load_program(settings.text_value(&CODE)), p, n, settings)
     }
 
     fn inputs(&self, settings: &ProtocolSettings) -> &'static [InputSpec] {
-        load_program(settings.text(&CODE)).inputs
+        load_program(settings.text_value(&CODE)).inputs
     }
 
     fn kinds(&self, settings: &ProtocolSettings) -> &'static [(&'static str, Phrase)] {
-        load_program(settings.text(&CODE)).kinds
+        load_program(settings.text_value(&CODE)).kinds
     }
 
     fn logical_clock(&self, script: &ScriptProcess) -> Option<u64> {
@@ -105,7 +105,7 @@ impl Protocol for Own {
     }
 
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<ScriptProcess>>> {
-        let loaded = load_program(settings.text(&CODE));
+        let loaded = load_program(settings.text_value(&CODE));
         let program = match &loaded.program {
             Ok(program) => program,
             Err(diagnostics) => return vec![Box::new(NoErrors::new(diagnostics.first().cloned()))],
@@ -151,7 +151,7 @@ impl Protocol for Own {
 }
 
 /// True if the scenario runs a user-written program.
-pub fn is_program(scenario: &Scenario) -> bool {
+pub fn is_user_program(scenario: &Scenario) -> bool {
     scenario.protocol == ABOUT.name
 }
 
@@ -163,21 +163,21 @@ pub fn property_sources(code: &str) -> Option<BTreeSet<String>> {
 
 /// Returns the handlers that run only when their message, timer or input occurs, as (first line,
 /// function name).
-pub fn handlers(code: &str) -> Vec<(u32, String)> {
+pub fn event_handlers(code: &str) -> Vec<(u32, String)> {
     let Ok(program) = &load_program(code).program else { return Vec::new() };
     let all = program.messages.iter().chain(&program.timers).chain(&program.inputs);
     all.filter(|it| !it.is_called).map(|it| (it.at.line, format!("on_{}", it.name))).collect()
 }
 
 /// Returns the compiler warnings for a user-written program. Empty if it has errors.
-pub fn warnings(code: &str, language: Language) -> Vec<DiagnosticView> {
+pub fn compile_warnings(code: &str, language: Language) -> Vec<DiagnosticView> {
     let Ok(program) = &load_program(code).program else { return Vec::new() };
     program.warnings.iter().map(|warning| diagnostic_view(warning, language)).collect()
 }
 
 /// Returns the program without comments, for comparisons, or `None` if it has errors.
 pub fn without_comments(code: &str) -> Option<String> {
-    load_program(code).program.as_ref().ok().map(|program| program.without_comments())
+    load_program(code).program.as_ref().ok().map(|program| program.source_without_comments())
 }
 
 /// The maximum number of characters of a value in a process's short summary.
@@ -194,7 +194,7 @@ fn entry(name: &str, value: &language::Value) -> StateEntry {
         }
         _ => None,
     };
-    StateEntry::new(title(name), text).with_proposed_value(mark)
+    StateEntry::new(identifier_title(name), text).with_proposed_value(mark)
 }
 
 /// True if a variable is worth displaying. Constants are hidden, as are `decided` and `proposed`
@@ -238,7 +238,7 @@ impl ProtocolText for Own {
         let quorum =
             script.inner.quorums().into_iter().next().map(|Quorum { name, have, need }| {
                 run::quorum_progress(
-                    title(&name),
+                    identifier_title(&name),
                     have.into_iter().map(ProcessId),
                     need,
                     None,
@@ -259,7 +259,7 @@ impl ProtocolText for Own {
     }
 
     fn kind(&self, message: &Message) -> (&'static str, Phrase) {
-        (InternedName::new(&message.inner.kind).0, title(&message.inner.kind))
+        (InternedName::new(&message.inner.kind).0, identifier_title(&message.inner.kind))
     }
 
     fn describe_message(&self, message: &Message, _: Language) -> String {
@@ -281,11 +281,11 @@ impl ProtocolText for Own {
     }
 
     fn timer_title(&self, timer: InternedName) -> Phrase {
-        title(timer.0)
+        identifier_title(timer.0)
     }
 
     fn describe_input(&self, p: ProcessId, request: &ScriptInput, language: Language) -> String {
-        let name = title(request.name.0).say(language);
+        let name = identifier_title(request.name.0).say(language);
         let what = match request.number {
             Some(number) => format!("{name} {number}"),
             None => name.to_owned(),
@@ -325,7 +325,7 @@ impl ProtocolText for Own {
         acted: Option<ProcessId>,
         language: Language,
     ) -> Option<ProgramView> {
-        let loaded = load_program(settings.text(&CODE));
+        let loaded = load_program(settings.text_value(&CODE));
         let diagnostics = loaded.program.as_ref().err().into_iter().flatten();
         let ran = acted
             .filter(|p| p.0 < all.processes())
@@ -333,7 +333,7 @@ impl ProtocolText for Own {
         Some(ProgramView {
             source: displayed_source(&loaded.source, language),
             mistakes: diagnostics.map(|diagnostic| diagnostic_view(diagnostic, language)).collect(),
-            warnings: warnings(settings.text(&CODE), language),
+            warnings: compile_warnings(settings.text_value(&CODE), language),
             ran,
         })
     }
@@ -367,7 +367,7 @@ fn diagnostic_view(diagnostic: &language::Diagnostic, language: Language) -> Dia
 }
 
 /// Compiles a user-written program and returns its errors.
-pub fn diagnostics(source: &str, language: Language) -> Vec<DiagnosticView> {
+pub fn compile_errors(source: &str, language: Language) -> Vec<DiagnosticView> {
     let diagnostics = language::compile(source).err().unwrap_or_default();
     diagnostics.iter().map(|diagnostic| diagnostic_view(diagnostic, language)).collect()
 }

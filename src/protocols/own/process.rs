@@ -78,7 +78,7 @@ impl ScriptProcess {
         for ((effect, event), line) in effects.into_iter().zip(events).zip(effect_lines) {
             let bytes = self.payload_bytes(&effect);
             self.perform(effect, event, fx);
-            fx.attribute(EffectSource { line, bytes });
+            fx.set_last_source(EffectSource { line, bytes });
         }
         if let Some(diagnostic) = self.inner.failure() {
             fx.output(Output::Failed(Arc::new(diagnostic.clone())));
@@ -93,11 +93,11 @@ impl ScriptProcess {
         match effect {
             Effect::Send { message, .. } => {
                 // The monitor of the clock condition keeps a vector clock for each message.
-                let components = if self.program().stamps { self.inner.processes() } else { 0 };
-                let fields: u64 = message.fields.iter().map(language::Value::bytes).sum();
+                let components = if self.program().stamps { self.inner.process_count() } else { 0 };
+                let fields: u64 = message.fields.iter().map(language::Value::estimated_bytes).sum();
                 MESSAGE_BYTES + CLOCK_COMPONENT_BYTES * u64::from(components) + fields
             }
-            Effect::Deliver(value) => TEXT_BYTES + value.bytes(),
+            Effect::Deliver(value) => TEXT_BYTES + value.estimated_bytes(),
             Effect::Ignore(text) | Effect::Log(text) => TEXT_BYTES + 3 * text.len() as u64,
             _ => 0,
         }
@@ -170,7 +170,7 @@ impl Process for ScriptProcess {
     type Reason = Reason;
 
     fn size(&self) -> StateSize {
-        let variables = self.inner.variables().iter().map(language::Value::bytes).sum();
+        let variables = self.inner.variables().iter().map(language::Value::estimated_bytes).sum();
         StateSize { log: 0, variables }
     }
 
@@ -203,15 +203,15 @@ impl Process for ScriptProcess {
     }
 
     fn rebooted(&self) -> Self {
-        self.inner.recovered(&[]).into()
+        self.inner.after_crash(&[]).into()
     }
 
     fn empty_storage(&self) -> Disk {
-        self.inner.recovered(&[]).disk()
+        self.inner.after_crash(&[]).disk()
     }
 
     fn recover(&mut self, _: Context, disk: &Disk, fx: &mut Effects<Self>) {
-        self.inner = self.inner.recovered(disk);
+        self.inner = self.inner.after_crash(disk);
         self.react(Stimulus::Start, fx);
     }
 }
@@ -249,21 +249,21 @@ impl Consensus for ScriptProcess {
         WaitingFor::Decision(ProcessSet::default())
     }
 
-    fn prospect(_: &dyn GlobalState<Self>, _: ProcessId) -> DecisionProspect {
+    fn decision_prospect(_: &dyn GlobalState<Self>, _: ProcessId) -> DecisionProspect {
         DecisionProspect::Possible
     }
 
-    fn is_sound(_: &dyn GlobalState<Self>) -> bool {
+    fn guarantees_agreement(_: &dyn GlobalState<Self>) -> bool {
         false
     }
 
-    fn obstacle(_: &dyn GlobalState<Self>, _: ProcessId, _: Language) -> ProgressObstacle {
-        ProgressObstacle::of_crashes(String::new(), ProcessSet::default())
+    fn explain_obstacle(_: &dyn GlobalState<Self>, _: ProcessId, _: Language) -> ProgressObstacle {
+        ProgressObstacle::from_crashes(String::new(), ProcessSet::default())
     }
 }
 
 impl LogicalClock for ScriptProcess {
-    fn stamp(output: &Output) -> Option<StampedEvent> {
+    fn stamped_event(output: &Output) -> Option<StampedEvent> {
         if let Output::Stamped(stamp) = output { Some(*stamp) } else { None }
     }
 

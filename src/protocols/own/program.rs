@@ -63,7 +63,7 @@ fn compile(source: String) -> LoadedProgram {
         kinds = program
             .messages
             .iter()
-            .map(|one| (InternedName::new(&one.name).0, title(&one.name)))
+            .map(|one| (InternedName::new(&one.name).0, identifier_title(&one.name)))
             .collect();
     }
     let parameters = intern(parameters);
@@ -74,21 +74,21 @@ fn compile(source: String) -> LoadedProgram {
 
 /// Converts an identifier to a display title by replacing underscores with spaces. The title is not
 /// translated.
-pub fn title(name: &str) -> Phrase {
+pub fn identifier_title(name: &str) -> Phrase {
     let words = InternedName::new(&name.replace('_', " ")).0;
     Phrase { en: words, zh: words }
 }
 
 fn parameter(name: &str, value: &Value) -> Option<Parameter> {
     let help = phrase!("A setting of this program.", "这个程序的一项设置。");
-    let (name, title) = (InternedName::new(name).0, title(name));
+    let (name, title) = (InternedName::new(name).0, identifier_title(name));
     let parameter = match value {
         Value::Bool(is_on) => {
-            Parameter { default: u32::from(*is_on), ..Parameter::flag(name, title, help) }
+            Parameter { default: u32::from(*is_on), ..Parameter::new_flag(name, title, help) }
         }
         Value::Int(number) => {
             let number = u32::try_from(*number).ok().filter(|number| *number <= MAX_NUMBER)?;
-            Parameter::number(name, title, help, (0, MAX_NUMBER), number)
+            Parameter::new_number(name, title, help, (0, MAX_NUMBER), number)
         }
         _ => return None,
     };
@@ -97,10 +97,10 @@ fn parameter(name: &str, value: &Value) -> Option<Parameter> {
 }
 
 fn input(name: &str, field: Option<&String>) -> InputSpec {
-    let number = field.map(|field| title(field));
+    let number = field.map(|field| identifier_title(field));
     InputSpec {
         name: InternedName::new(name).0,
-        title: title(name),
+        title: identifier_title(name),
         number,
         high: MAX_NUMBER,
         is_process: false,

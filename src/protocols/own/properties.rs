@@ -2,7 +2,7 @@
 
 use super::messages::{InternedName, Output};
 use super::process::ScriptProcess;
-use super::program::title;
+use super::program::identifier_title;
 use crate::blocks::BlockList;
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
@@ -38,7 +38,7 @@ impl UserProperty {
     /// Evaluates the property in the current state.
     fn holds(&self) -> Result<bool, Diagnostic> {
         let Some(one) = &self.any_process else { return Ok(true) };
-        self.program.holds(&self.property, one, self.seen.clone())
+        self.program.property_holds(&self.property, one, self.seen.clone())
     }
 
     fn is_eventual(&self) -> bool {
@@ -54,13 +54,13 @@ impl Monitor<ScriptProcess> for UserProperty {
     /// Returns the property's name in quotes, because it appears in sentences such as
     /// `You broke agreement`.
     fn title(&self) -> Phrase {
-        title(&format!("“{}”", self.property.name))
+        identifier_title(&format!("“{}”", self.property.name))
     }
 
     fn on_state(&mut self, _: u32, p: ProcessId, local_state: LocalState<'_, ScriptProcess>) {
         let index = p.0 as usize;
         self.seen.resize(self.seen.len().max(index + 1), Value::None);
-        self.seen[index] = local_state.process.inner.view(&self.property.reads);
+        self.seen[index] = local_state.process.inner.property_view(&self.property.reads);
         self.any_process.get_or_insert_with(|| local_state.process.inner.clone());
     }
 
@@ -69,8 +69,8 @@ impl Monitor<ScriptProcess> for UserProperty {
             return;
         }
         self.violation = match self.holds() {
-            Err(diagnostic) => Some((engine.steps(), Some(diagnostic))),
-            Ok(false) if !self.is_eventual() => Some((engine.steps(), None)),
+            Err(diagnostic) => Some((engine.step_count(), Some(diagnostic))),
+            Ok(false) if !self.is_eventual() => Some((engine.step_count(), None)),
             Ok(_) => None,
         };
     }
@@ -80,7 +80,7 @@ impl Monitor<ScriptProcess> for UserProperty {
         _: &[Output],
         local_state: LocalState<'_, ScriptProcess>,
     ) -> Option<u128> {
-        Some(digest_of(&local_state.process.inner.view(&self.property.reads)))
+        Some(digest_of(&local_state.process.inner.property_view(&self.property.reads)))
     }
 
     fn is_violated(&self) -> Option<bool> {

@@ -107,7 +107,7 @@ fn build() -> Vec<BuiltInScenario> {
         built_in(example.title, &example.source(Language::English), name(example), READ, RUN)
     });
     let finish = EXAMPLES.iter().filter_map(|example| {
-        let source = example.exercise(Language::English)?;
+        let source = example.exercise_source(Language::English)?;
         let name = format!("write-{}", name(example));
         Some(built_in(example.title, &source, name, MISSING, FINISH))
     });
@@ -149,10 +149,11 @@ pub fn exercise_on(protocol: &str) -> Option<BuiltInScenario> {
 /// programs are unchanged.
 pub fn in_language(scenario: &Scenario, language: Language) -> Scenario {
     let mut scenario = scenario.clone();
-    let code = scenario.settings.text(&CODE);
+    let code = scenario.settings.text_value(&CODE);
     let texts = |language| {
-        let both =
-            move |one: &'static Example| [Some(one.source(language)), one.exercise(language)];
+        let both = move |one: &'static Example| {
+            [Some(one.source(language)), one.exercise_source(language)]
+        };
         EXAMPLES.iter().flat_map(both)
     };
     let same =

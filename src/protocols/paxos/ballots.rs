@@ -39,13 +39,13 @@ pub enum BallotViolation {
 ///
 /// # Errors
 /// Returns the first violated condition.
-pub fn check(ballots: &[BallotRecord]) -> Result<(), BallotViolation> {
+pub fn check_ballot_conditions(ballots: &[BallotRecord]) -> Result<(), BallotViolation> {
     for (i, a) in ballots.iter().enumerate() {
         for b in &ballots[i + 1..] {
             if a.number == b.number {
                 return Err(BallotViolation::DuplicateNumber(a.number));
             }
-            if a.quorum.and(b.quorum).is_empty() {
+            if a.quorum.intersection(b.quorum).is_empty() {
                 return Err(BallotViolation::DisjointQuorums(a.number, b.number));
             }
         }
@@ -68,11 +68,11 @@ fn latest_before<'a>(
 ) -> Option<&'a BallotRecord> {
     let earlier = ballots
         .iter()
-        .filter(|b| b.number < ballot.number && !b.voted.and(ballot.quorum).is_empty());
+        .filter(|b| b.number < ballot.number && !b.voted.intersection(ballot.quorum).is_empty());
     earlier.max_by_key(|b| b.number)
 }
 
 /// Parses a set of processes written as letters, with A for p0, B for p1 and so on.
-pub fn priests(letters: &str) -> ProcessSet {
+pub fn parse_process_letters(letters: &str) -> ProcessSet {
     letters.bytes().map(|letter| ProcessId(u32::from(letter.saturating_sub(b'A')))).collect()
 }

@@ -101,8 +101,8 @@ impl BugSelection {
 
     /// True if a promise made for `promised_ballot` counts toward the proposer's `current` ballot.
     /// Without a seeded bug, the two must be equal.
-    pub fn counts_promise(self, present: Ballot, of: Ballot) -> bool {
-        present == of || self.0 == Some(Bug::StaleReplies)
+    pub fn counts_promise(self, current: Ballot, promised_ballot: Ballot) -> bool {
+        current == promised_ballot || self.0 == Some(Bug::StaleReplies)
     }
 
     /// True if a duplicate reply is counted again.
@@ -126,7 +126,7 @@ impl BugSelection {
     }
 
     /// True if votes for a value are added up across ballots.
-    pub fn adds_up_ballots(self) -> bool {
+    pub fn counts_votes_across_ballots(self) -> bool {
         self.0 == Some(Bug::CountByValue)
     }
 }

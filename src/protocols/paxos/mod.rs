@@ -45,7 +45,7 @@ mod scenarios;
 mod tests;
 
 use crate::consensus_text::consensus_output_text;
-use crate::proposals::{self, DISTINCT, Proposal, SAME};
+use crate::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
@@ -67,9 +67,9 @@ const ACCEPTORS: [EnumOption<bool>; 2] = [
     (true, "strict", phrase!("only in the ballot they last promised", "只在最近承诺的那一轮")),
 ];
 
-const PROPOSALS: [EnumOption<Proposal>; 2] = [DISTINCT, SAME];
+const PROPOSALS: [EnumOption<Proposal>; 2] = [DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS];
 
-const PROPOSERS: Parameter = Parameter::processes(
+const PROPOSERS: Parameter = Parameter::new_process_count(
     "proposers",
     phrase!("proposers", "提案者数"),
     phrase!("How many processes propose a value when they start.", "启动时有多少个进程提出值。",),
@@ -79,9 +79,9 @@ const PROPOSERS: Parameter = Parameter::processes(
 
 const VALUES: Parameter = proposals::values_parameter(&option_names(PROPOSALS));
 
-const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
+const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
-const ELECT: Parameter = Parameter::flag(
+const ELECT: Parameter = Parameter::new_flag(
     "elect",
     phrase!("distinguished proposer", "主提案者"),
     phrase!(
@@ -92,7 +92,7 @@ const ELECT: Parameter = Parameter::flag(
 
 const LEARN: Parameter = Parameter {
     default: 1,
-    ..Parameter::flag(
+    ..Parameter::new_flag(
         "learn",
         phrase!("learn the outcome", "主动询问结果"),
         phrase!(
@@ -102,7 +102,7 @@ const LEARN: Parameter = Parameter {
     )
 };
 
-const ACCEPTOR: Parameter = Parameter::choice(
+const ACCEPTOR: Parameter = Parameter::new_choice(
     "acceptor",
     phrase!("acceptors accept", "接受者何时接受"),
     phrase!(
@@ -112,7 +112,7 @@ const ACCEPTOR: Parameter = Parameter::choice(
     &option_names(ACCEPTORS),
 );
 
-const RETRY: Parameter = Parameter::number(
+const RETRY: Parameter = Parameter::new_number(
     "retry",
     phrase!("retry after (ms)", "重试间隔（毫秒）"),
     phrase!("The minimum backoff before a new ballot.", "发起下一轮之前的最短退避时间。"),
@@ -121,7 +121,7 @@ const RETRY: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Timing);
 
-const SPREAD: Parameter = Parameter::number(
+const SPREAD: Parameter = Parameter::new_number(
     "spread",
     phrase!("retry jitter (ms)", "重试抖动（毫秒）"),
     phrase!("The maximum random delay added to the backoff.", "在退避时间上随机增加的最大延迟。"),
@@ -185,15 +185,15 @@ impl Protocol for Paxos {
     }
 
     fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> PaxosProcess {
-        let value = settings.choice(&VALUES, &PROPOSALS)(p);
+        let value = settings.selected_option(&VALUES, &PROPOSALS)(p);
         let retry = settings.get(&RETRY);
         let spread = settings.get(&SPREAD);
         PaxosProcess::new(Config {
-            bug: settings.choice(&BUG, &BUGS),
+            bug: settings.selected_option(&BUG, &BUGS),
             retry: (retry, retry + spread),
             learn: settings.is_on(&LEARN),
             elect: settings.is_on(&ELECT),
-            strict: settings.choice(&ACCEPTOR, &ACCEPTORS),
+            strict: settings.selected_option(&ACCEPTOR, &ACCEPTORS),
             proposal: (p.0 < settings.get(&PROPOSERS)).then_some(Value(value)),
         })
     }
@@ -276,16 +276,18 @@ fn proposer_entry(process: &PaxosProcess) -> Option<StateEntry> {
 }
 
 fn quorum_progress(attempt: &ProposerState, n: u32, language: Language) -> Option<QuorumProgress> {
-    let ring = |title, have: ProcessSet, mark| {
+    let progress = |title, have: ProcessSet, mark| {
         run::quorum_progress(title, have.iter(), n / 2 + 1, mark, language)
     };
     match *attempt {
         ProposerState::Idle => None,
-        ProposerState::Preparing { promises, highest_vote, .. } => {
-            Some(ring(phrase!("promises", "承诺"), promises, highest_vote.map(|vote| vote.value)))
-        }
+        ProposerState::Preparing { promises, highest_vote, .. } => Some(progress(
+            phrase!("promises", "承诺"),
+            promises,
+            highest_vote.map(|vote| vote.value),
+        )),
         ProposerState::Proposing { votes, value, .. } => {
-            Some(ring(phrase!("votes", "得票"), votes, Some(value)))
+            Some(progress(phrase!("votes", "得票"), votes, Some(value)))
         }
     }
 }

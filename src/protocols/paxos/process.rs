@@ -5,7 +5,7 @@ use super::bugs::BugSelection;
 use super::messages::{Disk, Input, Message, Output, Reason, Timer, Vote};
 use bivalent_engine::check::{
     Ballot, Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait,
-    ProgressObstacle, Value, WaitingFor, senders_in_transit, too_few_survivors,
+    ProgressObstacle, Value, WaitingFor, explain_too_few_survivors, senders_in_transit,
 };
 use bivalent_engine::sim::{
     Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, ProcessStatus, Time,
@@ -278,7 +278,7 @@ impl PaxosProcess {
         value: Value,
         fx: &mut Effects<Self>,
     ) {
-        if self.config.bug.adds_up_ballots() {
+        if self.config.bug.counts_votes_across_ballots() {
             return self.count_by_value(cx, from, of, value, fx);
         }
         let bug = self.config.bug;
@@ -537,7 +537,7 @@ impl PossibleReplies {
 
     /// Returns the acceptors that have replied or still can.
     fn all(&self) -> ProcessSet {
-        self.received.or(self.in_flight).or(self.asked)
+        self.received.union(self.in_flight).union(self.asked)
     }
 }
 
@@ -588,8 +588,10 @@ fn may_succeed(configuration: &dyn GlobalState<PaxosProcess>, p: ProcessId) -> b
     let of_ballot = PossibleReplies::of(configuration, p).filter(|_| is_voting);
     let in_ballot = of_ballot.is_some_and(|replies| replies.all().len() >= need);
     // With a seeded bug, votes from other ballots count too.
-    let voters =
-        process.tally.iter().map(|(_, it)| it.or(votes_in_flight(configuration, p)).or(left).len());
+    let voters = process
+        .tally
+        .iter()
+        .map(|(_, it)| it.union(votes_in_flight(configuration, p)).union(left).len());
     in_ballot || may_count_duplicates(configuration, p) || voters.max() >= Some(need)
 }
 
@@ -604,7 +606,7 @@ fn may_count_duplicates(configuration: &dyn GlobalState<PaxosProcess>, p: Proces
 impl Consensus for PaxosProcess {
     const TERMINOLOGY: ConsensusTerminology = ConsensusTerminology {
         outcome: phrase!("chosen", "已选定"),
-        ..ConsensusTerminology::BALLOTS
+        ..ConsensusTerminology::PAXOS_TERMS
     };
 
     fn consensus_event(output: &ConsensusEvent) -> Option<ConsensusEvent> {
@@ -641,7 +643,7 @@ impl Consensus for PaxosProcess {
             PossibleReplies::of(configuration, p).filter(|_| can_begin || is_voting)
         {
             let need = need.saturating_sub(replies.received.len()).max(1);
-            let from = replies.in_flight.or(replies.asked);
+            let from = replies.in_flight.union(replies.asked);
             if from.len() >= need {
                 let wait = MessageWait::new(p, replies.kind, need, from);
                 return WaitingFor::Messages(MessageWait { sent: replies.in_flight, ..wait });
@@ -680,13 +682,13 @@ impl Consensus for PaxosProcess {
         }
     }
 
-    fn retries(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool {
+    fn retries_by_itself(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool {
         will_begin(configuration, p)
     }
 
     /// Returns whether `p` can still decide. If a majority survives, another ballot can succeed.
     /// Otherwise `p` can only be told the chosen value or collect votes that were already cast.
-    fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
+    fn decision_prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
         let left = configuration.surviving();
         let need = majority(configuration.processes());
         if left.len() >= need {
@@ -701,13 +703,13 @@ impl Consensus for PaxosProcess {
             return DecisionProspect::Possible;
         }
         // A process that loses its disk may reuse a ballot for which votes are in flight.
-        match left.iter().any(|q| votes_in_flight(configuration, q).or(left).len() >= need) {
+        match left.iter().any(|q| votes_in_flight(configuration, q).union(left).len() >= need) {
             true => DecisionProspect::IfStorageLost,
             false => DecisionProspect::Impossible,
         }
     }
 
-    fn is_sound(configuration: &dyn GlobalState<Self>) -> bool {
+    fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {
         let is_sound = |p| configuration.state_of(p).process.config.bug == BugSelection::default();
         configuration.ids().all(is_sound)
     }
@@ -722,14 +724,14 @@ impl Consensus for PaxosProcess {
     ) -> bool {
         let accepted = |p| configuration.state_of(p).stable.accepted;
         let is_written = |p| accepted(p).is_some_and(|vote| vote.ballot >= ballot);
-        Self::is_sound(configuration) && voters.iter().all(is_written)
+        Self::guarantees_agreement(configuration) && voters.iter().all(is_written)
     }
 
-    fn obstacle(
+    fn explain_obstacle(
         configuration: &dyn GlobalState<Self>,
         _: ProcessId,
         language: Language,
     ) -> ProgressObstacle {
-        too_few_survivors(configuration, majority(configuration.processes()), language)
+        explain_too_few_survivors(configuration, majority(configuration.processes()), language)
     }
 }

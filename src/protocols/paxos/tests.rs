@@ -1,7 +1,9 @@
 //! Unit tests for each rule of Paxos, and for the paper's example ballots.
 
 use super::Paxos;
-use super::ballots::{BallotRecord, BallotViolation, check, priests};
+use super::ballots::{
+    BallotRecord, BallotViolation, check_ballot_conditions, parse_process_letters,
+};
 use super::messages::{Disk, Input, Message, Reason, Vote};
 use super::process::{PaxosProcess, ProposerState};
 use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
@@ -167,8 +169,8 @@ fn figure_1() -> Vec<BallotRecord> {
     let record = |number, value: u32, quorum, voted| BallotRecord {
         number,
         value: Value(value),
-        quorum: priests(quorum),
-        voted: priests(voted),
+        quorum: parse_process_letters(quorum),
+        voted: parse_process_letters(voted),
     };
     let (a, b) = (1, 2);
     vec![
@@ -183,7 +185,7 @@ fn figure_1() -> Vec<BallotRecord> {
 #[test]
 fn figure_1_of_the_paper_meets_the_three_conditions() {
     let ballots = figure_1();
-    assert_eq!(check(&ballots), Ok(()));
+    assert_eq!(check_ballot_conditions(&ballots), Ok(()));
     let successful: Vec<u32> =
         ballots.iter().filter(|b| b.is_successful()).map(|b| b.number).collect();
     assert_eq!(successful, [27]);
@@ -194,11 +196,11 @@ fn check_detects_each_violated_condition() {
     let spoiled = |spoil: fn(&mut Vec<BallotRecord>)| {
         let mut ballots = figure_1();
         spoil(&mut ballots);
-        check(&ballots)
+        check_ballot_conditions(&ballots)
     };
     assert_eq!(spoiled(|b| b[1].number = 2), Err(BallotViolation::DuplicateNumber(2)));
     assert_eq!(
-        spoiled(|b| b[4].quorum = priests("BE")),
+        spoiled(|b| b[4].quorum = parse_process_letters("BE")),
         Err(BallotViolation::DisjointQuorums(27, 29))
     );
     assert_eq!(spoiled(|b| b[2].value = Value(2)), Err(BallotViolation::WrongValue(14, 2)));

@@ -47,7 +47,7 @@ pub enum Behaviour {
 
 /// The names of the Byzantine behaviours in scenario URLs, in the order of the variants of
 /// [`Behaviour`].
-pub const NAMES: &[&str] = &[
+pub const BEHAVIOUR_NAMES: &[&str] = &[
     "hand",
     "silent",
     "equivocate",
@@ -113,43 +113,43 @@ pub struct Misbehaviour {
 
 impl Misbehaviour {
     /// True if the replica has this behaviour.
-    pub fn has(&self, behaviour: Behaviour) -> bool {
+    pub fn has_behaviour(&self, behaviour: Behaviour) -> bool {
         self.behaviour == Some(behaviour)
     }
 
     /// True if the replica, as primary, proposes different requests to two halves of the backups.
     pub fn equivocates(&self) -> bool {
-        self.has(Behaviour::Equivocate) || self.has(Behaviour::Collude)
+        self.has_behaviour(Behaviour::Equivocate) || self.has_behaviour(Behaviour::Collude)
     }
 
     /// Drops, alters or duplicates outgoing messages according to the Byzantine behaviour. Only
     /// effects from index `first` onwards are touched.
-    pub(super) fn distort(
+    pub(super) fn tamper_with_messages(
         &mut self,
-        rules: &Config,
+        config: &Config,
         cx: Context,
         fx: &mut Effects<PbftProcess>,
         first: usize,
     ) {
         match self.behaviour {
-            Some(Behaviour::Silent) => fx.tamper(first, |_, _| None),
+            Some(Behaviour::Silent) => fx.tamper_with_messages(first, |_, _| None),
             Some(Behaviour::WrongDigest) => {
-                fx.tamper(first, |_, message| Some(wrong_digest(cx, message)))
+                fx.tamper_with_messages(first, |_, message| Some(wrong_digest(cx, message)))
             }
-            Some(Behaviour::FalseViewChange) => {
-                fx.tamper(first, |_, message| Some(false_view_change(rules, cx, message)))
-            }
+            Some(Behaviour::FalseViewChange) => fx.tamper_with_messages(first, |_, message| {
+                Some(false_view_change(config, cx, message))
+            }),
             Some(Behaviour::WrongCheckpoint) => {
-                fx.tamper(first, |_, message| Some(wrong_checkpoint(cx, message)));
+                fx.tamper_with_messages(first, |_, message| Some(wrong_checkpoint(cx, message)));
             }
             Some(Behaviour::WrongReply) => {
-                fx.tamper(first, |_, message| Some(wrong_reply(cx, message)))
+                fx.tamper_with_messages(first, |_, message| Some(wrong_reply(cx, message)))
             }
-            Some(Behaviour::Replay) => self.replay(rules, cx, fx, first),
+            Some(Behaviour::Replay) => self.replay(config, cx, fx, first),
             Some(Behaviour::Exclude) => {
-                let left_out = rules.others(cx.me).last();
-                fx.tamper(first, |to, message| {
-                    (rules.is_replica(to) && Some(to) != left_out).then_some(message)
+                let left_out = config.other_replicas(cx.me).last();
+                fx.tamper_with_messages(first, |to, message| {
+                    (config.is_replica(to) && Some(to) != left_out).then_some(message)
                 });
             }
             _ => {}
@@ -157,8 +157,14 @@ impl Misbehaviour {
     }
 
     /// Stores the outgoing messages, and also resends an old one.
-    fn replay(&mut self, rules: &Config, cx: Context, fx: &mut Effects<PbftProcess>, first: usize) {
-        fx.tamper(first, |_, message| {
+    fn replay(
+        &mut self,
+        config: &Config,
+        cx: Context,
+        fx: &mut Effects<PbftProcess>,
+        first: usize,
+    ) {
+        fx.tamper_with_messages(first, |_, message| {
             let is_worth_it = matches!(
                 message,
                 Message::PrePrepare(..) | Message::Vote(_) | Message::Checkpoint(_)
@@ -174,7 +180,7 @@ impl Misbehaviour {
         if !self.replay_buffer.is_empty() {
             let old = self.replay_buffer[self.replayed % self.replay_buffer.len()].clone();
             self.replayed = (self.replayed + 1) % REPLAY_BUFFER_SIZE;
-            fx.forge_all(rules.others(cx.me), &old);
+            fx.send_forged_to_all(config.other_replicas(cx.me), &old);
         }
     }
 }
@@ -193,15 +199,15 @@ fn wrong_digest(cx: Context, message: Message) -> Message {
 
 /// Falsifies a VIEW-CHANGE. Signed certificates can only be omitted. With MACs, it also claims that
 /// the null request prepared in the latest view at the next K sequence numbers.
-fn false_view_change(rules: &Config, cx: Context, message: Message) -> Message {
+fn false_view_change(config: &Config, cx: Context, message: Message) -> Message {
     let Message::ViewChange(change) = message else { return message };
     let mut lie = (**change).clone();
     lie.prepared.clear();
-    if rules.macs {
+    if config.macs {
         let view = lie.view.saturating_sub(1);
         let digest = Digest::NULL;
         let made_up = |sequence| Arc::new(PreparedClaim { view, sequence, digest, proof: None });
-        let places = lie.stable + 1..=lie.stable.saturating_add(rules.checkpoint_interval);
+        let places = lie.stable + 1..=lie.stable.saturating_add(config.checkpoint_interval);
         lie.prepared = places.map(made_up).collect();
         lie.pre_prepared = lie.prepared.clone();
     }
@@ -214,12 +220,12 @@ fn wrong_checkpoint(cx: Context, message: Message) -> Message {
             let digest = Digest::fabricated(cx.me, vote.sequence);
             Message::Checkpoint(cx.sign(Checkpoint { digest, ..*vote }))
         }
-        Message::State(sequence, state) => Message::State(sequence, corrupt(&state, 0, 666)),
+        Message::State(sequence, state) => Message::State(sequence, corrupt_state(&state, 0, 666)),
         other => other,
     }
 }
 
-pub(super) fn corrupt(state: &ServiceState, key: usize, value: u32) -> Arc<ServiceState> {
+pub(super) fn corrupt_state(state: &ServiceState, key: usize, value: u32) -> Arc<ServiceState> {
     let mut corrupt = state.clone();
     corrupt.store.0[key] = value;
     Arc::new(corrupt)
@@ -239,7 +245,7 @@ impl ReplicaStep<'_> {
     pub fn set_behaviour(&mut self, behaviour: Option<Behaviour>, accomplices: ProcessSet) {
         *self.byzantine = Misbehaviour { behaviour, accomplices, ..Misbehaviour::default() };
         self.fx.cancel_timer(Timer::DelayedProposal);
-        self.propose_waiting();
+        self.propose_queued_requests();
     }
 
     /// Makes a deliberately slow Byzantine primary hold its next proposal for 60% of the view
@@ -259,7 +265,7 @@ impl ReplicaStep<'_> {
             return;
         }
         if let Some(digest) = self.next_to_propose() {
-            self.propose(digest);
+            self.propose_request(digest);
         }
         if self.next_to_propose().is_some() {
             self.delay_proposal();
@@ -269,7 +275,7 @@ impl ReplicaStep<'_> {
     /// Splits the other replicas, except accomplices, into two halves.
     fn halves(&self) -> (Vec<ProcessId>, Vec<ProcessId>) {
         let accomplices = self.byzantine.accomplices;
-        let victims = self.config.others(self.cx.me).filter(|p| !accomplices.contains(*p));
+        let victims = self.config.other_replicas(self.cx.me).filter(|p| !accomplices.contains(*p));
         let mut first: Vec<ProcessId> = victims.collect();
         let second = first.split_off(first.len().div_ceil(2));
         (first, second)
@@ -287,19 +293,20 @@ impl ReplicaStep<'_> {
         for (proposal, half) in both.into_iter().zip([first, second]) {
             let body = self.state.bodies.get(&proposal.digest).cloned();
             let message = Message::PrePrepare(proposal, body);
-            self.fx.forge_all(half.iter().copied(), &message);
-            self.fx.forge_all(self.byzantine.accomplices.iter(), &message);
+            self.fx.send_forged_to_all(half.iter().copied(), &message);
+            self.fx.send_forged_to_all(self.byzantine.accomplices.iter(), &message);
             let commit = self.cx.sign(Vote { phase: Phase::Commit, ..*proposal });
-            self.fx.forge_all(half, &Message::Vote(commit));
+            self.fx.send_forged_to_all(half, &Message::Vote(commit));
         }
     }
 
     /// Makes an accomplice of an equivocating primary send each half of the backups votes for the
     /// proposal that this half received. Returns false, and does nothing, if this replica is not an
     /// accomplice of the PRE-PREPARE's signer.
-    pub fn collude(&mut self, vote: Signed<Vote>) -> bool {
+    pub fn try_collude(&mut self, vote: Signed<Vote>) -> bool {
         let accomplices = self.byzantine.accomplices;
-        if !self.byzantine.has(Behaviour::Collude) || !accomplices.contains(vote.by()) {
+        if !self.byzantine.has_behaviour(Behaviour::Collude) || !accomplices.contains(vote.signer())
+        {
             return false;
         }
         let plots = &mut self.byzantine.colluding_proposals;
@@ -316,7 +323,7 @@ impl ReplicaStep<'_> {
         for (proposal, half) in both.into_iter().zip([first, second]) {
             for phase in [Phase::Prepare, Phase::Commit] {
                 let vote = self.cx.sign(Vote { phase, ..*proposal });
-                self.fx.forge_all(half.iter().copied(), &Message::Vote(vote));
+                self.fx.send_forged_to_all(half.iter().copied(), &Message::Vote(vote));
             }
         }
         true

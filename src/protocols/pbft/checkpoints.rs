@@ -4,7 +4,7 @@ use super::digest::Digest;
 use super::messages::{
     Checkpoint, FetchTarget, Message, Output, Reason, ReplicaStatus, SignedRequest,
 };
-use super::replica::{ReplicaStep, log_signed};
+use super::replica::{ReplicaStep, insert_by_signer};
 use super::state::ServiceState;
 use bivalent_engine::check::{ReplicationEvent, SequenceNumber};
 use bivalent_engine::sim::{ProcessId, Signed};
@@ -29,11 +29,12 @@ impl ReplicaStep<'_> {
     /// Handles CHECKPOINT. 2f+1 matching ones make the checkpoint stable.
     pub fn on_checkpoint(&mut self, vote: Signed<Checkpoint>) {
         let votes = self.state.checkpoint_votes.get(&vote.sequence);
-        let is_known = votes.is_some_and(|all| all.iter().any(|known| known.by() == vote.by()));
+        let is_known =
+            votes.is_some_and(|all| all.iter().any(|known| known.signer() == vote.signer()));
         let reason = match vote.sequence {
             sequence if sequence <= self.state.low_water_mark => Some(Reason::AlreadyKnown),
             _ if is_known => Some(Reason::AlreadyCounted),
-            _ if !self.config.is_replica(vote.by()) || vote.by() == self.cx.me => {
+            _ if !self.config.is_replica(vote.signer()) || vote.signer() == self.cx.me => {
                 Some(Reason::WrongRole)
             }
             _ => None,
@@ -46,7 +47,7 @@ impl ReplicaStep<'_> {
 
     fn count_checkpoint(&mut self, vote: Signed<Checkpoint>) {
         let replica = self.state_mut();
-        log_signed(replica.checkpoint_votes.entry(vote.sequence).or_default(), vote);
+        insert_by_signer(replica.checkpoint_votes.entry(vote.sequence).or_default(), vote);
         if replica.checkpoint_votes.len() > MAX_PENDING_CHECKPOINTS {
             replica.checkpoint_votes.pop_last();
         }
@@ -55,12 +56,16 @@ impl ReplicaStep<'_> {
         let votes = self.state.checkpoint_votes.get(&vote.sequence).into_iter().flatten();
         let proof: Vec<Signed<Checkpoint>> = votes.filter(|vote| ***vote == own).copied().collect();
         if proof.len() as u32 >= self.config.quorum {
-            self.stabilise(vote.sequence, proof);
+            self.make_checkpoint_stable(vote.sequence, proof);
         }
     }
 
     /// Makes a checkpoint stable: discards the log up to it and advances the water marks.
-    pub fn stabilise(&mut self, sequence: SequenceNumber, proof: Vec<Signed<Checkpoint>>) {
+    pub fn make_checkpoint_stable(
+        &mut self,
+        sequence: SequenceNumber,
+        proof: Vec<Signed<Checkpoint>>,
+    ) {
         let replica = self.state_mut();
         replica.low_water_mark = sequence;
         replica.proof = proof;
@@ -76,9 +81,9 @@ impl ReplicaStep<'_> {
             needed.extend(entry.committed);
         }
         replica.bodies.retain(|digest, _| needed.contains(digest));
-        self.output(Output::CheckpointStable(sequence));
+        self.emit_output(Output::CheckpointStable(sequence));
         self.log_new_view_pre_prepares();
-        self.propose_waiting();
+        self.propose_queued_requests();
     }
 
     /// Returns the latest checkpoint ahead of this replica that at least one correct replica is
@@ -109,7 +114,8 @@ impl ReplicaStep<'_> {
             replica.log.values().filter(|entry| entry.awaits_body).map(|entry| entry.pre_prepare);
         let committed = replica.log.values().filter_map(|entry| entry.committed);
         let all = proposed.flatten().map(|vote| vote.digest).chain(committed);
-        let missing: BTreeSet<Digest> = all.filter(|digest| !replica.knows(*digest)).collect();
+        let missing: BTreeSet<Digest> =
+            all.filter(|digest| !replica.has_request(*digest)).collect();
         for digest in missing {
             let fetch = self.cx.sign(FetchTarget::Request(digest));
             self.send_to_others(&Message::Fetch(fetch));
@@ -127,20 +133,20 @@ impl ReplicaStep<'_> {
             }
         };
         match found {
-            Some(message) => self.fx.send(missing.by(), message),
+            Some(message) => self.fx.send(missing.signer(), message),
             None => self.fx.ignored(Reason::NotAvailable),
         }
     }
 
     /// Handles a fetched request, and resumes the log entries that were waiting for it.
-    pub fn on_body(&mut self, request: &SignedRequest) {
+    pub fn on_fetched_request(&mut self, request: &SignedRequest) {
         let digest = Digest::of_request(request);
         let replica = &self.state;
         let is_lacking = replica.log.values().any(|entry| {
             let proposed = entry.pre_prepare.map(|vote| vote.digest);
             proposed == Some(digest) || entry.committed == Some(digest)
         });
-        if replica.knows(digest) || !is_lacking {
+        if replica.has_request(digest) || !is_lacking {
             return self.fx.ignored(Reason::AlreadyKnown);
         }
         self.state_mut().bodies.insert(digest, Arc::clone(request));
@@ -153,14 +159,14 @@ impl ReplicaStep<'_> {
                 self.state_mut().entry_mut(proposal.sequence).awaits_body = false;
                 self.check_prepared(proposal.sequence);
             } else {
-                self.prepare(proposal);
+                self.send_prepare(proposal);
             }
         }
-        self.execute();
+        self.execute_ready_requests();
     }
 
     /// Handles a fetched state. It is installed only if f+1 replicas vouch for its digest.
-    pub fn on_state(&mut self, sequence: SequenceNumber, state: &Arc<ServiceState>) {
+    pub fn on_fetched_state(&mut self, sequence: SequenceNumber, state: &Arc<ServiceState>) {
         if sequence <= self.state.last_executed {
             return self.fx.ignored(Reason::AlreadyKnown);
         }
@@ -180,11 +186,11 @@ impl ReplicaStep<'_> {
         replica.fetch_target = replica.fetch_target.filter(|target| target.sequence > sequence);
         replica.checkpoints.insert(sequence, (digest, Arc::clone(state)));
         self.emit_event(ReplicationEvent::Restored { sequence });
-        self.forget_executed();
+        self.dequeue_executed_requests();
         let vote = self.cx.sign(vote);
         self.send_to_others(&Message::Checkpoint(vote));
         self.count_checkpoint(vote);
-        self.execute();
+        self.execute_ready_requests();
     }
 
     /// Handles the status timer: multicasts this replica's status and fetches whatever it knows to
@@ -208,13 +214,13 @@ impl ReplicaStep<'_> {
         let replica = self.state_mut();
         replica.status_attempts += 1;
         replica.is_status_timer_set = true;
-        self.schedule_status();
+        self.set_status_timer();
     }
 
     /// Handles another replica's status report by retransmitting the messages that it seems to be
     /// missing.
     pub fn on_status(&mut self, status: Signed<ReplicaStatus>) {
-        let from = status.by();
+        let from = status.signer();
         if !self.config.is_replica(from) || from == self.cx.me {
             return self.fx.ignored(Reason::WrongRole);
         }
@@ -244,11 +250,12 @@ impl ReplicaStep<'_> {
         let me = self.cx.me;
         for entry in replica.log.range(executed + 1..).map(|(_, entry)| entry) {
             let Some(proposal) = entry.pre_prepare else { continue };
-            if proposal.by() == me {
+            if proposal.signer() == me {
                 let body = replica.bodies.get(&proposal.digest).cloned();
                 self.fx.send(to, Message::PrePrepare(proposal, body));
             }
-            let own = entry.prepares.iter().chain(&entry.commits).filter(|vote| vote.by() == me);
+            let own =
+                entry.prepares.iter().chain(&entry.commits).filter(|vote| vote.signer() == me);
             own.for_each(|vote| self.fx.send(to, Message::Vote(*vote)));
         }
     }

@@ -12,7 +12,7 @@ use super::messages::{
     Message, Output, Reason, Reply, ReplyResult, Request, SignedRequest, Timer, View,
 };
 use super::process::{Disk, PbftProcess};
-use super::replica::log_signed;
+use super::replica::insert_by_signer;
 use bivalent_engine::check::{
     KEY_COUNT, KeyValueOperation, ReplicationEvent, RequestId, RequestedOperation, StoreKey,
 };
@@ -51,7 +51,7 @@ impl ClientState {
     /// Returns the ID of the outstanding request, if any.
     pub fn pending_id(&self) -> Option<RequestId> {
         let request = &self.pending.as_ref()?.request;
-        Some(RequestId { client: request.by(), timestamp: request.timestamp })
+        Some(RequestId { client: request.signer(), timestamp: request.timestamp })
     }
 }
 
@@ -126,7 +126,7 @@ impl Client {
     ) -> SignedRequest {
         let primary = self.config.primary(self.state.view);
         let invalid_macs = match self.behaviour {
-            Some(Behaviour::InvalidMacs) => self.config.others(primary).collect(),
+            Some(Behaviour::InvalidMacs) => self.config.other_replicas(primary).collect(),
             _ => ProcessSet::default(),
         };
         let timestamp = self.state.timestamp;
@@ -148,7 +148,7 @@ impl Client {
         };
         let request = self.sign(cx, other, false, None);
         let primary = self.config.primary(self.state.view);
-        fx.send_all(self.config.others(primary), &Message::Request(request));
+        fx.send_all(self.config.other_replicas(primary), &Message::Request(request));
     }
 
     fn start_retry_timer(&self, fx: &mut Effects<PbftProcess>) {
@@ -201,7 +201,7 @@ impl Client {
         reply: Signed<Reply>,
         fx: &mut Effects<PbftProcess>,
     ) {
-        let is_replica = self.config.is_replica(reply.by());
+        let is_replica = self.config.is_replica(reply.signer());
         let Some(pending) = &mut self.state.pending else {
             return fx.ignored(Reason::UnexpectedReply);
         };
@@ -209,8 +209,8 @@ impl Client {
         if !is_replica || !fits {
             return fx.ignored(Reason::UnexpectedReply);
         }
-        pending.replies.retain(|known| known.by() != reply.by());
-        log_signed(&mut pending.replies, reply);
+        pending.replies.retain(|known| known.signer() != reply.signer());
+        insert_by_signer(&mut pending.replies, reply);
         if let Some((result, view)) = self.agreed_result() {
             self.accept(cx, result, view, fx);
         }
@@ -261,19 +261,19 @@ impl Client {
 
     /// Returns how many more replies the client needs and which replicas have not replied, or
     /// `None` if no request is outstanding.
-    pub fn missing(&self) -> Option<(u32, ProcessSet)> {
+    pub fn missing_replies(&self) -> Option<(u32, ProcessSet)> {
         let pending = self.state.pending.as_ref()?;
-        let answered: ProcessSet = pending.replies.iter().map(Signed::by).collect();
+        let answered: ProcessSet = pending.replies.iter().map(Signed::signer).collect();
         let need = if pending.request.read_only || self.config.tentative {
             self.config.quorum
         } else {
             self.config.reply_quorum()
         };
-        let from = ProcessSet::first(self.config.replicas).without(answered);
+        let from = ProcessSet::from_count(self.config.replicas).without(answered);
         Some((need.saturating_sub(answered.len()).max(1), from))
     }
 
-    pub(super) fn disk(&self) -> Disk {
+    pub(super) fn persistent_state(&self) -> Disk {
         Disk::Client(Box::new(self.state.clone()))
     }
 }

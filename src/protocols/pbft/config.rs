@@ -87,7 +87,7 @@ const MAX_DOUBLINGS: u32 = 8;
 impl Config {
     /// Derives the configuration for `n` processes from the settings.
     pub fn new(n: u32, settings: &ProtocolSettings) -> Self {
-        let bug = settings.choice(&super::BUG, &super::BUGS);
+        let bug = settings.selected_option(&super::BUG, &super::BUGS);
         let clients = settings.get(&super::CLIENTS).min(n.saturating_sub(1));
         let replicas = n - clients;
         let faults = match settings.get(&super::F) {
@@ -96,7 +96,7 @@ impl Config {
         };
         // Any two quorums share f+1 replicas: 2f+1 of 3f+1.
         let safe = (replicas + faults) / 2 + 1;
-        let quorum = match settings.choice(&super::QUORUM, &super::QUORUMS) {
+        let quorum = match settings.selected_option(&super::QUORUM, &super::QUORUMS) {
             QuorumRule::Safe => safe.min(replicas),
             QuorumRule::Live => replicas - faults,
         };
@@ -111,9 +111,9 @@ impl Config {
             timeout: settings.get(&super::TIMEOUT),
             retry: settings.get(&super::RETRY),
             requests: settings.get(&super::REQUESTS),
-            macs: settings.choice(&super::AUTH, &super::AUTHENTICATION),
+            macs: settings.selected_option(&super::AUTH, &super::AUTHENTICATION),
             tentative: settings.is_on(&super::TENTATIVE),
-            fast_reads: settings.is_on(&super::READS),
+            fast_reads: settings.is_on(&super::READ_ONLY_REQUESTS_PARAMETER),
             digest_replies: settings.is_on(&super::DIGESTS),
             bug,
         }
@@ -124,7 +124,7 @@ impl Config {
     }
 
     /// Returns all replicas except `me`.
-    pub fn others(&self, me: ProcessId) -> impl Iterator<Item = ProcessId> + use<> {
+    pub fn other_replicas(&self, me: ProcessId) -> impl Iterator<Item = ProcessId> + use<> {
         self.replica_ids().filter(move |p| *p != me)
     }
 
@@ -150,7 +150,7 @@ impl Config {
 
     /// Returns the number of matching non-tentative replies that a client needs.
     pub fn reply_quorum(&self) -> u32 {
-        if self.fast_reads && !self.reads_cheaply() { self.quorum } else { self.weak_quorum() }
+        if self.fast_reads && !self.allows_stale_reads() { self.quorum } else { self.weak_quorum() }
     }
 
     /// Returns the view change timeout after `attempts` view changes without progress.
@@ -211,7 +211,7 @@ impl Config {
 
     /// True if the seeded bug makes a new view skip, instead of filling with null requests, the
     /// sequence numbers at which nothing prepared.
-    pub fn leaves_gaps(&self) -> bool {
+    pub fn skips_null_requests(&self) -> bool {
         self.bug == Some(Bug::NoNull)
     }
 
@@ -233,7 +233,7 @@ impl Config {
 
     /// True if the seeded bug lets read-only requests overtake prepared writes, and lets f+1
     /// replies confirm a write.
-    pub fn reads_cheaply(&self) -> bool {
+    pub fn allows_stale_reads(&self) -> bool {
         self.bug == Some(Bug::CheapReads)
     }
 

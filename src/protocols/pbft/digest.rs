@@ -15,7 +15,7 @@ impl Digest {
     /// The digest of the null request, which fills gaps and does nothing.
     pub const NULL: Self = Self([0; 16]);
 
-    pub(super) fn of(bytes: &[u8]) -> Self {
+    pub(super) fn from_bytes(bytes: &[u8]) -> Self {
         let whole = Sha256::digest(bytes);
         let mut cut = [0; 16];
         cut.copy_from_slice(&whole[..16]);
@@ -31,12 +31,12 @@ impl Digest {
             KeyValueOperation::Get(key) => (2, key, 0),
         };
         let mut bytes = [0; 15];
-        bytes[0..4].copy_from_slice(&request.by().0.to_le_bytes());
+        bytes[0..4].copy_from_slice(&request.signer().0.to_le_bytes());
         bytes[4..8].copy_from_slice(&request.timestamp.to_le_bytes());
         bytes[8..10].copy_from_slice(&[kind, key.0]);
         bytes[10..14].copy_from_slice(&value.to_le_bytes());
         bytes[14] = u8::from(request.read_only);
-        Self::of(&bytes)
+        Self::from_bytes(&bytes)
     }
 
     /// Returns the digest of a service state: the store and the last reply to each client.
@@ -47,18 +47,18 @@ impl Digest {
             bytes.extend(reply.timestamp.to_le_bytes());
             bytes.extend(reply.result.to_le_bytes());
         }
-        Self::of(&bytes)
+        Self::from_bytes(&bytes)
     }
 
     /// Returns the digest of an operation's result, which a replica can send in place of the
     /// result.
     pub fn of_result(result: u32) -> Self {
-        Self::of(&result.to_le_bytes())
+        Self::from_bytes(&result.to_le_bytes())
     }
 
     /// Returns a fabricated digest that matches no request or state.
     pub fn fabricated(by: ProcessId, number: u32) -> Self {
-        Self::of(format!("{by} made up {number}").as_bytes())
+        Self::from_bytes(format!("{by} made up {number}").as_bytes())
     }
 
     /// Returns the first 64 bits, for equality checks.
@@ -68,7 +68,7 @@ impl Digest {
     }
 
     /// Returns a number from 10 to 99 that identifies the request on screen.
-    pub fn mark(self) -> u32 {
+    pub fn display_number(self) -> u32 {
         10 + u32::from(self.0[0]) * 90 / 256
     }
 }
@@ -82,6 +82,6 @@ impl fmt::Display for Digest {
     }
 }
 
-pub(super) fn mark(digest: Digest) -> Option<Value> {
-    (digest != Digest::NULL).then(|| Value(digest.mark()))
+pub(super) fn display_value(digest: Digest) -> Option<Value> {
+    (digest != Digest::NULL).then(|| Value(digest.display_number()))
 }

@@ -11,14 +11,14 @@ use std::sync::Arc;
 
 impl ReplicaStep<'_> {
     /// Executes the committed requests in sequence number order.
-    pub fn execute(&mut self) {
+    pub fn execute_ready_requests(&mut self) {
         loop {
             let sequence = self.state.last_executed + 1;
             let Some(digest) = self.state.log.get(&sequence).and_then(|entry| entry.committed)
             else {
                 break;
             };
-            if !self.state.knows(digest) {
+            if !self.state.has_request(digest) {
                 break;
             }
             self.execute_committed(sequence, digest);
@@ -39,7 +39,7 @@ impl ReplicaStep<'_> {
         let after = tentative.unwrap_or_else(|| self.state_after(&before, request.as_ref()));
         let state = Digest::of_state(&after).prefix_u64();
         if self.state.tentative.is_some() && !is_answered {
-            self.output(Output::RolledBack(sequence));
+            self.emit_output(Output::RolledBack(sequence));
         }
         let replica = self.state_mut();
         replica.service = after;
@@ -49,18 +49,18 @@ impl ReplicaStep<'_> {
         if self.config.resets_timer_on_any_execution() {
             self.state_mut().timed_request = None;
         }
-        let id = request.as_ref().map(|r| RequestId { client: r.by(), timestamp: r.timestamp });
+        let id = request.as_ref().map(|r| RequestId { client: r.signer(), timestamp: r.timestamp });
         let is_new =
             id.is_some_and(|id| self.last_reply(&before, id.client).timestamp < id.timestamp);
         let operation = request.as_ref().filter(|_| is_new).map(|request| request.operation);
         self.emit_event(ReplicationEvent::Executed { sequence, request: id, operation, state });
         if let Some(request) = request.filter(|_| !is_answered) {
-            let last = self.last_reply(&self.state.service, request.by());
+            let last = self.last_reply(&self.state.service, request.signer());
             if last.timestamp == request.timestamp {
-                self.reply(&request, last.result, false);
+                self.send_reply(&request, last.result, false);
             }
         }
-        self.forget_executed();
+        self.dequeue_executed_requests();
         self.release_reads();
         if sequence.is_multiple_of(self.config.checkpoint_interval) {
             self.take_checkpoint(sequence);
@@ -76,10 +76,10 @@ impl ReplicaStep<'_> {
     ) -> Arc<ServiceState> {
         let mut after = Arc::clone(before);
         let Some(request) = request else { return after };
-        if self.last_reply(before, request.by()).timestamp < request.timestamp {
+        if self.last_reply(before, request.signer()).timestamp < request.timestamp {
             let state = Arc::make_mut(&mut after);
             let result = state.store.apply(request.operation);
-            let client_index = (request.by().0 - self.config.replicas) as usize;
+            let client_index = (request.signer().0 - self.config.replicas) as usize;
             if let Some(reply) = state.replies.get_mut(client_index) {
                 *reply = LastReply { timestamp: request.timestamp, result };
             }
@@ -95,23 +95,23 @@ impl ReplicaStep<'_> {
         let Some(prepared) = entry.prepared.as_ref() else { return };
         let digest = prepared.digest;
         let is_now = self.state.active && prepared.view == self.state.view;
-        if !is_now || self.state.tentative.is_some() || !self.state.knows(digest) {
+        if !is_now || self.state.tentative.is_some() || !self.state.has_request(digest) {
             return;
         }
         let request = self.state.bodies.get(&digest).cloned();
         let state = self.state_after(&self.state.service, request.as_ref());
         self.state_mut().tentative = Some(TentativeState { digest, state });
-        self.output(Output::Tentative(sequence));
+        self.emit_output(Output::Tentative(sequence));
         if let Some(request) = request {
-            let last = self.reply_of(request.by());
+            let last = self.last_reply_including_tentative(request.signer());
             if last.timestamp == request.timestamp {
-                self.reply(&request, last.result, true);
+                self.send_reply(&request, last.result, true);
             }
         }
     }
 
     /// Removes executed requests from the waiting queue.
-    pub fn forget_executed(&mut self) {
+    pub fn dequeue_executed_requests(&mut self) {
         let state = Arc::clone(&self.state.service);
         let last = |id: &RequestId| self.last_reply(&state, id.client).timestamp;
         if self.state.waiting.iter().any(|(id, _)| id.timestamp <= last(id)) {
@@ -124,14 +124,14 @@ impl ReplicaStep<'_> {
     }
 
     /// Sends REPLY, with the full result or only its digest.
-    pub fn reply(&mut self, request: &SignedRequest, result: u32, tentative: bool) {
+    pub fn send_reply(&mut self, request: &SignedRequest, result: u32, tentative: bool) {
         let only_digest = self.config.digest_replies
             && request.designated_replier.is_some_and(|replica| replica != self.cx.me);
         let outcome = match only_digest {
             true => ReplyResult::Digest(Digest::of_result(result)),
             false => ReplyResult::Full(result),
         };
-        let client = request.by();
+        let client = request.signer();
         let timestamp = request.timestamp;
         let view = self.state.view;
         let reply = self.cx.sign(Reply { view, timestamp, client, outcome, tentative });
@@ -144,7 +144,7 @@ impl ReplicaStep<'_> {
         let after = self.state.log.range(self.state.last_executed + 1..);
         let mut prepared = after.filter(|(_, entry)| entry.prepared.is_some());
         match prepared.next_back().map(|(sequence, _)| *sequence) {
-            Some(sequence) if !self.config.reads_cheaply() => {
+            Some(sequence) if !self.config.allows_stale_reads() => {
                 self.state_mut().reads.push((Arc::clone(request), sequence));
             }
             _ => self.read(request),
@@ -154,7 +154,7 @@ impl ReplicaStep<'_> {
     fn read(&mut self, request: &SignedRequest) {
         let mut store = self.state.service.store;
         let result = store.apply(request.operation);
-        self.reply(request, result, true);
+        self.send_reply(request, result, true);
     }
 
     fn release_reads(&mut self) {
@@ -170,7 +170,7 @@ impl ReplicaStep<'_> {
     }
 
     /// Returns the last reply to a client, including tentative ones.
-    pub fn reply_of(&self, client: ProcessId) -> LastReply {
+    pub fn last_reply_including_tentative(&self, client: ProcessId) -> LastReply {
         let state =
             self.state.tentative.as_ref().map_or(&self.state.service, |tentative| &tentative.state);
         self.last_reply(state, client)

@@ -1,7 +1,7 @@
 //! Manual editing of a Byzantine process's messages. Fields signed by other processes cannot be
 //! changed.
 
-use super::byzantine::corrupt;
+use super::byzantine::corrupt_state;
 use super::digest::Digest;
 use super::messages::{
     Checkpoint, FetchTarget, Message, NewView, Phase, PreparedClaim, ReplyResult, Request,
@@ -15,21 +15,21 @@ use std::sync::Arc;
 /// The signer of a message's signed part.
 fn signer(message: &Message) -> Option<ProcessId> {
     Some(match message {
-        Message::Request(request) | Message::Body(request) => request.by(),
-        Message::PrePrepare(vote, _) | Message::Vote(vote) => vote.by(),
-        Message::Reply(reply) => reply.by(),
-        Message::Checkpoint(vote) => vote.by(),
-        Message::ViewChange(change) => change.by(),
-        Message::NewView(new_view) => new_view.by(),
-        Message::ProcessStatus(status) => status.by(),
-        Message::Fetch(missing) => missing.by(),
+        Message::Request(request) | Message::Body(request) => request.signer(),
+        Message::PrePrepare(vote, _) | Message::Vote(vote) => vote.signer(),
+        Message::Reply(reply) => reply.signer(),
+        Message::Checkpoint(vote) => vote.signer(),
+        Message::ViewChange(change) => change.signer(),
+        Message::NewView(new_view) => new_view.signer(),
+        Message::ProcessStatus(status) => status.signer(),
+        Message::Fetch(missing) => missing.signer(),
         Message::State(..) => return None,
     })
 }
 
 /// Returns the fields of a message for manual editing. A field signed by a process other than
 /// `sender` names that signer and cannot be changed.
-pub fn editable(sender: ProcessId, message: &Message) -> Vec<MessageField> {
+pub fn editable_fields(sender: ProcessId, message: &Message) -> Vec<MessageField> {
     let sealed = signer(message).filter(|signer| *signer != sender);
     let part = |name, value: u32| MessageField { name, value: Some(value), signer: sealed };
     let choice = |name, sealed| MessageField { name, value: None, signer: sealed };
@@ -55,11 +55,11 @@ pub fn editable(sender: ProcessId, message: &Message) -> Vec<MessageField> {
             choice("digest", sealed),
             MessageField {
                 name: "request",
-                value: body.as_ref().map(|r| r.by().0),
+                value: body.as_ref().map(|r| r.signer().0),
                 signer: sealed,
             },
             // The request is piggybacked outside the signed part.
-            MessageField { name: "body", value: body.as_ref().map(|r| r.by().0), signer: None },
+            MessageField { name: "body", value: body.as_ref().map(|r| r.signer().0), signer: None },
         ],
         Message::Vote(vote) => {
             let phase = u32::from(vote.phase == Phase::Commit);
@@ -85,8 +85,8 @@ pub fn editable(sender: ProcessId, message: &Message) -> Vec<MessageField> {
         Message::Checkpoint(vote) => vec![part("place", vote.sequence), choice("digest", sealed)],
         Message::ViewChange(change) => {
             let proof = change.prepared.iter().find_map(|one| one.proof.as_ref());
-            let certified = proof.map(|proof| proof.pre_prepare.by());
-            let stable = change.proof.iter().map(Signed::by).find(|signer| *signer != sender);
+            let certified = proof.map(|proof| proof.pre_prepare.signer());
+            let stable = change.proof.iter().map(Signed::signer).find(|signer| *signer != sender);
             let mut parts = vec![
                 part("view", change.view),
                 MessageField {
@@ -106,7 +106,7 @@ pub fn editable(sender: ProcessId, message: &Message) -> Vec<MessageField> {
             parts
         }
         Message::NewView(new_view) => {
-            let change = new_view.view_changes.iter().map(|change| change.by());
+            let change = new_view.view_changes.iter().map(|change| change.signer());
             let others = change.into_iter().find(|signer| *signer != sender);
             vec![
                 part("view", new_view.view),
@@ -139,14 +139,14 @@ pub fn editable(sender: ProcessId, message: &Message) -> Vec<MessageField> {
 /// # Errors
 /// Returns an error if the field does not exist, another process signed it, or `value` refers to no
 /// known request.
-pub fn forge(
+pub fn forge_message(
     replica: Option<&ReplicaState>,
     cx: Context,
     message: &Message,
     field: &str,
     value: u32,
 ) -> Result<Message, ForgeError> {
-    let parts = editable(cx.me, message);
+    let parts = editable_fields(cx.me, message);
     let part = parts.iter().find(|part| part.name == field).ok_or(ForgeError::NoSuchField)?;
     if let Some(signer) = part.signer {
         return Err(ForgeError::SignedBy(signer));
@@ -206,9 +206,9 @@ pub fn forge(
         })),
         Message::State(sequence, state) => match field {
             "place" => Message::State(value, Arc::clone(state)),
-            "b" => Message::State(*sequence, corrupt(state, 1, value)),
-            "c" => Message::State(*sequence, corrupt(state, 2, value)),
-            _ => Message::State(*sequence, corrupt(state, 0, value)),
+            "b" => Message::State(*sequence, corrupt_state(state, 1, value)),
+            "c" => Message::State(*sequence, corrupt_state(state, 2, value)),
+            _ => Message::State(*sequence, corrupt_state(state, 0, value)),
         },
         Message::Body(_) => return Err(ForgeError::NoSuchField),
     })
@@ -275,7 +275,7 @@ fn other_request(
     client: u32,
 ) -> Option<(Digest, SignedRequest)> {
     let known = replica.bodies.iter();
-    let known = known.filter(|(digest, r)| r.by() == ProcessId(client) && **digest != besides);
+    let known = known.filter(|(digest, r)| r.signer() == ProcessId(client) && **digest != besides);
     let latest = known.max_by_key(|(_, request)| request.timestamp);
     latest.map(|(digest, request)| (*digest, Arc::clone(request)))
 }
@@ -310,7 +310,7 @@ fn forge_new_view(cx: Context, new_view: &NewView, field: &str, value: u32) -> N
     let mut forged = new_view.clone();
     match field {
         "view" => forged.view = value,
-        "leave-out" => forged.view_changes.retain(|change| change.by() != ProcessId(value)),
+        "leave-out" => forged.view_changes.retain(|change| change.signer() != ProcessId(value)),
         _ => {
             let digest =
                 if field == "null" { Digest::NULL } else { Digest::fabricated(cx.me, value) };

@@ -234,7 +234,7 @@ const fn input_form(name: &'static str, title: Phrase, number: Option<Phrase>) -
     InputSpec { name, title, number, high: 9999, is_process: false }
 }
 
-const CLIENTS: Parameter = Parameter::number(
+const CLIENTS: Parameter = Parameter::new_number(
     "clients",
     phrase!("clients", "客户端数"),
     phrase!(
@@ -246,7 +246,7 @@ const CLIENTS: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Basics);
 
-const F: Parameter = Parameter::number(
+const F: Parameter = Parameter::new_number(
     "f",
     phrase!("f (0: the maximum)", "f（0：尽可能多）"),
     phrase!(
@@ -257,7 +257,7 @@ const F: Parameter = Parameter::number(
     0,
 );
 
-const QUORUM: Parameter = Parameter::choice(
+const QUORUM: Parameter = Parameter::new_choice(
     "quorum",
     phrase!("quorum", "法定人数"),
     phrase!(
@@ -267,7 +267,7 @@ const QUORUM: Parameter = Parameter::choice(
     &option_names(QUORUMS),
 );
 
-const REQUESTS: Parameter = Parameter::number(
+const REQUESTS: Parameter = Parameter::new_number(
     "requests",
     phrase!("requests", "请求数"),
     phrase!("How many requests each client makes.", "每个客户端发出多少个请求。"),
@@ -276,7 +276,7 @@ const REQUESTS: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Basics);
 
-const INTERVAL: Parameter = Parameter::number(
+const INTERVAL: Parameter = Parameter::new_number(
     "interval",
     phrase!("checkpoint interval K", "检查点间隔 K"),
     phrase!("How many sequence numbers lie between checkpoints.", "每隔多少个序号建立检查点。"),
@@ -284,7 +284,7 @@ const INTERVAL: Parameter = Parameter::number(
     4,
 );
 
-const WINDOW: Parameter = Parameter::number(
+const WINDOW: Parameter = Parameter::new_number(
     "window",
     phrase!("log size L", "日志大小 L"),
     phrase!(
@@ -295,7 +295,7 @@ const WINDOW: Parameter = Parameter::number(
     8,
 );
 
-const TIMEOUT: Parameter = Parameter::number(
+const TIMEOUT: Parameter = Parameter::new_number(
     "timeout",
     phrase!("view timeout T (ms)", "视图超时 T（毫秒）"),
     phrase!(
@@ -307,7 +307,7 @@ const TIMEOUT: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Timing);
 
-const RETRY: Parameter = Parameter::number(
+const RETRY: Parameter = Parameter::new_number(
     "retry",
     phrase!("client timeout (ms)", "客户端超时（毫秒）"),
     phrase!(
@@ -319,7 +319,7 @@ const RETRY: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Timing);
 
-const AUTH: Parameter = Parameter::choice(
+const AUTH: Parameter = Parameter::new_choice(
     "auth",
     phrase!("authentication", "认证方式"),
     phrase!(
@@ -329,7 +329,7 @@ const AUTH: Parameter = Parameter::choice(
     &option_names(AUTHENTICATION),
 );
 
-const TENTATIVE: Parameter = Parameter::flag(
+const TENTATIVE: Parameter = Parameter::new_flag(
     "tentative",
     phrase!("tentative execution", "试探执行"),
     phrase!(
@@ -338,7 +338,7 @@ const TENTATIVE: Parameter = Parameter::flag(
     ),
 );
 
-pub const READS: Parameter = Parameter::flag(
+pub const READ_ONLY_REQUESTS_PARAMETER: Parameter = Parameter::new_flag(
     "reads",
     phrase!("read-only requests", "只读请求"),
     phrase!(
@@ -347,7 +347,7 @@ pub const READS: Parameter = Parameter::flag(
     ),
 );
 
-const DIGESTS: Parameter = Parameter::flag(
+const DIGESTS: Parameter = Parameter::new_flag(
     "digests",
     phrase!("digest replies", "摘要应答"),
     phrase!(
@@ -356,7 +356,7 @@ const DIGESTS: Parameter = Parameter::flag(
     ),
 );
 
-const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
+const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
 pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "pbft",
@@ -368,8 +368,19 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     paper: "Castro, Liskov, Practical Byzantine Fault Tolerance, OSDI 1999; \
         and Proactive Recovery, TOCS 20(4), 2002",
     parameters: &[
-        CLIENTS, F, QUORUM, REQUESTS, INTERVAL, WINDOW, TIMEOUT, RETRY, AUTH, TENTATIVE, READS,
-        DIGESTS, BUG,
+        CLIENTS,
+        F,
+        QUORUM,
+        REQUESTS,
+        INTERVAL,
+        WINDOW,
+        TIMEOUT,
+        RETRY,
+        AUTH,
+        TENTATIVE,
+        READ_ONLY_REQUESTS_PARAMETER,
+        DIGESTS,
+        BUG,
     ],
     inputs: &[
         input_form("put-a", phrase!("set a to", "将 a 设为"), Some(phrase!("value", "值"))),
@@ -382,7 +393,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         input_form("get-b", phrase!("read b", "读取 b"), None),
         input_form("get-c", phrase!("read c", "读取 c"), None),
     ],
-    kinds: text::KINDS,
+    kinds: text::MESSAGE_KINDS,
     is_store: true,
     lesson: Some("liars"),
     milestone: Some(Milestone {

@@ -6,7 +6,7 @@ use super::digest::Digest;
 use super::messages::{
     Message, Output, Phase, PreparedCertificate, PreparedClaim, Reason, SignedRequest, View, Vote,
 };
-use super::replica::{ReplicaStep, log_signed, matches};
+use super::replica::{ReplicaStep, insert_by_signer, matches_proposal};
 use super::state::LogEntry;
 use bivalent_engine::check::{ReplicationEvent, RequestId, SequenceNumber};
 use bivalent_engine::sim::{ProcessId, Signed};
@@ -25,13 +25,13 @@ impl ReplicaStep<'_> {
         if request.read_only && self.config.fast_reads {
             return self.on_read(request);
         }
-        let client = request.by();
-        let last = self.reply_of(request.by());
+        let client = request.signer();
+        let last = self.last_reply_including_tentative(request.signer());
         if request.timestamp < last.timestamp {
             return self.fx.ignored(Reason::StaleRequest);
         }
         if request.timestamp == last.timestamp {
-            return self.reply(request, last.result, self.state.tentative.is_some());
+            return self.send_reply(request, last.result, self.state.tentative.is_some());
         }
         let digest = Digest::of_request(request);
         let passes_on = self.state.active && !self.is_primary() && from == client;
@@ -43,7 +43,7 @@ impl ReplicaStep<'_> {
             }
         }
         self.enqueue(request, digest);
-        self.propose_waiting();
+        self.propose_queued_requests();
     }
 
     /// Stores a request and queues it for execution.
@@ -51,7 +51,7 @@ impl ReplicaStep<'_> {
         if !self.state.bodies.contains_key(&digest) {
             self.state_mut().bodies.insert(digest, Arc::clone(request));
         }
-        let id = RequestId { client: request.by(), timestamp: request.timestamp };
+        let id = RequestId { client: request.signer(), timestamp: request.timestamp };
         let last = self.last_reply(&self.state.service, id.client);
         let is_known = self.state.waiting.iter().any(|(known, _)| *known == id);
         if id.timestamp > last.timestamp && !is_known {
@@ -61,11 +61,11 @@ impl ReplicaStep<'_> {
 
     /// At the primary: proposes the queued requests that have no sequence number yet, up to the
     /// high water mark.
-    pub fn propose_waiting(&mut self) {
+    pub fn propose_queued_requests(&mut self) {
         if !self.state.active || !self.is_primary() || self.state.waiting.is_empty() {
             return;
         }
-        if self.byzantine.has(Behaviour::Slow) {
+        if self.byzantine.has_behaviour(Behaviour::Slow) {
             return self.delay_proposal();
         }
         if self.byzantine.equivocates() && self.config.clients > 1 && self.state.bodies.len() < 2 {
@@ -73,7 +73,7 @@ impl ReplicaStep<'_> {
             return;
         }
         while let Some(digest) = self.next_to_propose() {
-            self.propose(digest);
+            self.propose_request(digest);
         }
     }
 
@@ -82,7 +82,7 @@ impl ReplicaStep<'_> {
         let replica = &self.state;
         self.check_water_marks(replica.last_assigned + 1).ok()?;
         let starved = |id: &RequestId| {
-            self.byzantine.has(Behaviour::Starve) && id.client.0 == self.config.replicas
+            self.byzantine.has_behaviour(Behaviour::Starve) && id.client.0 == self.config.replicas
         };
         let has_sequence = |digest: Digest| {
             let mut proposals = replica.log.values().filter_map(|entry| entry.pre_prepare);
@@ -95,7 +95,7 @@ impl ReplicaStep<'_> {
     }
 
     /// Assigns the next sequence number and multicasts PRE-PREPARE with the request.
-    pub fn propose(&mut self, digest: Digest) {
+    pub fn propose_request(&mut self, digest: Digest) {
         let sequence = self.state.last_assigned + 1;
         let view = self.state.view;
         let high = self.high_water_mark();
@@ -117,7 +117,7 @@ impl ReplicaStep<'_> {
     /// Handles PRE-PREPARE. It is accepted if the request matches its digest and no other
     /// PRE-PREPARE was accepted for this view and sequence number.
     pub fn on_pre_prepare(&mut self, vote: Signed<Vote>, body: Option<&SignedRequest>) {
-        if self.collude(vote) {
+        if self.try_collude(vote) {
             return;
         }
         if let Err(reason) = self.validate_pre_prepare(vote, body) {
@@ -127,7 +127,7 @@ impl ReplicaStep<'_> {
         if let Some(body) = body {
             self.enqueue(body, vote.digest);
         }
-        self.accept(vote);
+        self.accept_pre_prepare(vote);
     }
 
     fn validate_pre_prepare(
@@ -138,7 +138,7 @@ impl ReplicaStep<'_> {
         let Vote { phase, view, sequence, digest } = *vote;
         self.check_view(view)?;
         let primary = self.config.primary(view);
-        if vote.by() != primary || self.cx.me == primary || phase != Phase::PrePrepare {
+        if vote.signer() != primary || self.cx.me == primary || phase != Phase::PrePrepare {
             return Err(Reason::WrongRole);
         }
         self.check_water_marks(sequence)?;
@@ -155,9 +155,9 @@ impl ReplicaStep<'_> {
 
     /// Logs a PRE-PREPARE of the current view, and sends PREPARE unless the request body is
     /// missing.
-    pub fn accept(&mut self, vote: Signed<Vote>) {
+    pub fn accept_pre_prepare(&mut self, vote: Signed<Vote>) {
         let Vote { sequence, digest, .. } = *vote;
-        let knows = self.state.knows(digest);
+        let knows = self.state.has_request(digest);
         if let Some(body) = self.state.bodies.get(&digest).cloned() {
             self.enqueue(&body, digest);
         }
@@ -168,16 +168,16 @@ impl ReplicaStep<'_> {
         let high = self.high_water_mark();
         self.emit_event(ReplicationEvent::Assigned { sequence, high });
         if knows {
-            self.prepare(vote);
+            self.send_prepare(vote);
         }
     }
 
     /// Logs this replica's PREPARE and multicasts it.
-    pub fn prepare(&mut self, proposal: Signed<Vote>) {
+    pub fn send_prepare(&mut self, proposal: Signed<Vote>) {
         let vote = self.cx.sign(Vote { phase: Phase::Prepare, ..*proposal });
         let entry = self.state_mut().entry_mut(vote.sequence);
         entry.awaits_body = false;
-        log_signed(&mut entry.prepares, vote);
+        insert_by_signer(&mut entry.prepares, vote);
         self.send_to_others(&Message::Vote(vote));
         self.check_prepared(vote.sequence);
     }
@@ -200,8 +200,8 @@ impl ReplicaStep<'_> {
         }
         let entry = self.state_mut().entry_mut(vote.sequence);
         match vote.phase {
-            Phase::Prepare => log_signed(&mut entry.prepares, vote),
-            _ => log_signed(&mut entry.commits, vote),
+            Phase::Prepare => insert_by_signer(&mut entry.prepares, vote),
+            _ => insert_by_signer(&mut entry.commits, vote),
         }
         match vote.phase {
             Phase::Prepare => self.check_prepared(vote.sequence),
@@ -211,19 +211,23 @@ impl ReplicaStep<'_> {
 
     fn validate_vote(&self, vote: Signed<Vote>) -> Result<(), Reason> {
         self.check_view(vote.view)?;
-        if !self.config.is_replica(vote.by()) || vote.by() == self.cx.me {
+        if !self.config.is_replica(vote.signer()) || vote.signer() == self.cx.me {
             return Err(Reason::WrongRole);
         }
         self.check_water_marks(vote.sequence)?;
         let entry = self.state.log.get(&vote.sequence);
         let counted = |votes: fn(&LogEntry) -> &Vec<Signed<Vote>>| {
-            entry.is_some_and(|entry| votes(entry).iter().any(|known| known.by() == vote.by()))
+            entry.is_some_and(|entry| {
+                votes(entry).iter().any(|known| known.signer() == vote.signer())
+            })
         };
         match vote.phase {
             Phase::PrePrepare => Err(Reason::WrongRole),
             // The PRE-PREPARE stands in for the primary's PREPARE, so none from the primary is
             // counted.
-            Phase::Prepare if vote.by() == self.config.primary(vote.view) => Err(Reason::WrongRole),
+            Phase::Prepare if vote.signer() == self.config.primary(vote.view) => {
+                Err(Reason::WrongRole)
+            }
             Phase::Prepare if counted(|entry| &entry.prepares) => Err(Reason::AlreadyCounted),
             Phase::Commit if counted(|entry| &entry.commits) => Err(Reason::AlreadyCounted),
             _ => Ok(()),
@@ -239,7 +243,8 @@ impl ReplicaStep<'_> {
             && !replica.future_votes.contains(&vote)
         {
             let early = &mut self.state_mut().future_votes;
-            let index = early.partition_point(|known| (**known, known.by()) < (*vote, vote.by()));
+            let index =
+                early.partition_point(|known| (**known, known.signer()) < (*vote, vote.signer()));
             early.insert(index, vote);
         }
     }
@@ -251,7 +256,8 @@ impl ReplicaStep<'_> {
         let Some(pre_prepare) = entry.pre_prepare else { return };
         let Vote { view, digest, .. } = *pre_prepare;
         let is_done = entry.prepared.as_ref().is_some_and(|known| known.view == view);
-        let matching = entry.prepares.iter().filter(|vote| matches(vote, &pre_prepare)).copied();
+        let matching =
+            entry.prepares.iter().filter(|vote| matches_proposal(vote, &pre_prepare)).copied();
         let prepares: Vec<Signed<Vote>> = matching.take(self.config.quorum as usize - 1).collect();
         let has_enough = prepares.len() as u32 + 1 >= self.config.quorum;
         if is_done || entry.awaits_body || !has_enough {
@@ -262,7 +268,7 @@ impl ReplicaStep<'_> {
         let is_enough = self.config.skips_commits();
         let entry = self.state_mut().entry_mut(sequence);
         entry.prepared = Some(Arc::new(PreparedClaim { view, sequence, digest, proof }));
-        log_signed(&mut entry.commits, vote);
+        insert_by_signer(&mut entry.commits, vote);
         if is_enough && entry.committed.is_none() {
             entry.committed = Some(digest);
             self.emit_event(ReplicationEvent::Committed {
@@ -271,10 +277,10 @@ impl ReplicaStep<'_> {
                 digest: digest.prefix_u64(),
             });
         }
-        self.output(Output::Prepared(view, sequence, digest));
+        self.emit_output(Output::Prepared(view, sequence, digest));
         self.send_to_others(&Message::Vote(vote));
         self.check_committed(sequence);
-        self.execute();
+        self.execute_ready_requests();
     }
 
     /// Commits and executes the request at `sequence` if it is prepared and has matching COMMITs
@@ -284,7 +290,8 @@ impl ReplicaStep<'_> {
         let Some(proposal) = entry.pre_prepare else { return };
         let Vote { view, digest, .. } = *proposal;
         let is_prepared = entry.prepared.as_ref().is_some_and(|known| known.view == view);
-        let count = entry.commits.iter().filter(|vote| matches(vote, &proposal)).count() as u32;
+        let count =
+            entry.commits.iter().filter(|vote| matches_proposal(vote, &proposal)).count() as u32;
         if !is_prepared || count < self.config.quorum || entry.committed == Some(digest) {
             return;
         }
@@ -294,7 +301,7 @@ impl ReplicaStep<'_> {
             view,
             digest: digest.prefix_u64(),
         });
-        self.execute();
+        self.execute_ready_requests();
     }
 
     /// Checks that normal-case messages of `view` are accepted now.
@@ -315,7 +322,7 @@ impl ReplicaStep<'_> {
 
     /// Checks that a request comes from a client and, with MACs, is authentic for this replica.
     fn authenticate(&self, request: &SignedRequest) -> Result<(), Reason> {
-        let client = request.by();
+        let client = request.signer();
         if self.config.is_replica(client) || client.0 >= self.cx.processes {
             return Err(Reason::Invalid);
         }

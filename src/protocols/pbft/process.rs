@@ -37,10 +37,10 @@ pub enum Disk {
 }
 
 impl PbftProcess {
-    pub(super) fn new(p: ProcessId, rules: Config) -> Self {
-        match rules.is_replica(p) {
-            true => PbftProcess::Replica(Replica::new(rules)),
-            false => PbftProcess::Client(Client::new(rules)),
+    pub(super) fn new(p: ProcessId, config: Config) -> Self {
+        match config.is_replica(p) {
+            true => PbftProcess::Replica(Replica::new(config)),
+            false => PbftProcess::Client(Client::new(config)),
         }
     }
 
@@ -52,7 +52,7 @@ impl PbftProcess {
     }
 
     /// Returns the replica, or `None` for a client.
-    pub fn replica(&self) -> Option<&Replica> {
+    pub fn as_replica(&self) -> Option<&Replica> {
         match self {
             PbftProcess::Replica(replica) => Some(replica),
             PbftProcess::Client(_) => None,
@@ -71,10 +71,10 @@ impl Client {
         let first = fx.list().len();
         react(self, fx);
         if self.behaviour == Some(Behaviour::Silent) {
-            fx.tamper(first, |_, _| None);
+            fx.tamper_with_messages(first, |_, _| None);
         }
         if before != self.state {
-            fx.persist_first(self.disk());
+            fx.persist_first(self.persistent_state());
         }
     }
 }
@@ -90,8 +90,8 @@ impl ReplicaStep<'_> {
             Message::NewView(new_view) => self.on_new_view(new_view),
             Message::ProcessStatus(status) => self.on_status(*status),
             Message::Fetch(missing) => self.on_fetch(*missing),
-            Message::Body(request) => self.on_body(request),
-            Message::State(sequence, state) => self.on_state(*sequence, state),
+            Message::Body(request) => self.on_fetched_request(request),
+            Message::State(sequence, state) => self.on_fetched_state(*sequence, state),
             Message::Reply(_) => self.fx.ignored(Reason::WrongRecipient),
         }
     }
@@ -120,7 +120,7 @@ impl Process for PbftProcess {
     type Reason = Reason;
 
     fn behaviours(&self) -> &'static [&'static str] {
-        byzantine::NAMES
+        byzantine::BEHAVIOUR_NAMES
     }
 
     fn start(&mut self, cx: Context, fx: &mut Effects<Self>) {
@@ -195,7 +195,7 @@ impl Process for PbftProcess {
         match (&mut *self, stable) {
             (PbftProcess::Replica(replica), Disk::Replica(memory)) => {
                 replica.state = Arc::clone(memory);
-                replica.step(cx, fx, |step| step.resume());
+                replica.step(cx, fx, |step| step.resume_after_crash());
             }
             (PbftProcess::Replica(replica), _) => {
                 fx.persist(Disk::Replica(Arc::clone(&replica.state)));
@@ -240,7 +240,7 @@ impl Process for PbftProcess {
     }
 
     fn forgeable_fields(sender: ProcessId, message: &Message) -> Vec<MessageField> {
-        forgery::editable(sender, message)
+        forgery::editable_fields(sender, message)
     }
 
     fn forge(
@@ -250,8 +250,8 @@ impl Process for PbftProcess {
         field: &str,
         value: u32,
     ) -> Result<Message, ForgeError> {
-        let state = self.replica().map(|replica| &*replica.state);
-        forgery::forge(state, cx, message, field, value)
+        let state = self.as_replica().map(|replica| &*replica.state);
+        forgery::forge_message(state, cx, message, field, value)
     }
 }
 
@@ -277,9 +277,9 @@ fn wiped_clients_by(
 
 impl RegisterProtocol for PbftProcess {
     // `ReplyConsistency` checks the replies more strictly.
-    const IS_SEARCHED: bool = false;
+    const IS_MODEL_CHECKED: bool = false;
 
-    fn cause(
+    fn inconsistency_cause(
         engine: &dyn GlobalState<Self>,
         step: u32,
         language: Language,
@@ -293,7 +293,7 @@ impl RegisterProtocol for PbftProcess {
         })
     }
 
-    fn event(output: &Output) -> Option<(StoreKey, RegisterEvent)> {
+    fn register_event(output: &Output) -> Option<(StoreKey, RegisterEvent)> {
         match output {
             Output::Event(ReplicationEvent::Issued {
                 request,
@@ -319,10 +319,10 @@ impl Replication for PbftProcess {
         }
     }
 
-    fn tolerance(&self) -> FaultTolerance {
-        let rules = self.config();
-        let Config { replicas, faults, quorum, timeout, .. } = *rules;
-        let matching_replies = rules.reply_quorum();
+    fn fault_tolerance(&self) -> FaultTolerance {
+        let config = self.config();
+        let Config { replicas, faults, quorum, timeout, .. } = *config;
+        let matching_replies = config.reply_quorum();
         let view_timeout = Time::millis(timeout.into());
         FaultTolerance {
             replicas,
@@ -340,8 +340,8 @@ impl Replication for PbftProcess {
         }
     }
 
-    fn can_answer(configuration: &dyn GlobalState<Self>, request: RequestId) -> bool {
-        termination::can_answer(configuration, request)
+    fn can_request_complete(configuration: &dyn GlobalState<Self>, request: RequestId) -> bool {
+        termination::can_complete_request(configuration, request)
     }
 
     fn wait_chain(configuration: &dyn GlobalState<Self>, request: RequestId) -> Vec<MessageWait> {
@@ -350,15 +350,16 @@ impl Replication for PbftProcess {
         else {
             return Vec::new();
         };
-        let Some((need, from)) = client.missing() else { return Vec::new() };
+        let Some((need, from)) = client.missing_replies() else { return Vec::new() };
         let kind = phrase!("matching reply", "个一致的应答");
         let wait = MessageWait::new(request.client, kind, need, from);
         let behind = client.config.replica_ids().find_map(|p| {
             let local_state = configuration.state_of(p);
             // There is no telling what a Byzantine replica waits for.
             let is_sound = !local_state.status.is_down() && !local_state.is_byzantine;
-            let replica = local_state.process.replica().filter(|_| is_sound && from.contains(p))?;
-            replica.missing(p)
+            let replica =
+                local_state.process.as_replica().filter(|_| is_sound && from.contains(p))?;
+            replica.awaited_messages(p)
         });
         // From a permanently crashed replica, only in-flight messages can still arrive.
         let left = termination::surviving_replicas(configuration, &client.config);
@@ -367,8 +368,8 @@ impl Replication for PbftProcess {
             under_way.map(|(_, sent)| sent.id.from).collect()
         };
         let can_come = |wait: MessageWait| {
-            let sent = sent(wait.who).and(wait.from);
-            MessageWait { from: wait.from.and(left).or(sent), sent, ..wait }
+            let sent = sent(wait.who).intersection(wait.from);
+            MessageWait { from: wait.from.intersection(left).union(sent), sent, ..wait }
         };
         let waits = [wait].into_iter().chain(behind).map(can_come);
         waits.filter(|wait| wait.from.len() >= wait.need).collect()

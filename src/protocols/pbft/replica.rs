@@ -38,7 +38,7 @@ impl Replica {
         let mut step = ReplicaStep { config, state, byzantine, cx, fx };
         react(&mut step);
         step.update_timers();
-        self.byzantine.distort(&self.config, cx, fx, first);
+        self.byzantine.tamper_with_messages(&self.config, cx, fx, first);
         if !Arc::ptr_eq(&before, &self.state) {
             fx.persist_first(Disk::Replica(Arc::clone(&self.state)));
         }
@@ -46,14 +46,14 @@ impl Replica {
 
     /// Returns the (low, high) water marks. A sequence number n is accepted if low < n ≤ high.
     pub fn water_marks(&self) -> (SequenceNumber, SequenceNumber) {
-        (self.state.settled(), self.state.high_water_mark(&self.config))
+        (self.state.effective_low_water_mark(), self.state.high_water_mark(&self.config))
     }
 
     /// Returns the messages that the replica still needs to execute the next sequence number or to
     /// finish its view change.
-    pub(super) fn missing(&self, me: ProcessId) -> Option<MessageWait> {
+    pub(super) fn awaited_messages(&self, me: ProcessId) -> Option<MessageWait> {
         let state = &self.state;
-        let all = ProcessSet::first(self.config.replicas);
+        let all = ProcessSet::from_count(self.config.replicas);
         let wait = |kind, have: ProcessSet, need: u32, sequence| {
             let need = need.saturating_sub(have.len()).max(1);
             MessageWait {
@@ -84,7 +84,11 @@ impl Replica {
             return is_waiting.then(|| wait(kind, all.without(primary), 0, Some(sequence)));
         };
         let have = |votes: &[Signed<Vote>]| -> ProcessSet {
-            votes.iter().filter(|vote| matches(vote, &proposal)).map(Signed::by).collect()
+            votes
+                .iter()
+                .filter(|vote| matches_proposal(vote, &proposal))
+                .map(Signed::signer)
+                .collect()
         };
         let is_prepared = entry.prepared.as_ref().is_some_and(|one| one.view == state.view);
         Some(match is_prepared {
@@ -125,10 +129,10 @@ impl ReplicaStep<'_> {
     }
 
     pub fn send_to_others(&mut self, message: &Message) {
-        self.fx.send_all(self.config.others(self.cx.me), message);
+        self.fx.send_all(self.config.other_replicas(self.cx.me), message);
     }
 
-    pub fn output(&mut self, output: Output) {
+    pub fn emit_output(&mut self, output: Output) {
         self.fx.output(output);
     }
 
@@ -146,7 +150,7 @@ impl ReplicaStep<'_> {
     }
 
     pub fn check_water_marks(&self, sequence: SequenceNumber) -> Result<(), Reason> {
-        let low = self.state.settled();
+        let low = self.state.effective_low_water_mark();
         let high = self.high_water_mark();
         let has_room = sequence <= high || self.config.ignores_high_water_mark();
         if low < sequence && has_room { Ok(()) } else { Err(Reason::OutsideWaterMarks(low, high)) }
@@ -154,17 +158,17 @@ impl ReplicaStep<'_> {
 }
 
 /// True if a vote matches the view and digest of a PRE-PREPARE.
-pub(super) fn matches(vote: &Signed<Vote>, proposal: &Signed<Vote>) -> bool {
+pub(super) fn matches_proposal(vote: &Signed<Vote>, proposal: &Signed<Vote>) -> bool {
     vote.view == proposal.view && vote.digest == proposal.digest
 }
 
 /// Inserts a signed message into a list sorted by signer, so that the state does not depend on the
 /// arrival order.
-pub(super) fn log_signed<T>(signed: &mut Vec<Signed<T>>, one: Signed<T>) {
-    let index = signed.partition_point(|known| known.by() <= one.by());
+pub(super) fn insert_by_signer<T>(signed: &mut Vec<Signed<T>>, one: Signed<T>) {
+    let index = signed.partition_point(|known| known.signer() <= one.signer());
     signed.insert(index, one);
 }
 
 pub(super) fn signers<T>(signed: &[Signed<T>]) -> ProcessSet {
-    signed.iter().map(Signed::by).collect()
+    signed.iter().map(Signed::signer).collect()
 }

@@ -111,8 +111,8 @@ pub struct ReplicaState {
 }
 
 impl ReplicaState {
-    pub(super) fn new(rules: &Config) -> Self {
-        let replies = vec![LastReply::default(); rules.clients as usize];
+    pub(super) fn new(config: &Config) -> Self {
+        let replies = vec![LastReply::default(); config.clients as usize];
         let service = Arc::new(ServiceState { store: KeyValueStore::default(), replies });
         let first = (Digest::of_state(&service), Arc::clone(&service));
         Self {
@@ -146,15 +146,15 @@ impl ReplicaState {
 
     /// Returns the sequence number above which votes are accepted: the low water mark, or the start
     /// of the view if that is higher.
-    pub(super) fn settled(&self) -> SequenceNumber {
+    pub(super) fn effective_low_water_mark(&self) -> SequenceNumber {
         self.low_water_mark.max(self.view_start)
     }
 
     /// Returns the highest sequence number that the replica accepts. It is capped by the log's
     /// capacity if the view began at a checkpoint that is not stable yet.
-    pub(super) fn high_water_mark(&self, rules: &Config) -> SequenceNumber {
-        let most = self.low_water_mark.saturating_add(rules.log_capacity());
-        self.settled().saturating_add(rules.window).min(most)
+    pub(super) fn high_water_mark(&self, config: &Config) -> SequenceNumber {
+        let most = self.low_water_mark.saturating_add(config.log_capacity());
+        self.effective_low_water_mark().saturating_add(config.window).min(most)
     }
 
     /// Returns the log entry for a sequence number, creating it if necessary.
@@ -163,7 +163,7 @@ impl ReplicaState {
     }
 
     /// True if the request with this digest is known. The null request always is.
-    pub fn knows(&self, digest: Digest) -> bool {
+    pub fn has_request(&self, digest: Digest) -> bool {
         digest == Digest::NULL || self.bodies.contains_key(&digest)
     }
 }

@@ -14,10 +14,10 @@ use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, ProcessStatus, Si
 /// Returns the replicas that have not crashed permanently.
 pub fn surviving_replicas(
     configuration: &dyn GlobalState<PbftProcess>,
-    rules: &Config,
+    config: &Config,
 ) -> ProcessSet {
     let stays = |p: &ProcessId| configuration.state_of(*p).status != ProcessStatus::Stopped;
-    rules.replica_ids().filter(stays).collect()
+    config.replica_ids().filter(stays).collect()
 }
 
 /// Returns the persistent state of `p`, if it is a replica.
@@ -34,24 +34,24 @@ pub fn persisted_state(
 /// True if a replica can still execute all requests up to `sequence`. A surviving quorum suffices.
 /// Otherwise it needs votes that were already cast, or a state transfer that enough replicas vouch
 /// for.
-pub fn can_reach(
+pub fn can_execute_up_to(
     configuration: &dyn GlobalState<PbftProcess>,
     p: ProcessId,
     sequence: SequenceNumber,
 ) -> bool {
-    let rules = configuration.state_of(p).process.config();
+    let config = configuration.state_of(p).process.config();
     let senders = configuration.messages().map(|(_, envelope)| envelope.id.from);
-    let senders: ProcessSet = senders.filter(|q| rules.is_replica(*q)).collect();
-    let able = senders.or(surviving_replicas(configuration, rules));
+    let senders: ProcessSet = senders.filter(|q| config.is_replica(*q)).collect();
+    let able = senders.union(surviving_replicas(configuration, config));
     let Some(own) = persisted_state(configuration, p) else { return true };
     let others = able.iter().filter(|q| *q != p);
     let others: Vec<(ProcessId, &ReplicaState)> =
         others.filter_map(|q| Some((q, persisted_state(configuration, q)?))).collect();
     let commits =
-        |replica: &ReplicaState, at| may_commit(rules, replica, at, &replica.future_votes, able);
+        |replica: &ReplicaState, at| may_commit(config, replica, at, &replica.future_votes, able);
     let changes =
         others.iter().flat_map(|(_, it)| it.view_changes.keys()).chain(own.view_changes.keys());
-    if able.or(changes.copied().collect()).len() >= rules.quorum
+    if able.union(changes.copied().collect()).len() >= config.quorum
         || others.iter().any(|(_, it)| commits(it, it.last_executed + 1))
     {
         return true;
@@ -61,10 +61,10 @@ pub fn can_reach(
         latest(it) > own.last_executed || !it.checkpoint_votes.is_empty()
     };
     let vouchers = others.iter().filter(vouch).map(|(q, _)| *q);
-    let signers = own.checkpoint_votes.values().flatten().map(Signed::by);
+    let signers = own.checkpoint_votes.values().flatten().map(Signed::signer);
     // A replica that enters a view trusts the starting checkpoint in NEW-VIEW.
     let is_proven = own.fetch_target.is_some() || others.iter().any(|(_, it)| it.view > own.view);
-    let is_vouched = vouchers.chain(signers).collect::<ProcessSet>().len() >= rules.weak_quorum();
+    let is_vouched = vouchers.chain(signers).collect::<ProcessSet>().len() >= config.weak_quorum();
     let state = others.iter().map(|(_, it)| latest(it)).max().filter(|_| is_proven || is_vouched);
     let from = own.last_executed.max(state.unwrap_or_default());
     (from + 1..=sequence).all(|at| commits(own, at))
@@ -73,14 +73,17 @@ pub fn can_reach(
 /// True if the client can still get enough replies to a request. A surviving quorum suffices.
 /// Without one, nothing new commits, but committed requests may still execute, and replies may be
 /// in flight.
-pub fn can_answer(configuration: &dyn GlobalState<PbftProcess>, request: RequestId) -> bool {
+pub fn can_complete_request(
+    configuration: &dyn GlobalState<PbftProcess>,
+    request: RequestId,
+) -> bool {
     let local_state = configuration.state_of(request.client);
-    let (rules, Disk::Client(notebook)) = (local_state.process.config(), &local_state.stable)
+    let (config, Disk::Client(client_state)) = (local_state.process.config(), &local_state.stable)
     else {
         return true;
     };
-    let left = surviving_replicas(configuration, rules);
-    let Some(pending) = notebook.pending.as_ref().filter(|_| left.len() < rules.quorum) else {
+    let left = surviving_replicas(configuration, config);
+    let Some(pending) = client_state.pending.as_ref().filter(|_| left.len() < config.quorum) else {
         return true;
     };
     let is_byzantine = |p: ProcessId| configuration.state_of(p).is_byzantine;
@@ -88,14 +91,14 @@ pub fn can_answer(configuration: &dyn GlobalState<PbftProcess>, request: Request
     let replies = messages().filter_map(|envelope| match &envelope.message {
         Message::Reply(reply) if envelope.to == request.client => {
             // A Byzantine replica can still edit its reply to match this request.
-            let fits = reply.timestamp == request.timestamp || is_byzantine(reply.by());
-            fits.then(|| reply.by())
+            let fits = reply.timestamp == request.timestamp || is_byzantine(reply.signer());
+            fits.then(|| reply.signer())
         }
         _ => None,
     });
     let replica = |p: ProcessId| persisted_state(configuration, p);
     let has_reply = |state: &ServiceState, since: u32| {
-        let client_index = (request.client.0 - rules.replicas) as usize;
+        let client_index = (request.client.0 - config.replicas) as usize;
         state.replies.get(client_index).is_some_and(|last| last.timestamp >= since)
     };
     let has_result = |state: &ServiceState| has_reply(state, request.timestamp);
@@ -109,7 +112,7 @@ pub fn can_answer(configuration: &dyn GlobalState<PbftProcess>, request: Request
         });
     let is_asked_again = messages().any(|envelope| match &envelope.message {
         Message::Request(old) => {
-            let is_old = old.by() == request.client && old.timestamp < request.timestamp;
+            let is_old = old.signer() == request.client && old.timestamp < request.timestamp;
             is_old && left.contains(envelope.to)
         }
         _ => false,
@@ -124,8 +127,8 @@ pub fn can_answer(configuration: &dyn GlobalState<PbftProcess>, request: Request
         let may_execute = |replica: &ReplicaState| {
             let votes = [&votes[..], &replica.future_votes[..]].concat();
             // Requests execute in sequence number order.
-            let places = replica.last_executed + 1..=replica.high_water_mark(rules);
-            let mut able = places.take_while(|at| may_commit(rules, replica, *at, &votes, left));
+            let places = replica.last_executed + 1..=replica.high_water_mark(config);
+            let mut able = places.take_while(|at| may_commit(config, replica, *at, &votes, left));
             able.any(|at| is_byzantine(*p) || may_occupy(replica, at, request))
         };
         // A Byzantine replica can pass off an old reply as a new one, if an old request still
@@ -138,15 +141,15 @@ pub fn can_answer(configuration: &dyn GlobalState<PbftProcess>, request: Request
             || replica(*p).is_some_and(|it| has_reply(&it.service, since) || may_execute(it))
     };
     let able: ProcessSet = left.iter().filter(answers).collect();
-    let all = able.or(signers(&pending.replies)).or(replies.collect());
-    let need = if rules.accepts_first_reply() { 1 } else { rules.reply_quorum() };
+    let all = able.union(signers(&pending.replies)).union(replies.collect());
+    let need = if config.accepts_first_reply() { 1 } else { config.reply_quorum() };
     all.len() >= need
 }
 
 /// True if a request can still commit at `sequence`, given the logged votes, those in `to_come` and
 /// those of the `left` replicas.
 fn may_commit(
-    rules: &Config,
+    config: &Config,
     replica: &ReplicaState,
     sequence: SequenceNumber,
     to_come: &[Signed<Vote>],
@@ -157,16 +160,16 @@ fn may_commit(
         return true;
     }
     // A replica in a view change accepts no more votes of the old view.
-    let logged = entry.filter(|_| replica.active || rules.stays_in_old_view());
+    let logged = entry.filter(|_| replica.active || config.stays_in_old_view());
     let is_commit = |vote: &&Signed<Vote>| vote.phase == Phase::Commit;
     let to_come = || to_come.iter().filter(|vote| vote.sequence == sequence);
     let commits = logged.iter().flat_map(|it| &it.commits).chain(to_come().filter(is_commit));
     let prepares = logged.iter().flat_map(|it| it.prepares.iter().chain(&it.pre_prepare));
     let prepares = prepares.chain(to_come().filter(|vote| !is_commit(vote)));
-    let is_enough = |voters: ProcessSet| left.or(voters).len() >= rules.quorum;
+    let is_enough = |voters: ProcessSet| left.union(voters).len() >= config.quorum;
     let is_prepared = entry.is_some_and(|entry| entry.prepared.is_some());
-    (is_prepared || is_enough(prepares.map(Signed::by).collect()))
-        && (rules.skips_commits() || is_enough(commits.map(Signed::by).collect()))
+    (is_prepared || is_enough(prepares.map(Signed::signer).collect()))
+        && (config.skips_commits() || is_enough(commits.map(Signed::signer).collect()))
 }
 
 /// True if `request` may be the one executed at `sequence`, because no other is known to be
@@ -175,5 +178,5 @@ fn may_occupy(replica: &ReplicaState, sequence: SequenceNumber, request: Request
     let entry = replica.log.get(&sequence);
     let digest = entry.and_then(|it| it.committed.or(it.pre_prepare.map(|vote| vote.digest)));
     let known = digest.and_then(|digest| replica.bodies.get(&digest));
-    known.is_none_or(|it| it.by() == request.client && it.timestamp >= request.timestamp)
+    known.is_none_or(|it| it.signer() == request.client && it.timestamp >= request.timestamp)
 }

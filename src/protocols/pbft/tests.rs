@@ -12,7 +12,7 @@ use super::messages::{
 use super::process::PbftProcess;
 use super::replica::Replica;
 use super::state::ReplicaState;
-use super::view_change::{ViewStart, compute_view_start, is_valid};
+use super::view_change::{ViewStart, compute_view_start, is_valid_view_change};
 use bivalent_engine::check::{KeyValueOperation, ReplicationEvent, StoreKey, VerdictStatus};
 use bivalent_engine::run::{Protocol, TimeMachine};
 use bivalent_engine::sim::{
@@ -85,7 +85,7 @@ fn ignored(effects: &[Effect<PbftProcess>]) -> Option<Reason> {
 }
 
 fn state_of(node: &PbftProcess) -> &ReplicaState {
-    &node.replica().expect("it is a replica").state
+    &node.as_replica().expect("it is a replica").state
 }
 
 #[test]
@@ -260,7 +260,7 @@ fn new_view_starts_after_the_last_stable_checkpoint() {
     }));
     let behind = change(2, 1, vec![certificate(0, 4, digest(4), &[1, 2])]);
     let rules = config_with(&[]);
-    assert!(is_valid(&rules, &stable) && is_valid(&rules, &behind));
+    assert!(is_valid_view_change(&rules, &stable) && is_valid_view_change(&rules, &behind));
     let begins = compute_view_start(&rules, &[stable, behind, change(3, 1, Vec::new())]);
     let expected = ViewStart { stable: 4, state: Some(state), order: vec![(5, digest(5))] };
     assert_eq!(begins, Some(expected), "min-s + 1 is the first place");
@@ -269,7 +269,7 @@ fn new_view_starts_after_the_last_stable_checkpoint() {
 #[test]
 fn view_change_is_valid_only_with_its_proofs() {
     let rules = config_with(&[]);
-    let valid = |prepared| is_valid(&rules, &change(3, 2, vec![prepared]));
+    let valid = |prepared| is_valid_view_change(&rules, &change(3, 2, vec![prepared]));
     assert!(valid(certificate(1, 1, digest(1), &[2, 3])));
     assert!(!valid(certificate(1, 1, digest(1), &[2])), "one PREPARE too few");
     assert!(!valid(certificate(1, 1, digest(1), &[2, 2])), "one backup twice");
@@ -284,7 +284,7 @@ fn view_change_is_valid_only_with_its_proofs() {
     other.digest = digest(2);
     assert!(!valid(Arc::new(other)), "a proof of something else");
     let by_a_client = change(4, 2, Vec::new());
-    assert!(!is_valid(&rules, &by_a_client));
+    assert!(!is_valid_view_change(&rules, &by_a_client));
 }
 
 /// Returns a VIEW-CHANGE for MAC mode, with these claims in P and Q.
@@ -440,7 +440,7 @@ fn client_accepts_f_plus_1_matching_replies_from_any_views() {
 fn digests_are_sha_256_and_distinguish_requests_and_states() {
     // The digest of p4's request 1 (a := 1), as computed with Python's hashlib.
     assert_eq!(digest(1).to_string(), "41f5");
-    assert_eq!(Digest::of(b"abc").to_string(), "ba78", "FIPS 180-2, appendix B.1");
+    assert_eq!(Digest::from_bytes(b"abc").to_string(), "ba78", "FIPS 180-2, appendix B.1");
     assert_ne!(digest(1), digest(2));
     let mut full = **request(4, 1);
     full.designated_replier = Some(ProcessId(2));
@@ -457,9 +457,9 @@ fn digests_are_sha_256_and_distinguish_requests_and_states() {
 fn forgery_cannot_change_what_others_signed() {
     let body = request(4, 1);
     let own = vote(1, Phase::Prepare, 0, 1, digest(1));
-    let forged = forgery::forge(None, cx(1), &Message::Vote(own), "view", 7);
+    let forged = forgery::forge_message(None, cx(1), &Message::Vote(own), "view", 7);
     assert_eq!(forged, Ok(Message::Vote(vote(1, Phase::Prepare, 7, 1, digest(1)))));
-    let by_another = forgery::forge(
+    let by_another = forgery::forge_message(
         None,
         cx(1),
         &Message::Vote(vote(2, Phase::Prepare, 0, 1, digest(1))),
@@ -467,14 +467,16 @@ fn forgery_cannot_change_what_others_signed() {
         7,
     );
     assert_eq!(by_another, Err(ForgeError::SignedBy(ProcessId(2))));
-    let passed_on = forgery::forge(None, cx(1), &Message::Request(Arc::clone(&body)), "value", 9);
+    let passed_on =
+        forgery::forge_message(None, cx(1), &Message::Request(Arc::clone(&body)), "value", 9);
     assert_eq!(passed_on, Err(ForgeError::SignedBy(ProcessId(4))));
-    let nothing = forgery::forge(None, cx(1), &Message::Vote(own), "colour", 1);
+    let nothing = forgery::forge_message(None, cx(1), &Message::Vote(own), "colour", 1);
     assert_eq!(nothing, Err(ForgeError::NoSuchField));
     let certified = change(2, 1, vec![certificate(0, 1, digest(1), &[1, 3])]);
-    let claim = forgery::forge(None, cx(2), &Message::ViewChange(certified.clone()), "claim", 1);
+    let claim =
+        forgery::forge_message(None, cx(2), &Message::ViewChange(certified.clone()), "claim", 1);
     assert_eq!(claim, Err(ForgeError::SignedBy(ProcessId(0))), "the primary signed it");
-    let omit = forgery::forge(None, cx(2), &Message::ViewChange(certified), "omit", 1);
+    let omit = forgery::forge_message(None, cx(2), &Message::ViewChange(certified), "omit", 1);
     assert_eq!(omit, Ok(Message::ViewChange(change(2, 1, Vec::new()))), "but it can be left out");
 }
 
@@ -506,12 +508,13 @@ fn forgery_can_change_every_field_that_the_sender_signed() {
     let mut replica = Replica::new(config_with(&[]));
     Arc::make_mut(&mut replica.state).bodies.insert(digest(2), request(4, 2));
     for message in &all {
-        let parts = forgery::editable(ProcessId(1), message);
+        let parts = forgery::editable_fields(ProcessId(1), message);
         assert!(!parts.is_empty(), "{message:?} has no parts");
         for part in parts {
             // Meaningful values: a client, a sequence number, a flag, a process.
             let values = [4, 1, 0, 2, 9];
-            let forge = |value| forgery::forge(Some(&replica.state), me, message, part.name, value);
+            let forge =
+                |value| forgery::forge_message(Some(&replica.state), me, message, part.name, value);
             let forged: Vec<_> = values.into_iter().map(forge).collect();
             match part.signer {
                 Some(signer) => assert!(
@@ -544,7 +547,7 @@ fn cheap_reads_are_sequentially_consistent_but_not_linearizable() {
 
 #[test]
 fn every_behaviour_is_named_and_clients_support_a_subset() {
-    let names = super::byzantine::NAMES;
+    let names = super::byzantine::BEHAVIOUR_NAMES;
     let replica = node(0, &[]);
     let client = node(4, &[]);
     let all: Vec<Behaviour> =

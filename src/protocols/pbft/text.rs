@@ -2,14 +2,14 @@
 
 use super::Pbft;
 use super::client::Client;
-use super::digest::{Digest, mark};
+use super::digest::{Digest, display_value};
 use super::messages::{
     FetchTarget, Input, Message, Output, Phase, Reason, ReplyResult, SignedRequest, Timer, Vote,
 };
 use super::process::{Disk, PbftProcess};
 use super::replica::Replica;
 use super::state::{LogEntry as Logged, ReplicaState};
-use super::views::{self, STAGES};
+use super::views::{self, PHASE_LABELS};
 use bivalent_engine::check::{KEY_COUNT, KeyValueOperation, ReplicationEvent, RequestId, Value};
 use bivalent_engine::run::{self, MessageComplexity, ProcessSummary, ProtocolText, StateEntry};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
@@ -18,7 +18,7 @@ use bivalent_wire::{QuorumProgress, ReplicatedLogView, SummaryView};
 use bivalent_wire::{phrase, say};
 
 fn request_id(request: &SignedRequest) -> RequestId {
-    RequestId { client: request.by(), timestamp: request.timestamp }
+    RequestId { client: request.signer(), timestamp: request.timestamp }
 }
 
 fn format_request(request: &SignedRequest) -> String {
@@ -40,8 +40,8 @@ fn describe_entry(
     entry: &Logged,
     language: Language,
 ) -> String {
-    let word = match views::stage(replica_state, sequence).checked_sub(1) {
-        Some(stage) => STAGES[stage as usize],
+    let word = match views::completed_phases(replica_state, sequence).checked_sub(1) {
+        Some(stage) => PHASE_LABELS[stage as usize],
         None => phrase!("unknown", "未知"),
     };
     let proposal = entry.pre_prepare.map(|vote| vote.digest);
@@ -75,18 +75,18 @@ fn quorum_progress(replica: &Replica, language: Language) -> Option<QuorumProgre
     let entry = replica_state.log.get(&(replica_state.last_executed + 1))?;
     let proposal = entry.pre_prepare?;
     let agree = |votes: &[Signed<Vote>]| -> ProcessSet {
-        votes.iter().filter(|vote| vote.digest == proposal.digest).map(Signed::by).collect()
+        votes.iter().filter(|vote| vote.digest == proposal.digest).map(Signed::signer).collect()
     };
     let is_prepared = entry.prepared.as_ref().is_some_and(|one| one.view == replica_state.view);
     let (title, have) = match is_prepared {
         true => (phrase!("commits", "提交"), agree(&entry.commits)),
         false => {
             let mut have = agree(&entry.prepares);
-            have.insert(proposal.by());
+            have.insert(proposal.signer());
             (phrase!("prepares", "准备"), have)
         }
     };
-    Some(run::quorum_progress(title, have.iter(), need, mark(proposal.digest), language))
+    Some(run::quorum_progress(title, have.iter(), need, display_value(proposal.digest), language))
 }
 
 /// Returns the display entry for the sequence number in progress, or for the last one executed.
@@ -99,15 +99,15 @@ fn current_entry(replica_state: &ReplicaState, language: Language) -> StateEntry
     let Some(digest) = digest else {
         return StateEntry::new(phrase!("executed", "执行到"), replica_state.last_executed);
     };
-    let stage = views::stage(replica_state, sequence).checked_sub(1);
-    let stage = stage.and_then(|stage| STAGES.get(stage as usize));
+    let stage = views::completed_phases(replica_state, sequence).checked_sub(1);
+    let stage = stage.and_then(|stage| PHASE_LABELS.get(stage as usize));
     let stage = stage.map_or("", |stage| stage.say(language));
     let what = request_label(replica_state, digest);
     StateEntry::new(
         phrase!("number", "序号"),
         say!(language, "{sequence}: {what} {stage}", "{sequence}：{what} {stage}"),
     )
-    .with_proposed_value(mark(digest))
+    .with_proposed_value(display_value(digest))
 }
 
 /// Describes the view without naming its primary, which the diagram already marks.
@@ -175,8 +175,8 @@ fn client_summary(client: &Client, language: Language) -> ProcessSummary {
     let result = or_dash(client_state.accepted.map(|(id, result)| format!("{id}: {result}")));
     let replies = or_dash(pending.map(|pending| {
         let one = |reply: &Signed<super::messages::Reply>| match reply.outcome {
-            ReplyResult::Full(result) => format!("{}: {result}", reply.by()),
-            ReplyResult::Digest(digest) => format!("{}: {digest}", reply.by()),
+            ReplyResult::Full(result) => format!("{}: {result}", reply.signer()),
+            ReplyResult::Digest(digest) => format!("{}: {digest}", reply.signer()),
         };
         pending.replies.iter().map(one).collect::<Vec<_>>().join(" ")
     }));
@@ -186,11 +186,11 @@ fn client_summary(client: &Client, language: Language) -> ProcessSummary {
         } else {
             client.config.reply_quorum()
         };
-        let have = pending.replies.iter().map(Signed::by);
-        let mark = mark(Digest::of_request(&pending.request));
+        let have = pending.replies.iter().map(Signed::signer);
+        let mark = display_value(Digest::of_request(&pending.request));
         run::quorum_progress(phrase!("replies", "应答"), have, need, mark, language)
     });
-    let request = pending.and_then(|pending| mark(Digest::of_request(&pending.request)));
+    let request = pending.and_then(|pending| display_value(Digest::of_request(&pending.request)));
     let highlights = vec![
         StateEntry::new(phrase!("asks", "请求"), asks).with_proposed_value(request),
         StateEntry::new(phrase!("result", "结果"), result),
@@ -225,7 +225,7 @@ fn describe_vote(vote: &Vote, language: Language) -> String {
 }
 
 /// The kinds of messages, as (identifier, title).
-pub const KINDS: &[(&str, Phrase)] = &[
+pub const MESSAGE_KINDS: &[(&str, Phrase)] = &[
     ("request", phrase!("request", "请求")),
     ("pre-prepare", phrase!("pre-prepare", "预准备")),
     ("prepare", phrase!("prepare", "准备")),
@@ -315,7 +315,8 @@ impl ProtocolText for Pbft {
             }
             Message::NewView(new_view) => {
                 let view = new_view.view;
-                let from = list(language, new_view.view_changes.iter().map(|change| change.by()));
+                let from =
+                    list(language, new_view.view_changes.iter().map(|change| change.signer()));
                 let order = new_view.pre_prepares.iter();
                 let order = join_or_dash(
                     order.map(|vote| format!("{}: {}", vote.sequence, vote.digest)),
@@ -344,8 +345,10 @@ impl ProtocolText for Pbft {
 
     fn proposed_value(&self, message: &Message) -> Option<Value> {
         match message {
-            Message::Request(request) | Message::Body(request) => mark(Digest::of_request(request)),
-            Message::PrePrepare(vote, _) | Message::Vote(vote) => mark(vote.digest),
+            Message::Request(request) | Message::Body(request) => {
+                display_value(Digest::of_request(request))
+            }
+            Message::PrePrepare(vote, _) | Message::Vote(vote) => display_value(vote.digest),
             _ => None,
         }
     }

@@ -29,7 +29,7 @@ impl ReplicaStep<'_> {
         let lacks = self.is_missing_messages();
         if lacks != self.state.is_status_timer_set {
             match lacks {
-                true => self.schedule_status(),
+                true => self.set_status_timer(),
                 false => self.fx.cancel_timer(Timer::ProcessStatus),
             }
             self.state_mut().is_status_timer_set = lacks;
@@ -37,14 +37,14 @@ impl ReplicaStep<'_> {
     }
 
     /// Resumes after a crash. The timers were lost, so they are set again as needed.
-    pub fn resume(&mut self) {
+    pub fn resume_after_crash(&mut self) {
         let replica = self.state_mut();
         (replica.timed_request, replica.is_view_change_timer_set, replica.is_status_timer_set) =
             (None, false, false);
         self.check_view_change_quorum();
     }
 
-    pub fn schedule_status(&mut self) {
+    pub fn set_status_timer(&mut self) {
         let half = Time(self.config.view_change_timeout(self.state.status_attempts).0 / 2);
         self.fx.set_timer(Timer::ProcessStatus, half, half);
     }

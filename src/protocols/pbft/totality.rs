@@ -5,7 +5,7 @@
 use super::messages::Message;
 use super::process::PbftProcess;
 use super::state::ReplicaState;
-use super::termination::{can_reach, persisted_state};
+use super::termination::{can_execute_up_to, persisted_state};
 use bivalent_engine::check::{Monitor, PropertyVerdict, SequenceNumber, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::words::{Language, Phrase, list};
@@ -93,7 +93,7 @@ impl Monitor<PbftProcess> for Totality {
         let (most, late) = lagging_replicas(all);
         match late.is_empty() {
             true => VerdictStatus::Holds,
-            false if late.iter().all(|p| can_reach(all, p, most)) => VerdictStatus::Pending,
+            false if late.iter().all(|p| can_execute_up_to(all, p, most)) => VerdictStatus::Pending,
             false => VerdictStatus::Impossible,
         }
     }
@@ -112,15 +112,15 @@ impl Monitor<PbftProcess> for Totality {
                 "未永久停止的正确副本都已执行到序号 {most}。"
             ),
             VerdictStatus::Impossible => {
-                let stuck = late.iter().filter(|p| !can_reach(all, *p, most));
+                let stuck = late.iter().filter(|p| !can_execute_up_to(all, *p, most));
                 let stuck = list(language, stuck);
-                let rules = all.state_of(ProcessId(0)).process.config();
-                let gone = rules
+                let config = all.state_of(ProcessId(0)).process.config();
+                let gone = config
                     .replica_ids()
                     .filter(|p| all.state_of(*p).status == ProcessStatus::Stopped);
                 let gone = list(language, gone);
-                let quorum = rules.quorum;
-                let replicas = rules.replicas;
+                let quorum = config.quorum;
+                let replicas = config.replicas;
                 say!(
                     language,
                     "Sequence number {most} was executed, but {stuck} can never execute it: {gone} crashed permanently, and a quorum is {quorum} of {replicas} replicas.",

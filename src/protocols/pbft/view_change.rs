@@ -32,29 +32,29 @@ const MAX_GAP: SequenceNumber = 200;
 /// Computes the start of a new view from the VIEW-CHANGEs alone, so that every backup can recompute
 /// it. Returns `None` if they do not suffice, which happens only with MACs.
 pub fn compute_view_start(
-    rules: &Config,
+    config: &Config,
     changes: &[Arc<Signed<ViewChange>>],
 ) -> Option<ViewStart> {
-    if rules.cross_checks_claims() {
-        return view_start_from_claims(rules, changes);
+    if config.cross_checks_claims() {
+        return view_start_from_claims(config, changes);
     }
     let latest = changes.iter().max_by_key(|change| change.stable)?;
     let stable = latest.stable;
     let state = latest.proof.first().map(|checkpoint| checkpoint.digest);
     let prepared = || changes.iter().flat_map(|change| &change.prepared);
     let last = prepared().map(|one| one.sequence).max().unwrap_or(stable);
-    let last = last.min(stable.saturating_add(MAX_GAP.max(rules.window)));
+    let last = last.min(stable.saturating_add(MAX_GAP.max(config.window)));
     let pick = |sequence| {
         let here = prepared().filter(|one| one.sequence == sequence);
         let by_view = |one: &&Arc<PreparedClaim>| (one.view, one.digest);
-        match rules.selects_lowest_view() {
+        match config.selects_lowest_view() {
             true => here.min_by_key(by_view),
             false => here.max_by_key(by_view),
         }
     };
     let order = (stable + 1..=last).filter_map(|sequence| match pick(sequence) {
         Some(one) => Some((sequence, one.digest)),
-        None if rules.leaves_gaps() => None,
+        None if config.skips_null_requests() => None,
         None => Some((sequence, Digest::NULL)),
     });
     Some(ViewStart { stable, state, order: order.collect() })
@@ -63,7 +63,7 @@ pub fn compute_view_start(
 /// Computes the start of a new view with MACs, where claims cannot be proved to others (Castro and
 /// Liskov, TOCS 2002, Figure 4).
 fn view_start_from_claims(
-    rules: &Config,
+    config: &Config,
     changes: &[Arc<Signed<ViewChange>>],
 ) -> Option<ViewStart> {
     let count = |wanted: &dyn Fn(&ViewChange) -> bool| {
@@ -72,17 +72,17 @@ fn view_start_from_claims(
     let held: BTreeSet<(SequenceNumber, Digest)> =
         changes.iter().flat_map(|c| &c.checkpoints).map(|c| (c.sequence, c.digest)).collect();
     let (stable, state) = held.into_iter().rev().find(|&(sequence, digest)| {
-        count(&|c| c.stable <= sequence) >= rules.quorum
+        count(&|c| c.stable <= sequence) >= config.quorum
             && count(&|c| c.checkpoints.contains(&Checkpoint { sequence, digest }))
-                >= rules.weak_quorum()
+                >= config.weak_quorum()
     })?;
     let mut order = Vec::new();
     // A committed request is claimed by some replica whose stable checkpoint is not after this one,
     // so claims beyond the log's capacity cannot matter.
     let claimed = changes.iter().flat_map(|change| &change.prepared).map(|one| one.sequence);
-    let last = claimed.max().unwrap_or(stable).min(stable.saturating_add(rules.log_capacity()));
+    let last = claimed.max().unwrap_or(stable).min(stable.saturating_add(config.log_capacity()));
     for sequence in stable + 1..=last {
-        order.push((sequence, select_from_claims(rules, changes, sequence)?));
+        order.push((sequence, select_from_claims(config, changes, sequence)?));
     }
     while order.last().is_some_and(|(_, digest)| *digest == Digest::NULL) {
         order.pop();
@@ -114,7 +114,7 @@ impl Claim {
 /// contradict (A1) and a correct replica vouches for (A2). Condition B selects the null request.
 /// Returns `None` if neither holds yet.
 fn select_from_claims(
-    rules: &Config,
+    config: &Config,
     changes: &[Arc<Signed<ViewChange>>],
     sequence: SequenceNumber,
 ) -> Option<Digest> {
@@ -130,11 +130,11 @@ fn select_from_claims(
     let chosen = claims.iter().find(|one| {
         let claim = Claim { view: one.view, digest: one.digest };
         count(&|c| here(&c.prepared).iter().all(|other| claim.is_consistent_with(other)))
-            >= rules.quorum
+            >= config.quorum
             && count(&|c| here(&c.pre_prepared).iter().any(|other| claim.is_vouched_by(other)))
-                >= rules.weak_quorum()
+                >= config.weak_quorum()
     });
-    let nobody = || count(&|c| here(&c.prepared).is_empty()) >= rules.quorum;
+    let nobody = || count(&|c| here(&c.prepared).is_empty()) >= config.quorum;
     chosen.map(|claim| claim.digest).or_else(|| nobody().then_some(Digest::NULL))
 }
 
@@ -167,8 +167,8 @@ pub enum Justification {
 
 /// Returns the reason why a new view assigns the request `digest` to `sequence`. `digest` must be
 /// the one that follows from the VIEW-CHANGEs.
-pub fn justify(
-    rules: &Config,
+pub fn justify_assignment(
+    config: &Config,
     changes: &[Arc<Signed<ViewChange>>],
     sequence: SequenceNumber,
     digest: Digest,
@@ -178,10 +178,10 @@ pub fn justify(
     };
     let all: Vec<Arc<PreparedClaim>> = changes.iter().flat_map(|change| here(change)).collect();
     let who = |wanted: &dyn Fn(&ViewChange) -> bool| -> ProcessSet {
-        changes.iter().filter(|change| wanted(change)).map(|change| change.by()).collect()
+        changes.iter().filter(|change| wanted(change)).map(|change| change.signer()).collect()
     };
     let chosen = all.iter().filter(|one| one.digest == digest).map(|one| one.view).max();
-    if rules.cross_checks_claims() {
+    if config.cross_checks_claims() {
         return match chosen {
             Some(view) => {
                 let claim = Claim { view, digest };
@@ -214,46 +214,46 @@ pub fn justify(
 
 /// True if a VIEW-CHANGE is well formed and, with signatures, proves its checkpoint and prepared
 /// requests.
-pub fn is_valid(rules: &Config, change: &Signed<ViewChange>) -> bool {
+pub fn is_valid_view_change(config: &Config, change: &Signed<ViewChange>) -> bool {
     let in_window = |sequence: SequenceNumber| {
-        let high = change.stable.saturating_add(rules.log_capacity());
-        sequence > change.stable && (sequence <= high || rules.ignores_high_water_mark())
+        let high = change.stable.saturating_add(config.log_capacity());
+        sequence > change.stable && (sequence <= high || config.ignores_high_water_mark())
     };
     let places = change.prepared.iter().chain(&change.pre_prepared);
-    let plausible = rules.is_replica(change.by())
+    let plausible = config.is_replica(change.signer())
         && places.into_iter().all(|one| in_window(one.sequence) && one.view < change.view);
-    if rules.macs {
+    if config.macs {
         return plausible;
     }
     plausible
-        && proves_checkpoint(rules, change)
-        && change.prepared.iter().all(|one| proves_prepared(rules, one))
+        && proves_checkpoint(config, change)
+        && change.prepared.iter().all(|one| proves_prepared(config, one))
 }
 
-fn proves_checkpoint(rules: &Config, change: &ViewChange) -> bool {
+fn proves_checkpoint(config: &Config, change: &ViewChange) -> bool {
     let Some(first) = change.proof.first() else { return change.stable == 0 };
     let fits = |checkpoint: &Signed<Checkpoint>| {
-        **checkpoint == **first && rules.is_replica(checkpoint.by())
+        **checkpoint == **first && config.is_replica(checkpoint.signer())
     };
     first.sequence == change.stable
         && change.proof.iter().all(fits)
-        && signers(&change.proof).len() >= rules.quorum
+        && signers(&change.proof).len() >= config.quorum
 }
 
-fn proves_prepared(rules: &Config, prepared: &PreparedClaim) -> bool {
+fn proves_prepared(config: &Config, prepared: &PreparedClaim) -> bool {
     let PreparedClaim { view, sequence, digest, proof } = prepared;
     let Some(PreparedCertificate { pre_prepare, prepares }) = proof else { return false };
-    let primary = rules.primary(*view);
+    let primary = config.primary(*view);
     let says = |vote: &Vote, phase| {
         *vote == Vote { phase, view: *view, sequence: *sequence, digest: *digest }
     };
     let backs = |vote: &Signed<Vote>| {
-        says(vote, Phase::Prepare) && vote.by() != primary && rules.is_replica(vote.by())
+        says(vote, Phase::Prepare) && vote.signer() != primary && config.is_replica(vote.signer())
     };
     says(pre_prepare, Phase::PrePrepare)
-        && pre_prepare.by() == primary
+        && pre_prepare.signer() == primary
         && prepares.iter().all(backs)
-        && signers(prepares).len() + 1 >= rules.quorum
+        && signers(prepares).len() + 1 >= config.quorum
 }
 
 impl ReplicaStep<'_> {
@@ -270,7 +270,7 @@ impl ReplicaStep<'_> {
         let sequence = replica.last_executed + 1;
         let had_timer = std::mem::take(&mut replica.is_view_change_timer_set);
         if undone {
-            self.output(Output::RolledBack(sequence));
+            self.emit_output(Output::RolledBack(sequence));
         }
         if had_timer {
             self.fx.cancel_timer(Timer::ViewChange);
@@ -279,7 +279,7 @@ impl ReplicaStep<'_> {
         self.send_to_others(&Message::ViewChange(Arc::clone(&change)));
         let me = self.cx.me;
         self.state_mut().view_changes.insert(me, change);
-        self.output(Output::StartedViewChange(view));
+        self.emit_output(Output::StartedViewChange(view));
         self.check_view_change_quorum();
     }
 
@@ -309,20 +309,20 @@ impl ReplicaStep<'_> {
         let replica = &self.state;
         let is_past = change.view < replica.view || change.view == replica.view && replica.active;
         if is_past {
-            let from = change.by();
+            let from = change.signer();
             if let Some(new_view) = replica.new_view.clone().filter(|_| replica.active) {
                 self.fx.send(from, Message::NewView(new_view));
             }
             return self.fx.ignored(Reason::OtherView(self.state.view));
         }
-        let known = replica.view_changes.get(&change.by());
+        let known = replica.view_changes.get(&change.signer());
         if known.is_some_and(|known| known.view >= change.view) {
             return self.fx.ignored(Reason::AlreadyKnown);
         }
-        if !is_valid(self.config, change) {
+        if !is_valid_view_change(self.config, change) {
             return self.fx.ignored(Reason::Invalid);
         }
-        self.state_mut().view_changes.insert(change.by(), Arc::clone(change));
+        self.state_mut().view_changes.insert(change.signer(), Arc::clone(change));
         while let Some(view) = self.view_to_join() {
             self.start_view_change(view);
         }
@@ -388,7 +388,7 @@ impl ReplicaStep<'_> {
             return self.fx.ignored(Reason::OtherView(replica.view));
         }
         let primary = self.config.primary(view);
-        if view == 0 || new_view.by() != primary || primary == self.cx.me {
+        if view == 0 || new_view.signer() != primary || primary == self.cx.me {
             return self.fx.ignored(Reason::WrongRole);
         }
         match self.validate_new_view(new_view) {
@@ -400,10 +400,13 @@ impl ReplicaStep<'_> {
     /// Validates a NEW-VIEW and returns the start of the view, or `None` if it is invalid.
     fn validate_new_view(&self, new_view: &Signed<NewView>) -> Option<ViewStart> {
         let NewView { view, view_changes, pre_prepares } = &**new_view;
-        let fits = |c: &Arc<Signed<ViewChange>>| c.view == *view && is_valid(self.config, c);
-        let authors: BTreeSet<u32> = view_changes.iter().map(|change| change.by().0).collect();
+        let fits =
+            |c: &Arc<Signed<ViewChange>>| c.view == *view && is_valid_view_change(self.config, c);
+        let authors: BTreeSet<u32> = view_changes.iter().map(|change| change.signer().0).collect();
         let proposes = |vote: &Signed<Vote>| {
-            vote.by() == new_view.by() && vote.phase == Phase::PrePrepare && vote.view == *view
+            vote.signer() == new_view.signer()
+                && vote.phase == Phase::PrePrepare
+                && vote.view == *view
         };
         let is_complete = authors.len() == view_changes.len()
             && view_changes.len() as u32 >= self.config.quorum
@@ -441,13 +444,13 @@ impl ReplicaStep<'_> {
             self.fx.cancel_timer(Timer::ViewChange);
         }
         self.fx.cancel_timer(Timer::Request);
-        self.output(Output::EnteredView(view));
+        self.emit_output(Output::EnteredView(view));
         let last = new_view.pre_prepares.last().map_or(0, |vote| vote.sequence);
         self.state_mut().last_assigned = last.max(start.stable).max(self.state.low_water_mark);
         self.adopt_starting_checkpoint(start);
         self.log_new_view_pre_prepares();
         self.fetch_bodies();
-        self.propose_waiting();
+        self.propose_queued_requests();
         for vote in std::mem::take(&mut self.state_mut().future_votes) {
             match vote.phase {
                 Phase::PrePrepare => self.on_pre_prepare(vote, None),
@@ -469,14 +472,14 @@ impl ReplicaStep<'_> {
                 continue;
             }
             if self.is_primary() {
-                let knows = self.state.knows(vote.digest);
+                let knows = self.state.has_request(vote.digest);
                 let entry = self.state_mut().entry_mut(vote.sequence);
                 entry.pre_prepare = Some(vote);
                 entry.awaits_body = !knows;
                 self.record_pre_prepared(vote);
                 self.check_prepared(vote.sequence);
             } else {
-                self.accept(vote);
+                self.accept_pre_prepare(vote);
             }
         }
     }
@@ -495,7 +498,7 @@ impl ReplicaStep<'_> {
         let proofs = changes.filter(|change| change.stable == sequence).map(|change| &change.proof);
         let proof = proofs.max_by_key(|proof| proof.len()).cloned().unwrap_or_default();
         if signers(&proof).len() >= self.config.quorum {
-            self.stabilise(sequence, proof);
+            self.make_checkpoint_stable(sequence, proof);
         }
         if sequence > self.state.last_executed {
             self.state_mut().fetch_target = Some(Checkpoint { sequence, digest });

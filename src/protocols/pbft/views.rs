@@ -2,12 +2,12 @@
 //! view change.
 
 use super::config::Config;
-use super::digest::{Digest, mark};
+use super::digest::{Digest, display_value};
 use super::messages::{NewView, PreparedCertificate, PreparedClaim, ViewChange, Vote};
 use super::process::PbftProcess;
 use super::replica::{Replica, signers};
 use super::state::{LogEntry, ReplicaState};
-use super::view_change::{Justification, compute_view_start, justify};
+use super::view_change::{Justification, compute_view_start, justify_assignment};
 use bivalent_engine::check::{RequestId, SequenceNumber};
 use bivalent_engine::run::{MessageComplexity, MessageCount, quorum_progress};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
@@ -24,7 +24,7 @@ use std::sync::Arc;
 const MAX_ROWS: u32 = 16;
 
 /// The labels of the phases that a request passes through at a replica, in order.
-pub const STAGES: &[Phrase] = &[
+pub const PHASE_LABELS: &[Phrase] = &[
     phrase!("pre-prepared", "已预准备"),
     phrase!("prepared", "已准备"),
     phrase!("committed", "已提交"),
@@ -33,7 +33,7 @@ pub const STAGES: &[Phrase] = &[
 
 /// Returns how many of the phases in [`PHASE_LABELS`] the request at `sequence` has completed at a
 /// replica.
-pub fn stage(state: &ReplicaState, sequence: SequenceNumber) -> u32 {
+pub fn completed_phases(state: &ReplicaState, sequence: SequenceNumber) -> u32 {
     let entry = state.log.get(&sequence);
     let has = |reached: fn(&LogEntry) -> bool| entry.is_some_and(|entry| reached(entry));
     if sequence <= state.last_executed {
@@ -53,7 +53,7 @@ pub fn stage(state: &ReplicaState, sequence: SequenceNumber) -> u32 {
 /// Returns the processes that are replicas, leaving out the clients.
 fn replicas(configuration: &dyn GlobalState<PbftProcess>) -> Vec<(ProcessId, &Replica)> {
     let all = configuration.ids();
-    all.filter_map(|p| Some((p, configuration.state_of(p).process.replica()?))).collect()
+    all.filter_map(|p| Some((p, configuration.state_of(p).process.as_replica()?))).collect()
 }
 
 fn is_down(configuration: &dyn GlobalState<PbftProcess>, p: ProcessId) -> bool {
@@ -71,7 +71,9 @@ impl RequestNames<'_> {
         let known = self.0.iter().find_map(|(_, replica)| replica.state.bodies.get(&digest));
         known.map_or_else(
             || digest.to_string(),
-            |request| RequestId { client: request.by(), timestamp: request.timestamp }.to_string(),
+            |request| {
+                RequestId { client: request.signer(), timestamp: request.timestamp }.to_string()
+            },
         )
     }
 }
@@ -88,8 +90,8 @@ pub fn log_table(
     let logged = memories().filter_map(|state| state.log.keys().next_back().copied());
     let last = logged.chain(memories().map(|state| state.last_executed)).max()?;
     let started = |sequence: &SequenceNumber| {
-        memories().any(|state| stage(state, *sequence) > 0)
-            && memories().any(|state| stage(state, *sequence) < 4)
+        memories().any(|state| completed_phases(state, *sequence) > 0)
+            && memories().any(|state| completed_phases(state, *sequence) < 4)
     };
     let focus = (first..=last).find(started).or((last >= first).then_some(last));
     let from = first.max(focus.unwrap_or(last).saturating_sub(MAX_ROWS / 2));
@@ -103,7 +105,7 @@ pub fn log_table(
     };
     Some(ReplicatedLogView {
         title: phrase!("Log", "日志").say(language).to_owned(),
-        stages: STAGES.iter().map(|stage| stage.say(language).to_owned()).collect(),
+        stages: PHASE_LABELS.iter().map(|stage| stage.say(language).to_owned()).collect(),
         holders: all
             .iter()
             .map(|(p, replica)| replica_header(configuration, *p, replica, language))
@@ -145,7 +147,7 @@ fn log_cell(
     language: Language,
 ) -> LogEntryView {
     let state = &replica.state;
-    let stage = stage(state, sequence);
+    let stage = completed_phases(state, sequence);
     if sequence <= state.low_water_mark {
         let low = state.low_water_mark;
         let note = say!(
@@ -164,11 +166,12 @@ fn log_cell(
     };
     let proposed = entry.pre_prepare.map(|vote| vote.digest);
     let digest = entry.committed.or(proposed).or(entry.prepared.as_ref().map(|one| one.digest));
-    let lacks = digest.is_some_and(|digest| !state.knows(digest) && sequence > state.last_executed);
+    let lacks =
+        digest.is_some_and(|digest| !state.has_request(digest) && sequence > state.last_executed);
     let note = lacks.then(|| say!(language, "the request body is missing", "缺少请求内容"));
     LogEntryView {
         what: digest.map(|digest| names.name(digest, language)),
-        mark: digest.and_then(mark).map(|value| value.0),
+        mark: digest.and_then(display_value).map(|value| value.0),
         term: None,
         stage,
         votes: votes(replica, entry, language),
@@ -183,12 +186,18 @@ fn log_cell(
 fn votes(replica: &Replica, entry: &LogEntry, language: Language) -> Vec<(u32, QuorumProgress)> {
     let Some(proposal) = entry.pre_prepare else { return Vec::new() };
     let agree = |votes: &[Signed<Vote>]| -> ProcessSet {
-        votes.iter().filter(|vote| vote.digest == proposal.digest).map(Signed::by).collect()
+        votes.iter().filter(|vote| vote.digest == proposal.digest).map(Signed::signer).collect()
     };
     let mut prepares = agree(&entry.prepares);
-    prepares.insert(proposal.by());
+    prepares.insert(proposal.signer());
     let votes = |title, have: ProcessSet| {
-        quorum_progress(title, have.iter(), replica.config.quorum, mark(proposal.digest), language)
+        quorum_progress(
+            title,
+            have.iter(),
+            replica.config.quorum,
+            display_value(proposal.digest),
+            language,
+        )
     };
     vec![
         (1, votes(phrase!("prepares", "准备"), prepares)),
@@ -338,7 +347,7 @@ fn describe_view_changes(
             ),
             false => say!(language, "stable checkpoint {stable}", "稳定检查点 {stable}"),
         };
-        lines.push(SummaryLineView { who: Some(change.by().0), text: says, mark: None });
+        lines.push(SummaryLineView { who: Some(change.signer().0), text: says, mark: None });
         lines.extend(change.prepared.iter().map(|one| describe_claim(one, names, language)));
     }
     let have = held.len() as u32;
@@ -379,7 +388,7 @@ fn describe_claim(
     let there = concat_spaced(&what, "在视图");
     let text = match proof {
         Some(PreparedCertificate { pre_prepare, prepares }) => {
-            let by = pre_prepare.by();
+            let by = pre_prepare.signer();
             let backups = list(language, signers(prepares).iter());
             let backups = match backups.is_empty() {
                 true => String::new(),
@@ -397,7 +406,7 @@ fn describe_claim(
             "{sequence}：{there} {view} 中已准备，只是它的声称，没有证书",
         ),
     };
-    SummaryLineView { who: None, text, mark: mark(*digest).map(|value| value.0) }
+    SummaryLineView { who: None, text, mark: display_value(*digest).map(|value| value.0) }
 }
 
 /// Explains the request that a NEW-VIEW assigns to each sequence number.
@@ -416,7 +425,7 @@ fn explain_new_view(
             || held.any(|one| one.sequence == stable && Some(one.digest) == begins.state)
     };
     let from = changes.iter().filter(|change| vouches(change));
-    let who = list(language, from.map(|change| change.by()).collect::<ProcessSet>().iter());
+    let who = list(language, from.map(|change| change.signer()).collect::<ProcessSet>().iter());
     let start = say!(
         language,
         "The view starts after checkpoint {stable}, the latest one vouched for ({who}).",
@@ -432,7 +441,10 @@ fn explain_new_view(
         let expected =
             begins.order.iter().find(|(at, _)| *at == sequence).map(|(_, digest)| *digest);
         let why = match expected == Some(digest) {
-            true => describe_justification(&justify(rules, changes, sequence, digest), language),
+            true => describe_justification(
+                &justify_assignment(rules, changes, sequence, digest),
+                language,
+            ),
             false => say!(
                 language,
                 "this does not follow from the included VIEW-CHANGEs",
@@ -440,7 +452,11 @@ fn explain_new_view(
             ),
         };
         let text = say!(language, "{sequence}: {what}, {why}", "{sequence}：{what}，{why}");
-        lines.push(SummaryLineView { who: None, text, mark: mark(digest).map(|value| value.0) });
+        lines.push(SummaryLineView {
+            who: None,
+            text,
+            mark: display_value(digest).map(|value| value.0),
+        });
     }
     if planned.is_empty() {
         let text = say!(

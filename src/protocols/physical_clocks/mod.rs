@@ -24,7 +24,7 @@ mod scenarios;
 mod tests;
 
 use crate::labels;
-use bivalent_engine::check::{Monitor, invariant};
+use bivalent_engine::check::{Monitor, invariant_monitor};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, Parameter, ProcessSummary, Protocol, ProtocolInfo,
     ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -47,9 +47,9 @@ const BUGS: [EnumOption<Bug>; 3] = [
     (Bug::SetBack, "set-back", phrase!("clocks are also set back", "时钟也会往回拨")),
 ];
 
-const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
+const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
-const DRIFT: Parameter = Parameter::number(
+const DRIFT: Parameter = Parameter::new_number(
     "drift",
     phrase!("drift (ppm)", "漂移（百万分之一）"),
     phrase!(
@@ -61,7 +61,7 @@ const DRIFT: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Basics);
 
-const PERIOD: Parameter = Parameter::number(
+const PERIOD: Parameter = Parameter::new_number(
     "period",
     phrase!("sync period (ms)", "同步周期（毫秒）"),
     phrase!("The maximum time between two messages to a neighbour.", "向邻居发送时间的最长间隔。"),
@@ -70,7 +70,7 @@ const PERIOD: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Basics);
 
-const INITIAL_SKEW: Parameter = Parameter::number(
+const INITIAL_SKEW: Parameter = Parameter::new_number(
     "apart",
     phrase!("initial skew (ms)", "初始偏差（毫秒）"),
     phrase!(
@@ -82,7 +82,7 @@ const INITIAL_SKEW: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Basics);
 
-const RELAYS: Parameter = Parameter::flag(
+const RELAYS: Parameter = Parameter::new_flag(
     "relay",
     phrase!("relay at once", "立即转发"),
     phrase!(
@@ -117,7 +117,7 @@ impl Protocol for PhysicalClocks {
 
     fn process(&self, _: ProcessId, _: u32, settings: &ProtocolSettings) -> Node {
         Node::new(SyncConfig {
-            bug: settings.choice(&BUG, &BUGS),
+            bug: settings.selected_option(&BUG, &BUGS),
             drift: settings.get(&DRIFT),
             period: Time::millis(settings.get(&PERIOD).into()),
             relays: settings.is_on(&RELAYS),
@@ -139,7 +139,10 @@ impl Protocol for PhysicalClocks {
     }
 
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<Node>>> {
-        vec![Box::new(BoundedSkew::new(settings.has_bug())), invariant::<_, MonotonicClocks>()]
+        vec![
+            Box::new(BoundedSkew::new(settings.has_bug())),
+            invariant_monitor::<_, MonotonicClocks>(),
+        ]
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {

@@ -52,7 +52,7 @@ impl BoundParameters {
 
     /// Returns the exact bound on clock skew in microseconds, including drift during message delays
     /// (inequality (10) in Lamport's paper).
-    pub fn bound(self) -> u64 {
+    pub fn exact_bound(self) -> u64 {
         let least = MIN_DELAY.0 * MILLION / (MILLION - self.drift) + 1;
         let drifted = (2 * self.drift * (self.convergence_time() + least)).div_ceil(MILLION);
         self.diameter * self.uncertainty() + drifted + ROUNDING * (self.diameter + 1)
@@ -162,7 +162,7 @@ impl BoundedSkew {
             all.state_of(p).status == ProcessStatus::Up && drift <= self.parameters.drift
         };
         let is_late = |key| {
-            let flight = all.delivery(key);
+            let flight = all.delivery_state(key);
             flight.held || flight.due.since(flight.sent).0 > self.parameters.max_delay
         };
         all.is_timed()
@@ -202,8 +202,8 @@ impl Monitor<Node> for BoundedSkew {
         self.curve.add(now.0, most);
         if self.bound_applies {
             self.max_skew = most.max(self.max_skew);
-            if most > self.parameters.bound() && self.violation.is_none() {
-                self.violation = Some((all.steps(), most));
+            if most > self.parameters.exact_bound() && self.violation.is_none() {
+                self.violation = Some((all.step_count(), most));
             }
         }
     }
@@ -219,7 +219,7 @@ impl Monitor<Node> for BoundedSkew {
 
     fn verdict(&self, all: &dyn GlobalState<Node>, language: Language) -> PropertyVerdict {
         let status = self.status(all);
-        let bound = Time(self.parameters.bound());
+        let bound = Time(self.parameters.exact_bound());
         if let Some((step, apart)) = self.violation {
             let apart = Time(apart);
             let why = say!(
@@ -238,8 +238,10 @@ impl Monitor<Node> for BoundedSkew {
                 "各时钟现在最多相差 {apart} 毫秒，保证生效以来最多相差 {worst} 毫秒；上界为 {bound} 毫秒。",
             )
         } else if status == VerdictStatus::Impossible {
-            let gone =
-                list(language, ProcessSet::first(all.processes()).without(all.surviving()).iter());
+            let gone = list(
+                language,
+                ProcessSet::from_count(all.processes()).without(all.surviving()).iter(),
+            );
             say!(
                 language,
                 "The clock skew is {apart} ms. The bound needs every process, and {gone} crashed permanently.",
@@ -274,7 +276,7 @@ impl Monitor<Node> for BoundedSkew {
         let drift = Time(drift);
         let period = Time(period);
         let xi = Time(self.parameters.uncertainty());
-        let bound = self.parameters.bound();
+        let bound = self.parameters.exact_bound();
         let total = Time(self.parameters.approximate_bound());
         let promised = say!(
             language,

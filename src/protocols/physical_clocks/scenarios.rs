@@ -1,7 +1,7 @@
 //! Built-in scenarios: the skew bound, when it starts to apply, and the seeded bugs.
 
 use super::PhysicalClocks;
-use crate::labels::RULES;
+use crate::labels::INJECTED_BUGS_HEADING;
 use bivalent_engine::check::VerdictStatus::{Holds, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
@@ -14,7 +14,7 @@ fn scenario(set: &[(&str, &str)], at: u32) -> Scenario {
 }
 
 pub fn all() -> Vec<BuiltInScenario> {
-    let one = BuiltInScenario::with_properties(&["together", "forward"]);
+    let one = BuiltInScenario::builder_for_properties(&["together", "forward"]);
     vec![
         one(
             "together",
@@ -45,7 +45,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "Clocks that are set only once drift apart without bound.",
                 "只对过一次的时钟会越差越远。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(&[("bug", "silent"), ("apart", "0")], 300),
             [Violated, Holds],
         ),
@@ -56,7 +56,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "A fast clock is set back to match a slow one. A later event then gets an earlier timestamp.",
                 "快的时钟跟着慢的往回拨，后发生的事件反而得到更早的时间戳。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(&[("bug", "set-back")], 300),
             [Violated, Violated],
         ),

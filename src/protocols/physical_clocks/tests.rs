@@ -19,14 +19,15 @@ fn skew(machine: &TimeMachine<PhysicalClocks>) -> u64 {
         let quartz = engine.clock(p).reading(engine.now());
         corrected_time(quartz, engine.configuration().state_of(p).process.correction)
     };
-    let all: Vec<i64> = engine.configuration().ids().map(shown).collect();
+    let all: Vec<i64> = engine.configuration().process_ids().map(shown).collect();
     all.iter().max().zip(all.iter().min()).map_or(0, |(first, last)| first.abs_diff(*last))
 }
 
 /// Returns the maximum delay of a message to a neighbour.
 fn max_delay(machine: &TimeMachine<PhysicalClocks>) -> u64 {
     let engine = machine.engine();
-    let links = (1..engine.configuration().processes()).map(|p| (ProcessId(p - 1), ProcessId(p)));
+    let links =
+        (1..engine.configuration().process_count()).map(|p| (ProcessId(p - 1), ProcessId(p)));
     let longest = |(p, q)| {
         engine.network().max_latency(p, q, engine.position(p).distance(engine.position(q)))
     };
@@ -72,7 +73,7 @@ fn skew_approaches_the_bound_with_the_fast_clock_at_the_end_of_the_line() {
         worst = worst.max(skew(&machine));
     }
     let approximate = network.approximate_bound();
-    let bound = network.bound();
+    let bound = network.exact_bound();
     assert!(worst <= bound, "{worst} of {bound}");
     assert!(2 * worst > approximate, "{worst} of {approximate}");
     println!("{worst} of d(2κτ + ξ) = {approximate}, exactly {bound}; μ = {MIN_DELAY}");
@@ -93,6 +94,6 @@ fn large_skew_converges_quickly_with_immediate_relaying() {
         }
         left
     };
-    assert!(after("on") <= network.bound());
+    assert!(after("on") <= network.exact_bound());
     assert!(after("off") > 9_000_000, "nobody but p1 has heard of it");
 }

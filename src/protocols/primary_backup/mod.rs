@@ -25,7 +25,7 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use super::access::{self, INPUTS, Input, Output, Workload, mark};
+use super::access::{self, INPUTS, Input, Output, Workload, colour_value};
 use crate::labels;
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, register_monitors};
@@ -60,14 +60,14 @@ const BUGS: [EnumOption<Bug>; 3] = [
     ),
 ];
 
-const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
+const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
 const WAITING: [EnumOption<bool>; 2] = [
     (false, "no", phrase!("for the primary only", "只等主副本")),
     (true, "yes", phrase!("for every backup", "等每个备份")),
 ];
 
-const WAITS: Parameter = Parameter::choice(
+const WAITS: Parameter = Parameter::new_choice(
     "waits",
     phrase!("a write waits", "写操作等待"),
     phrase!("Which replicas a write waits for before it returns.", "写操作返回之前要等哪些副本。"),
@@ -75,7 +75,7 @@ const WAITS: Parameter = Parameter::choice(
 )
 .in_group(ParameterGroup::Basics);
 
-const OPERATIONS: Parameter = Parameter::operations(3);
+const OPERATIONS: Parameter = Parameter::new_operation_count(3);
 
 pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "primary-backup",
@@ -85,7 +85,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         "主副本给写入排序并复制到备份，没有故障转移。读操作会看到什么？",
     ),
     paper: "Alsberg, Day, A Principle for Resilient Sharing of Distributed Resources, ICSE 1976; here without failover",
-    parameters: &[WAITS, OPERATIONS, BUG, Parameter::PAUSE],
+    parameters: &[WAITS, OPERATIONS, BUG, Parameter::OPERATION_PAUSE],
     inputs: INPUTS.split_at(2).1,
     kinds: &[
         ("request", phrase!("request", "请求")),
@@ -114,8 +114,8 @@ impl Protocol for PrimaryBackup {
 
     fn process(&self, _: ProcessId, n: u32, settings: &ProtocolSettings) -> PrimaryBackupProcess {
         let rules = Config {
-            bug: settings.choice(&BUG, &BUGS),
-            is_synchronous: settings.choice(&WAITS, &WAITING),
+            bug: settings.selected_option(&BUG, &BUGS),
+            is_synchronous: settings.selected_option(&WAITS, &WAITING),
             workload: Workload::from_settings(settings, &OPERATIONS),
         };
         PrimaryBackupProcess::new(rules, n)
@@ -126,7 +126,7 @@ impl Protocol for PrimaryBackup {
     }
 
     fn parse_input(&self, text: &str) -> Result<Input, InputError> {
-        access::parse(ABOUT.inputs, text)
+        access::parse_input(ABOUT.inputs, text)
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
@@ -139,7 +139,7 @@ fn format_operation(StoreOperation { key, writes }: &StoreOperation) -> String {
 }
 
 fn store_entries(state: &VersionedStore) -> Vec<StateEntry> {
-    access::entries(state.values.map(Value))
+    access::store_entries(state.values.map(Value))
 }
 
 impl ProtocolText for PrimaryBackup {
@@ -186,15 +186,15 @@ impl ProtocolText for PrimaryBackup {
     fn proposed_value(&self, message: &Message) -> Option<Value> {
         match message {
             Message::Request(_, one) => one.writes,
-            Message::Reply(_, value) => mark(*value),
+            Message::Reply(_, value) => colour_value(*value),
             Message::Replicate(_) | Message::Ack(_) => None,
         }
     }
 
     fn timer_title(&self, timer: Timer) -> Phrase {
         match timer {
-            Timer::NextOperation => labels::NEXT_OPERATION,
-            Timer::Retry => labels::RETRY,
+            Timer::NextOperation => labels::NEXT_OPERATION_TIMER,
+            Timer::Retry => labels::RETRY_TIMER,
             Timer::Replicate => phrase!("resend updates", "重发更新"),
         }
     }
@@ -213,8 +213,8 @@ impl ProtocolText for PrimaryBackup {
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::Busy => reasons::operation_pending(language),
-            Reason::StaleReply => reasons::stale_reply(language),
+            Reason::Busy => reasons::describe_operation_in_progress(language),
+            Reason::StaleReply => reasons::describe_stale_reply(language),
             Reason::Outdated => {
                 say!(language, "its replica is at least as recent", "它的副本不比这个旧")
             }

@@ -239,8 +239,8 @@ impl Process for PrimaryBackupProcess {
     fn input(&mut self, cx: Context, input: &Input, fx: &mut Effects<Self>) {
         match (self.pending, *input) {
             (Some(_), _) => fx.ignored(Reason::Busy),
-            (None, Input::Read(of)) => self.invoke(cx, of.key(), false, fx),
-            (None, Input::Write(of)) => self.invoke(cx, of.key(), true, fx),
+            (None, Input::Read(of)) => self.invoke(cx, of.key_or_default(), false, fx),
+            (None, Input::Write(of)) => self.invoke(cx, of.key_or_default(), true, fx),
         }
     }
 
@@ -265,20 +265,20 @@ impl Process for PrimaryBackupProcess {
 }
 
 impl RegisterProtocol for PrimaryBackupProcess {
-    fn event(output: &Output) -> Option<(StoreKey, RegisterEvent)> {
-        Some(output.event())
+    fn register_event(output: &Output) -> Option<(StoreKey, RegisterEvent)> {
+        Some(output.to_register_event())
     }
 }
 
 impl SharedRegister for PrimaryBackupProcess {
-    fn is_busy(LocalState { process, status, .. }: LocalState<'_, Self>) -> bool {
+    fn has_operations_left(LocalState { process, status, .. }: LocalState<'_, Self>) -> bool {
         // An operation interrupted by a crash is not resumed.
         let is_at_one = process.pending.is_some() && !status.is_down();
         status != ProcessStatus::Stopped
             && (is_at_one || !process.config.workload.remaining(process.begun).is_empty())
     }
 
-    fn is_due(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool {
+    fn will_start_operation(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool {
         configuration.is_timer_set(p, Timer::NextOperation)
     }
 
@@ -297,12 +297,13 @@ impl SharedRegister for PrimaryBackupProcess {
         is_stuck || has_more && !can_begin(true) && !can_begin(false)
     }
 
-    fn obstacle(
+    fn explain_obstacle(
         configuration: &dyn GlobalState<Self>,
         _: ProcessId,
         language: Language,
     ) -> ProgressObstacle {
-        let gone = ProcessSet::first(configuration.processes()).without(configuration.surviving());
+        let gone =
+            ProcessSet::from_count(configuration.processes()).without(configuration.surviving());
         let primary = ProcessSet::from_iter([PRIMARY]);
         if gone.contains(PRIMARY) {
             let why = say!(
@@ -310,7 +311,7 @@ impl SharedRegister for PrimaryBackupProcess {
                 "the primary {PRIMARY} crashed permanently, and there is no failover here",
                 "主副本 {PRIMARY} 已永久停止，而这里没有故障转移",
             );
-            return ProgressObstacle::of_crashes(why, primary);
+            return ProgressObstacle::from_crashes(why, primary);
         }
         let who = list(language, gone.iter());
         let why = say!(
@@ -318,7 +319,7 @@ impl SharedRegister for PrimaryBackupProcess {
             "a write waits for every backup, and {who} crashed permanently",
             "写入要等每个备份，而 {who} 已永久停止",
         );
-        ProgressObstacle::of_crashes(why, gone)
+        ProgressObstacle::from_crashes(why, gone)
     }
 
     fn wait_chain(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Vec<MessageWait> {
@@ -341,7 +342,7 @@ impl SharedRegister for PrimaryBackupProcess {
         let is_served = config.is_synchronous && serial == process.begun && sent.is_empty();
         let kept = (is_served && !lacking.is_empty()).then(|| {
             let is_kept = |it: &Message| matches!(it, Message::Ack(kept) if *kept >= number);
-            let sent = senders_in_transit(configuration, PRIMARY, is_kept).and(lacking);
+            let sent = senders_in_transit(configuration, PRIMARY, is_kept).intersection(lacking);
             let kind = phrase!("ack", "个确认");
             MessageWait { sent, ..MessageWait::new(PRIMARY, kind, lacking.len(), lacking) }
         });

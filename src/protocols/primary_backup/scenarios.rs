@@ -15,7 +15,8 @@ fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
 }
 
 pub fn all() -> Vec<BuiltInScenario> {
-    let one = BuiltInScenario::with_properties(&["linearizable", "sequential", "termination"]);
+    let one =
+        BuiltInScenario::builder_for_properties(&["linearizable", "sequential", "termination"]);
     vec![
         one(
             "ask-the-primary",

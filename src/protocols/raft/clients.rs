@@ -49,7 +49,7 @@ pub struct ReadState {
 impl ReadState {
     /// Returns the servers that have confirmed this leader in the oldest round that a waiting read
     /// or the lease depends on.
-    pub fn confirmers(&self) -> ProcessSet {
+    pub fn confirming_servers(&self) -> ProcessSet {
         let rounds = self.pending.iter().filter_map(|it| it.round).chain(self.lease);
         rounds.min().map(|round| self.confirmed_by(round)).unwrap_or_default()
     }
@@ -96,7 +96,7 @@ impl ClientHost for Server {
 /// Handling of client requests.
 impl Server {
     /// Applies a client request to the state machine. The leader also replies.
-    pub fn execute(&mut self, request: Request, fx: &mut Effects<Self>) {
+    pub fn apply_client_request(&mut self, request: Request, fx: &mut Effects<Self>) {
         let value = self.store.execute(request, self.has_bug(Bug::ExecutesTwice));
         if self.is_leader() {
             fx.send(request.client, Message::ClientReply { number: request.number, value });
@@ -160,7 +160,7 @@ impl Server {
     pub fn holds_lease(&self, me: ProcessId, n: u32) -> bool {
         let reads = &self.leader_state.reads;
         let mine = ProcessSet::from_iter([me]);
-        let has = |round| self.members(n).is_quorum(reads.confirmed_by(round).or(mine));
+        let has = |round| self.members(n).is_quorum(reads.confirmed_by(round).union(mine));
         self.is_leader() && reads.lease.is_some_and(has)
     }
 
@@ -169,7 +169,7 @@ impl Server {
     pub fn request_confirmations(&self, cx: Context, fx: &mut Effects<Self>) {
         let reads = &self.leader_state.reads;
         if reads.pending.iter().any(|it| it.round.is_some()) {
-            let silent = self.others(cx).without(reads.confirmed_by(reads.round));
+            let silent = self.other_voters(cx).without(reads.confirmed_by(reads.round));
             let term = self.disk.current_term;
             let round = reads.round;
             fx.send_all(silent.iter(), &Message::ConfirmLeader { term, round });
@@ -212,7 +212,7 @@ impl Server {
         let mine = ProcessSet::from_iter([cx.me]);
         let waiting = std::mem::take(&mut reads.pending);
         let is_due = |it: &PendingRead| {
-            it.round.is_some_and(|round| members.is_quorum(reads.confirmed_by(round).or(mine)))
+            it.round.is_some_and(|round| members.is_quorum(reads.confirmed_by(round).union(mine)))
         };
         let (due, left): (Vec<_>, Vec<_>) = waiting.into_iter().partition(is_due);
         reads.pending = left;
@@ -223,7 +223,7 @@ impl Server {
 }
 
 impl RegisterProtocol for Server {
-    fn event(output: &ServerOutput) -> Option<(StoreKey, RegisterEvent)> {
-        output.event()
+    fn register_event(output: &ServerOutput) -> Option<(StoreKey, RegisterEvent)> {
+        output.to_register_event()
     }
 }

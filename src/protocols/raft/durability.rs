@@ -80,8 +80,10 @@ impl<'a> ClusterLogs<'a> {
             Voter { p, disk, is_leader, may_lead: is_leader, votes }
         };
         let servers: Vec<Voter<'_>> = all.surviving().iter().map(voter).collect();
-        let is_plain =
-            |it: &Voter<'_>| it.disk.log.changes().is_empty() && it.disk.log.start().index == 0;
+        let is_plain = |it: &Voter<'_>| {
+            it.disk.log.membership_changes().is_empty()
+                && it.disk.log.snapshot_position().index == 0
+        };
         let members = all.state_of(ProcessId(0)).process.config.initial_members;
         if !servers.iter().all(is_plain) || members < all.processes() {
             return None;
@@ -129,7 +131,7 @@ impl<'a> ClusterLogs<'a> {
             }
             _ => None,
         });
-        coming.collect::<ProcessSet>().or(votes).len() >= self.majority
+        coming.collect::<ProcessSet>().union(votes).len() >= self.majority
     }
 
     /// Returns whether `entry`, which some server has at `index`, can still be overwritten by a
@@ -172,7 +174,7 @@ impl<'a> ClusterLogs<'a> {
         // By log matching, any log or message that contains `previous` shows what comes before it.
         while previous.index >= index {
             let mut logs = self.servers.iter().map(|it| &it.disk.log);
-            if let Some(log) = logs.find(|log| log.at(previous.index) == previous) {
+            if let Some(log) = logs.find(|log| log.position_at(previous.index) == previous) {
                 return log.get(index) != Some(entry);
             }
             let carrier = self.in_flight.iter().find(|(_, _, before, new)| {
@@ -252,8 +254,9 @@ pub fn durability_ranges(
             let durability = cluster.durability(index, entry);
             let term = entry.term;
             let follows = |it: &&mut EntryRange| {
-                let is_same =
-                    |log: &Log| log.get(index) == Some(entry) && log.at(it.last).term == it.term;
+                let is_same = |log: &Log| {
+                    log.get(index) == Some(entry) && log.position_at(it.last).term == it.term
+                };
                 it.last + 1 == index
                     && it.durability == durability
                     && cluster.servers.iter().any(|it| is_same(&it.disk.log))

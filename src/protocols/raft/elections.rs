@@ -47,7 +47,7 @@ impl Server {
             true => Message::RequestTransferVote { term, last_log },
             false => Message::RequestVote { term, last_log },
         };
-        fx.send_all(self.others(cx).iter(), &request);
+        fx.send_all(self.other_voters(cx).iter(), &request);
         self.count_vote(cx, cx.me, fx);
     }
 
@@ -84,7 +84,7 @@ impl Server {
             let content = self.generate_command(cx, term, nth);
             self.disk.log.push(Entry { term, content });
         }
-        self.replicate(cx, fx);
+        self.replicate_to_followers(cx, fx);
         self.start_check_quorum_period(fx);
     }
 
@@ -154,7 +154,7 @@ impl Server {
         self.reset_election_timer(fx);
         let term = self.disk.current_term + 1;
         let last_log = self.disk.log.last();
-        fx.send_all(self.others(cx).iter(), &Message::PreVote { term, last_log });
+        fx.send_all(self.other_voters(cx).iter(), &Message::PreVote { term, last_log });
         self.on_pre_vote_reply(cx, cx.me, term, fx);
     }
 
@@ -234,7 +234,7 @@ impl Server {
     /// CheckQuorum: the leader steps down if no majority has replied within the minimum election
     /// timeout.
     pub fn check_quorum(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let heard = self.leader_state.recently_active.or(ProcessSet::from_iter([cx.me]));
+        let heard = self.leader_state.recently_active.union(ProcessSet::from_iter([cx.me]));
         match self.members(cx.processes).is_quorum(heard) {
             true => self.start_check_quorum_period(fx),
             false => {
@@ -263,7 +263,7 @@ impl Server {
     /// Starts a leadership transfer: stops accepting commands, and sends TimeoutNow once the
     /// target's log is up to date.
     pub fn transfer_leadership(&mut self, cx: Context, to: ProcessId, fx: &mut Effects<Self>) {
-        if !self.others(cx).contains(to) {
+        if !self.other_voters(cx).contains(to) {
             return fx.ignored(Reason::NoChange);
         }
         (self.leader_state.transfer_target, self.leader_state.sent_timeout_now) = (Some(to), false);

@@ -9,7 +9,7 @@ use bivalent_wire::words::{Language, list};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
-pub const FORM: TextSyntax = TextSyntax {
+pub const INITIAL_LOGS_SYNTAX: TextSyntax = TextSyntax {
     expected: phrase!(
         "the terms of each server's entries, such as 1112/113 (from term 10 on with dots: 9.10.10); terms never decrease, and two logs that share a term must match up to its first entry",
         "每个服务器各条目的任期，如 1112/113（任期到 10 以后用点隔开：9.10.10）；任期不会变小，两份日志都有的任期，其第一个条目及之前必须相同"
@@ -19,7 +19,7 @@ pub const FORM: TextSyntax = TextSyntax {
 };
 
 fn parse(text: &str) -> Result<String, TextError> {
-    let (text, logs) = initial_logs::parse(text)?;
+    let (text, logs) = initial_logs::parse_logs(text)?;
     servers(&logs).try_for_each(|(p, log)| check_terms(p, log))?;
     leaders_logs(&logs)?;
     Ok(text)
@@ -34,7 +34,7 @@ fn check_terms(p: ProcessId, log: &[u32]) -> Result<(), TextError> {
     let mut previous = 1;
     for (index, &term) in (1_u32..).zip(log) {
         if term < previous {
-            return Err(TextError::rule(|language| match term {
+            return Err(TextError::from_constraint(|language| match term {
                 0 => say!(
                     language,
                     "{p} has term 0 at index {index}, but terms start at 1 and a Raft log has no gaps (write terms from 10 on with dots: 9.10)",
@@ -67,7 +67,7 @@ fn leaders_logs(logs: &[Vec<u32>]) -> Result<BTreeMap<u32, (ProcessId, &[u32])>,
             let here = ours.len() + 1;
             let there = theirs.len() + 1;
             let index = 1 + ours.iter().zip(theirs).take_while(|(a, b)| a == b).count();
-            return Err(TextError::rule(|language| match here == there {
+            return Err(TextError::from_constraint(|language| match here == there {
                 true => say!(
                     language,
                     "{q} and {p} both have term {term} at index {here}, but differ at index {index}; by the Log Matching property they must agree on all earlier entries",
@@ -100,7 +100,11 @@ fn last(log: &[u32]) -> LogPosition {
 /// a single server then and been replicated later (figure 8), so only logs that conflict count as different servers.
 ///
 /// The condition is necessary, not sufficient: logs that pass may still be impossible.
-pub fn impossible_election(logs: &[Vec<u32>], n: u32, language: Language) -> Option<String> {
+pub fn explain_impossible_election(
+    logs: &[Vec<u32>],
+    n: u32,
+    language: Language,
+) -> Option<String> {
     let logs = &logs[..logs.len().min(n as usize)];
     let majority = n / 2 + 1;
     leaders_logs(logs).ok()?.into_iter().find_map(|(term, (_, leader))| {
@@ -126,12 +130,12 @@ pub fn impossible_election(logs: &[Vec<u32>], n: u32, language: Language) -> Opt
 
 /// Returns a server's initial disk. Every server is in the highest given term, which has no leader
 /// any more, so the next election uses a new term.
-pub fn disk(text: &str, server: u32) -> Disk {
-    let logs = initial_logs::read(text);
+pub fn initial_disk(text: &str, server: u32) -> Disk {
+    let logs = initial_logs::parse_or_empty(text);
     let current_term = logs.iter().flatten().copied().max().unwrap_or_default();
     let mut log = Log::default();
     for (index, current_term) in (1..).zip(logs.get(server as usize).into_iter().flatten()) {
-        let content = EntryPayload::Command(initial_logs::command(*current_term, index));
+        let content = EntryPayload::Command(initial_logs::entry_command(*current_term, index));
         log.push(Entry { term: *current_term, content });
     }
     Disk { current_term, log, ..Disk::default() }
@@ -197,7 +201,7 @@ mod tests {
     #[test]
     fn warning_agrees_with_an_exhaustive_search_of_three_servers() {
         let is_flagged =
-            |logs: &[Vec<u32>]| impossible_election(logs, 3, Language::English).is_some();
+            |logs: &[Vec<u32>]| explain_impossible_election(logs, 3, Language::English).is_some();
         let reachable = reachable(6, 3);
         for logs in &reachable {
             assert!(leaders_logs(logs).is_ok() && !is_flagged(logs), "{logs:?}");

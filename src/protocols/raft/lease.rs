@@ -51,7 +51,7 @@ impl Monitor<Server> for LeaseAssumptions {
 
     fn on_step_end(&mut self, all: &dyn GlobalState<Server>) {
         if !all.storage_losses().is_empty() {
-            self.violation.get_or_insert((all.steps(), None));
+            self.violation.get_or_insert((all.step_count(), None));
         }
     }
 

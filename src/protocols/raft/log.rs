@@ -21,7 +21,7 @@ impl Log {
     }
 
     /// Returns the position of the last entry included in the snapshot.
-    pub fn start(&self) -> LogPosition {
+    pub fn snapshot_position(&self) -> LogPosition {
         self.start
     }
 
@@ -39,7 +39,7 @@ impl Log {
     }
 
     /// Returns the index and term of the entry at `index`. The term is 0 if the entry is unknown.
-    pub fn at(&self, index: u32) -> LogPosition {
+    pub fn position_at(&self, index: u32) -> LogPosition {
         if index == self.start.index {
             return self.start;
         }
@@ -47,33 +47,33 @@ impl Log {
     }
 
     pub fn last(&self) -> LogPosition {
-        self.at(self.length())
+        self.position_at(self.length())
     }
 
     /// Returns the entries after `index`, in order.
-    pub fn after(&self, index: u32) -> impl DoubleEndedIterator<Item = Entry> {
+    pub fn entries_after(&self, index: u32) -> impl DoubleEndedIterator<Item = Entry> {
         (index + 1..=self.length()).filter_map(|index| self.get(index))
     }
 
     /// Returns the first index whose term is at least `term`, or the next free index.
-    pub fn first_of(&self, term: u32) -> u32 {
+    pub fn first_index_of_term(&self, term: u32) -> u32 {
         // Binary search works because terms never decrease.
         let mut low = self.start.index + 1;
         let mut high = self.length() + 1;
         while low < high {
             let middle = low.midpoint(high);
-            if self.at(middle).term < term { low = middle + 1 } else { high = middle }
+            if self.position_at(middle).term < term { low = middle + 1 } else { high = middle }
         }
         low
     }
 
     /// Returns the last index whose term is at most `term`.
-    pub fn last_of(&self, term: u32) -> u32 {
-        self.first_of(term + 1) - 1
+    pub fn last_index_of_term(&self, term: u32) -> u32 {
+        self.first_index_of_term(term + 1) - 1
     }
 
     /// Returns the membership changes in the log, with their indices.
-    pub fn changes(&self) -> &[(u32, MembershipChange)] {
+    pub fn membership_changes(&self) -> &[(u32, MembershipChange)] {
         &self.changes
     }
 
@@ -95,8 +95,8 @@ impl Log {
 
     /// Discards the entries up to `index`, which a snapshot now covers.
     pub fn compact(&mut self, index: u32) {
-        let mut rest = Self::after_snapshot(self.at(index));
-        self.after(index).for_each(|entry| rest.push(entry));
+        let mut rest = Self::after_snapshot(self.position_at(index));
+        self.entries_after(index).for_each(|entry| rest.push(entry));
         *self = rest;
     }
 
@@ -136,7 +136,7 @@ mod tests {
         for length in [0, 1, 127, 128, 129, 256, 1000] {
             let terms: Vec<u32> = (0..length).map(|nth| 1 + nth / 3).collect();
             let whole = log(terms.clone());
-            assert!(whole.after(0).map(|it| it.term).eq(terms.iter().copied()));
+            assert!(whole.entries_after(0).map(|it| it.term).eq(terms.iter().copied()));
             for cut in [0, 1, 127, 128, 129, 255, 256, 999, 1000] {
                 let mut part = whole.clone();
                 part.truncate(cut);
@@ -149,7 +149,7 @@ mod tests {
             }
             for term in [1, 2, 50, 1000] {
                 let before = terms.iter().filter(|it| **it < term).count() as u32;
-                assert_eq!(whole.first_of(term), before + 1);
+                assert_eq!(whole.first_index_of_term(term), before + 1);
             }
         }
     }

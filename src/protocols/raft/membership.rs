@@ -29,17 +29,17 @@ pub struct Membership {
 }
 
 fn has_majority(of: ProcessSet, have: ProcessSet) -> bool {
-    of.and(have).len() > of.len() / 2
+    of.intersection(have).len() > of.len() / 2
 }
 
 impl Membership {
     pub fn initial(n: u32) -> Self {
-        Self { current: ProcessSet::first(n), old: None }
+        Self { current: ProcessSet::from_count(n), old: None }
     }
 
     /// Returns all voting servers, old and new.
-    pub fn all(&self) -> ProcessSet {
-        self.current.or(self.old.unwrap_or_default())
+    pub fn voters(&self) -> ProcessSet {
+        self.current.union(self.old.unwrap_or_default())
     }
 
     /// True if `have` is a quorum: a majority of the current configuration and, during joint
@@ -48,13 +48,13 @@ impl Membership {
         has_majority(self.current, have) && self.old.is_none_or(|before| has_majority(before, have))
     }
 
-    pub fn after(self, change: MembershipChange) -> Self {
+    pub fn with_change(self, change: MembershipChange) -> Self {
         let one = |p| ProcessSet::from_iter([p]);
         match change {
-            MembershipChange::Add(p) => Self { current: self.current.or(one(p)), ..self },
+            MembershipChange::Add(p) => Self { current: self.current.union(one(p)), ..self },
             MembershipChange::Remove(p) => Self { current: self.current.without(one(p)), ..self },
             MembershipChange::Replace(new, old) => Self {
-                current: self.current.without(one(old)).or(one(new)),
+                current: self.current.without(one(old)).union(one(new)),
                 old: Some(self.current),
             },
             MembershipChange::LeaveJoint => Self { old: None, ..self },
@@ -78,27 +78,31 @@ impl Server {
             .snapshot
             .members
             .unwrap_or(Membership::initial(self.config.initial_members.min(n)));
-        let changes = self.disk.log.changes().iter().filter(|(at, _)| *at <= index);
-        changes.fold(first, |members, (_, change)| members.after(*change))
+        let changes = self.disk.log.membership_changes().iter().filter(|(at, _)| *at <= index);
+        changes.fold(first, |members, (_, change)| members.with_change(*change))
     }
 
     /// Returns the voting servers other than this one.
-    pub fn others(&self, cx: Context) -> ProcessSet {
-        self.members(cx.processes).all().without(ProcessSet::from_iter([cx.me]))
+    pub fn other_voters(&self, cx: Context) -> ProcessSet {
+        self.members(cx.processes).voters().without(ProcessSet::from_iter([cx.me]))
     }
 
     /// Returns the first server that is not a member.
     pub fn first_non_member(&self, cx: Context) -> Option<ProcessId> {
-        let members = self.members(cx.processes).all();
+        let members = self.members(cx.processes).voters();
         cx.everyone().find(|p| !members.contains(*p))
     }
 
     /// True if the server may start an election: it is a member, or the latest membership change,
     /// which may be its removal, is not yet committed.
     pub fn may_start_election(&self, cx: Context) -> bool {
-        let is_settled =
-            self.disk.log.changes().last().is_none_or(|(at, _)| *at <= self.commit_index);
-        self.members(cx.processes).all().contains(cx.me) || !is_settled
+        let is_settled = self
+            .disk
+            .log
+            .membership_changes()
+            .last()
+            .is_none_or(|(at, _)| *at <= self.commit_index);
+        self.members(cx.processes).voters().contains(cx.me) || !is_settled
     }
 
     /// Appends a membership change to the leader's log, if the change is valid and no other is in
@@ -110,11 +114,11 @@ impl Server {
         fx: &mut Effects<Self>,
     ) {
         let members = self.members(cx.processes);
-        let is_one = |p: ProcessId| members.all().contains(p);
+        let is_one = |p: ProcessId| members.voters().contains(p);
         let is_new = |p: ProcessId| p.0 < cx.processes && !is_one(p);
         let is_change = match change {
             MembershipChange::Add(p) => is_new(p),
-            MembershipChange::Remove(p) => is_one(p) && members.all().len() > 1,
+            MembershipChange::Remove(p) => is_one(p) && members.voters().len() > 1,
             MembershipChange::Replace(new, old) => is_new(new) && is_one(old),
             MembershipChange::LeaveJoint => false,
         };
@@ -122,7 +126,12 @@ impl Server {
             return fx.ignored(Reason::NoChange);
         }
         let is_pending = !self.has_bug(Bug::MembersWhenApplied)
-            && self.disk.log.changes().last().is_some_and(|(at, _)| *at > self.commit_index);
+            && self
+                .disk
+                .log
+                .membership_changes()
+                .last()
+                .is_some_and(|(at, _)| *at > self.commit_index);
         let has_own = self.has_committed_in_term() || self.has_bug(Bug::MembersTooSoon);
         if is_pending || members.old.is_some() || !has_own {
             return fx.ignored(Reason::ChangeNotAllowedYet);
@@ -130,13 +139,13 @@ impl Server {
         self.disk
             .log
             .push(Entry { term: self.disk.current_term, content: EntryPayload::Change(change) });
-        self.replicate(cx, fx);
+        self.replicate_to_followers(cx, fx);
     }
 
     /// At the leader, once the last change is committed: leaves joint consensus, or steps down if
     /// it is no longer a member.
     pub fn finish_membership_change(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        let last = self.disk.log.changes().last().copied();
+        let last = self.disk.log.membership_changes().last().copied();
         if last.is_some_and(|(at, _)| at > self.commit_index) || !self.is_leader() {
             return;
         }
@@ -150,8 +159,8 @@ impl Server {
                 term: self.disk.current_term,
                 content: EntryPayload::Change(MembershipChange::LeaveJoint),
             });
-            self.replicate(cx, fx);
-        } else if !members.all().contains(cx.me) {
+            self.replicate_to_followers(cx, fx);
+        } else if !members.voters().contains(cx.me) {
             self.step_down_after_removal(fx);
         }
     }

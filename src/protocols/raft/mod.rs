@@ -49,7 +49,7 @@ mod text;
 use crate::access;
 use crate::broadcast::{TotalOrder, broadcast_monitors};
 use crate::service;
-use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant};
+use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant_monitor};
 use bivalent_engine::run::{
     BuiltInScenario, InputError, InputSpec, MAX_PROCESSES, Milestone, Parameter, Protocol,
     ProtocolInfo, ProtocolSettings,
@@ -62,8 +62,9 @@ use messages::Input;
 use process::Server;
 use properties::{ElectionSafety, LeaderAppendOnly, LeaderCompleteness, LogMatching};
 use settings::{
-    BUG, CHECK_QUORUM, COMMANDS, LEADER_STICKINESS, LOGS, MEMBERS, NO_OP, OPERATIONS, PRE_VOTE,
-    READS, SNAPSHOTS, SPREAD, TIMEOUT,
+    BUG, CHECK_QUORUM, COMMANDS_PER_LEADER, ELECTION_TIMEOUT, ELECTION_TIMEOUT_JITTER,
+    INITIAL_LOGS, INITIAL_MEMBERS, LEADER_STICKINESS, NO_OP_PARAMETER, OPERATIONS_PER_CLIENT,
+    PRE_VOTE, READ_MODE_PARAMETER, SNAPSHOT_INTERVAL,
 };
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -76,7 +77,7 @@ const fn server_input(name: &'static str, title: Phrase) -> InputSpec {
 
 /// The inputs of a server, followed by those of its client, if there are clients.
 const INPUTS: [InputSpec; 7] = [
-    service::COMMAND,
+    service::SUBMIT_COMMAND_INPUT,
     server_input("transfer", phrase!("transfer leadership to", "转移领导权给")),
     server_input("add", phrase!("add server", "加入服务器")),
     server_input("remove", phrase!("remove server", "移除服务器")),
@@ -95,20 +96,20 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     paper: "Ongaro, Ousterhout, In Search of an Understandable Consensus Algorithm, USENIX ATC \
         2014, extended version; Ongaro, Consensus: Bridging Theory and Practice, 2014",
     parameters: &[
-        COMMANDS,
-        LOGS,
+        COMMANDS_PER_LEADER,
+        INITIAL_LOGS,
         BUG,
-        READS,
-        OPERATIONS,
-        NO_OP,
+        READ_MODE_PARAMETER,
+        OPERATIONS_PER_CLIENT,
+        NO_OP_PARAMETER,
         PRE_VOTE,
         CHECK_QUORUM,
         LEADER_STICKINESS,
-        SNAPSHOTS,
-        MEMBERS,
-        TIMEOUT,
-        SPREAD,
-        Parameter::PAUSE,
+        SNAPSHOT_INTERVAL,
+        INITIAL_MEMBERS,
+        ELECTION_TIMEOUT,
+        ELECTION_TIMEOUT_JITTER,
+        Parameter::OPERATION_PAUSE,
     ],
     inputs: &INPUTS,
     kinds: &[
@@ -171,18 +172,18 @@ impl Protocol for Raft {
     }
 
     fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> Server {
-        let disk = initial_logs::disk(settings.text(&LOGS), p.0);
-        Server { disk, ..Server::new(settings::config(settings)) }
+        let disk = initial_logs::initial_disk(settings.text_value(&INITIAL_LOGS), p.0);
+        Server { disk, ..Server::new(settings::server_config(settings)) }
     }
 
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<Server>>> {
         let mut all = vec![
-            invariant::<_, ElectionSafety>(),
-            invariant::<_, LeaderAppendOnly>(),
-            invariant::<_, LogMatching>(),
-            invariant::<_, LeaderCompleteness>(),
-            invariant::<_, TotalOrder<_>>(),
-            crate::progress::monitor(),
+            invariant_monitor::<_, ElectionSafety>(),
+            invariant_monitor::<_, LeaderAppendOnly>(),
+            invariant_monitor::<_, LogMatching>(),
+            invariant_monitor::<_, LeaderCompleteness>(),
+            invariant_monitor::<_, TotalOrder<_>>(),
+            crate::progress::progress_monitor(),
         ];
         let reads = settings::read_mode(settings);
         if reads.is_some() {
@@ -204,7 +205,7 @@ impl Protocol for Raft {
             "add" => Input::Add(server),
             "remove" => Input::Remove(server),
             "replace" => Input::Replace(server),
-            _ => Input::Client(access::parse(&access::INPUTS, text)?),
+            _ => Input::Client(access::parse_input(&access::INPUTS, text)?),
         })
     }
 

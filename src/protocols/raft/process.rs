@@ -159,7 +159,7 @@ impl Server {
         handler: impl FnOnce(&mut Self, &mut Effects<Self>),
     ) {
         let before = self.disk.clone();
-        self.compact(cx);
+        self.take_snapshot_if_due(cx);
         handler(self, fx);
         if self.disk != before {
             fx.persist_first(self.state_to_persist(&before));
@@ -188,7 +188,8 @@ impl Process for Server {
     fn size(&self) -> bivalent_engine::sim::StateSize {
         const ENTRY_BYTES: u64 = 24;
         bivalent_engine::sim::StateSize {
-            log: ENTRY_BYTES * u64::from(self.disk.log.length() - self.disk.log.start().index),
+            log: ENTRY_BYTES
+                * u64::from(self.disk.log.length() - self.disk.log.snapshot_position().index),
             variables: 0,
         }
     }
@@ -268,10 +269,10 @@ impl Process for Server {
                 if it.has_bug(Bug::HeartbeatUnchecked)
                     || it.has_bug(Bug::CommitsUncheckedEntries) =>
             {
-                it.others(cx).iter().for_each(|p| it.send_empty_heartbeat(p, fx));
+                it.other_voters(cx).iter().for_each(|p| it.send_empty_heartbeat(p, fx));
                 it.schedule_heartbeat(fx);
             }
-            Timer::Heartbeat => it.replicate(cx, fx),
+            Timer::Heartbeat => it.replicate_to_followers(cx, fx),
             Timer::LeaderContact => it.heard_from_leader = false,
             Timer::CheckQuorum => it.check_quorum(cx, fx),
             Timer::Transfer => it.leader_state.transfer_target = None,
@@ -321,7 +322,7 @@ impl Process for Server {
     }
 
     fn rebooted(&self) -> Self {
-        Self { client: self.client.rebooted(), ..Self::new(self.config) }
+        Self { client: self.client.after_reboot(), ..Self::new(self.config) }
     }
 
     fn recover(&mut self, cx: Context, disk: &Disk, fx: &mut Effects<Self>) {
@@ -343,6 +344,6 @@ impl Process for Server {
 pub fn possible_voters(all: &dyn GlobalState<Server>, candidate: ProcessId) -> ProcessSet {
     let last = |p: ProcessId| all.state_of(p).process.disk.log.last();
     let votes = |p: &ProcessId| !all.state_of(*p).status.is_down() && last(candidate) >= last(*p);
-    let members = all.state_of(candidate).process.members(all.processes()).all();
+    let members = all.state_of(candidate).process.members(all.processes()).voters();
     members.iter().filter(votes).collect()
 }

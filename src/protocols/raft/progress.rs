@@ -16,7 +16,10 @@ impl LogReplica for Server {
             commit_index: server.commit_index,
             has_uncommitted_entries: server.commit_index != last.index,
             // A leader that removes itself remains a member until the removal is committed.
-            members: server.members(ProcessSet::CAPACITY).all().or(leader.into_iter().collect()),
+            members: server
+                .members(ProcessSet::CAPACITY)
+                .voters()
+                .union(leader.into_iter().collect()),
             recency: (last.term, last.index, server.is_leader()),
         }
     }
@@ -39,7 +42,8 @@ impl LogReplica for Server {
         let is_helped = |p: ProcessId| {
             // A server restarts with what its snapshot covers, and that can be its whole log.
             let log = &all.state_of(p).stable.log;
-            let restarts_done = log.length() >= target.max(1) && log.start().index == log.length();
+            let restarts_done =
+                log.length() >= target.max(1) && log.snapshot_position().index == log.length();
             (!is_up(&p) && restarts_done) || senders.iter().any(|leader| leader != p)
         };
         waiting.without(completed).iter().filter(|p| !is_helped(*p)).collect()
@@ -52,17 +56,18 @@ pub fn lacks_quorum(all: &dyn GlobalState<Server>) -> bool {
     let is_powerless = |p: ProcessId| {
         let server = all.state_of(p).process;
         let members = server.members(all.processes());
-        let is_quorum = |others: ProcessSet| members.is_quorum(others.or(left));
+        let is_quorum = |others: ProcessSet| members.is_quorum(others.union(left));
         match &server.role {
             _ if !server.has_bug(Bug::None) => false,
             Role::Follower | Role::PreCandidate { .. } => true,
             Role::Candidate { votes, .. } => !is_quorum(*votes),
             Role::Leader { match_index, .. } => {
                 let ahead = all.ids().filter(|q| match_index[q.0 as usize] > server.commit_index);
-                let may_change = 2 * members.current.and(left).len() >= members.current.len();
+                let may_change =
+                    2 * members.current.intersection(left).len() >= members.current.len();
                 !may_change
                     && !is_quorum(ahead.collect())
-                    && !is_quorum(server.leader_state.reads.confirmers())
+                    && !is_quorum(server.leader_state.reads.confirming_servers())
             }
         }
     };
@@ -78,7 +83,7 @@ pub fn may_catch_up(all: &dyn GlobalState<Server>, p: ProcessId, index: u32) -> 
         Message::InstallSnapshot { last_included, .. } => last_included.index >= index,
         _ => false,
     };
-    all.state_of(p).stable.log.start().index >= index
+    all.state_of(p).stable.log.snapshot_position().index >= index
         || all.surviving().iter().any(|q| tells(all.state_of(q).process))
         || all.messages().any(|(_, one)| one.to == p && informs(one.message))
 }
@@ -120,7 +125,7 @@ fn may_finish(all: &dyn GlobalState<Server>, p: ProcessId) -> bool {
     let is_done = server.commit_index > 0 && server.commit_index == log.length();
     let senders = |counts: &dyn Fn(&Message) -> bool| {
         let coming = all.messages().filter(|(_, one)| one.to == p && counts(one.message));
-        coming.map(|(_, one)| one.id.from).collect::<ProcessSet>().or(all.surviving())
+        coming.map(|(_, one)| one.id.from).collect::<ProcessSet>().union(all.surviving())
     };
     match &server.role {
         // Votes from servers that have since crashed can elect it, but cannot commit anything that
@@ -129,23 +134,24 @@ fn may_finish(all: &dyn GlobalState<Server>, p: ProcessId) -> bool {
             let is_vote =
                 |it: &Message| matches!(it, Message::RequestVoteReply { granted: true, .. });
             let appends = server.config.no_op || server.config.commands > 0;
-            is_done && !appends && members.is_quorum(senders(&is_vote).or(*votes))
+            is_done && !appends && members.is_quorum(senders(&is_vote).union(*votes))
         }
         Role::Leader { match_index, .. } => {
             let assumes_whole_log = server.has_bug(Bug::MatchFromNow);
             let may_commit = |index: u32| {
                 let acknowledges = |it: &Message| matches!(it, Message::AppendEntriesReply { result: AppendResult::Success(up_to), .. } if *up_to >= index || assumes_whole_log);
                 let known = all.ids().filter(|q| match_index[q.0 as usize] >= index).collect();
-                index <= server.commit_index || members.is_quorum(senders(&acknowledges).or(known))
+                index <= server.commit_index
+                    || members.is_quorum(senders(&acknowledges).union(known))
             };
             let first_own = match server.has_committed_in_term() {
                 true => 0,
-                false => log.first_of(server.disk.current_term),
+                false => log.first_index_of_term(server.disk.current_term),
             };
             let unless = |bug, index| if server.has_bug(bug) { 0 } else { index };
             // With half of the members left, adding or removing one server makes them a majority.
-            let last_change = log.changes().last().map_or(0, |(index, _)| *index);
-            let may_change = 2 * members.current.and(all.surviving()).len()
+            let last_change = log.membership_changes().last().map_or(0, |(index, _)| *index);
+            let may_change = 2 * members.current.intersection(all.surviving()).len()
                 >= members.current.len()
                 && may_commit(last_change.max(unless(Bug::MembersTooSoon, first_own)));
             let end = log.length().max(1).max(unless(Bug::CountOldTerms, first_own));

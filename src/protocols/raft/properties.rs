@@ -74,7 +74,7 @@ impl AtomicBroadcast for Server {
     }
 
     fn is_member(&self, p: ProcessId) -> bool {
-        self.members(MAX_PROCESSES).all().contains(p)
+        self.members(MAX_PROCESSES).voters().contains(p)
     }
 
     fn order_digest(state: LocalState<'_, Self>) -> u128 {
@@ -209,7 +209,7 @@ impl Invariant<Server> for LogMatching {
             let equal = self.common_prefix.entry((p.min(*q), p.max(*q))).or_default();
             *equal = log.common_prefix_end(other, kept.min(*equal));
             let mut behind = *equal + 1..=log.length().min(other.length());
-            let is_same = |index| log.at(index).term == other.at(index).term;
+            let is_same = |index| log.position_at(index).term == other.position_at(index).term;
             breach.or(behind.any(is_same).then_some((step, p, *q, *equal + 1)))
         })
     }
@@ -247,10 +247,12 @@ impl LeaderCompleteness {
     /// Returns the first committed entry at or after `from` that a leader lacks, as (index, step,
     /// term of commitment).
     fn first_missing(&self, from: u32, (term, log): &(u32, Log)) -> Option<(u32, u32, u32)> {
-        (from.max(log.start().index + 1)..=self.committed.len() as u32).find_map(|index| {
-            let (since, entry, then) = (*self.committed.get(index as usize - 1)?)?;
-            (since < *term && log.get(index) != Some(entry)).then_some((index, then, since))
-        })
+        (from.max(log.snapshot_position().index + 1)..=self.committed.len() as u32).find_map(
+            |index| {
+                let (since, entry, then) = (*self.committed.get(index as usize - 1)?)?;
+                (since < *term && log.get(index) != Some(entry)).then_some((index, then, since))
+            },
+        )
     }
 }
 

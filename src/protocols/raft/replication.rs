@@ -29,13 +29,13 @@ impl Server {
         fx: &mut Effects<Self>,
     ) {
         self.disk.log.push(Entry { term: self.disk.current_term, content });
-        self.replicate(cx, fx);
+        self.replicate_to_followers(cx, fx);
     }
 
     /// Sends AppendEntries to all followers. For one that is up to date, it is a heartbeat.
-    pub fn replicate(&mut self, cx: Context, fx: &mut Effects<Self>) {
+    pub fn replicate_to_followers(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let mut last = None;
-        self.others(cx).iter().for_each(|p| self.send_entries_cached(p, &mut last, fx));
+        self.other_voters(cx).iter().for_each(|p| self.send_entries_cached(p, &mut last, fx));
         self.schedule_heartbeat(fx);
         self.request_confirmations(cx, fx);
         self.advance_commit_index(cx, fx);
@@ -59,16 +59,16 @@ impl Server {
         let index = next_index[to.0 as usize] - 1;
         let term = self.disk.current_term;
         let leader_commit = self.commit_index;
-        if index < log.start().index {
-            let last_included = log.start();
+        if index < log.snapshot_position().index {
+            let last_included = log.snapshot_position();
             let snapshot = self.disk.snapshot.clone();
             return fx.send(to, Message::InstallSnapshot { term, last_included, snapshot });
         }
         let same =
             last_included.take().filter(|(from, _)| *from == index).map(|(_, entries)| entries);
-        let entries = same.unwrap_or_else(|| Arc::new(log.after(index).collect()));
+        let entries = same.unwrap_or_else(|| Arc::new(log.entries_after(index).collect()));
         *last_included = Some((index, entries.clone()));
-        let prev_log = log.at(index);
+        let prev_log = log.position_at(index);
         fx.send(to, Message::AppendEntries { term, prev_log, entries, leader_commit });
     }
 
@@ -78,7 +78,7 @@ impl Server {
         let log = &self.disk.log;
         let prev_log = match self.has_bug(Bug::HeartbeatUnchecked) {
             true => log.last(),
-            false => log.at(next_index[to.0 as usize] - 1),
+            false => log.position_at(next_index[to.0 as usize] - 1),
         };
         let term = self.disk.current_term;
         let leader_commit = self.commit_index;
@@ -96,11 +96,13 @@ impl Server {
         let members = self.members(cx.processes);
         let is_known = |p: &ProcessId, index| *p == cx.me || match_index[p.0 as usize] >= index;
         let is_on_majority = |index: &u32| {
-            let have: ProcessSet = members.all().iter().filter(|p| is_known(p, *index)).collect();
+            let have: ProcessSet =
+                members.voters().iter().filter(|p| is_known(p, *index)).collect();
             members.is_quorum(have)
         };
         let counts = |index: &u32| {
-            self.has_bug(Bug::CountOldTerms) || log.at(*index).term == self.disk.current_term
+            self.has_bug(Bug::CountOldTerms)
+                || log.position_at(*index).term == self.disk.current_term
         };
         let last = (self.commit_index + 1..=log.length())
             .rev()
@@ -115,7 +117,7 @@ impl Server {
     /// True if the leader has committed an entry of its own term, and therefore knows all committed
     /// entries.
     pub fn has_committed_in_term(&self) -> bool {
-        self.disk.log.at(self.commit_index).term == self.disk.current_term
+        self.disk.log.position_at(self.commit_index).term == self.disk.current_term
     }
 
     /// Raises the commit index to `index` and applies the new entries.
@@ -128,7 +130,7 @@ impl Server {
             fx.output(ServerOutput::Applied(index, new().rev().find_map(|entry| entry.command())));
             for entry in new() {
                 if let EntryPayload::Request(request) = entry.content {
-                    self.execute(request, fx);
+                    self.apply_client_request(request, fx);
                 }
             }
         }
@@ -153,11 +155,11 @@ impl Server {
         let is_trusted = self.has_bug(Bug::HeartbeatUnchecked) && entries.is_empty();
         let log = &mut self.disk.log;
         // Entries in the snapshot are committed, so they match the leader's.
-        let start = log.start().index;
-        let has_previous = prev_log.index < start || log.at(prev_log.index) == prev_log;
+        let start = log.snapshot_position().index;
+        let has_previous = prev_log.index < start || log.position_at(prev_log.index) == prev_log;
         if !has_previous && !is_trusted {
             let conflict = log.get(prev_log.index).map(|entry| entry.term);
-            let first = conflict.map_or(log.length() + 1, |term| log.first_of(term));
+            let first = conflict.map_or(log.length() + 1, |term| log.first_index_of_term(term));
             let is_lost = prev_log.term == term;
             let result = if is_lost {
                 AppendResult::LogLost
@@ -221,16 +223,17 @@ impl Server {
             }
             AppendResult::Conflict { term, first } => {
                 // If the leader has entries of the conflicting term, the follower may share them.
-                let own = term.map(|term| log.last_of(term));
-                let has =
-                    own.filter(|index| *index > 0 && log.at(*index).term == term.unwrap_or(0));
+                let own = term.map(|term| log.last_index_of_term(term));
+                let has = own.filter(|index| {
+                    *index > 0 && log.position_at(*index).term == term.unwrap_or(0)
+                });
                 let back = has.map_or(first, |index| index + 1);
                 // Once an entry of this term is acknowledged, a conflict can only be a delayed
                 // reply. Before that, the follower may also have lost its disk, so `next_index`
                 // backs up as in figure 2.
                 let acknowledged = match_index[follower];
-                let may_be_lost = acknowledged >= log.start().index
-                    && log.at(acknowledged).term < self.disk.current_term;
+                let may_be_lost = acknowledged >= log.snapshot_position().index
+                    && log.position_at(acknowledged).term < self.disk.current_term;
                 let lowest = if may_be_lost { 1 } else { acknowledged + 1 };
                 next_index[follower] = back.min(next_index[follower] - 1).max(lowest);
                 let is_below_match = next_index[follower] <= acknowledged;

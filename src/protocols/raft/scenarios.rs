@@ -2,7 +2,7 @@
 //! one run per seeded bug.
 
 use super::Raft;
-use crate::labels::RULES;
+use crate::labels::INJECTED_BUGS_HEADING;
 use bivalent_engine::check::VerdictStatus::{self, Holds, Impossible, Pending, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
@@ -170,7 +170,7 @@ fn extensions() -> Vec<BuiltInScenario> {
                 "p1 times out slightly earlier, but its log is too short. p2 rejects it each time and resets its own election timer.",
                 "p1 总是稍早超时，可是日志太短。p2 每次拒绝之后，都重置自己的选举定时器。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(
                 &[
                     ("n", "3"),
@@ -192,7 +192,7 @@ fn extensions() -> Vec<BuiltInScenario> {
                 "p2 has the longer log, p1 the higher term. p1 does not reply to p2, so p2 never learns that term.",
                 "p2 的日志更长，p1 的任期更大。p1 不应答 p2，p2 也就一直不知道这个任期。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             goes_on(
                 &[("no-op", "on"), ("pre-vote", "on"), ("bug", "prevote-deaf")],
                 "fire.0-1;next.0-1;next.1-1;next.0-3;next.1-2;next.0-6;cut.0-2;crash.0;recover.0;fire.0-5;next.0-7;\
@@ -355,7 +355,7 @@ fn course_tests() -> Vec<BuiltInScenario> {
     let one = |name, title, about, set: &[(&str, &str)], interventions: &str, at| {
         let set = [&[("no-op", "off"), ("commands", "0")], set].concat();
         let scenario = scenario(&set, interventions, at);
-        BuiltInScenario::with_properties(PROPERTIES)(
+        BuiltInScenario::builder_for_properties(PROPERTIES)(
             name,
             title,
             about,
@@ -443,7 +443,7 @@ fn exams() -> Vec<BuiltInScenario> {
         let set = [&MANUAL[..], &[("n", n), ("logs", logs)]].concat();
         let statuses = [Holds, Holds, Holds, Holds, Holds, Pending];
         let at = interventions.split(';').count() as u32;
-        BuiltInScenario::with_properties(PROPERTIES)(
+        BuiltInScenario::builder_for_properties(PROPERTIES)(
             name,
             title,
             about,
@@ -498,7 +498,7 @@ fn exams() -> Vec<BuiltInScenario> {
 }
 
 fn working() -> Vec<BuiltInScenario> {
-    let one = BuiltInScenario::with_properties(PROPERTIES);
+    let one = BuiltInScenario::builder_for_properties(PROPERTIES);
     let beside = |scenes, one: BuiltInScenario| BuiltInScenario {
         counterpart: Some(("multi-paxos", one.name)),
         scenes,
@@ -636,11 +636,11 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
     let one = |name, title, about, n, interventions: &str, statuses: [VerdictStatus; 6]| {
         let set = [&MANUAL[..], &[("n", n), ("bug", name)]].concat();
         let at = interventions.split(';').count() as u32;
-        BuiltInScenario::with_properties(PROPERTIES)(
+        BuiltInScenario::builder_for_properties(PROPERTIES)(
             name,
             title,
             about,
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(&set, interventions, at),
             statuses,
         )

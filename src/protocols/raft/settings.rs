@@ -183,11 +183,11 @@ pub const BUGS: [EnumOption<Bug>; 28] = [
     ),
 ];
 
-pub const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
+pub const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
-pub const NO_OP: Parameter = Parameter {
+pub const NO_OP_PARAMETER: Parameter = Parameter {
     default: 1,
-    ..Parameter::flag(
+    ..Parameter::new_flag(
         "no-op",
         phrase!("no-op on election", "当选后追加空操作"),
         phrase!(
@@ -197,7 +197,7 @@ pub const NO_OP: Parameter = Parameter {
     )
 };
 
-pub const COMMANDS: Parameter = Parameter::number(
+pub const COMMANDS_PER_LEADER: Parameter = Parameter::new_number(
     "commands",
     phrase!("commands", "命令数"),
     phrase!("How many commands each new leader receives.", "每个新领导者收到多少条命令。"),
@@ -206,7 +206,7 @@ pub const COMMANDS: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Basics);
 
-pub const TIMEOUT: Parameter = Parameter::number(
+pub const ELECTION_TIMEOUT: Parameter = Parameter::new_number(
     "timeout",
     phrase!("election timeout (ms)", "选举超时（毫秒）"),
     phrase!(
@@ -218,7 +218,7 @@ pub const TIMEOUT: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Timing);
 
-pub const SPREAD: Parameter = Parameter::number(
+pub const ELECTION_TIMEOUT_JITTER: Parameter = Parameter::new_number(
     "spread",
     phrase!("timeout jitter (ms)", "超时抖动（毫秒）"),
     phrase!(
@@ -230,18 +230,18 @@ pub const SPREAD: Parameter = Parameter::number(
 )
 .in_group(ParameterGroup::Timing);
 
-pub const LOGS: Parameter = Parameter::text(
+pub const INITIAL_LOGS: Parameter = Parameter::new_text(
     "logs",
     phrase!("initial logs", "初始日志"),
     phrase!(
         "The terms of the initial entries of p0, p1, ... For example, 1112/113 gives p0 four entries and p1 three.",
         "p0、p1……开始时各条目的任期。1112/113 表示 p0 有四个条目，p1 有三个。"
     ),
-    initial_logs::FORM,
+    initial_logs::INITIAL_LOGS_SYNTAX,
 )
 .in_group(ParameterGroup::Basics);
 
-pub const PRE_VOTE: Parameter = Parameter::flag(
+pub const PRE_VOTE: Parameter = Parameter::new_flag(
     "pre-vote",
     phrase!("PreVote", "预投票"),
     phrase!(
@@ -250,7 +250,7 @@ pub const PRE_VOTE: Parameter = Parameter::flag(
     ),
 );
 
-pub const CHECK_QUORUM: Parameter = Parameter::flag(
+pub const CHECK_QUORUM: Parameter = Parameter::new_flag(
     "check-quorum",
     phrase!("CheckQuorum", "CheckQuorum"),
     phrase!(
@@ -259,7 +259,7 @@ pub const CHECK_QUORUM: Parameter = Parameter::flag(
     ),
 );
 
-pub const LEADER_STICKINESS: Parameter = Parameter::flag(
+pub const LEADER_STICKINESS: Parameter = Parameter::new_flag(
     "loyal",
     phrase!("leader stickiness", "领导者粘性"),
     phrase!(
@@ -268,7 +268,7 @@ pub const LEADER_STICKINESS: Parameter = Parameter::flag(
     ),
 );
 
-pub const READS: Parameter = Parameter::choice(
+pub const READ_MODE_PARAMETER: Parameter = Parameter::new_choice(
     "clients",
     phrase!("clients", "客户端"),
     phrase!(
@@ -293,9 +293,9 @@ pub const READ_MODES: [EnumOption<Option<ReadMode>>; 4] = [
     ),
 ];
 
-pub const OPERATIONS: Parameter = Parameter::operations(3);
+pub const OPERATIONS_PER_CLIENT: Parameter = Parameter::new_operation_count(3);
 
-pub const SNAPSHOTS: Parameter = Parameter::number(
+pub const SNAPSHOT_INTERVAL: Parameter = Parameter::new_number(
     "snapshots",
     phrase!("entries per snapshot", "每个快照的条目数"),
     phrase!(
@@ -306,7 +306,7 @@ pub const SNAPSHOTS: Parameter = Parameter::number(
     0,
 );
 
-pub const MEMBERS: Parameter = Parameter::processes(
+pub const INITIAL_MEMBERS: Parameter = Parameter::new_process_count(
     "members",
     phrase!("initial members", "初始成员数"),
     phrase!(
@@ -319,8 +319,8 @@ pub const MEMBERS: Parameter = Parameter::processes(
 /// Returns the read mode, or `None` if there are no clients. Seeded bugs that need clients enable
 /// them.
 pub fn read_mode(settings: &ProtocolSettings) -> Option<ReadMode> {
-    let reads = settings.choice(&READS, &READ_MODES);
-    match settings.choice(&BUG, &BUGS) {
+    let reads = settings.selected_option(&READ_MODE_PARAMETER, &READ_MODES);
+    match settings.selected_option(&BUG, &BUGS) {
         Bug::ExecutesTwice | Bug::ReadLocal => reads.or(Some(ReadMode::Log)),
         Bug::ReadIndexEarly => Some(ReadMode::ReadIndex),
         Bug::LeaseAfterTransfer => Some(ReadMode::Lease),
@@ -328,26 +328,26 @@ pub fn read_mode(settings: &ProtocolSettings) -> Option<ReadMode> {
     }
 }
 
-pub fn config(settings: &ProtocolSettings) -> Config {
-    let timeout = settings.get(&TIMEOUT);
-    let bug = settings.choice(&BUG, &BUGS);
+pub fn server_config(settings: &ProtocolSettings) -> Config {
+    let timeout = settings.get(&ELECTION_TIMEOUT);
+    let bug = settings.selected_option(&BUG, &BUGS);
     let reads = read_mode(settings);
     let needs_snapshots = matches!(bug, Bug::SnapshotCutsTail | Bug::SnapshotKeepsConflict);
     Config {
         bug,
-        no_op: settings.is_on(&NO_OP),
-        commands: settings.get(&COMMANDS),
-        election_timeout: (timeout, timeout + settings.get(&SPREAD)),
+        no_op: settings.is_on(&NO_OP_PARAMETER),
+        commands: settings.get(&COMMANDS_PER_LEADER),
+        election_timeout: (timeout, timeout + settings.get(&ELECTION_TIMEOUT_JITTER)),
         pre_vote: settings.is_on(&PRE_VOTE) || bug == Bug::IgnoreStalePreVote,
         check_quorum: settings.is_on(&CHECK_QUORUM),
         // A lease is safe only with leader stickiness.
         leader_stickiness: settings.is_on(&LEADER_STICKINESS) || reads == Some(ReadMode::Lease),
         read_mode: reads,
         workload: match reads {
-            Some(_) => Workload::from_settings(settings, &OPERATIONS),
+            Some(_) => Workload::from_settings(settings, &OPERATIONS_PER_CLIENT),
             None => Workload::default(),
         },
-        snapshot_interval: settings.get(&SNAPSHOTS).max(u32::from(needs_snapshots)),
-        initial_members: settings.get(&MEMBERS).max(1),
+        snapshot_interval: settings.get(&SNAPSHOT_INTERVAL).max(u32::from(needs_snapshots)),
+        initial_members: settings.get(&INITIAL_MEMBERS).max(1),
     }
 }

@@ -21,8 +21,8 @@ pub struct Snapshot {
 
 impl Server {
     /// Takes a snapshot if enough entries were applied since the last one.
-    pub fn compact(&mut self, cx: Context) {
-        let start = self.disk.log.start().index;
+    pub fn take_snapshot_if_due(&mut self, cx: Context) {
+        let start = self.disk.log.snapshot_position().index;
         let interval = self.config.snapshot_interval;
         if interval > 0 && self.commit_index >= start + interval {
             let members = Some(self.members_at(cx.processes, self.commit_index));
@@ -34,7 +34,7 @@ impl Server {
     /// Resets the state machine and the commit index from the stored snapshot.
     pub fn restore_snapshot(&mut self) {
         self.store = self.disk.snapshot.store.clone();
-        self.commit_index = self.disk.log.start().index;
+        self.commit_index = self.disk.log.snapshot_position().index;
     }
 
     /// Handles InstallSnapshot, which the leader sends when it has compacted the entries that this
@@ -53,7 +53,7 @@ impl Server {
         }
         self.follow_leader(from, fx);
         let log = &mut self.disk.log;
-        let has_last = log.at(last_included.index) == last_included;
+        let has_last = log.position_at(last_included.index) == last_included;
         if self.config.bug == Bug::SnapshotCutsTail || last_included.index > self.commit_index {
             let is_kept = match self.config.bug {
                 Bug::SnapshotCutsTail => false,

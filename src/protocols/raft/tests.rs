@@ -21,12 +21,12 @@ fn run(set: &[(&str, &str)], interventions: &str, steps: u32) -> TimeMachine<Raf
 
 fn servers(machine: &TimeMachine<Raft>) -> Vec<&Server> {
     let configuration = machine.engine().configuration();
-    configuration.ids().map(|p| &configuration.state_of(p).process).collect()
+    configuration.process_ids().map(|p| &configuration.state_of(p).process).collect()
 }
 
 /// Returns the terms of the entries in each log.
 fn terms(machine: &TimeMachine<Raft>) -> Vec<Vec<u32>> {
-    let terms = |server: &Server| server.disk.log.after(0).map(|it| it.term).collect();
+    let terms = |server: &Server| server.disk.log.entries_after(0).map(|it| it.term).collect();
     servers(machine).into_iter().map(terms).collect()
 }
 
@@ -46,7 +46,7 @@ fn figure_7_vote_and_rejection_counts_match() {
     let machine = built_in("figure-7");
     let leader = servers(&machine)[0];
     assert!(leader.is_leader() && leader.disk.current_term == 8);
-    let all = machine.engine().configuration().ids();
+    let all = machine.engine().configuration().process_ids();
     let votes: Vec<u32> = all.map(|p| possible_voters(machine.engine(), p).len()).collect();
     assert_eq!(votes, [5, 4, 2, 6, 7, 3, 1]);
 
@@ -200,7 +200,7 @@ fn small_logs(length: usize) -> Vec<String> {
         all.sort();
         all.dedup();
     }
-    all.retain(|log| (initial_logs::FORM.parse)(log).is_ok());
+    all.retain(|log| (initial_logs::INITIAL_LOGS_SYNTAX.parse)(log).is_ok());
     all
 }
 
@@ -212,17 +212,17 @@ fn durability_matches_an_exhaustive_search_of_elections() {
     for (a, b, c) in triples.flat_map(|(a, b)| logs.iter().map(move |c| (a, b, c))) {
         let given = format!("{a}/{b}/{c}");
         // The servers are symmetric, so sorted triples suffice.
-        if !(a <= b && b <= c && (initial_logs::FORM.parse)(&given).is_ok()) {
+        if !(a <= b && b <= c && (initial_logs::INITIAL_LOGS_SYNTAX.parse)(&given).is_ok()) {
             continue;
         }
         let machine = run(&[&MANUAL[..], &[("n", "3"), ("logs", &given)]].concat(), "", 0);
         let cluster = ClusterLogs::new(machine.engine()).expect("all is plain");
         let start = |it: &&Server| {
-            (it.disk.log.after(0).map(|it| it.term).collect(), it.disk.current_term, false)
+            (it.disk.log.entries_after(0).map(|it| it.term).collect(), it.disk.current_term, false)
         };
         let world = ElectionModel { servers: servers(&machine).iter().map(start).collect() };
         for server in servers(&machine) {
-            for (index, entry) in (1..).zip(server.disk.log.after(0)) {
+            for (index, entry) in (1..).zip(server.disk.log.entries_after(0)) {
                 let durability = cluster.durability(index, entry);
                 let can = world.can_lose(index as usize, entry.term);
                 assert_eq!(
@@ -325,7 +325,7 @@ fn safe_classification_is_permanent() {
             checked += 1;
         }
         for server in servers(machine) {
-            for (index, entry) in (1..).zip(server.disk.log.after(0)) {
+            for (index, entry) in (1..).zip(server.disk.log.entries_after(0)) {
                 if !safe.contains(&(index, entry))
                     && cluster.durability(index, entry) == Durability::Safe
                 {

@@ -2,7 +2,7 @@
 
 use super::Raft;
 use super::durability::{Durability, EntryRange, durability_ranges};
-use super::initial_logs::impossible_election;
+use super::initial_logs::explain_impossible_election;
 use super::log;
 use super::membership::MembershipChange;
 use super::messages::{
@@ -10,7 +10,7 @@ use super::messages::{
     Timer,
 };
 use super::process::{Role, Server, possible_voters};
-use super::settings::{LOGS, config};
+use super::settings::{INITIAL_LOGS, server_config};
 use crate::access;
 use crate::initial_logs;
 use crate::labels;
@@ -25,7 +25,9 @@ use bivalent_wire::{phrase, say};
 
 /// Formats the terms of a log's last entries, such as `1 1 2`.
 fn terms(log: &log::Log) -> String {
-    logs::format_terms(log.start().index, log.length(), |index| Some(log.get(index)?.term))
+    logs::format_terms(log.snapshot_position().index, log.length(), |index| {
+        Some(log.get(index)?.term)
+    })
 }
 
 fn describe_role(server: &Server, language: Language) -> String {
@@ -175,7 +177,7 @@ impl ProtocolText for Raft {
         state.extend(disk_fields(&server.disk).into_iter().skip(1));
         if let (Role::Leader { next_index, match_index }, Some(me)) = (&server.role, server.leader)
         {
-            let followers = || server.members(n).all().iter().filter(move |p| *p != me);
+            let followers = || server.members(n).voters().iter().filter(move |p| *p != me);
             let by_follower = |indexes: &[u32]| {
                 join_or_dash(followers().map(|p| format!("{p}: {}", indexes[p.0 as usize])), ", ")
             };
@@ -189,7 +191,7 @@ impl ProtocolText for Raft {
             ));
         }
         if server.config.read_mode.is_some() {
-            state.extend(server.client.summary(&server.store, language));
+            state.extend(server.client.state_entries(&server.store, language));
         }
         let votes = match &server.role {
             Role::Candidate { votes, .. } | Role::PreCandidate { votes } => Some(*votes),
@@ -335,8 +337,8 @@ impl ProtocolText for Raft {
             Timer::CheckQuorum => phrase!("CheckQuorum", "检查多数派"),
             Timer::Lease => phrase!("lease expiry", "租约到期"),
             Timer::Transfer => phrase!("transfer timeout", "转移超时"),
-            Timer::NextOperation => labels::NEXT_OPERATION,
-            Timer::ClientRetry => labels::RETRY,
+            Timer::NextOperation => labels::NEXT_OPERATION_TIMER,
+            Timer::ClientRetry => labels::RETRY_TIMER,
         }
     }
 
@@ -375,10 +377,10 @@ impl ProtocolText for Raft {
     }
 
     fn warnings(&self, settings: &ProtocolSettings, n: u32, language: Language) -> Vec<String> {
-        let logs = initial_logs::read(settings.text(&LOGS));
-        let members = config(settings).initial_members.min(n);
+        let logs = initial_logs::parse_or_empty(settings.text_value(&INITIAL_LOGS));
+        let members = server_config(settings).initial_members.min(n);
         let warning = initial_logs::extra_logs_warning(&logs, n, language);
-        Vec::from_iter(warning.or_else(|| impossible_election(&logs, members, language)))
+        Vec::from_iter(warning.or_else(|| explain_impossible_election(&logs, members, language)))
     }
 
     fn final_value(&self, notice: &ServerOutput) -> Option<Value> {
@@ -416,7 +418,7 @@ impl ProtocolText for Raft {
                 cell: Box::new(|index| cell(server, index)),
             }
         });
-        Some(logs::side_by_side(phrase!("term", "任期"), &logs.collect::<Vec<_>>(), language))
+        Some(logs::log_table_view(phrase!("term", "任期"), &logs.collect::<Vec<_>>(), language))
     }
 
     fn progress_summary(

@@ -35,7 +35,7 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use super::access::{self, INPUTS, Input, OptionalKey, Output, Workload, mark};
+use super::access::{self, INPUTS, Input, OptionalKey, Output, Workload, colour_value};
 use crate::labels;
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, register_monitors};
@@ -77,9 +77,9 @@ const BUGS: [EnumOption<Bug>; 5] = [
     ),
 ];
 
-const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
+const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
-const REPLICAS: Parameter = Parameter::processes(
+const REPLICAS: Parameter = Parameter::new_process_count(
     "copies",
     phrase!("replicas", "副本数"),
     phrase!(
@@ -95,7 +95,7 @@ const STORES: [EnumOption<bool>; 2] = [
     (true, "two", phrase!("two: a and b", "两个：a 和 b")),
 ];
 
-const REGISTERS: Parameter = Parameter::choice(
+const REGISTERS: Parameter = Parameter::new_choice(
     "registers",
     phrase!("registers", "寄存器"),
     phrase!(
@@ -106,7 +106,7 @@ const REGISTERS: Parameter = Parameter::choice(
 )
 .in_group(ParameterGroup::Basics);
 
-const OPERATIONS: Parameter = Parameter::operations(2);
+const OPERATIONS: Parameter = Parameter::new_operation_count(2);
 
 pub const ABOUT: ProtocolInfo = ProtocolInfo {
     name: "register",
@@ -118,7 +118,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     paper: "Attiya, Bar-Noy, Dolev, Sharing Memory Robustly in Message-Passing \
         Systems, JACM 42(1), 1995; Attiya, Welch, Sequential Consistency versus Linearizability, \
         TOCS 12(2), 1994",
-    parameters: &[REPLICAS, REGISTERS, OPERATIONS, BUG, Parameter::PAUSE],
+    parameters: &[REPLICAS, REGISTERS, OPERATIONS, BUG, Parameter::OPERATION_PAUSE],
     inputs: &INPUTS,
     kinds: &[
         ("ask", phrase!("query", "查询")),
@@ -147,9 +147,9 @@ impl Protocol for Register {
 
     fn process(&self, _: ProcessId, n: u32, settings: &ProtocolSettings) -> AbdProcess {
         AbdProcess::new(Config {
-            bug: settings.choice(&BUG, &BUGS),
+            bug: settings.selected_option(&BUG, &BUGS),
             replicas: settings.get(&REPLICAS).clamp(1, n),
-            has_keys: settings.choice(&REGISTERS, &STORES),
+            has_keys: settings.selected_option(&REGISTERS, &STORES),
             workload: Workload::from_settings(settings, &OPERATIONS),
         })
     }
@@ -160,11 +160,11 @@ impl Protocol for Register {
 
     fn inputs(&self, settings: &ProtocolSettings) -> &'static [InputSpec] {
         let (one, store) = INPUTS.split_at(2);
-        if settings.choice(&REGISTERS, &STORES) { store } else { one }
+        if settings.selected_option(&REGISTERS, &STORES) { store } else { one }
     }
 
     fn parse_input(&self, text: &str) -> Result<Input, InputError> {
-        access::parse(ABOUT.inputs, text)
+        access::parse_input(ABOUT.inputs, text)
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
@@ -208,12 +208,12 @@ impl ProtocolText for Register {
         language: Language,
     ) -> ProcessSummary {
         let values = |replicas: &Disk| match member.config.has_keys {
-            true => access::entries(replicas.map(Version::value)),
+            true => access::store_entries(replicas.map(Version::value)),
             false => {
                 let value = replicas[0].value();
                 vec![
                     StateEntry::new(phrase!("copy", "副本"), value)
-                        .with_proposed_value(mark(value)),
+                        .with_proposed_value(colour_value(value)),
                 ]
             }
         };
@@ -230,7 +230,7 @@ impl ProtocolText for Register {
             member.operation.map(|PendingOperation { phase, replied, version, writes, .. }| {
                 let (title, mark) = match phase {
                     Phase::Query => (phrase!("answers", "应答"), writes),
-                    Phase::Update => (phrase!("copies", "副本"), mark(version.value())),
+                    Phase::Update => (phrase!("copies", "副本"), colour_value(version.value())),
                 };
                 run::quorum_progress(title, replied.iter(), member.majority(), mark, language)
             });
@@ -258,13 +258,13 @@ impl ProtocolText for Register {
     }
 
     fn proposed_value(&self, message: &Message) -> Option<Value> {
-        message.version().and_then(|version| mark(version.value()))
+        message.version().and_then(|version| colour_value(version.value()))
     }
 
     fn timer_title(&self, timer: Timer) -> Phrase {
         match timer {
-            Timer::NextOperation => labels::NEXT_OPERATION,
-            Timer::Retry => labels::RETRY,
+            Timer::NextOperation => labels::NEXT_OPERATION_TIMER,
+            Timer::Retry => labels::RETRY_TIMER,
         }
     }
 
@@ -282,8 +282,8 @@ impl ProtocolText for Register {
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::Busy => reasons::operation_pending(language),
-            Reason::StaleReply => reasons::stale_reply(language),
+            Reason::Busy => reasons::describe_operation_in_progress(language),
+            Reason::StaleReply => reasons::describe_stale_reply(language),
         }
     }
 }

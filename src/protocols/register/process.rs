@@ -86,7 +86,7 @@ impl AbdProcess {
 
     /// Returns the local replica's version of a key.
     pub fn local_version(&self, of: OptionalKey) -> Version {
-        self.versions[usize::from(of.key().0)]
+        self.versions[usize::from(of.key_or_default().0)]
     }
 
     fn invoke(&mut self, cx: Context, key: OptionalKey, writes: bool, fx: &mut Effects<Self>) {
@@ -222,7 +222,7 @@ impl AbdProcess {
 
     fn store_if_newer(&mut self, of: OptionalKey, version: Version, fx: &mut Effects<Self>) {
         if version.tag > self.local_version(of).tag {
-            self.versions[usize::from(of.key().0)] = version;
+            self.versions[usize::from(of.key_or_default().0)] = version;
             fx.persist(self.versions);
         }
     }
@@ -286,7 +286,7 @@ impl Process for AbdProcess {
     fn input(&mut self, cx: Context, input: &Input, fx: &mut Effects<Self>) {
         let (Input::Read(of) | Input::Write(of)) = *input;
         // A scenario URL may name a key although there is only one register.
-        let of = OptionalKey(self.config.has_keys.then_some(of.key()));
+        let of = OptionalKey(self.config.has_keys.then_some(of.key_or_default()));
         match self.operation {
             Some(_) => fx.ignored(Reason::Busy),
             None => self.invoke(cx, of, matches!(input, Input::Write(_)), fx),
@@ -308,19 +308,19 @@ impl Process for AbdProcess {
 }
 
 impl RegisterProtocol for AbdProcess {
-    fn event(output: &Output) -> Option<(StoreKey, RegisterEvent)> {
-        Some(output.event())
+    fn register_event(output: &Output) -> Option<(StoreKey, RegisterEvent)> {
+        Some(output.to_register_event())
     }
 }
 
 impl SharedRegister for AbdProcess {
-    fn is_busy(LocalState { process, status, .. }: LocalState<'_, Self>) -> bool {
+    fn has_operations_left(LocalState { process, status, .. }: LocalState<'_, Self>) -> bool {
         // An operation interrupted by a crash is not resumed.
         let is_at_one = process.operation.is_some() && !status.is_down();
         status != ProcessStatus::Stopped && (is_at_one || process.has_more())
     }
 
-    fn is_due(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool {
+    fn will_start_operation(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool {
         configuration.is_timer_set(p, Timer::NextOperation)
     }
 
@@ -333,7 +333,7 @@ impl SharedRegister for AbdProcess {
         }
         // In-flight replies may still complete the last phase.
         let is_stuck = process.operation.filter(|_| !status.is_down()).is_some_and(|one| {
-            let all = one.replied.or(left).or(process.replies_in_flight(configuration, p));
+            let all = one.replied.union(left).union(process.replies_in_flight(configuration, p));
             !process.is_last_phase(&one) || all.len() < process.majority()
         });
         // The user can still ask it to read instead of its next operation.
@@ -341,7 +341,7 @@ impl SharedRegister for AbdProcess {
         is_stuck || process.has_more() && !can_read
     }
 
-    fn obstacle(
+    fn explain_obstacle(
         configuration: &dyn GlobalState<Self>,
         p: ProcessId,
         language: Language,
@@ -359,14 +359,14 @@ impl SharedRegister for AbdProcess {
                 "the only replica was at {who}, which crashed permanently",
                 "唯一的副本在 {who}，而它已永久停止",
             );
-            return ProgressObstacle::of_crashes(why, gone);
+            return ProgressObstacle::from_crashes(why, gone);
         }
         let why = say!(
             language,
             "a quorum is {need} of {copies} replicas, and {who} crashed permanently: {left} left",
             "读写需要 {copies} 个副本中的 {need} 个，而 {who} 已永久停止：只剩下 {left} 个",
         );
-        ProgressObstacle::of_crashes(why, gone)
+        ProgressObstacle::from_crashes(why, gone)
     }
 
     fn wait_chain(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Vec<MessageWait> {
@@ -376,7 +376,7 @@ impl SharedRegister for AbdProcess {
         };
         let sent = process.replies_in_flight(configuration, p).without(replied);
         let copies = configuration.surviving().iter().filter(|q| process.is_replica(*q)).collect();
-        let from = sent.or(copies).without(replied);
+        let from = sent.union(copies).without(replied);
         let kind = match phase {
             Phase::Query => phrase!("response", "个应答"),
             Phase::Update => phrase!("ack", "个确认"),

@@ -24,7 +24,9 @@ mod scenarios;
 mod tests;
 
 use crate::labels;
-use bivalent_engine::check::{Monitor, Value, always, at_most_one, eventually};
+use bivalent_engine::check::{
+    Monitor, Value, always_monitor, eventually_monitor, mutual_exclusion_violators,
+};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -35,7 +37,7 @@ use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, or_dash};
 use bivalent_wire::{phrase, say};
 use messages::{Message, Reason, RingOutput, StartElection};
-use process::{Bug, Config, RingProcess, obstacle, successor};
+use process::{Bug, Config, RingProcess, successor, termination_obstacle};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Ring;
@@ -50,7 +52,7 @@ const BUGS: [EnumOption<Bug>; 3] = [
     ),
 ];
 
-const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
+const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
 /// Maps process `p` of `n` to its number, from 1 to `n`.
 type Numbering = fn(u32, u32) -> u32;
@@ -65,7 +67,7 @@ const NUMBERINGS: [EnumOption<Numbering>; 3] = [
     (|p, n| n - p, "falling", phrase!("descending: most messages", "递减：消息最多")),
 ];
 
-const NUMBERS: Parameter = Parameter::choice(
+const NUMBERS: Parameter = Parameter::new_choice(
     "numbers",
     phrase!("IDs", "编号"),
     phrase!("How the IDs are arranged around the ring.", "编号在环上如何排列。"),
@@ -73,7 +75,7 @@ const NUMBERS: Parameter = Parameter::choice(
 )
 .in_group(ParameterGroup::Basics);
 
-const INITIATORS: Parameter = Parameter::processes(
+const INITIATORS: Parameter = Parameter::new_process_count(
     "beginners",
     phrase!("initiators", "发起者数"),
     phrase!("How many processes initiate an election at startup.", "启动时有多少个进程发起选举。"),
@@ -119,8 +121,8 @@ impl Protocol for Ring {
     }
 
     fn process(&self, p: ProcessId, n: u32, settings: &ProtocolSettings) -> RingProcess {
-        let bug = settings.choice(&BUG, &BUGS);
-        let number = settings.choice(&NUMBERS, &NUMBERINGS)(p.0, n);
+        let bug = settings.selected_option(&BUG, &BUGS);
+        let number = settings.selected_option(&NUMBERS, &NUMBERINGS)(p.0, n);
         let number = if bug == Bug::DuplicateNumbers { number.min(n.max(2) - 1) } else { number };
         RingProcess::new(Config { bug, number, is_initiator: p.0 < settings.get(&INITIATORS) })
     }
@@ -133,8 +135,18 @@ impl Protocol for Ring {
         let one = phrase!("one leader", "领导者唯一");
         let known = phrase!("termination", "可终止性");
         vec![
-            always("one-leader", one, |it| it.process.is_elected(), at_most_one),
-            eventually(TERMINATION, known, |it| it.process.leader.is_some(), obstacle),
+            always_monitor(
+                "one-leader",
+                one,
+                |it| it.process.is_elected(),
+                mutual_exclusion_violators,
+            ),
+            eventually_monitor(
+                TERMINATION,
+                known,
+                |it| it.process.leader.is_some(),
+                termination_obstacle,
+            ),
         ]
     }
 

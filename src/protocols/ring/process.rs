@@ -128,7 +128,7 @@ impl Process for RingProcess {
 
 /// Returns the reason why `p` can never learn the leader, or `None` if it still can. A new election
 /// needs the whole ring, so after a permanent crash only in-flight messages can help.
-pub fn obstacle(all: &dyn GlobalState<RingProcess>, p: ProcessId) -> Option<Phrase> {
+pub fn termination_obstacle(all: &dyn GlobalState<RingProcess>, p: ProcessId) -> Option<Phrase> {
     let n = all.processes();
     let is_whole = all.surviving().len() == n;
     // With duplicate numbers, a new initiator may be mistaken for another process.

@@ -1,7 +1,7 @@
 //! Built-in scenarios for the ring election: normal runs, a crash, and the seeded bugs.
 
 use super::Ring;
-use crate::labels::RULES;
+use crate::labels::INJECTED_BUGS_HEADING;
 use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
@@ -14,7 +14,7 @@ fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {
 }
 
 pub fn all() -> Vec<BuiltInScenario> {
-    let one = BuiltInScenario::with_properties(&["one-leader", "termination"]);
+    let one = BuiltInScenario::builder_for_properties(&["one-leader", "termination"]);
     vec![
         one(
             "highest-wins",
@@ -56,7 +56,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "Every ID returns to its owner, so every process is elected.",
                 "每个编号都回到发起者，于是每个进程都当选。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(&[("bug", "passes-all")], "", 200),
             [Violated, Holds],
         ),
@@ -67,7 +67,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "Two processes each mistake the other's ID for their own, back from its trip around the ring.",
                 "各自都把对方的编号当成自己的，以为它绕了一圈回来了。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(&[("bug", "twins")], "", 200),
             [Violated, Holds],
         ),

@@ -44,7 +44,7 @@ fn highest_number_wins_under_any_schedule() {
         assert_eq!(statuses(&machine), [VerdictStatus::Holds; 2], "{n} {seed}");
         let configuration = machine.engine().configuration();
         let leader = |p: ProcessId| configuration.state_of(p).process.leader;
-        assert!(configuration.ids().all(|p| leader(p) == n.parse().ok()), "{n} {seed}");
+        assert!(configuration.process_ids().all(|p| leader(p) == n.parse().ok()), "{n} {seed}");
     }
 }
 

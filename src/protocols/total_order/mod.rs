@@ -25,10 +25,10 @@ mod scenarios;
 #[cfg(test)]
 mod tests;
 
-use crate::access::{self, INPUTS, Workload, mark};
+use crate::access::{self, INPUTS, Workload, colour_value};
 use crate::labels;
 use bivalent_engine::check::{
-    Monitor, Value, always_eventually_together, consistency_monitors, invariant,
+    Monitor, Value, batched_always_eventually_monitor, consistency_monitors, invariant_monitor,
 };
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, InputSpec, MessageComplexity, MessageCount, Parameter,
@@ -42,7 +42,7 @@ use bivalent_wire::{phrase, say};
 use messages::{
     Body, ClientInput, Command, Message, NextOperationTimer, PhoneCall, Reason, ReplicaOutput,
 };
-use process::{Bug, Config, Replica, is_satisfied, obstacles};
+use process::{Bug, Config, Replica, blocked_processes, has_executed_own_commands};
 use properties::{ExternalOrder, SameOrder};
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -69,14 +69,14 @@ const BUGS: [EnumOption<Bug>; 4] = [
     (Bug::NonFifo, "overtaking", phrase!("links are not FIFO", "链路不是 FIFO（先进先出）的")),
 ];
 
-const BUG: Parameter = Parameter::seeded_bug(&option_names(BUGS));
+const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
 const CLOCKS: [EnumOption<bool>; 2] = [
     (false, "logical", phrase!("logical clocks", "逻辑时钟")),
     (true, "physical", phrase!("physical clocks", "物理时钟")),
 ];
 
-const STAMPS: Parameter = Parameter::choice(
+const STAMPS: Parameter = Parameter::new_choice(
     "stamps",
     phrase!("timestamps from", "时间戳来自"),
     phrase!(
@@ -87,7 +87,7 @@ const STAMPS: Parameter = Parameter::choice(
 )
 .in_group(ParameterGroup::Basics);
 
-const OPERATIONS: Parameter = Parameter::operations(2);
+const OPERATIONS: Parameter = Parameter::new_operation_count(2);
 
 const MAX_ROWS: usize = 12;
 
@@ -100,7 +100,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     ),
     paper: "Lamport, Time, Clocks, and the Ordering of Events in a \
         Distributed System, CACM 21(7), 1978",
-    parameters: &[OPERATIONS, STAMPS, BUG, Parameter::PAUSE],
+    parameters: &[OPERATIONS, STAMPS, BUG, Parameter::OPERATION_PAUSE],
     inputs: &[
         INPUTS[0],
         INPUTS[1],
@@ -134,8 +134,8 @@ impl Protocol for TotalOrder {
 
     fn process(&self, _: ProcessId, n: u32, settings: &ProtocolSettings) -> Replica {
         let rules = Config {
-            bug: settings.choice(&BUG, &BUGS),
-            is_physical: settings.choice(&STAMPS, &CLOCKS),
+            bug: settings.selected_option(&BUG, &BUGS),
+            is_physical: settings.selected_option(&STAMPS, &CLOCKS),
             workload: Workload::from_settings(settings, &OPERATIONS),
         };
         Replica::new(rules, n)
@@ -149,10 +149,15 @@ impl Protocol for TotalOrder {
         let [linearizable, sequential] = consistency_monitors();
         let executed = phrase!("every command executes", "命令都会执行");
         vec![
-            invariant::<_, SameOrder>(),
+            invariant_monitor::<_, SameOrder>(),
             linearizable,
             sequential,
-            always_eventually_together("progress", executed, is_satisfied, obstacles),
+            batched_always_eventually_monitor(
+                "progress",
+                executed,
+                has_executed_own_commands,
+                blocked_processes,
+            ),
             Box::new(ExternalOrder::default()),
         ]
     }
@@ -162,9 +167,14 @@ impl Protocol for TotalOrder {
         let call = match verb {
             "called" => Some(PhoneCall { timestamp: None }),
             "told" => Some(PhoneCall { timestamp: Some(number) }),
-            _ => return Ok(ClientInput { operation: access::parse(&INPUTS, text)?, call: None }),
+            _ => {
+                return Ok(ClientInput {
+                    operation: access::parse_input(&INPUTS, text)?,
+                    call: None,
+                });
+            }
         };
-        Ok(ClientInput { operation: access::parse(&INPUTS, "write")?, call })
+        Ok(ClientInput { operation: access::parse_input(&INPUTS, "write")?, call })
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
@@ -174,7 +184,7 @@ impl Protocol for TotalOrder {
 
 /// Returns the value that a command writes, if any, which selects the command's display colour.
 fn write_mark(command: Command) -> Option<Value> {
-    if let Command::Write(value) = command { mark(value) } else { None }
+    if let Command::Write(value) = command { colour_value(value) } else { None }
 }
 
 fn describe_command(command: Command, language: Language) -> String {
@@ -188,13 +198,14 @@ impl ProtocolText for TotalOrder {
     fn process_summary(&self, it: &Replica, (): &(), n: u32, language: Language) -> ProcessSummary {
         let state = vec![
             StateEntry::new(phrase!("C", "C"), it.peer.clock),
-            StateEntry::new(phrase!("value", "值"), it.value).with_proposed_value(mark(it.value)),
+            StateEntry::new(phrase!("value", "值"), it.value)
+                .with_proposed_value(colour_value(it.value)),
             StateEntry::new(phrase!("executed", "已执行"), it.log.len()),
         ];
         let quorum = it.pending.map(|stamp| {
             let later = phrase!("later messages", "更晚的消息");
             let others = (0..n).map(ProcessId).filter(|q| *q != stamp.process);
-            let have = others.filter(|q| it.peer.is_past(*q, stamp));
+            let have = others.filter(|q| it.peer.has_heard_past(*q, stamp));
             quorum_progress(later, have, n - 1, None, language)
         });
         ProcessSummary { highlights: state.clone(), state, quorum, ..ProcessSummary::default() }
@@ -223,7 +234,7 @@ impl ProtocolText for TotalOrder {
     }
 
     fn timer_title(&self, _: NextOperationTimer) -> Phrase {
-        labels::NEXT_OPERATION
+        labels::NEXT_OPERATION_TIMER
     }
 
     fn describe_input(&self, p: ProcessId, request: &ClientInput, language: Language) -> String {
@@ -263,7 +274,7 @@ impl ProtocolText for TotalOrder {
 
     fn final_value(&self, notice: &ReplicaOutput) -> Option<Value> {
         if let ReplicaOutput::Client(output) = notice {
-            output.value_read().and_then(mark)
+            output.value_read().and_then(colour_value)
         } else {
             None
         }

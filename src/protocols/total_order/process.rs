@@ -5,7 +5,8 @@ use super::messages::{
 };
 use crate::access::{Input, OptionalKey, Output, Workload, is_next_write, value_to_write};
 use crate::ordering::{
-    Arrival, FifoProcess, LOST_STATE, Peer, Timestamp, blocked_reason, senders_in_flight, suspects,
+    Arrival, FifoProcess, LOST_STATE_REASON, Peer, Timestamp, blocked_reason, senders_in_flight,
+    unreliable_senders,
 };
 use bivalent_engine::check::{ReadWriteEvent, RegisterEvent, RegisterProtocol, StoreKey, Value};
 use bivalent_engine::sim::{
@@ -121,7 +122,7 @@ impl Replica {
     /// Executes the queued commands that no earlier command can still precede.
     fn execute(&mut self, cx: Context, fx: &mut Effects<Self>) {
         while let Some(&(stamp, command)) = self.queue.first() {
-            let is_settled = cx.others().all(|q| self.peer.is_past(q, stamp));
+            let is_settled = cx.others().all(|q| self.peer.has_heard_past(q, stamp));
             if !is_settled && self.config.bug != Bug::ExecutesEarly {
                 return;
             }
@@ -202,19 +203,26 @@ impl FifoProcess for Replica {
 }
 
 impl RegisterProtocol for Replica {
-    fn event(notice: &ReplicaOutput) -> Option<(StoreKey, RegisterEvent)> {
-        if let ReplicaOutput::Client(output) = notice { Some(output.event()) } else { None }
+    fn register_event(notice: &ReplicaOutput) -> Option<(StoreKey, RegisterEvent)> {
+        if let ReplicaOutput::Client(output) = notice {
+            Some(output.to_register_event())
+        } else {
+            None
+        }
     }
 }
 
 /// True if a process is running, has not lost its state, and has executed all of its own commands.
-pub fn is_satisfied(it: LocalState<'_, Replica>) -> bool {
+pub fn has_executed_own_commands(it: LocalState<'_, Replica>) -> bool {
     !it.status.is_down() && !it.process.peer.has_restarted && it.process.pending.is_none()
 }
 
 /// Returns the waiting processes whose commands can never be executed, each with the reason.
-pub fn obstacles(all: &dyn GlobalState<Replica>, waiting: ProcessSet) -> Vec<(ProcessId, Phrase)> {
-    let suspects = suspects(all);
+pub fn blocked_processes(
+    all: &dyn GlobalState<Replica>,
+    waiting: ProcessSet,
+) -> Vec<(ProcessId, Phrase)> {
+    let suspects = unreliable_senders(all);
     if suspects.is_empty() {
         return Vec::new();
     }
@@ -222,10 +230,11 @@ pub fn obstacles(all: &dyn GlobalState<Replica>, waiting: ProcessSet) -> Vec<(Pr
     let why = |p: ProcessId| {
         let LocalState { process, status, .. } = all.state_of(p);
         if status.is_down() || process.peer.has_restarted {
-            return Some(LOST_STATE);
+            return Some(LOST_STATE_REASON);
         }
         let stamp = process.pending?;
-        let mut awaited = suspects.iter().filter(|q| *q != p && !process.peer.is_past(*q, stamp));
+        let mut awaited =
+            suspects.iter().filter(|q| *q != p && !process.peer.has_heard_past(*q, stamp));
         awaited.find_map(|q| {
             blocked_reason(all, (p, coming[p.0 as usize]), q, |last| {
                 last.iter().any(|it| Timestamp { clock: it.timestamp, process: q } >= stamp)

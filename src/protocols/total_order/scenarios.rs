@@ -2,7 +2,7 @@
 //! seeded bugs.
 
 use super::TotalOrder;
-use crate::labels::RULES;
+use crate::labels::INJECTED_BUGS_HEADING;
 use bivalent_engine::check::VerdictStatus::{Holds, Impossible, Violated};
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
@@ -20,7 +20,7 @@ const QUIET: (&str, &str) = ("operations", "0");
 
 pub fn all() -> Vec<BuiltInScenario> {
     let statuses = &["order", "linearizable", "sequential", "progress", "telephone"];
-    let one = BuiltInScenario::with_properties(statuses);
+    let one = BuiltInScenario::builder_for_properties(statuses);
     let with_timestamp = scenario(&[("n", "3"), QUIET], "1:ask.1.write;ask.0.told.1", 60);
     vec![
         one(
@@ -100,7 +100,7 @@ pub fn all() -> Vec<BuiltInScenario> {
             "hasty",
             phrase!("No waiting", "不等待就执行"),
             phrase!("Each replica executes its own command first.", "每个副本都先执行自己的命令。"),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(&[("n", "2"), QUIET, ("bug", "hasty")], "1:ask.0.write;ask.1.write", 2),
             [Violated, Holds, Holds, Holds, Holds],
         ),
@@ -111,7 +111,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "Each replica puts its own command first, and the replicas diverge.",
                 "各自把自己的命令排在前面，副本从此不同。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(&[("n", "2"), QUIET, ("bug", "own-first")], "1:ask.0.write;ask.1.write", 60),
             [Violated, Holds, Holds, Holds, Holds],
         ),
@@ -122,7 +122,7 @@ pub fn all() -> Vec<BuiltInScenario> {
                 "Without FIFO links, p1 gets p0's ACK first and concludes that p0 has no earlier command.",
                 "链路不是 FIFO 的：p1 先收到 p0 的确认，便认定 p0 没有更早的命令。",
             ),
-            RULES,
+            INJECTED_BUGS_HEADING,
             scenario(
                 &[("n", "2"), QUIET, ("bug", "overtaking")],
                 "1:ask.0.write;ask.1.write;next.1-1;next.0-2",

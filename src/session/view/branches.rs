@@ -1,7 +1,7 @@
 //! Lists and compares the branches of an open run.
 
 use super::describe;
-use super::parameters::parameters;
+use super::parameters::parameter_views;
 use super::{process_summaries, property_statuses};
 use crate::OpenRun;
 use bivalent_engine::run::{
@@ -22,7 +22,7 @@ impl OpenRun {
     ///
     /// # Errors
     /// Returns an error if one of the ids is unknown.
-    pub fn compare(
+    pub fn compare_branches(
         &self,
         left: u32,
         right: u32,
@@ -36,7 +36,7 @@ impl OpenRun {
         let right = find(right)?;
         let known_steps = self.tree.known_steps(left).max(self.tree.known_steps(right));
         let run =
-            |branch: &Branch| Branch { known_steps, ..branch.clone() }.machine(*self.protocol());
+            |branch: &Branch| Branch { known_steps, ..branch.clone() }.replay(*self.protocol());
         let (a, b) = (run(left)?, run(right)?);
         let same_until = same_until(&a, &b);
         let left = self.side(left, &a, same_until, language);
@@ -71,7 +71,7 @@ impl OpenRun {
             at: oldest.at,
             title: self.describe_groups(&groups, language),
             steps: self.tree.known_steps(branch),
-            current: branch.id == self.tree.current().id,
+            current: branch.id == self.tree.current_branch().id,
         }
     }
 
@@ -109,13 +109,13 @@ impl OpenRun {
                 Some(act) => describe_action(
                     self.protocol(),
                     &act,
-                    &|id| describe::message_by_id(id, language),
+                    &|id| describe::message_text_from_id(id, language),
                     language,
                 ),
                 None => text.clone(),
             },
             BranchCause::Set { parameter, value } => {
-                let all = parameters(self.scenario(), language);
+                let all = parameter_views(self.scenario(), language);
                 let Some(set) = all.into_iter().find(|one| one.name == *parameter) else {
                     return departure.to_string();
                 };
@@ -140,10 +140,10 @@ impl OpenRun {
             (0..).zip(&summaries).filter_map(|(p, summary)| Some((p, summary.decided?.0)));
         ComparedBranch {
             branch: self.branch_view(branch, &self.listed(), language),
-            parts_with: describe::event(log, first, language).map(|event| event.text),
-            step: log.last(),
+            parts_with: describe::event_view(log, first, language).map(|event| event.text),
+            step: log.last_step(),
             time: machine.engine().now().0,
-            messages: (0..=log.last()).map(|step| messages_sent(log.effects(step))).sum(),
+            messages: (0..=log.last_step()).map(|step| messages_sent(log.effects(step))).sum(),
             lanes: property_statuses(machine, language),
             decided: decided.collect(),
         }
@@ -167,10 +167,10 @@ fn same_until(left: &TimeMachine<AnyProtocol>, right: &TimeMachine<AnyProtocol>)
     let left = left.log();
     let right = right.log();
     let is_same = |step: &u32| {
-        let (a, b) = (left.record(*step), right.record(*step));
+        let (a, b) = (left.step_record(*step), right.step_record(*step));
         let pair = a.zip(b);
         pair.is_some_and(|(a, b)| a.time == b.time && a.event == b.event)
             && left.effects(*step) == right.effects(*step)
     };
-    (0..=left.last().min(right.last())).take_while(is_same).last()
+    (0..=left.last_step().min(right.last_step())).take_while(is_same).last()
 }

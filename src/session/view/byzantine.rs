@@ -2,7 +2,9 @@
 //! can forge.
 
 use bivalent_engine::run::ProtocolText;
-use bivalent_engine::sim::{Configuration, Envelope, HONEST, MessageField, Process, ProcessState};
+use bivalent_engine::sim::{
+    Configuration, Envelope, HONEST_BEHAVIOUR, MessageField, Process, ProcessState,
+};
 use bivalent_protocols::{AnyMessage, AnyProcess, AnyProtocol};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -13,14 +15,14 @@ const MAX_REPLAYABLE: usize = 40;
 
 /// Returns (name, title) for each Byzantine behaviour of the protocol, followed by the honest
 /// behaviour.
-pub fn behaviours(
+pub fn behaviour_options(
     protocol: &AnyProtocol,
     known: &'static [&'static str],
     language: Language,
 ) -> Vec<(String, String)> {
     let title = |name: &&str| ((*name).to_owned(), behaviour_title(protocol, name, language));
     let honest = phrase!("follows the protocol", "遵守协议").say(language).to_owned();
-    let honest = (!known.is_empty()).then(|| (HONEST.to_owned(), honest));
+    let honest = (!known.is_empty()).then(|| (HONEST_BEHAVIOUR.to_owned(), honest));
     known.iter().map(title).chain(honest).collect()
 }
 
@@ -36,7 +38,9 @@ pub fn replayable_messages(
     language: Language,
 ) -> Vec<ReplayableMessage> {
     let Some(byzantine) = &slot.byzantine else { return Vec::new() };
-    let seen = byzantine.seen().skip(byzantine.seen().count().saturating_sub(MAX_REPLAYABLE));
+    let seen = byzantine
+        .recorded_messages()
+        .skip(byzantine.recorded_messages().count().saturating_sub(MAX_REPLAYABLE));
     let show = |envelope: &Envelope<AnyMessage>| ReplayableMessage {
         id: envelope.id.to_string(),
         from: envelope.id.from.0,

@@ -1,7 +1,7 @@
 //! Describes the events of a run in text, for the event log.
 
 use bivalent_engine::run::{LogReader, LoggedEffect, ProtocolText, describe_action};
-use bivalent_engine::sim::{Action, Event, HONEST, LossReason, MessageId, ProcessId};
+use bivalent_engine::sim::{Action, Event, HONEST_BEHAVIOUR, LossReason, MessageId, ProcessId};
 use bivalent_protocols::{AnyInput, AnyMessage, AnyProcess, AnyProtocol};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -9,7 +9,7 @@ use bivalent_wire::words::{Language, LocalizedError, Phrase, list};
 use bivalent_wire::{EventKind, EventMessage, EventView, StatusChange};
 
 /// Describes why a message was lost.
-pub fn loss(why: LossReason, language: Language) -> String {
+pub fn loss_reason_text(why: LossReason, language: Language) -> String {
     let words = match why {
         LossReason::Link => phrase!("the link lost it", "被链路丢失"),
         LossReason::Cut => phrase!("the link is cut", "链路已切断"),
@@ -47,27 +47,33 @@ fn message_text(
 
 /// Describes the message with this id that was sent before step `end`, such as
 /// `p0's prepare 1.0 to p2`.
-pub fn message(
+pub fn sent_message_text(
     log: LogReader<'_, AnyProtocol>,
     id: MessageId,
     end: u32,
     language: Language,
 ) -> String {
-    let Some((to, sent)) = log.last_send(id, end) else { return message_by_id(id, language) };
+    let Some((to, sent)) = log.last_send(id, end) else {
+        return message_text_from_id(id, language);
+    };
     let from = id.from;
     let named = message_text(log.protocol(), sent.message, sent.forged, language);
     say!(language, "{from}'s {named} to {to}", "{from} 发给 {to} 的“{named}”")
 }
 
 /// Describes a message of which only the id is known.
-pub fn message_by_id(id: MessageId, language: Language) -> String {
+pub fn message_text_from_id(id: MessageId, language: Language) -> String {
     let from = id.from;
     say!(language, "a message from {from}", "{from} 的一条消息")
 }
 
 /// Returns the view of one step of the event log, or `None` if the step is not in the log.
-pub fn event(log: LogReader<'_, AnyProtocol>, step: u32, language: Language) -> Option<EventView> {
-    let record = log.record(step)?;
+pub fn event_view(
+    log: LogReader<'_, AnyProtocol>,
+    step: u32,
+    language: Language,
+) -> Option<EventView> {
+    let record = log.step_record(step)?;
     let done = log.effects(step);
     let mut view = EventView {
         step,
@@ -81,7 +87,7 @@ pub fn event(log: LogReader<'_, AnyProtocol>, step: u32, language: Language) -> 
         proposed: None,
         ignored: None,
         causes: causes(log, step, &record.event),
-        lamport: log.lamport(step),
+        lamport: log.lamport_time(step),
         clock: None,
         reading: log.clock_reading(step).filter(|reading| *reading != record.time).map(|it| it.0),
         turn: None,
@@ -102,11 +108,13 @@ pub fn event(log: LogReader<'_, AnyProtocol>, step: u32, language: Language) -> 
 /// that sent the message that it delivers or affects.
 fn causes(log: LogReader<'_, AnyProtocol>, step: u32, event: &Event<AnyProcess>) -> Vec<u32> {
     let sent = match event {
-        Event::Deliver { origin, .. } => Some(log.step_of(*origin)),
-        Event::Intervention(action) => action.message().and_then(|id| log.sent_before(id, step)),
+        Event::Deliver { origin, .. } => Some(log.step_of_effect(*origin)),
+        Event::Intervention(action) => {
+            action.affected_message().and_then(|id| log.send_step_before(id, step))
+        }
         _ => None,
     };
-    let mut causes: Vec<u32> = log.previous(step).into_iter().chain(sent).collect();
+    let mut causes: Vec<u32> = log.previous_step_of_process(step).into_iter().chain(sent).collect();
     causes.sort_unstable();
     causes.dedup();
     causes.retain(|cause| *cause < step);
@@ -130,7 +138,7 @@ fn describe_trigger(
             let named = message_text(log.protocol(), sent.message, sent.forged, language);
             let lost = log.effects(view.step).iter().find_map(|done| match done {
                 LoggedEffect::Lost { id: lost, why, .. } if lost == id => {
-                    Some(loss(*why, language))
+                    Some(loss_reason_text(*why, language))
                 }
                 _ => None,
             });
@@ -183,7 +191,7 @@ fn describe_trigger(
                 _ => None,
             };
             if let Action::SetBehaviour(group, behaviour) = &**intervention
-                && behaviour != HONEST
+                && behaviour != HONEST_BEHAVIOUR
             {
                 view.turned = group.iter().map(|p| p.0).collect();
             }
@@ -212,7 +220,12 @@ pub fn describe_intervention(
     step: u32,
     language: Language,
 ) -> String {
-    describe_action(log.protocol(), intervention, &|id| message(log, id, step, language), language)
+    describe_action(
+        log.protocol(),
+        intervention,
+        &|id| sent_message_text(log, id, step, language),
+        language,
+    )
 }
 
 /// Returns the change of a process's status (crash, recovery, pause or resumption) that an action
@@ -231,7 +244,8 @@ fn status_change<I>(action: &Action<I>) -> Option<StatusChange> {
 /// network. A message lost on arrival is reported as the event itself.
 fn sends(log: LogReader<'_, AnyProtocol>, step: u32, language: Language) -> Vec<EventMessage> {
     let on_arrival = |why: &LossReason| *why == LossReason::ReceiverDown;
-    let is_arrival = log.record(step).is_some_and(|r| matches!(r.event, Event::Deliver { .. }));
+    let is_arrival =
+        log.step_record(step).is_some_and(|r| matches!(r.event, Event::Deliver { .. }));
     let passage = |happening: &LoggedEffect<AnyProcess>| {
         let (id, to, message, sent_step, lost, forged) = match happening {
             LoggedEffect::Sent { id, to, message, forged } => {
@@ -246,7 +260,7 @@ fn sends(log: LogReader<'_, AnyProtocol>, step: u32, language: Language) -> Vec<
             LoggedEffect::Lost { id, to, message, why, origin } => {
                 let sent = origin.and_then(|origin| log.sent_message(origin));
                 let (sent, forged) = sent.map_or((step, false), |sent| (sent.step, sent.forged));
-                (id, to, message, sent, Some(loss(*why, language)), forged)
+                (id, to, message, sent, Some(loss_reason_text(*why, language)), forged)
             }
             _ => return None,
         };

@@ -10,12 +10,13 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
 /// Counts the messages sent, delivered and lost up to the current step of a run.
-pub fn matrix(machine: &TimeMachine<AnyProtocol>, language: Language) -> MessageMatrix {
+pub fn count_messages(machine: &TimeMachine<AnyProtocol>, language: Language) -> MessageMatrix {
     let log = machine.log();
     let step = machine.step();
     let mut cells = Cells::default();
     for at in 0..=step {
-        if let Some(Event::Deliver { id, to, origin }) = log.record(at).map(|record| &record.event)
+        if let Some(Event::Deliver { id, to, origin }) =
+            log.step_record(at).map(|record| &record.event)
             && let Some(sent) = log.sent_message(*origin)
         {
             cells.of(machine.protocol(), id.from, *to, sent.message).delivered += 1;
@@ -31,7 +32,7 @@ pub fn matrix(machine: &TimeMachine<AnyProtocol>, language: Language) -> Message
                     if origin.is_none() {
                         count(cell, message);
                     }
-                    if matches!(log.record(at).map(|r| &r.event),
+                    if matches!(log.step_record(at).map(|r| &r.event),
                         Some(Event::Deliver { id: arrived, .. }) if arrived == id)
                     {
                         // The message was lost on arrival, so undo its count as delivered.

@@ -26,7 +26,7 @@ use bivalent_wire::{
     InputView, LinkQualityView, MessageView, NetworkLinkView, NextStep, ProcessView,
     PropertyStatus, RunView, StateField, StepNote, TimerView,
 };
-use parameters::parameters;
+use parameters::parameter_views;
 use std::collections::BTreeSet;
 
 /// The maximum number of warnings in a view.
@@ -38,11 +38,11 @@ const MAX_MESSAGES: usize = 500;
 impl OpenRun {
     /// Returns the view of the run at its current step.
     pub fn view(&mut self, language: Language) -> RunView {
-        let stage = self.stage_view(language);
+        let stage = self.network_view(language);
         let (title, about) = self.title(language);
-        let machine = self.tree.machine();
+        let machine = self.tree.current_run();
         let engine = machine.engine();
-        let happened = describe::event(machine.log(), machine.step(), language);
+        let happened = describe::event_view(machine.log(), machine.step(), language);
         let acted = happened.as_ref().and_then(|event| event.process).map(ProcessId);
         let note = |(step, text): (&u32, &String)| StepNote { step: *step, text: text.clone() };
         RunView {
@@ -54,7 +54,7 @@ impl OpenRun {
             broken_rules: self.scenario().settings.seeded_bugs(language),
             scenario: self.scenario().name.clone(),
             program: self.protocol().program(&self.scenario().settings, engine, acted, language),
-            steps: machine.log().last(),
+            steps: machine.log().last_step(),
             target: self.target,
             quiescent: machine.is_over(),
             digest: format!("{:016x}", engine.digest()),
@@ -67,10 +67,10 @@ impl OpenRun {
             branches: self.branches(language),
             can_undo: self.tree.can_undo(),
             can_redo: self.tree.can_redo(),
-            link: self.link().text(),
+            link: self.scenario_link().text(),
             warnings: self.warnings(language),
             notes: self.scenario().notes.iter().map(note).collect(),
-            parameters: parameters(self.scenario(), language),
+            parameters: parameter_views(self.scenario(), language),
             inputs: self
                 .protocol()
                 .inputs(&self.scenario().settings)
@@ -79,11 +79,11 @@ impl OpenRun {
                 .collect(),
             schedule: engine.schedule().to_string(),
             schedule_title: describe_schedule(engine.schedule(), language),
-            crashes: engine.crashes().to_string(),
-            crashes_title: describe_crashes(engine.crashes(), language),
-            conducts: byzantine::behaviours(
+            crashes: engine.crash_semantics().to_string(),
+            crashes_title: describe_crashes(engine.crash_semantics(), language),
+            conducts: byzantine::behaviour_options(
                 self.protocol(),
-                engine.configuration().behaviours(),
+                engine.configuration().byzantine_behaviours(),
                 language,
             ),
             tolerated: self.protocol().tolerated_faults(engine),
@@ -95,9 +95,9 @@ impl OpenRun {
 
     /// Returns the part of [`Self::view`] that is needed to draw the network. Its cost does not
     /// grow with the length of the run.
-    pub fn stage_view(&mut self, language: Language) -> RunView {
+    pub fn network_view(&mut self, language: Language) -> RunView {
         let processes = self.processes(language);
-        let machine = self.tree.machine();
+        let machine = self.tree.current_run();
         let engine = machine.engine();
         let names = self.protocol().value_names();
         RunView {
@@ -123,16 +123,16 @@ impl OpenRun {
 
     /// Returns the process summaries of the previous step, to show what changed.
     fn previous_summaries(&mut self, language: Language) -> Option<Vec<ProcessSummary>> {
-        let step = self.tree.machine().step();
+        let step = self.tree.current_run().step();
         let before = step.checked_sub(1)?;
-        let branch = self.tree.current().id;
+        let branch = self.tree.current_branch().id;
         let is_it = |earlier: &&PreviousState| earlier.branch == branch && earlier.step == before;
         if let Some(earlier) = self.previous.as_ref().filter(is_it) {
             return Some(process_summaries(self.protocol(), &earlier.configuration, language));
         }
-        self.tree.machine_mut().seek(before);
+        self.tree.current_run_mut().seek(before);
         self.remember_previous();
-        self.tree.machine_mut().seek(step);
+        self.tree.current_run_mut().seek(step);
         self.previous_summaries(language)
     }
 
@@ -140,7 +140,7 @@ impl OpenRun {
         let before = self.previous_summaries(language);
         let now = process_summaries(
             self.protocol(),
-            self.tree.machine().engine().configuration(),
+            self.tree.current_run().engine().configuration(),
             language,
         );
         let show = |(i, summary): (usize, ProcessSummary)| {
@@ -157,7 +157,7 @@ impl OpenRun {
         before: Option<&ProcessSummary>,
         language: Language,
     ) -> ProcessView {
-        let engine = self.tree.machine().engine();
+        let engine = self.tree.current_run().engine();
         let slot = engine.configuration().state_of(p);
         let index = engine.position(p);
         let clock = engine.clock(p);
@@ -188,7 +188,7 @@ impl OpenRun {
             gathering: summary.quorum.filter(|_| !slot.status.is_down()),
             decided: summary.decided.map(|v| v.0),
             doomed: engine.planned_crash(p),
-            fails: engine.failures(p),
+            fails: engine.failure_model_of(p),
             traitor: slot.byzantine.is_some(),
             conduct: slot.behaviour().and_then(|index| {
                 let name = *slot.process.behaviours().get(usize::from(index))?;
@@ -199,10 +199,10 @@ impl OpenRun {
     }
 
     fn messages(&self, language: Language) -> Vec<MessageView> {
-        let engine = self.tree.machine().engine();
-        let log = self.tree.machine().log();
+        let engine = self.tree.current_run().engine();
+        let log = self.tree.current_run().log();
         let show = |(key, envelope): (u32, &Envelope<_>)| {
-            let flight = engine.delivery(key);
+            let flight = engine.delivery_state(key);
             let (kind, title) = self.protocol().kind(&envelope.message);
             MessageView {
                 id: envelope.id.to_string(),
@@ -215,7 +215,7 @@ impl OpenRun {
                 sent: flight.sent.0,
                 due: flight.due.0,
                 held: flight.held,
-                sent_step: log.step_of(flight.origin),
+                sent_step: log.step_of_effect(flight.origin),
                 forged: envelope.forged,
                 parts: byzantine::forgeable_fields(
                     self.protocol(),
@@ -228,7 +228,7 @@ impl OpenRun {
         let buffer = &engine.configuration().buffer;
         let mut listed: Vec<(bool, Time, u32)> = buffer
             .iter()
-            .map(|(key, _)| (!engine.delivery(key).held, engine.delivery(key).due, key))
+            .map(|(key, _)| (!engine.delivery_state(key).held, engine.delivery_state(key).due, key))
             .collect();
         if listed.len() <= MAX_MESSAGES {
             return buffer.iter().map(show).collect();
@@ -240,16 +240,17 @@ impl OpenRun {
     }
 
     fn warnings(&self, language: Language) -> Vec<String> {
-        let machine = self.tree.machine();
+        let machine = self.tree.current_run();
         let damage =
             self.damage.as_ref().map(|error| damaged_link_warning(error, self.target, language));
-        let differs =
-            machine.mismatch().map(|mismatch| digest_mismatch_warning(machine, mismatch, language));
+        let differs = machine
+            .digest_mismatch()
+            .map(|mismatch| digest_mismatch_warning(machine, mismatch, language));
         let Scenario { settings, processes, .. } = self.scenario();
         let about_settings = self.protocol().warnings(settings, *processes, language);
         let refused = self.scenario().interventions.iter().filter_map(|intervention| {
             let step = intervention.step;
-            match &machine.log().record(step)?.event {
+            match &machine.log().step_record(step)?.event {
                 Event::Refused(refused) => {
                     let (act, why) = &**refused;
                     let act = describe::describe_intervention(machine.log(), act, step, language);
@@ -264,7 +265,7 @@ impl OpenRun {
             }
         });
         let left_out = self.dropped_interventions_warning(language);
-        self.memory_limit(language)
+        self.memory_limit_warning(language)
             .into_iter()
             .chain(damage)
             .chain(differs)
@@ -278,10 +279,10 @@ impl OpenRun {
     /// Returns a warning if changing a parameter made earlier user actions impossible, so that they
     /// were removed.
     fn dropped_interventions_warning(&self, language: Language) -> Option<String> {
-        let now = self.tree.current();
+        let now = self.tree.current_branch();
         let before = self.tree.branches().iter().find(|branch| Some(branch.id) == now.parent)?;
         let [before, now] = [before, now].map(|branch| branch.scenario.interventions.len());
-        let is_set = matches!(self.tree.current().cause, BranchCause::Set { .. });
+        let is_set = matches!(self.tree.current_branch().cause, BranchCause::Set { .. });
         match before.checked_sub(now).filter(|_| is_set)? {
             0 => None,
             1 => Some(say!(
@@ -321,19 +322,20 @@ impl OpenRun {
     /// Describes how the scenario differs from the built-in one that it started from.
     fn changes(&self, original: &Scenario, language: Language) -> Vec<String> {
         let now = self.scenario();
-        let before = parameters(original, language);
-        let reset = run::changed_parameters(&before, &parameters(now, language), language);
+        let before = parameter_views(original, language);
+        let reset =
+            run::describe_changed_parameters(&before, &parameter_views(now, language), language);
         let interventions = now
             .interventions
             .iter()
             .filter(|intervention| !original.interventions.contains(intervention));
         let text = interventions.filter_map(|Intervention { step, action }| {
             let action =
-                action.clone().try_map(|input| self.protocol().parse_input(&input)).ok()?;
+                action.clone().try_map_input(|input| self.protocol().parse_input(&input)).ok()?;
             let intervention = describe_action(
                 self.protocol(),
                 &action,
-                &|id| describe::message_by_id(id, language),
+                &|id| describe::message_text_from_id(id, language),
                 language,
             );
             Some(say!(language, "step {step}: {intervention}", "第 {step} 步：{intervention}"))
@@ -374,7 +376,9 @@ fn digest_mismatch_warning(
         LoggedEffect::Output(_, output) => machine.protocol().marks_correction(output),
         _ => false,
     };
-    match (same + 1..=differs.min(log.last())).find(|step| log.effects(*step).iter().any(is_mark)) {
+    match (same + 1..=differs.min(log.last_step()))
+        .find(|step| log.effects(*step).iter().any(is_mark))
+    {
         Some(step) => say!(
             language,
             "{range} Earlier versions differ from step {step} on, where a rule of the algorithm was corrected.",
@@ -408,12 +412,12 @@ pub fn process_summaries(
     configuration: &Configuration<AnyProcess>,
     language: Language,
 ) -> Vec<ProcessSummary> {
-    let n = configuration.processes();
+    let n = configuration.process_count();
     let summary = |p| {
         let slot = configuration.state_of(p);
         protocol.process_summary(&slot.process, &slot.stable, n, language)
     };
-    configuration.ids().map(summary).collect()
+    configuration.process_ids().map(summary).collect()
 }
 
 fn fields(
@@ -474,8 +478,10 @@ fn quality(quality: LinkQuality, slow: Time) -> LinkQualityView {
 /// Returns the (sender, receiver) pairs that the protocol uses, or an empty list if it uses all
 /// pairs.
 fn topology(protocol: &AnyProtocol, configuration: &Configuration<AnyProcess>) -> Vec<(u32, u32)> {
-    let n = configuration.processes();
-    let pairs = configuration.ids().flat_map(|from| configuration.ids().map(move |to| (from, to)));
+    let n = configuration.process_count();
+    let pairs = configuration
+        .process_ids()
+        .flat_map(|from| configuration.process_ids().map(move |to| (from, to)));
     let (used, unused): (Vec<_>, Vec<_>) =
         pairs.filter(|(from, to)| from != to).partition(|&(from, to)| protocol.sends(from, to, n));
     if unused.is_empty() { Vec::new() } else { used.into_iter().map(|(a, b)| (a.0, b.0)).collect() }
@@ -509,5 +515,5 @@ pub fn message_kinds(
 ) -> Vec<(String, String)> {
     let words =
         |(name, title): &(&str, Phrase)| ((*name).to_owned(), title.say(language).to_owned());
-    machine.kinds().iter().map(words).collect()
+    machine.message_kinds().iter().map(words).collect()
 }

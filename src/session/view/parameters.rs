@@ -1,6 +1,8 @@
 //! The parameters of a scenario, with their display texts.
 
-use bivalent_engine::run::{FLAG_OPTIONS, MAX_PROCESSES, Scenario, option_views, seed_view};
+use bivalent_engine::run::{
+    FLAG_OPTIONS, MAX_PROCESSES, Scenario, localize_options, seed_parameter_view,
+};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ParameterGroup, ParameterView};
@@ -19,7 +21,7 @@ const CRASHES: [(&str, Phrase); 3] = [
 
 /// Returns the parameters of a scenario, each with its texts, value and allowed range. The
 /// protocol's own parameters follow the number of processes.
-pub fn parameters(scenario: &Scenario, language: Language) -> Vec<ParameterView> {
+pub fn parameter_views(scenario: &Scenario, language: Language) -> Vec<ParameterView> {
     let plain = Scenario::new(scenario.protocol, &[]);
     let base_view =
         |name: &str, title: Phrase, help: Phrase, group: ParameterGroup| ParameterView {
@@ -50,7 +52,7 @@ pub fn parameters(scenario: &Scenario, language: Language) -> Vec<ParameterView>
         };
         let value = first(&view.value);
         let usual = first(&view.usual);
-        ParameterView { value, usual, options: option_views(all, language), ..view }
+        ParameterView { value, usual, options: localize_options(all, language), ..view }
     };
     let processes = number(
         "n",
@@ -62,7 +64,7 @@ pub fn parameters(scenario: &Scenario, language: Language) -> Vec<ParameterView>
     let flag = FLAG_OPTIONS.iter().map(|(_, words)| *words);
     let in_order: Vec<_> = FIFO_VALUES.into_iter().zip(flag).collect();
     let others = [
-        seed_view(scenario.seed, language),
+        seed_parameter_view(scenario.seed, language),
         share(
             "loss",
             phrase!("lost messages", "丢失的消息"),
@@ -129,6 +131,6 @@ pub fn parameters(scenario: &Scenario, language: Language) -> Vec<ParameterView>
             (0, 1000),
         ),
     ];
-    let own = scenario.settings.view(scenario.processes, language);
+    let own = scenario.settings.parameter_views(scenario.processes, language);
     [processes].into_iter().chain(own).chain(others).collect()
 }

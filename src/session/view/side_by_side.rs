@@ -17,7 +17,7 @@ impl OpenRun {
         };
         let own = find(*self.protocol(), self.scenario().name.as_deref()?)?;
         let (protocol, name) = own.1.counterpart?;
-        Some([own, find(AnyProtocol::named(protocol)?, name)?])
+        Some([own, find(AnyProtocol::from_name(protocol)?, name)?])
     }
 
     /// Returns the title and URL of the same scenario under another protocol, if there is one.
@@ -34,7 +34,7 @@ impl OpenRun {
 
     /// Runs the scenario under this run's protocol and then under the protocol it is paired with
     /// for comparison. Empty if there is no such pair.
-    pub fn side_by_side(&self, language: Language) -> Vec<SideBySideRun> {
+    pub fn run_side_by_side(&self, language: Language) -> Vec<SideBySideRun> {
         let both = self.paired_scenarios().into_iter().flatten();
         both.filter_map(|(protocol, run)| scenes_of(protocol, &run, language)).collect()
     }
@@ -66,7 +66,7 @@ mod tests {
 
     #[test]
     fn figure_8_entry_is_committed_by_paxos_but_not_by_raft() {
-        let run = crate::open("#v1/raft?name=figure-8").expect("it opens");
+        let run = crate::open_url("#v1/raft?name=figure-8").expect("it opens");
         // The second log entry of each server, and whether any server considers it committed.
         let second = |SceneView { ledger, .. }: &SceneView| {
             let cells = &ledger.rows[1].cells;
@@ -76,7 +76,7 @@ mod tests {
         };
         let summarize =
             |telling: &SideBySideRun| telling.scenes.iter().map(second).collect::<Vec<_>>();
-        let both: Vec<_> = run.side_by_side(Language::English).iter().map(summarize).collect();
+        let both: Vec<_> = run.run_side_by_side(Language::English).iter().map(summarize).collect();
         assert_eq!(
             both,
             [["22000", "22003", "22203", "23333"], ["22000", "22003", "22203!", "22222!"]]

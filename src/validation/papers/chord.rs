@@ -1,8 +1,8 @@
 //! The figures of the Chord paper (SIGCOMM 2001).
 
 use super::series::{
-    Measurement, MeasurementSeries, compared, compared_if_published, from_integer,
-    from_thousandths, measured,
+    Measurement, MeasurementSeries, compared_cell, from_integer, from_thousandths, measured_cell,
+    optionally_compared_cell,
 };
 use super::{ExperimentSize, PaperFigure, ResultCell, ResultRow, XAxis};
 use bivalent_engine::sim::{KeyedRng, RngStream, Time};
@@ -184,9 +184,9 @@ fn figure_8a(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
             let paper = FIGURE_8A[at as usize / 100_000 - 1] * ResultCell::ONE;
             let few = if at == 1_000_000 { 1 } else { 0 };
             vec![
-                measured(from_thousandths(balance.mean)),
-                compared(from_integer(balance.p1.into()), from_integer(few), ResultCell::ONE),
-                compared(from_integer(balance.p99.into()), paper, paper / 12),
+                measured_cell(from_thousandths(balance.mean)),
+                compared_cell(from_integer(balance.p1.into()), from_integer(few), ResultCell::ONE),
+                compared_cell(from_integer(balance.p99.into()), paper, paper / 12),
             ]
         })
     };
@@ -196,13 +196,13 @@ fn figure_8a(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
 fn figure_8b(seed: u64) -> Vec<Box<dyn Measurement>> {
     vec![LoadBalance::run(500_000, (1, 500_000), 1, seed, |_, balance, nodes| {
         vec![
-            compared(from_integer(balance.p99.into()), from_integer(230), from_integer(20)),
+            compared_cell(from_integer(balance.p99.into()), from_integer(230), from_integer(20)),
             // The maximum of one random sample is not comparable with that of another.
             ResultCell {
                 paper: Some(from_integer(457)),
-                ..measured(from_integer(balance.max.into()))
+                ..measured_cell(from_integer(balance.max.into()))
             },
-            measured(ratio(balance.empty.into(), nodes.into(), 10_000) as i64),
+            measured_cell(ratio(balance.empty.into(), nodes.into(), 10_000) as i64),
         ]
     })]
 }
@@ -226,9 +226,13 @@ fn figure_9(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
                 let paper = FIGURE_9.iter().find(|(virtual_nodes, ..)| *virtual_nodes == at);
                 let &(_, p1, p99) = paper.unwrap_or(&FIGURE_9[0]);
                 vec![
-                    measured(from_thousandths(balance.mean)),
-                    compared(from_integer(balance.p1.into()), from_integer(p1), from_integer(4)),
-                    compared(
+                    measured_cell(from_thousandths(balance.mean)),
+                    compared_cell(
+                        from_integer(balance.p1.into()),
+                        from_integer(p1),
+                        from_integer(4),
+                    ),
+                    compared_cell(
                         from_integer(balance.p99.into()),
                         from_integer(p99),
                         from_integer(p99) / 10,
@@ -317,13 +321,16 @@ fn figure_10a(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
             // With so few nodes their placement shifts the mean by 0.1, and the paper used one
             // sample.
             let tolerance = if bits < 8 { 1500 } else { 1000 };
-            let mean = compared(from_thousandths(lengths.mean()), mean * 100, tolerance);
+            let mean = compared_cell(from_thousandths(lengths.mean()), mean * 100, tolerance);
             // Below 64 nodes the result depends on how hops are counted, which the paper does not
             // state.
             let mean = if bits < 6 { ResultCell { tolerance: None, ..mean } } else { mean };
-            let p99 =
-                compared(from_integer(lengths.percentile(99)), from_integer(p99), ResultCell::ONE);
-            let cells = vec![mean, measured(from_integer(lengths.percentile(1))), p99];
+            let p99 = compared_cell(
+                from_integer(lengths.percentile(99)),
+                from_integer(p99),
+                ResultCell::ONE,
+            );
+            let cells = vec![mean, measured_cell(from_integer(lengths.percentile(1))), p99];
             vec![ResultRow { at: 1 << bits, cells }]
         })
     };
@@ -339,7 +346,10 @@ fn figure_10b(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
         let row = |length: usize| {
             let share = lengths.share(length, 10_000) as i64;
             let paper = length.checked_sub(1).map(|index| FIGURE_10B[index]);
-            ResultRow { at: length as u64, cells: vec![compared_if_published(share, paper, 120)] }
+            ResultRow {
+                at: length as u64,
+                cells: vec![optionally_compared_cell(share, paper, 120)],
+            }
         };
         (0..=12).map(row).collect()
     })]
@@ -435,7 +445,10 @@ impl Measurement for MassFailure {
         let failed = self.lost + ring.counts().met_dead + ring.counts().wrong;
         let share = ratio(failed.into(), self.asked.into(), 10_000) as i64;
         let tolerance = if self.keys < 10_000 { 250 } else { 100 };
-        vec![ResultRow { at: self.per_mille, cells: vec![compared(share, self.paper, tolerance)] }]
+        vec![ResultRow {
+            at: self.per_mille,
+            cells: vec![compared_cell(share, self.paper, tolerance)],
+        }]
     }
 }
 
@@ -492,7 +505,7 @@ impl Measurement for ChurnRuns {
         let at = u64::from(self.rate) / 10;
         // Allow a factor of 1.5, or the width of the paper's own confidence intervals.
         let tolerance = if self.runs < 3 { self.paper / 2 } else { self.paper / 3 }.max(26);
-        vec![ResultRow { at, cells: vec![compared(share, self.paper, tolerance)] }]
+        vec![ResultRow { at, cells: vec![compared_cell(share, self.paper, tolerance)] }]
     }
 }
 

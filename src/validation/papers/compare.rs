@@ -1,7 +1,7 @@
 //! Compares the four overlay networks (Pastry, One-Hop, Chord, Kademlia) on the same nodes, keys,
 //! churn and failures. These figures are not from a paper.
 
-use super::series::{Measurement, MeasurementSeries, from_thousandths, measured};
+use super::series::{Measurement, MeasurementSeries, from_thousandths, measured_cell};
 use super::{ExperimentSize, PaperFigure, ResultCell, ResultRow, XAxis};
 use bivalent_engine::sim::Time;
 use bivalent_overlay::compare::{Coming, Comparison, Plan, Summary};
@@ -108,14 +108,14 @@ impl Measurement for ComparisonRun {
 }
 
 fn share(part: u64, one: &Summary) -> ResultCell {
-    measured(ratio(part.into(), one.found.total().into(), 10_000) as i64)
+    measured_cell(ratio(part.into(), one.found.total().into(), 10_000) as i64)
 }
 
 /// Returns one table row per overlay network, with the first `measures` columns.
 fn by_overlay(all: &[Summary], measures: usize) -> Vec<ResultRow> {
     let row = |(at, one): (u64, &Summary)| {
         let found = &one.found;
-        let thousandths = |value| measured(from_thousandths(value));
+        let thousandths = |value| measured_cell(from_thousandths(value));
         let mut cells = vec![
             thousandths(found.hops.mean()),
             thousandths(found.stretch()),
@@ -159,7 +159,7 @@ fn by_session_length(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement
     let run = |&minutes: &u64| {
         ComparisonRun::run(minutes, churn_plan(size, minutes, seed), |at, all| {
             let failed = all.iter().map(|one| share(one.found.failed, one));
-            let upkeep = all.iter().map(|one| measured(from_thousandths(one.upkeep)));
+            let upkeep = all.iter().map(|one| measured_cell(from_thousandths(one.upkeep)));
             vec![ResultRow { at, cells: failed.chain(upkeep).collect() }]
         })
     };

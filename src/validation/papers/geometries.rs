@@ -85,7 +85,7 @@ impl GeometryNetwork {
     }
 
     /// Picks two live nodes at random.
-    pub(super) fn pair(&self, rng: &mut KeyedRng) -> (u32, u32) {
+    pub(super) fn random_live_pair(&self, rng: &mut KeyedRng) -> (u32, u32) {
         let mut draw = || loop {
             let node = rng.below(NODES);
             if !self.dead[node as usize] {
@@ -96,7 +96,7 @@ impl GeometryNetwork {
     }
 
     /// Returns the hop count from `from` to `goal`, or `None` if routing gets stuck.
-    pub(super) fn hops(&self, from: u32, goal: u32) -> Option<u32> {
+    pub(super) fn count_hops(&self, from: u32, goal: u32) -> Option<u32> {
         let mut at = from;
         let mut hops = 0;
         while at != goal {

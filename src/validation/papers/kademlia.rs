@@ -3,7 +3,7 @@
 
 use super::geometries::{Geometry, GeometryNetwork};
 use super::series::{
-    Measurement, MeasurementSeries, compared, from_integer, from_thousandths, measured,
+    Measurement, MeasurementSeries, compared_cell, from_integer, from_thousandths, measured_cell,
 };
 use super::{ExperimentSize, PaperFigure, ResultCell, ResultRow, XAxis};
 use bivalent_engine::sim::{KeyedRng, RngStream, Time};
@@ -138,10 +138,10 @@ impl Measurement for LookupDepth {
 
     fn rows(&self) -> Vec<ResultRow> {
         let cells = vec![
-            measured(from_thousandths(self.hops.mean())),
-            measured(from_integer(self.hops.percentile(99))),
-            measured(from_integer(self.bits.into())),
-            measured(from_thousandths(self.queries.mean())),
+            measured_cell(from_thousandths(self.hops.mean())),
+            measured_cell(from_integer(self.hops.percentile(99))),
+            measured_cell(from_integer(self.bits.into())),
+            measured_cell(from_thousandths(self.queries.mean())),
         ];
         vec![ResultRow { at: 1 << self.bits, cells }]
     }
@@ -182,9 +182,9 @@ impl Measurement for ChurnRun {
         let Some(live) = &self.nodes_live else { return Vec::new() };
         let counts = live.counts();
         let cells = vec![
-            measured(ratio(counts.wrong.into(), counts.lookups.into(), 10_000) as i64),
-            measured(from_thousandths(counts.hops.mean())),
-            measured(from_thousandths(counts.questions.mean())),
+            measured_cell(ratio(counts.wrong.into(), counts.lookups.into(), 10_000) as i64),
+            measured_cell(from_thousandths(counts.hops.mean())),
+            measured_cell(from_thousandths(counts.questions.mean())),
         ];
         vec![ResultRow { at: self.minutes, cells }]
     }
@@ -271,7 +271,7 @@ impl Measurement for ValueSurvival {
     fn rows(&self) -> Vec<ResultRow> {
         let share = |live: &Live| {
             let [found, missing] = live.counts().values;
-            measured(ratio(found.into(), (found + missing).into(), 10_000) as i64)
+            measured_cell(ratio(found.into(), (found + missing).into(), 10_000) as i64)
         };
         vec![ResultRow { at: self.hours, cells: self.systems.iter().map(share).collect() }]
     }
@@ -304,8 +304,8 @@ impl Measurement for PathLengths {
         for _ in 0..budget.min(self.pairs - self.hops.total()) {
             let nth = self.hops.total();
             let mut rng = KeyedRng::keyed(self.seed, RngStream::Choice, self.geometry as u32, nth);
-            let (from, to) = nodes.pair(&mut rng);
-            self.hops.add(nodes.hops(from, to).map_or(u64::from(u16::MAX), u64::from));
+            let (from, to) = nodes.random_live_pair(&mut rng);
+            self.hops.add(nodes.count_hops(from, to).map_or(u64::from(u16::MAX), u64::from));
         }
         Progress { done: self.hops.total(), total: self.pairs }
     }
@@ -317,9 +317,17 @@ impl Measurement for PathLengths {
         // node.
         let tolerance = 4_000;
         let cells = vec![
-            compared(from_thousandths(self.hops.mean()), mean, tolerance),
-            compared(from_integer(self.hops.percentile(50)), from_integer(median), ResultCell::ONE),
-            compared(from_integer(self.hops.percentile(90)), from_integer(10), ResultCell::ONE),
+            compared_cell(from_thousandths(self.hops.mean()), mean, tolerance),
+            compared_cell(
+                from_integer(self.hops.percentile(50)),
+                from_integer(median),
+                ResultCell::ONE,
+            ),
+            compared_cell(
+                from_integer(self.hops.percentile(90)),
+                from_integer(10),
+                ResultCell::ONE,
+            ),
         ];
         vec![ResultRow { at: self.geometry as u64, cells }]
     }
@@ -348,8 +356,8 @@ impl Measurement for StaticResilience {
             let nodes = GeometryNetwork::new(geometry, self.percent * 10, self.seed);
             let mut rng = KeyedRng::keyed(self.seed, RngStream::Workload, geometry as u32, 50);
             let stuck = (0..self.pairs).filter(|_| {
-                let (from, to) = nodes.pair(&mut rng);
-                nodes.hops(from, to).is_none()
+                let (from, to) = nodes.random_live_pair(&mut rng);
+                nodes.count_hops(from, to).is_none()
             });
             self.failed.push(stuck.count() as u64);
         }
@@ -359,12 +367,12 @@ impl Measurement for StaticResilience {
     fn rows(&self) -> Vec<ResultRow> {
         let cell = |(geometry, failed): (Geometry, &u64)| {
             let share = ratio((*failed).into(), self.pairs.into(), 10_000) as i64;
-            let noted = |paper| ResultCell { paper: Some(paper), ..measured(share) };
+            let noted = |paper| ResultCell { paper: Some(paper), ..measured_cell(share) };
             match (self.percent, geometry) {
-                (30, Geometry::Tree) => compared(share, 9_000, 700),
+                (30, Geometry::Tree) => compared_cell(share, 9_000, 700),
                 (30, Geometry::Xor | Geometry::Hybrid) => noted(2_000),
                 (30, Geometry::Ring | Geometry::Hypercube) => noted(700),
-                _ => measured(share),
+                _ => measured_cell(share),
             }
         };
         let cells = Geometry::ALL.into_iter().zip(&self.failed).map(cell).collect();

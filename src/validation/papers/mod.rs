@@ -111,7 +111,7 @@ impl ResultCell {
     pub const ONE: i64 = 10_000;
 
     /// True unless there is a tolerance and the measurement is missing or outside it.
-    pub fn agrees(&self) -> bool {
+    pub fn is_within_tolerance(&self) -> bool {
         match (self.measured, self.paper, self.tolerance) {
             (Some(measured), Some(paper), Some(tolerance)) => {
                 measured.abs_diff(paper) <= tolerance as u64
@@ -124,16 +124,16 @@ impl ResultCell {
 
 impl ResultTable {
     /// Returns the cells that are outside their tolerance, with their x values and column indexes.
-    pub fn disagreements(&self) -> Vec<(u64, usize, ResultCell)> {
+    pub fn cells_outside_tolerance(&self) -> Vec<(u64, usize, ResultCell)> {
         let cells = self.rows.iter().flat_map(|row| {
             row.cells.iter().enumerate().map(|(column, cell)| (row.at, column, *cell))
         });
-        cells.filter(|(.., cell)| !cell.agrees()).collect()
+        cells.filter(|(.., cell)| !cell.is_within_tolerance()).collect()
     }
 }
 
 /// Returns all figures in printing order, grouped by paper.
-pub fn all() -> impl Iterator<Item = &'static PaperFigure> {
+pub fn all_figures() -> impl Iterator<Item = &'static PaperFigure> {
     let others =
         [one_hop::FIGURES, chord::FIGURES, kademlia::FIGURES, compare::FIGURES, raft::FIGURES];
     pastry::FIGURES.into_iter().chain(others).flatten()

@@ -3,7 +3,7 @@
 //! quoted.
 
 use super::series::{
-    Measurement, MeasurementSeries, compared, from_integer, from_thousandths, measured,
+    Measurement, MeasurementSeries, compared_cell, from_integer, from_thousandths, measured_cell,
 };
 use super::{ExperimentSize, PaperFigure, ResultRow, XAxis};
 use bivalent_engine::sim::Time;
@@ -173,12 +173,12 @@ fn events(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
         SteadyStateRun::run(nodes.into(), settings, Time::millis(span * 1000), |run, system| {
             let rate = from_thousandths(run.rate(system));
             let events = match run.at {
-                100_000 => compared(rate, 191_600, 19_160),
-                _ => measured(rate),
+                100_000 => compared_cell(rate, 191_600, 19_160),
+                _ => measured_cell(rate),
             };
-            let delay = measured(seconds(system.spread().mean_delay()));
-            let bytes = measured(per_node(system.table_bytes(), system));
-            let steps = measured(run.steps_per_node_hour(system));
+            let delay = measured_cell(seconds(system.spread().mean_delay()));
+            let bytes = measured_cell(per_node(system.table_bytes(), system));
+            let steps = measured_cell(run.steps_per_node_hour(system));
             vec![ResultRow { at: run.at, cells: vec![events, delay, bytes, steps] }]
         })
     };
@@ -195,9 +195,9 @@ fn failures(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
         let settings = Settings { t_big, lookups: 1000, seed, ..Settings::for_nodes(nodes) };
         SteadyStateRun::run(t_big.0 / 1_000_000, settings, Time::millis(span), |run, system| {
             let cells = vec![
-                measured(seconds(system.spread().mean_delay())),
-                measured(system.lookups().failed_in_a_million() as i64),
-                measured(run.predicted(system)),
+                measured_cell(seconds(system.spread().mean_delay())),
+                measured_cell(system.lookups().failed_in_a_million() as i64),
+                measured_cell(run.predicted(system)),
             ];
             vec![ResultRow { at: run.at, cells }]
         })
@@ -212,8 +212,10 @@ fn bandwidth(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
     vec![SteadyStateRun::run(0, settings, Time::millis(span), |run, system| {
         let settings = system.settings();
         let row = |role: Role| {
-            let rate = |up| measured(from_thousandths(system.tally().rate(role, up, settings)));
-            let formula = measured(from_thousandths(formula(role, settings, run.rate(system))));
+            let rate =
+                |up| measured_cell(from_thousandths(system.tally().rate(role, up, settings)));
+            let formula =
+                measured_cell(from_thousandths(formula(role, settings, run.rate(system))));
             ResultRow { at: role as u64, cells: vec![rate(true), formula, rate(false)] }
         };
         Role::ALL.into_iter().map(row).collect()
@@ -232,10 +234,12 @@ fn two_hops(size: ExperimentSize, seed: u64) -> Vec<Box<dyn Measurement>> {
             let weighed: u64 = hops.iter().enumerate().map(|(hop, times)| hop as u64 * times).sum();
             let sent = system.tally().rate(Role::Ordinary, true, system.settings());
             let cells = vec![
-                measured(from_integer(system.table_entries() / u64::from(system.live().max(1)))),
-                measured(from_thousandths(sent)),
-                measured(system.lookups().failed_in_a_million() as i64),
-                measured(from_thousandths(weighed * 1000 / asked.max(1))),
+                measured_cell(from_integer(
+                    system.table_entries() / u64::from(system.live().max(1)),
+                )),
+                measured_cell(from_thousandths(sent)),
+                measured_cell(system.lookups().failed_in_a_million() as i64),
+                measured_cell(from_thousandths(weighed * 1000 / asked.max(1))),
             ];
             vec![ResultRow { at: run.at, cells }]
         })

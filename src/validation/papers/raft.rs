@@ -1,7 +1,7 @@
 //! Reproduces results of the Raft paper: the elections of figure 7, message counts, and the time
 //! without a leader (figure 16).
 
-use super::series::{Measurement, MeasurementSeries, compared, from_integer};
+use super::series::{Measurement, MeasurementSeries, compared_cell, from_integer};
 use super::{ExperimentSize, PaperFigure, ResultCell, ResultRow, XAxis};
 use bivalent_engine::run::{Protocol, Scenario};
 use bivalent_engine::sim::{
@@ -130,7 +130,7 @@ impl ObservedCluster {
     /// Applies actions, such as crashes and timeouts, written in the syntax of scenario URLs.
     fn intervene(&mut self, interventions: &str) {
         for one in RAFT.scripted_scenario(&[], interventions, 0).interventions {
-            if let Ok(action) = one.action.try_map(|text| RAFT.parse_input(&text)) {
+            if let Ok(action) = one.action.try_map_input(|text| RAFT.parse_input(&text)) {
                 self.engine.intervene(action, &mut self.observations);
             }
         }
@@ -172,10 +172,10 @@ impl Measurement for Figure7Logs {
         let row = |p: usize| {
             let refusals = refused.iter().filter(|q| q.0 as usize == p).count() as u64;
             let refusals = REFUSALS[p].map_or(ResultCell::default(), |paper| {
-                compared(from_integer(refusals), from_integer(paper), 0)
+                compared_cell(from_integer(refusals), from_integer(paper), 0)
             });
             // A candidate's vote for itself is not a message.
-            let votes = compared(from_integer(1 + stand(p).votes), from_integer(VOTES[p]), 0);
+            let votes = compared_cell(from_integer(1 + stand(p).votes), from_integer(VOTES[p]), 0);
             ResultRow { at: p as u64, cells: vec![votes, refusals] }
         };
         (0..VOTES.len()).map(row).collect()
@@ -201,8 +201,8 @@ impl Measurement for MessageCounts {
         let command = cluster.observations.sent - election;
         let others = self.0 - 1;
         let cells = vec![
-            compared(from_integer(election), from_integer(4 * others), 0),
-            compared(from_integer(command), from_integer(2 * others), 0),
+            compared_cell(from_integer(election), from_integer(4 * others), 0),
+            compared_cell(from_integer(command), from_integer(2 * others), 0),
         ];
         vec![ResultRow { at: self.0, cells }]
     }

@@ -59,17 +59,21 @@ impl Experiment for MeasurementSeries {
 }
 
 /// Returns a cell without a published value.
-pub(super) fn measured(value: i64) -> ResultCell {
+pub(super) fn measured_cell(value: i64) -> ResultCell {
     ResultCell { measured: Some(value), ..ResultCell::default() }
 }
 
 /// Returns a cell with a measured value, a published value and a tolerance.
-pub(super) fn compared(value: i64, paper: i64, tolerance: i64) -> ResultCell {
+pub(super) fn compared_cell(value: i64, paper: i64, tolerance: i64) -> ResultCell {
     ResultCell { measured: Some(value), paper: Some(paper), tolerance: Some(tolerance) }
 }
 
 /// Returns a table cell with a measured value, and with a tolerance if there is a published value.
-pub(super) fn compared_if_published(value: i64, paper: Option<i64>, tolerance: i64) -> ResultCell {
+pub(super) fn optionally_compared_cell(
+    value: i64,
+    paper: Option<i64>,
+    tolerance: i64,
+) -> ResultCell {
     ResultCell { measured: Some(value), paper, tolerance: paper.map(|_| tolerance) }
 }
 

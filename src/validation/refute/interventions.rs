@@ -11,44 +11,44 @@ const MAX_TRIES: u32 = 8;
 
 /// The kinds of client request that the processes of a run accept. For a user-written protocol,
 /// these are its buttons.
-pub type Inputs = &'static [InputSpec];
+pub type RequestSpecs = &'static [InputSpec];
 
 /// Returns a random fault, request or other user action that is possible in the current state.
-pub fn random_possible<P: Protocol>(
+pub fn random_possible_action<P: Protocol>(
     run_state: &RunState<P>,
-    inputs: Inputs,
+    inputs: RequestSpecs,
     rng: &mut KeyedRng,
 ) -> Option<Action> {
     (0..MAX_TRIES).find_map(|_| {
         let intervention = random_intervention(run_state, inputs, rng)?;
-        let action = parse(run_state.protocol(), &intervention)?;
+        let action = to_typed_action(run_state.protocol(), &intervention)?;
         run_state.engine().check_action(&action).is_ok().then_some(intervention)
     })
 }
 
 /// Returns a random client request to process `p`, in the syntax of scenario URLs.
-pub fn random_request(inputs: Inputs, p: u32, rng: &mut KeyedRng) -> Option<Action> {
+pub fn random_request(inputs: RequestSpecs, p: u32, rng: &mut KeyedRng) -> Option<Action> {
     let form = inputs.get(rng.below(inputs.len() as u32) as usize)?;
     let number = form.number.map(|_| format!(".{}", rng.below(form.high.min(9) + 1)));
     Some(Action::Input(ProcessId(p), format!("{}{}", form.name, number.unwrap_or_default())))
 }
 
 /// Converts an action whose client request is still text into the protocol's typed action.
-pub fn parse<P: Protocol>(
+pub fn to_typed_action<P: Protocol>(
     protocol: &P,
     intervention: &Action,
 ) -> Option<Action<<P::Process as Process>::Input>> {
-    intervention.clone().try_map(|text| protocol.parse_input(&text)).ok()
+    intervention.clone().try_map_input(|text| protocol.parse_input(&text)).ok()
 }
 
 fn random_intervention<P: Protocol>(
     run_state: &RunState<P>,
-    inputs: Inputs,
+    inputs: RequestSpecs,
     rng: &mut KeyedRng,
 ) -> Option<Action> {
     let engine = run_state.engine();
     let configuration = engine.configuration();
-    let n = configuration.processes();
+    let n = configuration.process_count();
     let p = ProcessId(rng.below(n));
     let q = ProcessId(rng.below(n));
     let number = rng.below(200);
@@ -109,7 +109,7 @@ fn random_intervention<P: Protocol>(
             LocalClock { offset: i64::from(number) * 1000, drift: number as i32 },
         ),
         28 => {
-            let behaviours = configuration.behaviours();
+            let behaviours = configuration.byzantine_behaviours();
             let behaviour = behaviours.get(rng.below(behaviours.len() as u32) as usize)?;
             Action::SetBehaviour(vec![p], (*behaviour).to_owned())
         }

@@ -1,6 +1,6 @@
 //! Checks liveness verdicts by simulating many possible futures (continuations) of a run.
 
-use super::interventions::Inputs;
+use super::interventions::RequestSpecs;
 use super::{CheckAborted, FalseClaim, StopSignal, interventions};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, ProtocolText, RunState, TimeMachine};
@@ -48,13 +48,13 @@ const FAULTS: FaultCounts = FaultCounts { crashes: 1, timeouts: 1, duplicates: 1
 pub struct LivenessOracle<'a> {
     /// True if the algorithm is as published, without a seeded bug.
     is_correct: bool,
-    inputs: Inputs,
+    inputs: RequestSpecs,
     stop: StopSignal<'a>,
     previous: BTreeMap<&'static str, VerdictStatus>,
 }
 
 impl<'a> LivenessOracle<'a> {
-    pub fn new(is_correct: bool, inputs: Inputs, stop: StopSignal<'a>) -> Self {
+    pub fn new(is_correct: bool, inputs: RequestSpecs, stop: StopSignal<'a>) -> Self {
         Self { is_correct, inputs, stop, previous: BTreeMap::new() }
     }
 
@@ -66,7 +66,7 @@ impl<'a> LivenessOracle<'a> {
         for (property, status) in machine.state().statuses() {
             let before = self.previous.insert(property, status);
             let asked = matches!(
-                machine.log().record(machine.step()).map(|record| &record.event),
+                machine.log().step_record(machine.step()).map(|record| &record.event),
                 Some(Event::Intervention(action)) if matches!(**action, Action::Input(..))
             );
             if property == TERMINATION
@@ -115,16 +115,17 @@ impl<'a> LivenessOracle<'a> {
         }
         // A process that will crash during its next event does not count as failed yet.
         let engine = machine.engine();
-        let is_doomed = engine.configuration().ids().any(|p| engine.planned_crash(p).is_some());
+        let is_doomed =
+            engine.configuration().process_ids().any(|p| engine.planned_crash(p).is_some());
         if is_doomed || is(ASSUMPTIONS, VerdictStatus::Impossible) {
             return Ok(());
         }
-        self.check_pending(now, PENDING_CONTINUATIONS)
+        self.check_still_satisfiable(now, PENDING_CONTINUATIONS)
     }
 
     /// Checks that each liveness property that is not yet satisfied holds in at least one of
     /// `count` simulated futures.
-    pub fn check_pending<P: Protocol>(
+    pub fn check_still_satisfiable<P: Protocol>(
         &self,
         now: &RunState<P>,
         count: u32,
@@ -220,8 +221,8 @@ fn is_satisfied<P: Protocol>(run_state: &RunState<P>) -> bool {
     })
 }
 
-pub fn try_intervene<P: Protocol>(run_state: &mut RunState<P>, intervention: &Action) {
-    if let Some(action) = interventions::parse(run_state.protocol(), intervention)
+pub fn apply_if_possible<P: Protocol>(run_state: &mut RunState<P>, intervention: &Action) {
+    if let Some(action) = interventions::to_typed_action(run_state.protocol(), intervention)
         && run_state.engine().check_action(&action).is_ok()
     {
         run_state.intervene(action);
@@ -238,7 +239,7 @@ pub fn try_intervene<P: Protocol>(run_state: &mut RunState<P>, intervention: &Ac
 /// a protocol has Byzantine faults, losing the disk counts as one.
 fn try_continuation<P: Protocol>(
     now: &RunState<P>,
-    inputs: Inputs,
+    inputs: RequestSpecs,
     continuation: u32,
     verdict: VerdictStatus,
 ) -> bool {
@@ -247,14 +248,14 @@ fn try_continuation<P: Protocol>(
         u64::from(continuation),
         RngStream::Workload,
         8,
-        u64::from(now.engine().steps()),
+        u64::from(now.engine().step_count()),
     );
     let before = stopped_count(now);
-    let waiting = |run_state: &RunState<P>| run_state.monitors()[0].waiting();
+    let waiting = |run_state: &RunState<P>| run_state.monitors()[0].waiting_processes();
     let mut unserved =
         Some(waiting(now)).filter(|it| verdict == VerdictStatus::Pending && !it.is_empty());
     let mut goal_reached = |run_state: &RunState<P>| {
-        unserved = unserved.map(|it| it.and(waiting(run_state)));
+        unserved = unserved.map(|it| it.intersection(waiting(run_state)));
         (is_satisfied(run_state) || unserved.is_some_and(|it| it.is_empty()))
             && stopped_count(run_state) == before
     };
@@ -264,15 +265,16 @@ fn try_continuation<P: Protocol>(
     let interventions =
         if continuation < GUIDED_CONTINUATIONS { 0 } else { rng.below(MAX_INTERVENTIONS) };
     for _ in 0..interventions {
-        let intervention = interventions::random_possible(&run_state, inputs, &mut rng);
+        let intervention = interventions::random_possible_action(&run_state, inputs, &mut rng);
         let engine = run_state.engine();
-        let mut all = engine.configuration().ids();
-        let is_amnesia = all.any(|p| engine.crashes_of(p).recovery == Recovery::Amnesia);
+        let mut all = engine.configuration().process_ids();
+        let is_amnesia = all.any(|p| engine.crash_semantics_of(p).recovery == Recovery::Amnesia);
         let forgets = |intervention: &Action| match intervention {
             Action::Recover(_, memory) => is_amnesia || *memory == Some(RecoveredState::Nothing),
             _ => false,
         };
-        let has_byzantine_faults = !run_state.engine().configuration().behaviours().is_empty();
+        let has_byzantine_faults =
+            !run_state.engine().configuration().byzantine_behaviours().is_empty();
         let is_allowed = |intervention: &Action| {
             let is_of_the_model = matches!(
                 intervention,
@@ -281,7 +283,7 @@ fn try_continuation<P: Protocol>(
             !(is_of_the_model || has_byzantine_faults && forgets(intervention))
         };
         if let Some(intervention) = intervention.filter(is_allowed) {
-            try_intervene(&mut run_state, &intervention);
+            apply_if_possible(&mut run_state, &intervention);
         }
         for _ in 0..rng.below(MAX_STEPS_BETWEEN) {
             run_state.step();
@@ -290,7 +292,8 @@ fn try_continuation<P: Protocol>(
             return true;
         }
     }
-    let has_byzantine_faults = !run_state.engine().configuration().behaviours().is_empty();
+    let has_byzantine_faults =
+        !run_state.engine().configuration().byzantine_behaviours().is_empty();
     if continuation % 8 == 7 && !has_byzantine_faults {
         restart_with_empty_disks(&mut run_state, &mut rng, continuation / 8);
     }
@@ -327,9 +330,9 @@ fn try_continuation<P: Protocol>(
             }
         }
         if round + 1 < rounds {
-            for p in run_state.engine().configuration().ids() {
+            for p in run_state.engine().configuration().process_ids() {
                 if let Some(request) = interventions::random_request(inputs, p.0, &mut rng) {
-                    try_intervene(&mut run_state, &request);
+                    apply_if_possible(&mut run_state, &request);
                 }
             }
         }
@@ -340,25 +343,25 @@ fn try_continuation<P: Protocol>(
 /// Sends the same request to almost all processes.
 fn request_at_most_processes<P: Protocol>(
     run_state: &mut RunState<P>,
-    inputs: Inputs,
+    inputs: RequestSpecs,
     nth: u32,
     rng: &mut KeyedRng,
 ) {
     let Some(form) = inputs.get(nth as usize % inputs.len().max(1)) else { return };
     let number = form.number.map(|_| ".0").unwrap_or_default();
-    for p in run_state.engine().configuration().ids().filter(|_| rng.below(8) > 0) {
-        try_intervene(run_state, &Action::Input(p, format!("{}{number}", form.name)));
+    for p in run_state.engine().configuration().process_ids().filter(|_| rng.below(8) > 0) {
+        apply_if_possible(run_state, &Action::Input(p, format!("{}{number}", form.name)));
     }
 }
 
 /// Crashes and recovers every process that can recover, keeping its disk.
 fn reboot<P: Protocol>(run_state: &mut RunState<P>) {
-    for p in run_state.engine().configuration().ids() {
-        try_intervene(run_state, &Action::Resume(p));
-        if run_state.engine().crashes_of(p).recovery != Recovery::Never {
-            try_intervene(run_state, &Action::Crash(p));
+    for p in run_state.engine().configuration().process_ids() {
+        apply_if_possible(run_state, &Action::Resume(p));
+        if run_state.engine().crash_semantics_of(p).recovery != Recovery::Never {
+            apply_if_possible(run_state, &Action::Crash(p));
         }
-        try_intervene(run_state, &Action::Recover(p, Some(RecoveredState::Stable)));
+        apply_if_possible(run_state, &Action::Recover(p, Some(RecoveredState::Stable)));
     }
 }
 
@@ -369,11 +372,11 @@ fn restart_with_empty_disks<P: Protocol>(
     rng: &mut KeyedRng,
     nth: u32,
 ) {
-    let all = || run_state.engine().configuration().ids();
+    let all = || run_state.engine().configuration().process_ids();
     let can_return = |p: &ProcessId| {
         let is_down =
             run_state.engine().configuration().state_of(*p).status == ProcessStatus::Crashed;
-        is_down || run_state.engine().crashes_of(*p).recovery != Recovery::Never
+        is_down || run_state.engine().crash_semantics_of(*p).recovery != Recovery::Never
     };
     let mut who: Vec<ProcessId> = all().filter(can_return).collect();
     let mut kept = 0;
@@ -382,18 +385,18 @@ fn restart_with_empty_disks<P: Protocol>(
         kept = rng.below(run_state.engine().configuration().buffer.iter().count() as u32 + 1);
     }
     for &p in &who {
-        try_intervene(run_state, &Action::Resume(p));
-        try_intervene(run_state, &Action::Crash(p));
+        apply_if_possible(run_state, &Action::Resume(p));
+        apply_if_possible(run_state, &Action::Crash(p));
     }
     let engine = run_state.engine();
     let messages = engine.configuration().buffer.iter();
     let mut messages: Vec<_> =
-        messages.map(|(key, envelope)| (engine.delivery(key).sent, envelope.id)).collect();
+        messages.map(|(key, envelope)| (engine.delivery_state(key).sent, envelope.id)).collect();
     messages.sort_unstable();
     let newer = messages.into_iter().skip(kept as usize);
-    newer.for_each(|(_, id)| try_intervene(run_state, &Action::Drop(id)));
+    newer.for_each(|(_, id)| apply_if_possible(run_state, &Action::Drop(id)));
     who.iter().for_each(|&p| {
-        try_intervene(run_state, &Action::Recover(p, Some(RecoveredState::Nothing)))
+        apply_if_possible(run_state, &Action::Recover(p, Some(RecoveredState::Nothing)))
     });
 }
 
@@ -404,12 +407,12 @@ fn drop_messages_of_stopped<P: Protocol>(run_state: &mut RunState<P>) {
     let is_dead = |p: ProcessId| configuration.state_of(p).status == ProcessStatus::Stopped;
     let messages = configuration.buffer.iter().map(|(_, envelope)| envelope.id);
     let lost: Vec<_> = messages.filter(|id| is_dead(id.from)).collect();
-    lost.into_iter().for_each(|id| try_intervene(run_state, &Action::Drop(id)));
+    lost.into_iter().for_each(|id| apply_if_possible(run_state, &Action::Drop(id)));
 }
 
 /// Makes every coin flip that a process is waiting for come out as `side`.
 fn force_coins<P: Protocol>(run_state: &mut RunState<P>, side: u32) {
-    for p in run_state.engine().configuration().ids() {
+    for p in run_state.engine().configuration().process_ids() {
         let action = Action::Choose(p, side);
         if run_state.engine().check_action(&action).is_ok() {
             run_state.intervene(action);
@@ -421,7 +424,7 @@ fn force_coins<P: Protocol>(run_state: &mut RunState<P>, side: u32) {
 fn stopped_count<P: Protocol>(run_state: &RunState<P>) -> usize {
     let configuration = run_state.engine().configuration();
     configuration
-        .ids()
+        .process_ids()
         .filter(|p| configuration.state_of(*p).status == ProcessStatus::Stopped)
         .count()
 }
@@ -430,7 +433,8 @@ fn stopped_count<P: Protocol>(run_state: &RunState<P>) -> usize {
 fn deliver_oldest<P: Protocol>(run_state: &mut RunState<P>) -> bool {
     let engine = run_state.engine();
     let in_transit = engine.configuration().buffer.iter();
-    let first = in_transit.min_by_key(|(key, envelope)| (engine.delivery(*key).sent, envelope.id));
+    let first =
+        in_transit.min_by_key(|(key, envelope)| (engine.delivery_state(*key).sent, envelope.id));
     let Some(action) = first.map(|(_, envelope)| Action::Deliver(envelope.id)) else {
         return false;
     };
@@ -457,21 +461,21 @@ pub fn heal_all<P: Protocol>(run_state: &mut RunState<P>) {
     interventions.extend(network.links.keys().map(|link| Action::SetLink(Some(*link), reliable)));
     interventions
         .extend(network.link_extra_latency.keys().map(|link| Action::Slow(Some(*link), Time(0))));
-    let drifting = engine.configuration().ids().filter(|p| engine.clock(*p).drift != 0);
+    let drifting = engine.configuration().process_ids().filter(|p| engine.clock(*p).drift != 0);
     interventions.extend(drifting.map(|p| Action::SetClock(p, LocalClock::default())));
     let in_transit = engine.configuration().buffer.iter();
-    let held = in_transit.filter(|(key, _)| engine.delivery(*key).held);
+    let held = in_transit.filter(|(key, _)| engine.delivery_state(*key).held);
     interventions.extend(held.map(|(_, envelope)| Action::Release(envelope.id)));
-    interventions.iter().for_each(|intervention| try_intervene(run_state, intervention));
+    interventions.iter().for_each(|intervention| apply_if_possible(run_state, intervention));
     recover_all(run_state);
 }
 
 /// Resumes or recovers every process that can come back.
 pub fn recover_all<P: Protocol>(run_state: &mut RunState<P>) {
-    for p in run_state.engine().configuration().ids() {
+    for p in run_state.engine().configuration().process_ids() {
         if run_state.engine().configuration().state_of(p).status != ProcessStatus::Up {
-            try_intervene(run_state, &Action::Resume(p));
-            try_intervene(run_state, &Action::Recover(p, Some(RecoveredState::Stable)));
+            apply_if_possible(run_state, &Action::Resume(p));
+            apply_if_possible(run_state, &Action::Recover(p, Some(RecoveredState::Stable)));
         }
     }
 }

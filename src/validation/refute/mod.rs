@@ -82,14 +82,14 @@ const TEXT_CHECK_INTERVAL: u32 = 4;
 ///
 /// # Errors
 /// Returns the first false claim, with the smallest run found that shows it.
-pub fn refute(seed: u64) -> Result<(), Box<Refutation>> {
-    refute_until(seed, &|| false).unwrap_or(Ok(()))
+pub fn check_random_run(seed: u64) -> Result<(), Box<Refutation>> {
+    check_random_run_until(seed, &|| false).unwrap_or(Ok(()))
 }
 
 /// Checks the verdicts of the random run for `seed`, but gives up and returns `None` when `stop`
 /// returns true. A false claim found before that is still reported, possibly with a run that is not
 /// fully shrunk.
-pub fn refute_until(
+pub fn check_random_run_until(
     seed: u64,
     stop: &(dyn Fn() -> bool + Sync),
 ) -> Option<Result<(), Box<Refutation>>> {
@@ -103,8 +103,8 @@ pub fn refute_until(
 ///
 /// # Errors
 /// Returns the first false claim, with the smallest run found that shows it.
-pub fn refute_scenario(scenario: &Scenario) -> Result<(), Box<Refutation>> {
-    let Some(protocol) = AnyProtocol::named(scenario.protocol) else { return Ok(()) };
+pub fn check_scenario_verdicts(scenario: &Scenario) -> Result<(), Box<Refutation>> {
+    let Some(protocol) = AnyProtocol::from_name(scenario.protocol) else { return Ok(()) };
     check_and_shrink(&protocol, scenario, StopSignal(&|| false)).unwrap_or(Ok(()))
 }
 
@@ -142,16 +142,16 @@ fn random_scenario<P: Protocol>(protocol: &P, rng: &mut KeyedRng) -> Scenario {
     let inputs = protocol.inputs(&scenario.settings);
     for _ in 0..rng.below(MAX_ACTIONS) {
         if rng.chance(600) {
-            let on = tree.machine().step() + 1 + rng.below(4);
-            tree.machine_mut().seek(on);
+            let on = tree.current_run().step() + 1 + rng.below(4);
+            tree.current_run_mut().seek(on);
         } else if let Some(intervention) =
-            interventions::random_possible(tree.machine().state(), inputs, rng)
+            interventions::random_possible_action(tree.current_run().state(), inputs, rng)
         {
             // A possible intervention fails only if the run has reached its maximum length.
             let _ = tree.intervene(&[intervention]);
         }
     }
-    Scenario { at: tree.machine().step(), ..tree.current().scenario.clone() }
+    Scenario { at: tree.current_run().step(), ..tree.current_branch().scenario.clone() }
 }
 
 /// Returns a random value for a parameter. Text values are taken from a built-in scenario.
@@ -161,7 +161,7 @@ fn random_value<P: Protocol>(protocol: &P, parameter: &Parameter, rng: &mut Keye
             let all = protocol.scenarios();
             let nth = rng.below(all.len().max(1) as u32) as usize;
             all.get(nth)
-                .map(|it| it.scenario.settings.text(parameter).to_owned())
+                .map(|it| it.scenario.settings.text_value(parameter).to_owned())
                 .unwrap_or_default()
         }
         0 => {
@@ -198,12 +198,16 @@ fn check_run<P: Protocol + ProtocolText>(
         let mut look = || {
             stop.check()?;
             truth.check_step(&machine)?;
-            statements.record(&machine);
+            statements.record_crashes(&machine);
             if step % TEXT_CHECK_INTERVAL == 0 || step >= scenario.at {
                 let properties = machine.properties(Language::English);
                 sentences::check_explanations(&machine, &properties)?;
                 for property in &properties {
-                    statements.check_present(&machine, property.name, &property.verdict.why)?;
+                    statements.check_current_statements(
+                        &machine,
+                        property.name,
+                        &property.verdict.why,
+                    )?;
                 }
             }
             futures.check_step(&machine)
@@ -214,7 +218,7 @@ fn check_run<P: Protocol + ProtocolText>(
                 futures.check_last_step(&machine)?;
                 reasons::check_claims(machine.state(), inputs, stop)?;
                 for property in machine.properties(Language::English) {
-                    statements::check_future(
+                    statements::check_predictions(
                         machine.state(),
                         property.name,
                         &property.verdict.why,

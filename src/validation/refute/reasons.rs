@@ -1,14 +1,14 @@
 //! Tests the claims behind verdicts: a message that a process waits for must let it progress, and a
 //! value that is claimed to be fixed must stay fixed under faults.
 
-use super::interventions::Inputs;
-use super::liveness::{heal_all, recover_all, try_intervene, with_single_monitor};
+use super::interventions::RequestSpecs;
+use super::liveness::{apply_if_possible, heal_all, recover_all, with_single_monitor};
 use super::{CheckAborted, FalseClaim, StopSignal, interventions};
 use bivalent_engine::check::{Value, VerdictClaim, VerdictStatus};
 use bivalent_engine::run::{Protocol, ProtocolText, RunState};
 use bivalent_engine::sim::{
-    Action, HONEST, KeyedRng, LinkQuality, ProcessId, ProcessSet, ProcessStatus, RecoveredState,
-    RngStream, digest_of,
+    Action, HONEST_BEHAVIOUR, KeyedRng, LinkQuality, ProcessId, ProcessSet, ProcessStatus,
+    RecoveredState, RngStream, digest_of,
 };
 use bivalent_wire::words::Language;
 
@@ -27,7 +27,7 @@ const INTERVENTIONS: u32 = 12;
 /// Tries to refute the monitors' current claims about the future.
 pub fn check_claims<P: Protocol + ProtocolText>(
     now: &RunState<P>,
-    inputs: Inputs,
+    inputs: RequestSpecs,
     stop: StopSignal<'_>,
 ) -> Result<(), CheckAborted> {
     for monitor in now.monitors() {
@@ -60,7 +60,7 @@ fn refute_awaits<P: Protocol>(
     claim: VerdictClaim,
     who: ProcessId,
     from: ProcessSet,
-    inputs: Inputs,
+    inputs: RequestSpecs,
     stop: StopSignal<'_>,
 ) -> Result<Option<String>, CheckAborted> {
     let is_still_claimed = |run_state: &RunState<P>| {
@@ -79,7 +79,7 @@ fn refute_awaits<P: Protocol>(
         // With a seeded bug, the awaited message may have to arrive twice.
         if continuation % 2 == 1 {
             let duplicating = LinkQuality { duplicate: 1000, ..LinkQuality::default() };
-            try_intervene(&mut run_state, &Action::SetLink(None, duplicating));
+            apply_if_possible(&mut run_state, &Action::SetLink(None, duplicating));
         }
         if continuation > 0 {
             run_state = run_state.with_random_schedule(continuation.into());
@@ -110,11 +110,11 @@ fn refute_awaits<P: Protocol>(
                 _ if run_state.step() => {}
                 // Some processes wait until a client request arrives.
                 _ => {
-                    let p = rng.below(run_state.engine().configuration().processes());
+                    let p = rng.below(run_state.engine().configuration().process_count());
                     let Some(request) = interventions::random_request(inputs, p, &mut rng) else {
                         break;
                     };
-                    try_intervene(&mut run_state, &request);
+                    apply_if_possible(&mut run_state, &request);
                 }
             }
         }
@@ -126,10 +126,10 @@ fn refute_awaits<P: Protocol>(
 fn make_all_honest<P: Protocol>(run_state: &mut RunState<P>) {
     let configuration = run_state.engine().configuration();
     let is_byzantine = |p: &ProcessId| configuration.state_of(*p).behaviour().is_some();
-    let byzantine: Vec<ProcessId> = configuration.ids().filter(is_byzantine).collect();
-    byzantine
-        .iter()
-        .for_each(|p| try_intervene(run_state, &Action::SetBehaviour(vec![*p], HONEST.to_owned())));
+    let byzantine: Vec<ProcessId> = configuration.process_ids().filter(is_byzantine).collect();
+    byzantine.iter().for_each(|p| {
+        apply_if_possible(run_state, &Action::SetBehaviour(vec![*p], HONEST_BEHAVIOUR.to_owned()))
+    });
 }
 
 /// True if a process has no timer and its state does not change within `STEPS` steps.
@@ -177,17 +177,17 @@ fn refute_stuck<P: Protocol>(
 fn refute_binds<P: Protocol + ProtocolText>(
     start: &RunState<P>,
     value: Value,
-    inputs: Inputs,
+    inputs: RequestSpecs,
     stop: StopSignal<'_>,
 ) -> Result<Option<String>, CheckAborted> {
-    let n = start.engine().configuration().processes();
+    let n = start.engine().configuration().process_count();
     for continuation in 0..CONTINUATIONS {
         stop.check()?;
         let mut rng = KeyedRng::keyed(continuation.into(), RngStream::Workload, 10, 0);
         let mut run_state = start.clone();
         for _ in 0..INTERVENTIONS {
-            let intervention = interventions::random_possible(&run_state, inputs, &mut rng).filter(
-                |intervention| {
+            let intervention = interventions::random_possible_action(&run_state, inputs, &mut rng)
+                .filter(|intervention| {
                     !matches!(
                         intervention,
                         Action::SetCrashSemantics(_)
@@ -196,12 +196,11 @@ fn refute_binds<P: Protocol + ProtocolText>(
                             | Action::Forge(..)
                             | Action::Recover(..)
                     )
-                },
-            );
+                });
             intervention
                 .iter()
-                .for_each(|intervention| try_intervene(&mut run_state, intervention));
-            try_intervene(
+                .for_each(|intervention| apply_if_possible(&mut run_state, intervention));
+            apply_if_possible(
                 &mut run_state,
                 &Action::Recover(ProcessId(rng.below(n)), Some(RecoveredState::Stable)),
             );
@@ -210,7 +209,7 @@ fn refute_binds<P: Protocol + ProtocolText>(
         heal_all(&mut run_state);
         (0..STEPS).for_each(|_| _ = run_state.step());
         let configuration = run_state.engine().configuration();
-        let other = configuration.ids().find_map(|p| {
+        let other = configuration.process_ids().find_map(|p| {
             let slot = configuration.state_of(p);
             let decided = run_state
                 .protocol()

@@ -134,9 +134,9 @@ impl SafetyOracle {
             self.decided.extend(lost);
         }
         if step == 0 {
-            self.record_crash_semantics(machine, machine.engine().crashes());
+            self.record_crash_semantics(machine, machine.engine().crash_semantics());
         }
-        let Some(record) = log.record(step) else { return Ok(()) };
+        let Some(record) = log.step_record(step) else { return Ok(()) };
         match &record.event {
             Event::Deliver { id, to, .. } if machine.engine().network().fifo => {
                 let last = self.last_delivered.insert((id.from, *to), *id);
@@ -158,7 +158,8 @@ impl SafetyOracle {
                     self.record_crash_semantics(machine, *semantics)
                 }
                 Action::Recover(p, monitor_state) => {
-                    let usual = machine.engine().crashes_of(*p).recovery == Recovery::Amnesia;
+                    let usual =
+                        machine.engine().crash_semantics_of(*p).recovery == Recovery::Amnesia;
                     if monitor_state
                         .map_or(usual, |monitor_state| monitor_state == RecoveredState::Nothing)
                     {
@@ -192,8 +193,8 @@ impl SafetyOracle {
 
     fn record_states<P: Protocol + ProtocolText>(&mut self, machine: &TimeMachine<P>) {
         let configuration = machine.engine().configuration();
-        let n = configuration.processes();
-        for p in configuration.ids() {
+        let n = configuration.process_count();
+        for p in configuration.process_ids() {
             let slot = configuration.state_of(p);
             let shown = machine
                 .protocol()

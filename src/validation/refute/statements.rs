@@ -62,14 +62,15 @@ pub struct StatementChecker {
 
 impl StatementChecker {
     /// Records which processes are down at the current step. Must be called at every step.
-    pub fn record<P: Protocol>(&mut self, machine: &TimeMachine<P>) {
+    pub fn record_crashes<P: Protocol>(&mut self, machine: &TimeMachine<P>) {
         let configuration = machine.engine().configuration();
-        let down = configuration.ids().filter(|p| configuration.state_of(*p).status.is_down());
-        self.crashed = self.crashed.or(down.collect());
+        let down =
+            configuration.process_ids().filter(|p| configuration.state_of(*p).status.is_down());
+        self.crashed = self.crashed.union(down.collect());
     }
 
     /// Checks what a property's explanation says about the current step.
-    pub fn check_present<P: Protocol + ProtocolText>(
+    pub fn check_current_statements<P: Protocol + ProtocolText>(
         &self,
         machine: &TimeMachine<P>,
         property: &str,
@@ -91,7 +92,7 @@ impl StatementChecker {
         let configuration = machine.engine().configuration();
         STATES.iter().find_map(|(subjects, holds)| {
             let named = subjects.named_in(why);
-            let mut named = configuration.ids().filter(|p| named.contains(*p));
+            let mut named = configuration.process_ids().filter(|p| named.contains(*p));
             let p = named
                 .find(|p| !holds(configuration.state_of(*p).status, self.crashed.contains(*p)))?;
             let (Before(phrase) | After(phrase)) = subjects;
@@ -101,7 +102,7 @@ impl StatementChecker {
 }
 
 /// Checks what a property's explanation predicts.
-pub fn check_future<P: Protocol>(
+pub fn check_predictions<P: Protocol>(
     now: &RunState<P>,
     property: &str,
     why: &str,
@@ -148,7 +149,7 @@ fn false_statement(property: &str, why: &str, flaw: &str) -> FalseClaim {
 }
 
 fn blocked(why: &str) -> ProcessSet {
-    BLOCKED.iter().fold(ProcessSet::default(), |all, subjects| all.or(subjects.named_in(why)))
+    BLOCKED.iter().fold(ProcessSet::default(), |all, subjects| all.union(subjects.named_in(why)))
 }
 
 /// Refutes "Some servers have ...; not yet p0 and p1" if no other process is running.
@@ -156,7 +157,7 @@ fn check_some_have<P: Protocol>(machine: &TimeMachine<P>, why: &str) -> Option<S
     let configuration = machine.engine().configuration();
     let named = After("not yet ").named_in(why);
     let is_other = |p: ProcessId| !named.contains(p) && !configuration.state_of(p).status.is_down();
-    (why.starts_with("Some ") && !configuration.ids().any(is_other))
+    (why.starts_with("Some ") && !configuration.process_ids().any(is_other))
         .then(|| "no other process is running".to_owned())
 }
 
@@ -175,7 +176,7 @@ fn untimely_link<P: Protocol>(machine: &TimeMachine<P>, why: &str) -> Option<Str
         let is_excepted = slot.process.is_client() || excepted.contains(*p);
         slot.status == ProcessStatus::Up && !(after.starts_with(" between") && is_excepted)
     };
-    let covered = || configuration.ids().filter(is_covered);
+    let covered = || configuration.process_ids().filter(is_covered);
     let mut links = covered().flat_map(|p| covered().map(move |q| (p, q)));
     let loses = |&(p, q): &_| p != q && (network.is_cut(p, q) || network.quality(p, q).loss > 0);
     links.find(loses).map(|(p, q)| format!("the link from {p} to {q} loses messages"))
@@ -200,7 +201,7 @@ impl PhrasePattern {
             Before(_) => list_at_end(&text[..at]),
             After(_) => list_at_start(&text[at + phrase.len()..]),
         });
-        lists.fold(ProcessSet::default(), ProcessSet::or)
+        lists.fold(ProcessSet::default(), ProcessSet::union)
     }
 }
 

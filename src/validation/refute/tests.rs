@@ -1,7 +1,7 @@
 //! Tests that the fuzzer's oracles refute false verdicts and explanations and accept true ones.
 
 use super::liveness::{LivenessOracle, with_single_monitor};
-use super::statements::{StatementChecker, check_future};
+use super::statements::{StatementChecker, check_predictions};
 use super::{CheckAborted, FalseClaim, StopSignal};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::run::{Protocol, Scenario, TimeMachine};
@@ -15,11 +15,11 @@ const UNLIMITED: StopSignal<'static> = StopSignal(&|| false);
 /// The run of a link at its last step.
 fn run(link: &str) -> (Scenario, TimeMachine<AnyProtocol>, StatementChecker) {
     let scenario = Link::read(link).expect("a valid link").scenario;
-    let protocol = AnyProtocol::named(scenario.protocol).expect("a known protocol");
+    let protocol = AnyProtocol::from_name(scenario.protocol).expect("a known protocol");
     let mut machine = TimeMachine::new(protocol, &scenario).expect("a valid scenario");
     let mut statements = StatementChecker::default();
     while machine.step() < scenario.at && machine.advance() {
-        statements.record(&machine);
+        statements.record_crashes(&machine);
     }
     (scenario, machine, statements)
 }
@@ -27,8 +27,9 @@ fn run(link: &str) -> (Scenario, TimeMachine<AnyProtocol>, StatementChecker) {
 /// Returns the refutation of `why` as the explanation of a property, if there is one.
 fn refutation(link: &str, property: &str, why: &str) -> Option<String> {
     let (_, machine, statements) = run(link);
-    let present = statements.check_present(&machine, property, why).map_err(CheckAborted::from);
-    match present.and_then(|()| check_future(machine.state(), property, why, UNLIMITED)) {
+    let present =
+        statements.check_current_statements(&machine, property, why).map_err(CheckAborted::from);
+    match present.and_then(|()| check_predictions(machine.state(), property, why, UNLIMITED)) {
         Err(CheckAborted::Refuted(wrong)) => Some(wrong.description),
         _ => None,
     }
@@ -141,7 +142,7 @@ fn pending_must_be_reachable_without_excusing_a_waiting_process() {
         assert_eq!(Vec::from_iter(now.statuses()), [("progress", VerdictStatus::Pending)]);
         let inputs = machine.protocol().inputs(&scenario.settings);
         // Among these continuations are random ones that crash p0 permanently.
-        LivenessOracle::new(true, inputs, UNLIMITED).check_pending(&now, 32)
+        LivenessOracle::new(true, inputs, UNLIMITED).check_still_satisfiable(&now, 32)
     };
     let link = "#v1/raft?n=3&do=60:crash.1;crash.2;ask.0.command.7&at=300";
     let found = check(&format!("{link}&crashes=stop.lost.lost.lost"));
@@ -156,7 +157,7 @@ fn pending_must_be_reachable_without_excusing_a_waiting_process() {
 fn random_runs_press_the_buttons_of_a_program() {
     let has_press = |seed| {
         let mut rng = KeyedRng::keyed(seed, RngStream::Workload, 7, 0);
-        let protocol = AnyProtocol::named("own").expect("a known protocol");
+        let protocol = AnyProtocol::from_name("own").expect("a known protocol");
         let scenario = super::random_scenario(&protocol, &mut rng);
         scenario.interventions.iter().any(|one| one.to_string().contains(":ask."))
     };

@@ -62,7 +62,7 @@ pub enum Action<I = String> {
     /// Sets the extra latency of one network link (from, to), or with `None` the default.
     Slow(Option<(ProcessId, ProcessId)>, Time),
     /// Makes the processes Byzantine and colluding, with the named behaviour, or lets them follow
-    /// their protocol again ([`HONEST`]).
+    /// their protocol again ([`HONEST_BEHAVIOUR`]).
     SetBehaviour(Vec<ProcessId>, String),
     /// Sets a field of a message in transit from a Byzantine process to the given number.
     Forge(MessageId, String, u32),
@@ -84,7 +84,7 @@ impl<I> Action<I> {
     ///
     /// # Errors
     /// Returns the error of `read`.
-    pub fn try_map<J, E>(self, read: impl FnOnce(I) -> Result<J, E>) -> Result<Action<J>, E> {
+    pub fn try_map_input<J, E>(self, read: impl FnOnce(I) -> Result<J, E>) -> Result<Action<J>, E> {
         Ok(match self {
             Action::Input(p, input) => Action::Input(p, read(input)?),
             Action::Crash(p) => Action::Crash(p),
@@ -123,7 +123,7 @@ impl<I> Action<I> {
 
 impl<I> Action<I> {
     /// Returns the message in transit that this action affects, if any.
-    pub fn message(&self) -> Option<MessageId> {
+    pub fn affected_message(&self) -> Option<MessageId> {
         match self {
             Action::Drop(id)
             | Action::Duplicate(id)

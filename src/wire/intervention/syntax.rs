@@ -24,7 +24,7 @@ pub struct Intervention {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InterventionError {
     /// An unknown verb.
-    #[error("`{0}` is not an intervention; expected one of: {known}", known = verbs())]
+    #[error("`{0}` is not an intervention; expected one of: {known}", known = action_verb_list())]
     Verb(String),
     /// Invalid arguments of a verb.
     #[error("`{text}`: expected {form}")]
@@ -42,7 +42,10 @@ impl LocalizedError for InterventionError {
     fn chinese(&self) -> String {
         match self {
             InterventionError::Verb(verb) => {
-                format!("`{verb}` 不是一种干预；可用的有：{}", verbs().replace(", ", "、"))
+                format!(
+                    "`{verb}` 不是一种干预；可用的有：{}",
+                    action_verb_list().replace(", ", "、")
+                )
             }
             InterventionError::Form { text, form } => {
                 let example = form.rsplit("as in ").next().unwrap_or(form);
@@ -108,17 +111,17 @@ const VERBS: [(char, &str, &str); 31] = [
 ];
 
 /// Returns the verbs of all user actions, separated by commas, for error messages.
-pub fn verbs() -> String {
+pub fn action_verb_list() -> String {
     VERBS.map(|(_, verb, _)| verb).join(", ")
 }
 
 /// Returns the action verb, such as `crash`, that a letter stands for in compressed URLs.
-pub fn verb_of(letter: char) -> Option<&'static str> {
+pub fn verb_for_letter(letter: char) -> Option<&'static str> {
     VERBS.iter().find(|(short, ..)| *short == letter).map(|(_, verb, _)| *verb)
 }
 
 /// Returns the letter that stands for an action verb, such as `crash`, in compressed URLs.
-pub fn letter_of(verb: &str) -> Option<char> {
+pub fn letter_for_verb(verb: &str) -> Option<char> {
     VERBS.iter().find(|(_, long, _)| *long == verb).map(|(letter, ..)| *letter)
 }
 
@@ -300,7 +303,7 @@ fn parse_arguments(verb: &str, rest: &str) -> Option<Action<String>> {
             _ => return None,
         },
         "schedule" => Action::SetSchedule(parse_schedule(rest)?),
-        "crashes" => Action::SetCrashSemantics(parse_crashes(rest)?),
+        "crashes" => Action::SetCrashSemantics(parse_crash_semantics(rest)?),
         "turn" => match parts[..] {
             [group, behaviour] => Action::SetBehaviour(processes(group)?, word(behaviour)?),
             _ => return None,
@@ -394,7 +397,7 @@ pub fn parse_schedule(text: &str) -> Option<Schedule> {
 }
 
 /// Parses crash semantics. Missing parts have their defaults.
-pub fn parse_crashes(text: &str) -> Option<CrashSemantics> {
+pub fn parse_crash_semantics(text: &str) -> Option<CrashSemantics> {
     let mut parts = text.split('.');
     let recovery = match parts.next()? {
         "stop" => Recovery::Never,

@@ -9,8 +9,11 @@
 mod report;
 pub mod tuning;
 
-pub use report::{NO_BYZANTINE, describe_unchecked, describe_unreached, scope_notes};
-pub use tuning::{PROGRAM_ROUNDS, TASK_ROUNDS};
+pub use report::{
+    NO_BYZANTINE_PROCESS_WARNING, describe_omitted_runs, describe_unchecked_properties,
+    describe_unreached_handlers,
+};
+pub use tuning::{SEARCHES_PER_PROGRAM_CHECK, SEARCHES_PER_TASK_CHECK};
 
 use crate::words::{Language, Phrase, list};
 use crate::{Counterexample, FaultBudget, RoundResult, SearchRound, SearchScope, SearchTarget};
@@ -18,8 +21,9 @@ use crate::{phrase, say};
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
 use tuning::{
-    DEFAULT_FAULTS, EXHAUSTIVE_STAGES, MAX_ROUNDS, MAX_SHORT_TRACE_STEPS, RANDOM_METHODS,
-    RANDOM_ROUND_WORK, SHORTENING_ROUNDS, STATES_PER_RANDOM_ROUND,
+    DEFAULT_FAULT_BUDGET, EXHAUSTIVE_SEARCH_LIMITS, EXHAUSTIVE_STATES_PER_RANDOM_BATCH,
+    MAX_SEARCHES, MAX_SHORT_TRACE_STEPS, RANDOM_BATCH_WORK_BUDGET, RANDOM_STRATEGY_CYCLE,
+    SEARCHES_FOR_SHORTER_TRACE,
 };
 
 /// A fault count that means "any number": this kind of fault has no effect or cannot occur.
@@ -83,7 +87,7 @@ impl FaultBudget {
     }
 
     /// Describes the budget: `with at most 2 timeouts`. Unlimited kinds are omitted.
-    pub fn limits(self, language: Language) -> String {
+    pub fn describe_limits(self, language: Language) -> String {
         let Self { crashes, timeouts, duplicates, lies } = self;
         let kinds = [
             (
@@ -157,24 +161,24 @@ impl SearchPortfolio {
     /// Creates a search within `limits`. Without limits, it uses a default budget and runs until it
     /// is stopped.
     pub fn new(target: SearchTarget, limits: Option<FaultBudget>) -> Self {
-        let within = limits.unwrap_or(DEFAULT_FAULTS);
+        let within = limits.unwrap_or(DEFAULT_FAULT_BUDGET);
         let up_to = |(faults, most): (u8, u32)| {
             FaultBudget::up_to(faults, within).into_iter().map(move |faults| (faults, most))
         };
         let mut exhaustive: Vec<(FaultBudget, u32)> =
-            EXHAUSTIVE_STAGES.into_iter().flat_map(up_to).collect();
+            EXHAUSTIVE_SEARCH_LIMITS.into_iter().flat_map(up_to).collect();
         // Try the full budget early: a small system can be verified at once, which ends the search.
-        let (few, small) = EXHAUSTIVE_STAGES[0];
+        let (few, small) = EXHAUSTIVE_SEARCH_LIMITS[0];
         exhaustive.insert(FaultBudget::up_to(few, within).len(), (within, small));
-        if limits.is_some() && within.sum() > EXHAUSTIVE_STAGES[3].0 {
-            exhaustive.push((within, EXHAUSTIVE_STAGES[3].1));
+        if limits.is_some() && within.sum() > EXHAUSTIVE_SEARCH_LIMITS[3].0 {
+            exhaustive.push((within, EXHAUSTIVE_SEARCH_LIMITS[3].1));
         }
         let wants_byzantine = limits.is_some_and(|limits| limits.lies > 0);
         Self {
             exhaustive,
             limits: within,
             wants_byzantine,
-            last_round: MAX_ROUNDS,
+            last_round: MAX_SEARCHES,
             target,
             ..Self::default()
         }
@@ -182,7 +186,7 @@ impl SearchPortfolio {
 
     /// Limits the portfolio to `rounds` bounded searches. They are bounded by work and not time, so
     /// the verdict is deterministic.
-    pub fn with_rounds(self, rounds: u32) -> Self {
+    pub fn with_max_searches(self, rounds: u32) -> Self {
         Self { last_round: rounds.saturating_sub(1), ..self }
     }
 
@@ -197,7 +201,7 @@ impl SearchPortfolio {
         let mut drawn = nth;
         for (index, &(faults, most)) in self.exhaustive.iter().enumerate() {
             if index > 0 {
-                turn += 1 + most.div_ceil(STATES_PER_RANDOM_ROUND);
+                turn += 1 + most.div_ceil(EXHAUSTIVE_STATES_PER_RANDOM_BATCH);
             }
             match turn.cmp(&nth) {
                 Ordering::Less => drawn -= 1,
@@ -205,12 +209,12 @@ impl SearchPortfolio {
                 Ordering::Greater => break,
             }
         }
-        let method = RANDOM_METHODS[drawn as usize % RANDOM_METHODS.len()];
+        let method = RANDOM_STRATEGY_CYCLE[drawn as usize % RANDOM_STRATEGY_CYCLE.len()];
         SearchRound::Random {
             method,
             limits: self.limits,
             from: u64::from(nth) << 16,
-            work: RANDOM_ROUND_WORK,
+            work: RANDOM_BATCH_WORK_BUDGET,
         }
     }
 
@@ -250,14 +254,14 @@ impl SearchPortfolio {
     fn last(&self) -> u32 {
         let first = self.counterexamples.iter().min_by_key(|(nth, _)| nth);
         let last = first.map(|(nth, it)| {
-            nth + if it.steps > MAX_SHORT_TRACE_STEPS { SHORTENING_ROUNDS } else { 0 }
+            nth + if it.steps > MAX_SHORT_TRACE_STEPS { SEARCHES_FOR_SHORTER_TRACE } else { 0 }
         });
-        last.unwrap_or(MAX_ROUNDS).min(self.last_round)
+        last.unwrap_or(MAX_SEARCHES).min(self.last_round)
     }
 
     /// Returns the next bounded search for an idle worker, with its number, or `None` if none is
     /// left.
-    pub fn next_round(&mut self) -> Option<(u32, SearchRound)> {
+    pub fn assign_next_search(&mut self) -> Option<(u32, SearchRound)> {
         while self.next <= self.last() && !self.is_exhausted() {
             let nth = self.next;
             self.next += 1;
@@ -308,7 +312,7 @@ impl SearchPortfolio {
     /// True if every scheduled fault budget is proved free of violations. The smallest exhaustive
     /// searches are only first attempts and are not required.
     pub fn is_exhausted(&self) -> bool {
-        let is_due = |(_, most): &&(FaultBudget, u32)| *most > EXHAUSTIVE_STAGES[0].1;
+        let is_due = |(_, most): &&(FaultBudget, u32)| *most > EXHAUSTIVE_SEARCH_LIMITS[0].1;
         !self.scope.has_buttons
             && self.exhaustive.iter().filter(is_due).all(|(faults, _)| self.is_verified(*faults))
     }
@@ -321,29 +325,29 @@ impl SearchPortfolio {
     }
 
     /// Returns the number of global states visited.
-    pub fn configurations(&self) -> u64 {
+    pub fn visited_state_count(&self) -> u64 {
         self.configurations
     }
 
     /// Returns the number of randomized searches that were run.
-    pub fn samples(&self) -> u64 {
+    pub fn random_search_count(&self) -> u64 {
         self.samples
     }
 
     /// Returns the checked properties, as a list for display.
-    pub fn properties(&self) -> &str {
+    pub fn checked_properties(&self) -> &str {
         &self.properties
     }
 
     /// Returns the user actions that lead to a state without possible progress, if one was found.
-    pub fn stuck(&self) -> Option<&str> {
+    pub fn stuck_trace(&self) -> Option<&str> {
         self.stuck.as_ref().map(|(_, trace)| trace.as_str())
     }
 }
 
 impl Counterexample {
     /// Returns a sentence saying that fixing the seeded bug prevents the violation, if it does.
-    pub fn prevented(&self, language: Language) -> Option<String> {
+    pub fn describe_bug_fix_effect(&self, language: Language) -> Option<String> {
         self.is_rule_at_fault.then(|| {
             say!(
                 language,
@@ -355,7 +359,7 @@ impl Counterexample {
 
     /// Describes the counterexample in full: the violation, its cause, the faults that it needs,
     /// and whether fixing the seeded bug prevents it.
-    pub fn explained(&self, language: Language) -> String {
+    pub fn full_description(&self, language: Language) -> String {
         let Self { told: description, why, faults, .. } = self;
         let faults = match &faults[..] {
             [] => say!(
@@ -365,7 +369,10 @@ impl Counterexample {
             ),
             faults => faults.iter().map(|fault| format!(" {fault}")).collect(),
         };
-        let rule = self.prevented(language).map(|rule| format!(" {rule}")).unwrap_or_default();
+        let rule = self
+            .describe_bug_fix_effect(language)
+            .map(|rule| format!(" {rule}"))
+            .unwrap_or_default();
         format!("{description} {why}{faults}{rule}")
     }
 }
@@ -381,7 +388,7 @@ mod tests {
         let mut at = Vec::new();
         while !search.is_over() {
             while at.len() < workers {
-                let Some((nth, _)) = search.next_round() else { break };
+                let Some((nth, _)) = search.assign_next_search() else { break };
                 at.push(nth);
             }
             // Finish the rounds in reverse order.
@@ -424,7 +431,7 @@ mod tests {
         let limits = FaultBudget { crashes: 1, timeouts: 2, ..FaultBudget::default() };
         let mut search = SearchPortfolio::new(SearchTarget::Violation, Some(limits));
         let mut work = 0;
-        while let Some((nth, round)) = search.next_round() {
+        while let Some((nth, round)) = search.assign_next_search() {
             let excluded = match round {
                 SearchRound::Exhaustive { faults, most } if most > 20_000 => Some(faults),
                 _ => None,

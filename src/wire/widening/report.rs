@@ -32,7 +32,7 @@ const UNMODELLED: Phrase = phrase!(
 );
 
 /// The warning for a search that allows Byzantine faults in a protocol that has none.
-pub const NO_BYZANTINE: Phrase = phrase!(
+pub const NO_BYZANTINE_PROCESS_WARNING: Phrase = phrase!(
     "Warning: no process can be Byzantine here, so no Byzantine actions were searched.",
     "警告：这里没有进程能成为拜占庭进程，所以没有搜索任何拜占庭行为。",
 );
@@ -48,13 +48,13 @@ fn when(condition: bool, sentence: Phrase, language: Language) -> &'static str {
 }
 
 /// Names the kinds of runs that a search leaves out, whatever its fault budget.
-pub fn scope_notes(scope: &SearchScope, language: Language) -> String {
+pub fn describe_omitted_runs(scope: &SearchScope, language: Language) -> String {
     let notes = [(scope.is_lossless, NO_LOSS), (scope.is_program, UNMODELLED)];
     join(&notes.map(|(applies, note)| when(applies, note, language)), language)
 }
 
 /// Names the properties that a search for a violation does not check, if there are any.
-pub fn describe_unchecked(scope: &SearchScope, language: Language) -> String {
+pub fn describe_unchecked_properties(scope: &SearchScope, language: Language) -> String {
     match scope.unchecked.as_str() {
         "" => String::new(),
         titles => say!(
@@ -67,7 +67,7 @@ pub fn describe_unchecked(scope: &SearchScope, language: Language) -> String {
 
 /// Returns a warning that names the handlers of a user's program that a search never ran, if there
 /// are any.
-pub fn describe_unreached(handlers: &[String], language: Language) -> String {
+pub fn describe_unreached_handlers(handlers: &[String], language: Language) -> String {
     match list(language, handlers.iter().map(|name| format!("`{name}`"))) {
         names if names.is_empty() => names,
         names => say!(
@@ -89,38 +89,41 @@ impl SearchPortfolio {
             &self.sampled_runs(language),
             when(self.was_full && !self.is_exhausted(), FULL, language),
             &self.notes(language),
-            &if is_program { self.liveness(language) } else { String::new() },
+            &if is_program { self.describe_liveness_result(language) } else { String::new() },
         ];
         join(&sentences, language)
     }
 
     /// Describes the result for a program's safety properties, once the search has ended or was
     /// stopped.
-    pub fn safety(&self, language: Language) -> String {
+    pub fn describe_safety_result(&self, language: Language) -> String {
         let excluded = self.describe_verified(language);
         let notes = self.notes(language);
-        join(&[&self.cut_off(language), &excluded, &notes], language)
+        join(&[&self.describe_early_stop(language), &excluded, &notes], language)
     }
 
     /// Describes the search result for a program's properties other than safety; empty if it has
     /// none.
-    pub fn liveness(&self, language: Language) -> String {
-        join(&[&describe_unchecked(&self.scope, language), self.remark()], language)
+    pub fn describe_liveness_result(&self, language: Language) -> String {
+        join(&[&describe_unchecked_properties(&self.scope, language), self.remark()], language)
     }
 
     /// Returns a short form of the result, for a table of grades.
-    pub fn bounds(&self, language: Language) -> SearchBounds {
+    pub fn summarize_bounds(&self, language: Language) -> SearchBounds {
         let is_complete = self.is_exhausted();
-        let result =
-            if is_complete { self.describe_verified(language) } else { self.cut_off(language) };
-        let notes = scope_notes(&self.scope, language);
-        let others = describe_unchecked(&self.scope, language);
+        let result = if is_complete {
+            self.describe_verified(language)
+        } else {
+            self.describe_early_stop(language)
+        };
+        let notes = describe_omitted_runs(&self.scope, language);
+        let others = describe_unchecked_properties(&self.scope, language);
         SearchBounds { told: join(&[&result, &notes, &others], language), is_complete }
     }
 
     /// Returns a sentence saying that the search stopped early and is no proof; empty if it was
     /// complete.
-    pub fn cut_off(&self, language: Language) -> String {
+    pub fn describe_early_stop(&self, language: Language) -> String {
         if self.is_exhausted() {
             return String::new();
         }
@@ -152,7 +155,7 @@ impl SearchPortfolio {
         let properties = &self.properties;
         let mut excluded = self.verified.clone();
         excluded.sort_by_key(|faults| std::cmp::Reverse(faults.sum()));
-        let all = excluded.iter().take(MAX_LISTED).map(|faults| faults.limits(language));
+        let all = excluded.iter().take(MAX_LISTED).map(|faults| faults.describe_limits(language));
         let all = one_of(language, all.filter(|description| !description.is_empty()));
         let all = match (all.is_empty(), language) {
             (true, _) => all,
@@ -199,7 +202,7 @@ impl SearchPortfolio {
     /// Describes the fault budget of the randomized searches in parentheses; empty before the first
     /// of them.
     fn sampled_limits(&self, language: Language) -> String {
-        match self.sampled.map(|faults| faults.limits(language)) {
+        match self.sampled.map(|faults| faults.describe_limits(language)) {
             Some(limits) => say!(language, " ({limits})", "（{limits}）"),
             None => String::new(),
         }
@@ -211,9 +214,9 @@ impl SearchPortfolio {
         let handlers = self.unreached.as_deref().filter(|_| is_ending).unwrap_or_default();
         let sentences: [&str; 4] = [
             when(self.scope.has_buttons && self.samples > 0, PRESSED, language),
-            &scope_notes(&self.scope, language),
-            when(self.wants_byzantine && cannot_lie, NO_BYZANTINE, language),
-            &describe_unreached(handlers, language),
+            &describe_omitted_runs(&self.scope, language),
+            when(self.wants_byzantine && cannot_lie, NO_BYZANTINE_PROCESS_WARNING, language),
+            &describe_unreached_handlers(handlers, language),
         ];
         join(&sentences, language)
     }

@@ -9,27 +9,27 @@ use crate::{FaultBudget, RandomStrategy};
 // The schedule of the portfolio.
 
 /// The fault budget of a search for counterexamples when none is given.
-pub const DEFAULT_FAULTS: FaultBudget =
+pub const DEFAULT_FAULT_BUDGET: FaultBudget =
     FaultBudget { crashes: 2, timeouts: 30, duplicates: 1, lies: 2 };
 
 /// The limits of successive exhaustive searches: (total faults, maximum states). Each entry gives
 /// one search for every fault budget with at most that total.
-pub const EXHAUSTIVE_STAGES: [(u8, u32); 4] =
+pub const EXHAUSTIVE_SEARCH_LIMITS: [(u8, u32); 4] =
     [(1, 20_000), (2, 100_000), (1, 1_000_000), (3, 1_000_000)];
 
 /// The strategies that the randomized searches cycle through. `Episodes` finds the most bugs.
-pub const RANDOM_METHODS: [RandomStrategy; 8] = {
+pub const RANDOM_STRATEGY_CYCLE: [RandomStrategy; 8] = {
     use RandomStrategy::{Beam, Episodes, Walks};
     [Episodes, Beam, Episodes, Episodes, Episodes, Walks, Episodes, Episodes]
 };
 
 /// Sets the mix of searches: before an exhaustive search, one randomized search runs for every this
 /// many states that the exhaustive one may visit.
-pub const STATES_PER_RANDOM_ROUND: u32 = 25_000;
+pub const EXHAUSTIVE_STATES_PER_RANDOM_BATCH: u32 = 25_000;
 
 /// The work budget of one batch of randomized searches, in cached steps. It is small because a
 /// result waits for all earlier batches.
-pub const RANDOM_ROUND_WORK: u32 = 100_000;
+pub const RANDOM_BATCH_WORK_BUDGET: u32 = 100_000;
 
 /// The maximum length, in steps, of a counterexample that ends the search at once. Longer ones are
 /// rarely minimal.
@@ -37,18 +37,18 @@ pub const MAX_SHORT_TRACE_STEPS: u32 = 12;
 
 /// The number of extra bounded searches that look for a shorter counterexample after a long one is
 /// found.
-pub const SHORTENING_ROUNDS: u32 = 3;
+pub const SEARCHES_FOR_SHORTER_TRACE: u32 = 3;
 
 /// The maximum number of bounded searches when the caller sets no limit.
-pub const MAX_ROUNDS: u32 = 1_000_000;
+pub const MAX_SEARCHES: u32 = 1_000_000;
 
 /// The number of bounded searches that check the solution of a programming task, in the page and in
 /// grading.
-pub const TASK_ROUNDS: u32 = 40;
+pub const SEARCHES_PER_TASK_CHECK: u32 = 40;
 
 /// The number of bounded searches with which the page checks a user's program that is not part of a
 /// task.
-pub const PROGRAM_ROUNDS: u32 = 120;
+pub const SEARCHES_PER_PROGRAM_CHECK: u32 = 120;
 
 // Exhaustive search.
 
@@ -57,7 +57,7 @@ pub const PROGRAM_ROUNDS: u32 = 120;
 pub const MAX_STANDALONE_BYTES: usize = 400 * 1024 * 1024;
 
 /// The memory limit of one bounded search, in bytes. Several run at once, also on a phone.
-pub const MAX_ROUND_BYTES: u64 = 100_000_000;
+pub const MAX_BOUNDED_SEARCH_BYTES: u64 = 100_000_000;
 
 /// The number of states that a search visits between two checks of its memory use.
 pub const STATES_PER_MEMORY_CHECK: usize = 2_000;
@@ -67,7 +67,7 @@ pub const MAX_MESSAGES_IN_FLIGHT: usize = 1000;
 
 /// The maximum number of button presses per process when an exhaustive search checks a user's
 /// program.
-pub const MAX_EXHAUSTIVE_PRESSES: u8 = 1;
+pub const MAX_EXHAUSTIVE_BUTTON_PRESSES: u8 = 1;
 
 // State-space reductions. Their cost is counted in calls of the protocol.
 
@@ -77,7 +77,7 @@ pub const MAX_REDUCTION_CALLS: usize = 1_000_000;
 
 /// The maximum number of calls of the protocol's handlers spent on state-space reductions that the
 /// user asked for: about half a minute.
-pub const MAX_PLANNED_REDUCTION_CALLS: usize = 20_000_000;
+pub const MAX_REQUESTED_REDUCTION_CALLS: usize = 20_000_000;
 
 /// The points at which an exhaustive search tries the bisimulation reduction: (states visited so
 /// far, maximum calls of the protocol's handlers). Small searches end sooner without it.
@@ -88,7 +88,7 @@ pub const REDUCTION_ATTEMPTS: [(usize, usize); 2] =
 pub const REDUCTION_BYTES_PER_STATE: u64 = 300;
 
 /// The maximum memory that a bounded search spends on state-space reduction, in bytes.
-pub const MAX_REDUCTION_BYTES: u64 = MAX_ROUND_BYTES / 2;
+pub const MAX_REDUCTION_BYTES: u64 = MAX_BOUNDED_SEARCH_BYTES / 2;
 
 // The liveness check that follows an exhaustive search without a counterexample.
 
@@ -97,7 +97,7 @@ pub const MAX_REDUCTION_BYTES: u64 = MAX_ROUND_BYTES / 2;
 pub const MAX_LIVENESS_STATES: usize = 100_000;
 
 /// The ratio of the states that a bounded search may visit to those of the liveness check after it.
-pub const ROUND_STATES_PER_LIVENESS_STATE: usize = 10;
+pub const SAFETY_TO_LIVENESS_STATE_RATIO: usize = 10;
 
 /// The calls of the protocol's handlers spent on state-space reduction, per state that the liveness
 /// check may visit.
@@ -109,7 +109,7 @@ pub const MAX_LIVENESS_BYTES: u64 = 50_000_000;
 // Random search. A sample is one short search. It draws one entry of each list, so repeats are weights.
 
 /// A batch of randomized searches ends after this many counterexamples, and returns the shortest.
-pub const MAX_COUNTEREXAMPLES_PER_ROUND: usize = 3;
+pub const MAX_COUNTEREXAMPLES_PER_BATCH: usize = 3;
 
 /// The maximum number of client requests or button presses per process in a randomized search.
 pub const MAX_REQUESTS_PER_PROCESS: u8 = 3;
@@ -140,11 +140,11 @@ pub const GUIDED_EPISODE_STEPS: &[u64] = &[8_000, 16_000, 32_000];
 
 /// The probability, in thousandths, that a beam search or random walk divides the processes into
 /// groups.
-pub const BLOCS_PER_MILLE: u16 = 600;
+pub const PROCESS_GROUPING_PER_MILLE: u16 = 600;
 
 /// The distributions from which a randomized search draws its fault budget and its workload.
 #[derive(Clone, Copy, Debug)]
-pub struct Sampling {
+pub struct FaultDistributions {
     pub crashes: &'static [u8],
     pub timeouts: &'static [u8],
     pub duplicates: &'static [u8],
@@ -155,7 +155,7 @@ pub struct Sampling {
 
 /// The fault distributions for beam search. They favour few faults, because unneeded ones make a
 /// violation harder to find.
-pub const BEAM_SAMPLING: Sampling = Sampling {
+pub const BEAM_FAULT_DISTRIBUTIONS: FaultDistributions = FaultDistributions {
     crashes: &[0, 0, 1, 2],
     timeouts: &[0, 1, 1, 2, 2, 3, 4],
     duplicates: &[0, 0, 1],
@@ -164,11 +164,12 @@ pub const BEAM_SAMPLING: Sampling = Sampling {
 };
 
 /// The fault distributions for random walks.
-pub const WALK_SAMPLING: Sampling = Sampling { timeouts: &[0, 1, 2, 4, 12, 12], ..BEAM_SAMPLING };
+pub const WALK_FAULT_DISTRIBUTIONS: FaultDistributions =
+    FaultDistributions { timeouts: &[0, 1, 2, 4, 12, 12], ..BEAM_FAULT_DISTRIBUTIONS };
 
 /// The fault distributions for [`RandomStrategy::Episodes`], which injects a fault only where it
 /// has an effect and so can afford more.
-pub const EPISODE_SAMPLING: Sampling = Sampling {
+pub const EPISODE_FAULT_DISTRIBUTIONS: FaultDistributions = FaultDistributions {
     crashes: &[0, 0, 1, 2],
     timeouts: &[u8::MAX],
     duplicates: &[0, 1, 1],

@@ -1,10 +1,10 @@
 //! Agreement: no two processes decide differently.
 
 use super::decisions::{
-    Decision, ReportedDecisions, Votes, decision_digest, evidence, explain_decision,
+    Decision, ReportedDecisions, Votes, decision_and_vote_steps, decision_digest, explain_decision,
 };
 use super::{Ballot, Consensus, ConsensusEvent, Value};
-use crate::check::verdict::lost_disks;
+use crate::check::verdict::describe_storage_losses;
 use crate::check::{Monitor, PropertyVerdict, VerdictClaim};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_wire::property::AGREEMENT;
@@ -89,10 +89,13 @@ impl Agreement {
         let first = voters(&self.first);
         let other = voters(&self.other);
         let forgetful: ProcessSet = engine.storage_losses().iter().map(|(_, p)| *p).collect();
-        let is_sound = P::is_sound(engine);
-        let groups = [first.and(other), first.or(other), forgetful];
+        let is_sound = P::guarantees_agreement(engine);
+        let groups = [first.intersection(other), first.union(other), forgetful];
         let groups = groups.into_iter().take(if is_sound { 3 } else { 1 });
-        groups.map(|who| who.and(forgetful)).find(|who| !who.is_empty()).unwrap_or_default()
+        groups
+            .map(|who| who.intersection(forgetful))
+            .find(|who| !who.is_empty())
+            .unwrap_or_default()
     }
 }
 
@@ -117,7 +120,7 @@ impl<P: Consensus> Monitor<P> for Agreement {
 
     fn on_state(&mut self, step: u32, process: ProcessId, state: LocalState<'_, P>) {
         let Self { announced, first, other, decided, .. } = self;
-        announced.each(step, process, state, |decision| {
+        announced.drain_decisions(step, process, state, |decision| {
             decided.insert(decision.process);
             let first = first.get_or_insert(decision);
             if first.value != decision.value {
@@ -137,11 +140,12 @@ impl<P: Consensus> Monitor<P> for Agreement {
     fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
         let binding = self.locking_votes(engine);
         let lasts = binding.map(|votes| Self::describe_lock(engine, votes, language));
-        let mut witness = evidence(&self.votes, self.first.iter().chain(&self.other));
+        let mut witness =
+            decision_and_vote_steps(&self.votes, self.first.iter().chain(&self.other));
         let why = match (&self.first, &self.other) {
             (Some(first), Some(other)) => {
                 let suspects = self.suspects(engine);
-                let cause = lost_disks(engine, suspects, other.step, language);
+                let cause = describe_storage_losses(engine, suspects, other.step, language);
                 let first = explain_decision::<P>(&self.votes, first, language);
                 let other = explain_decision::<P>(&self.votes, other, language);
                 match cause {

@@ -29,7 +29,7 @@ impl ReportedDecisions {
 
     /// Passes a step's decisions to `take`: the reported ones, then the one in the state of
     /// `process`, which may be a repeat.
-    pub fn each<P: Consensus>(
+    pub fn drain_decisions<P: Consensus>(
         &mut self,
         step: u32,
         process: ProcessId,
@@ -109,7 +109,7 @@ pub(super) fn explain_decision<P: Consensus>(
 }
 
 /// Returns the steps of the given decisions and of the votes for them.
-pub(super) fn evidence<'a>(
+pub(super) fn decision_and_vote_steps<'a>(
     votes: &Votes,
     decisions: impl IntoIterator<Item = &'a Decision>,
 ) -> Vec<u32> {

@@ -2,7 +2,7 @@
 
 use super::Consensus;
 use super::decisions::{Decision, ReportedDecisions, decision_digest};
-use crate::check::verdict::lost_disks;
+use crate::check::verdict::describe_storage_losses;
 use crate::check::{Monitor, PropertyVerdict};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_wire::words::{Language, Phrase};
@@ -34,7 +34,7 @@ impl<P: Consensus> Monitor<P> for Integrity {
 
     fn on_state(&mut self, step: u32, process: ProcessId, state: LocalState<'_, P>) {
         let Self { announced, decided, twice } = self;
-        announced.each(step, process, state, |decision| {
+        announced.drain_decisions(step, process, state, |decision| {
             let first = *decided.entry(decision.process).or_insert(decision);
             if first.value != decision.value {
                 twice.get_or_insert((first, decision));
@@ -63,7 +63,7 @@ impl<P: Consensus> Monitor<P> for Integrity {
                 );
                 let verdict = PropertyVerdict { status, why, witness: vec![step, later] };
                 let itself = ProcessSet::from_iter([process]);
-                match lost_disks(engine, itself, later, language) {
+                match describe_storage_losses(engine, itself, later, language) {
                     Some(cause) => verdict.with_cause(cause, language),
                     None => verdict,
                 }

@@ -120,12 +120,12 @@ pub struct ProgressObstacle {
 
 impl ProgressObstacle {
     /// Creates an obstacle that follows from crashes alone.
-    pub fn of_crashes(why: String, crashed: ProcessSet) -> Self {
+    pub fn from_crashes(why: String, crashed: ProcessSet) -> Self {
         Self { why, crashed, voters: ProcessSet::default() }
     }
 
     /// Groups the processes that have the same obstacle: (their names, the obstacle).
-    pub(crate) fn group(
+    pub(crate) fn group_by_obstacle(
         obstacles: impl Iterator<Item = (ProcessId, Self)>,
         language: Language,
     ) -> Vec<(String, Self)> {
@@ -152,7 +152,7 @@ pub struct ConsensusTerminology {
 }
 
 impl ConsensusTerminology {
-    pub const BALLOTS: Self = Self {
+    pub const PAXOS_TERMS: Self = Self {
         accepted: phrase!("accepted", "接受"),
         later: phrase!("later ballots", "以后的轮次"),
         outcome: phrase!("decision", "决定"),
@@ -162,7 +162,7 @@ impl ConsensusTerminology {
 /// The interface through which monitors check consensus: processes propose values, and all must
 /// decide on the same one of them.
 pub trait Consensus: Process {
-    const TERMINOLOGY: ConsensusTerminology = ConsensusTerminology::BALLOTS;
+    const TERMINOLOGY: ConsensusTerminology = ConsensusTerminology::PAXOS_TERMS;
 
     /// Describes a ballot in the protocol's own terms.
     fn describe_ballot(ballot: Ballot, language: Language) -> String {
@@ -189,17 +189,17 @@ pub trait Consensus: Process {
     fn waiting_for(configuration: &dyn GlobalState<Self>, p: ProcessId) -> WaitingFor;
 
     /// True if process `p` starts a new attempt by itself when its current one fails.
-    fn retries(_: &dyn GlobalState<Self>, _p: ProcessId) -> bool {
+    fn retries_by_itself(_: &dyn GlobalState<Self>, _p: ProcessId) -> bool {
         false
     }
 
     /// Returns the quorum size of a new attempt.
-    fn quorum(configuration: &dyn GlobalState<Self>) -> u32 {
+    fn quorum_size(configuration: &dyn GlobalState<Self>) -> u32 {
         configuration.processes() / 2 + 1
     }
 
     /// Classifies whether an undecided process can still decide.
-    fn prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect;
+    fn decision_prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect;
 
     /// True if process `p`, classified as [`DecisionProspect::IfStorageLost`], can decide once the
     /// processes in `who` lose their stable storage.
@@ -212,7 +212,7 @@ pub trait Consensus: Process {
     }
 
     /// True if agreement holds as long as no process loses its stable storage.
-    fn is_sound(configuration: &dyn GlobalState<Self>) -> bool;
+    fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool;
 
     /// True if a majority's votes for a value in one ballot rule out other values in later ballots,
     /// as long as no stable storage is lost.
@@ -226,7 +226,7 @@ pub trait Consensus: Process {
     }
 
     /// Explains why `p` can no longer decide.
-    fn obstacle(
+    fn explain_obstacle(
         configuration: &dyn GlobalState<Self>,
         p: ProcessId,
         language: Language,
@@ -263,14 +263,14 @@ pub fn waiting_for_crashed_senders<P: Process>(
 }
 
 /// Explains that no process can decide any more, because fewer than `need` survive.
-pub fn too_few_survivors<P: Process>(
+pub fn explain_too_few_survivors<P: Process>(
     configuration: &dyn GlobalState<P>,
     need: u32,
     language: Language,
 ) -> ProgressObstacle {
     let left = configuration.surviving();
     let n = configuration.processes();
-    let gone = ProcessSet::first(n).without(left);
+    let gone = ProcessSet::from_count(n).without(left);
     let who = list(language, gone.iter());
     let why = match left.len() {
         1 => say!(
@@ -284,7 +284,7 @@ pub fn too_few_survivors<P: Process>(
             "做出决定需要 {n} 个进程中的 {need} 个，而只剩下 {left} 个（{who} 已永久停止）",
         ),
     };
-    ProgressObstacle::of_crashes(why, gone)
+    ProgressObstacle::from_crashes(why, gone)
 }
 
 /// Creates the monitors of agreement, validity, termination and integrity.

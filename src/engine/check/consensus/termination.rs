@@ -1,7 +1,7 @@
 //! Termination: every correct process decides eventually.
 
 use super::{Consensus, ConsensusEvent, DecisionProspect, ProgressObstacle, Value, WaitingFor};
-use crate::check::waits::{can_help, with_blockers};
+use crate::check::waits::{append_blocking_faults, can_hear_from};
 use crate::check::{MessageWait, Monitor, PropertyVerdict, VerdictClaim, VerdictStatus};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, digest_of};
 use bivalent_wire::property::TERMINATION;
@@ -43,7 +43,7 @@ impl Termination {
 
     /// True if a process can never decide in the failure model in force.
     fn can_never_decide<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> bool {
-        match P::prospect(engine, p) {
+        match P::decision_prospect(engine, p) {
             DecisionProspect::Possible => false,
             DecisionProspect::IfStorageLost => {
                 let who = engine.may_lose_storage();
@@ -113,7 +113,7 @@ impl Termination {
         // Processes that are up but blocked unless another loses its stable storage are named together.
         let is_blocked = |p: &ProcessId| {
             !configuration.state_of(*p).status.is_down()
-                && P::prospect(configuration, *p) != DecisionProspect::Possible
+                && P::decision_prospect(configuration, *p) != DecisionProspect::Possible
         };
         let (blocked_ones, owing): (Vec<ProcessId>, Vec<ProcessId>) =
             self.must_still_decide(configuration).partition(is_blocked);
@@ -154,14 +154,17 @@ fn blocked<P: Consensus>(
     all: &[ProcessId],
     language: Language,
 ) -> Vec<(String, ProgressObstacle)> {
-    ProgressObstacle::group(all.iter().map(|p| (*p, P::obstacle(engine, *p, language))), language)
+    ProgressObstacle::group_by_obstacle(
+        all.iter().map(|p| (*p, P::explain_obstacle(engine, *p, language))),
+        language,
+    )
 }
 
 /// True if `p` can currently reach a quorum.
 fn reaches_quorum<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> bool {
     let configuration = engine;
-    let reached = configuration.ids().filter(|q| can_help(engine, p, *q, false));
-    reached.count() as u32 >= P::quorum(configuration)
+    let reached = configuration.ids().filter(|q| can_hear_from(engine, p, *q, false));
+    reached.count() as u32 >= P::quorum_size(configuration)
 }
 
 /// The decision that messages in transit announce to a process, and their senders.
@@ -170,8 +173,8 @@ fn decision_in_transit<P: Consensus>(
     p: ProcessId,
 ) -> Option<(Value, ProcessSet)> {
     let messages = engine.messages().map(|(_, envelope)| envelope);
-    let may_retry = P::retries(engine, p) && reaches_quorum(engine, p);
-    let counts = |from| !may_retry || can_help(engine, p, from, true);
+    let may_retry = P::retries_by_itself(engine, p) && reaches_quorum(engine, p);
+    let counts = |from| !may_retry || can_hear_from(engine, p, from, true);
     let text = messages.filter(|one| one.to == p && counts(one.id.from));
     let mut text = text.filter_map(|one| Some((one.id.from, P::announced_decision(one.message)?)));
     let (first, value) = text.next()?;
@@ -188,8 +191,9 @@ fn effective_wait<P: Consensus>(engine: &dyn GlobalState<P>, p: ProcessId) -> Wa
         WaitingFor::Decision(from) => (from, ProcessSet::default(), 1),
         _ => return missing,
     };
-    let helpers = from.iter().filter(|q| can_help(engine, p, *q, sent.contains(*q))).count() as u32;
-    let may_retry = || P::retries(engine, p) && reaches_quorum(engine, p);
+    let helpers =
+        from.iter().filter(|q| can_hear_from(engine, p, *q, sent.contains(*q))).count() as u32;
+    let may_retry = || P::retries_by_itself(engine, p) && reaches_quorum(engine, p);
     if helpers < need && may_retry() { WaitingFor::Retry } else { missing }
 }
 
@@ -201,7 +205,7 @@ fn describe_wait<P: Consensus>(
 ) -> String {
     let configuration = engine;
     let nobody = ProcessSet::default();
-    let hindered = |sentence, who| with_blockers(engine, sentence, p, who, language);
+    let hindered = |sentence, who| append_blocking_faults(engine, sentence, p, who, language);
     match configuration.state_of(p).status {
         ProcessStatus::Up => {}
         ProcessStatus::Paused => {
@@ -287,7 +291,7 @@ fn claim<P: Consensus>(engine: &dyn GlobalState<P>, who: ProcessId) -> Option<Ve
         return Some(VerdictClaim::Awaits { who, kind: P::TERMINOLOGY.outcome, need: 1, from });
     }
     Some(match effective_wait(engine, who) {
-        WaitingFor::Messages(wait) => wait.claim(),
+        WaitingFor::Messages(wait) => wait.to_claim(),
         WaitingFor::Decision(from) if from.is_empty() => return None,
         WaitingFor::Decision(from) => {
             VerdictClaim::Awaits { who, kind: P::TERMINOLOGY.outcome, need: 1, from }
@@ -323,7 +327,7 @@ impl<P: Consensus> Monitor<P> for Termination {
         let is_owing =
             state.status != ProcessStatus::Stopped && !self.decided.contains_key(&process);
         self.undecided =
-            self.undecided.without(this).or(if is_owing { this } else { ProcessSet::default() });
+            self.undecided.without(this).union(if is_owing { this } else { ProcessSet::default() });
     }
 
     fn input_digest(&self, _: &[P::Output], state: LocalState<'_, P>) -> Option<u128> {
@@ -362,7 +366,7 @@ impl<P: Consensus> Monitor<P> for Termination {
         let owing = || self.must_still_decide(engine);
         match Monitor::<P>::status(self, engine) {
             VerdictStatus::Pending => owing()
-                .filter(|p| P::prospect(engine, *p) == DecisionProspect::Possible)
+                .filter(|p| P::decision_prospect(engine, *p) == DecisionProspect::Possible)
                 .filter_map(|p| claim(engine, p))
                 .collect(),
             _ => Vec::new(),

@@ -42,7 +42,7 @@ impl<P: Consensus> Monitor<P> for Validity {
         if let Some(value) = P::proposal(state) {
             proposed.entry(value).or_insert((step, process));
         }
-        announced.each(step, process, state, |decision| {
+        announced.drain_decisions(step, process, state, |decision| {
             decided.get_or_insert(decision);
             if !proposed.contains_key(&decision.value) {
                 invented.get_or_insert(decision);

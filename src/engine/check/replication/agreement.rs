@@ -27,13 +27,13 @@ impl<P: Replication> Monitor<P> for CommitAgreement {
                 let claim = ReplicaStatement { digest, view, request: None, replicas: Vec::new() };
                 self.0.record(sequence, (p, step), claim);
             }
-            Some(ReplicationEvent::LostStorage) => self.0.exclude(p),
+            Some(ReplicationEvent::LostStorage) => self.0.exclude_faulty(p),
             _ => {}
         }
     }
 
     fn on_byzantine(&mut self, _: u32, p: ProcessId) {
-        self.0.exclude(p);
+        self.0.exclude_faulty(p);
     }
 
     fn input_digest(&self, outputs: &[P::Output], _: LocalState<'_, P>) -> Option<u128> {
@@ -71,7 +71,7 @@ impl<P: Replication> Monitor<P> for CommitAgreement {
             },
         };
         let status = Monitor::<P>::status(self, engine);
-        let witness = self.0.witness();
+        let witness = self.0.conflict_steps();
         with_faulty_replicas(engine, PropertyVerdict { status, why, witness }, language)
     }
 

@@ -58,12 +58,12 @@ struct FaultyReplicas {
 
 impl FaultyReplicas {
     fn all(&self) -> ProcessSet {
-        self.untrusted.or(self.stopped).or(self.unavailable).or(self.isolated)
+        self.untrusted.union(self.stopped).union(self.unavailable).union(self.isolated)
     }
 
     /// Returns the permanently faulty replicas.
     fn permanent(&self) -> ProcessSet {
-        self.untrusted.or(self.stopped)
+        self.untrusted.union(self.stopped)
     }
 }
 
@@ -94,7 +94,7 @@ impl AssumptionMonitor {
     }
 
     fn record_fault_step(&mut self, step: u32, p: ProcessId) {
-        if !self.byzantine.or(self.lost_storage).contains(p) {
+        if !self.byzantine.union(self.lost_storage).contains(p) {
             self.steps.push(step);
         }
     }
@@ -102,8 +102,8 @@ impl AssumptionMonitor {
     /// Updates the faulty replicas. The links are examined only after a change.
     fn update_faulty<P: Replication>(&mut self, engine: &dyn GlobalState<P>) {
         let tolerance = tolerance(engine);
-        let replicas = ProcessSet::first(tolerance.replicas);
-        let untrusted = self.byzantine.or(self.lost_storage).and(replicas);
+        let replicas = ProcessSet::from_count(tolerance.replicas);
+        let untrusted = self.byzantine.union(self.lost_storage).intersection(replicas);
         let others = replicas.without(untrusted);
         let life = |p: &ProcessId| engine.state_of(*p).status;
         let stopped: ProcessSet =
@@ -159,7 +159,7 @@ impl AssumptionMonitor {
         if let Some(more @ 1..) = faulty.all().len().checked_sub(borne) {
             return Some(AssumptionViolation::Unavailable(more));
         }
-        let sound = ProcessSet::first(replicas).without(faulty.all());
+        let sound = ProcessSet::from_count(replicas).without(faulty.all());
         let reaches = |client: ProcessId, p: ProcessId| {
             !faulty.late.contains(&(client, p)) && !faulty.late.contains(&(p, client))
         };
@@ -244,7 +244,7 @@ impl<P: Replication> Monitor<P> for AssumptionMonitor {
                 say!(language, " ({who})", "（{who}）")
             }
         };
-        let byzantine = self.byzantine.and(ProcessSet::first(n));
+        let byzantine = self.byzantine.intersection(ProcessSet::from_count(n));
         let count = byzantine.len();
         let who = named(byzantine);
         let mut figures = say!(
@@ -271,7 +271,7 @@ impl<P: Replication> Monitor<P> for AssumptionMonitor {
         };
         let why = say!(language, "{figures}{consequence}.", "{figures}{consequence}。");
         let about = describe_scope(
-            ProcessSet::first(n).without(faulty.untrusted),
+            ProcessSet::from_count(n).without(faulty.untrusted),
             faulty.untrusted,
             language,
         );

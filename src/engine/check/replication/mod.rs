@@ -130,7 +130,7 @@ pub trait Replication: Process {
 
     /// Returns the replica count, fault bound and quorum sizes, which are the same for all
     /// processes.
-    fn tolerance(&self) -> FaultTolerance;
+    fn fault_tolerance(&self) -> FaultTolerance;
 
     /// Returns a client's unanswered request. For a client that is down, returns the request that
     /// it will resend after recovery.
@@ -138,7 +138,7 @@ pub trait Replication: Process {
 
     /// True if the client can still get replies to a request without the replicas that crashed
     /// permanently.
-    fn can_answer(configuration: &dyn GlobalState<Self>, request: RequestId) -> bool;
+    fn can_request_complete(configuration: &dyn GlobalState<Self>, request: RequestId) -> bool;
 
     /// Returns the messages that a request waits for, at its client and at the replicas.
     fn wait_chain(configuration: &dyn GlobalState<Self>, request: RequestId) -> Vec<MessageWait>;
@@ -146,7 +146,7 @@ pub trait Replication: Process {
 
 /// The tolerance that the processes of a run are configured for.
 fn tolerance<P: Replication>(engine: &dyn GlobalState<P>) -> FaultTolerance {
-    engine.state_of(ProcessId(0)).process.tolerance()
+    engine.state_of(ProcessId(0)).process.fault_tolerance()
 }
 
 /// Describes the replicas that were Byzantine or had lost their storage by `step`, and notes if

@@ -52,7 +52,7 @@ impl ReplicaStatements {
     }
 
     /// Excludes `p` as faulty. Violations from the time when it was correct remain.
-    pub(super) fn exclude(&mut self, p: ProcessId) {
+    pub(super) fn exclude_faulty(&mut self, p: ProcessId) {
         if self.faulty.insert(p) {
             for claims in self.by_sequence.values_mut() {
                 claims.iter_mut().for_each(|claim| claim.replicas.retain(|(q, _)| *q != p));
@@ -62,7 +62,7 @@ impl ReplicaStatements {
         }
     }
 
-    pub(super) fn witness(&self) -> Vec<u32> {
+    pub(super) fn conflict_steps(&self) -> Vec<u32> {
         let conflict = self.conflict.iter();
         let claims = conflict.flat_map(|(_, one, other)| [one, other]);
         let steps: BTreeSet<u32> =

@@ -42,13 +42,13 @@ impl<P: Replication> Monitor<P> for TotalOrder {
             Some(ReplicationEvent::Restored { sequence }) => {
                 self.last.insert(p, sequence);
             }
-            Some(ReplicationEvent::LostStorage) => self.claims.exclude(p),
+            Some(ReplicationEvent::LostStorage) => self.claims.exclude_faulty(p),
             _ => {}
         }
     }
 
     fn on_byzantine(&mut self, _: u32, p: ProcessId) {
-        self.claims.exclude(p);
+        self.claims.exclude_faulty(p);
     }
 
     fn input_digest(&self, outputs: &[P::Output], _: LocalState<'_, P>) -> Option<u128> {
@@ -102,7 +102,7 @@ impl<P: Replication> Monitor<P> for TotalOrder {
         };
         with_faulty_replicas(
             engine,
-            PropertyVerdict { status, why, witness: self.claims.witness() },
+            PropertyVerdict { status, why, witness: self.claims.conflict_steps() },
             language,
         )
     }

@@ -20,7 +20,7 @@ impl<P: Process> Default for EventLog<P> {
 
 impl<P: Process> EventLog<P> {
     /// The last step.
-    pub fn last(&self) -> u32 {
+    pub fn last_step(&self) -> u32 {
         self.index.len().saturating_sub(1)
     }
 
@@ -51,7 +51,7 @@ impl<P: Process> EventLog<P> {
 impl<P: Process> Observer<P> for EventLog<P> {
     fn event(&mut self, time: Time, event: &Event<P>) {
         self.open().push_step(StepRecord { time, event: event.clone() });
-        self.index.begin(event);
+        self.index.push_step(event);
     }
 
     fn effect(&mut self, what: ObservedEffect<'_, P>) -> u32 {

@@ -41,18 +41,18 @@ impl StepIndex {
     }
 
     /// The step of an effect.
-    pub fn step_of(&self, number: u32) -> u32 {
+    pub fn step_of_effect(&self, number: u32) -> u32 {
         let after = self.entries.partition_point(|entry| entry.first <= number);
         (after as u32).saturating_sub(1)
     }
 
     /// The previous step of the same process, if the step has a process.
-    pub fn previous(&self, step: u32) -> Option<u32> {
+    pub fn previous_step_of_process(&self, step: u32) -> Option<u32> {
         self.entry(step)?.predecessor.map(|(_, previous)| previous)
     }
 
     /// The Lamport time of a step.
-    pub fn lamport(&self, step: u32) -> u32 {
+    pub fn lamport_time(&self, step: u32) -> u32 {
         self.entry(step).map_or(0, |entry| entry.lamport)
     }
 
@@ -62,15 +62,16 @@ impl StepIndex {
     }
 
     /// Adds a step.
-    pub fn begin<P: Process>(&mut self, event: &Event<P>) {
+    pub fn push_step<P: Process>(&mut self, event: &Event<P>) {
         let step = self.len();
         let index = event.process().map(|p| (p, self.follow(p, step)));
         let lamport = match (index, event) {
-            (Some((_, previous)), Event::Deliver { origin, .. }) => {
-                self.lamport(previous).max(self.lamport(self.step_of(*origin))).saturating_add(1)
-            }
-            (Some((_, previous)), _) => self.lamport(previous).saturating_add(1),
-            (None, _) => self.lamport(step.saturating_sub(1)),
+            (Some((_, previous)), Event::Deliver { origin, .. }) => self
+                .lamport_time(previous)
+                .max(self.lamport_time(self.step_of_effect(*origin)))
+                .saturating_add(1),
+            (Some((_, previous)), _) => self.lamport_time(previous).saturating_add(1),
+            (None, _) => self.lamport_time(step.saturating_sub(1)),
         };
         self.entries.push(IndexEntry { first: self.next, predecessor: index, lamport, digest: 0 });
     }
@@ -93,14 +94,14 @@ impl StepIndex {
     /// If the last step has no process, gives it the Lamport time of the effect with index
     /// `number`. So a duplicate or forgery made by the user has the time of the original.
     pub fn inherit_lamport(&mut self, number: u32) {
-        let lamport = self.lamport(self.step_of(number));
+        let lamport = self.lamport_time(self.step_of_effect(number));
         if let Some(last) = self.entries.last_mut().filter(|last| last.predecessor.is_none()) {
             last.lamport = lamport;
         }
     }
 
     /// Replaces the Lamport time of the last step by the clock of its process, if the protocol keeps one.
-    pub fn adopt_clock(&mut self, clock: impl FnOnce(ProcessId) -> Option<u64>) {
+    pub fn adopt_process_clock(&mut self, clock: impl FnOnce(ProcessId) -> Option<u64>) {
         if let Some(last) = self.entries.last_mut()
             && let Some(clock) = last.predecessor.and_then(|(p, _)| clock(p))
         {
@@ -128,7 +129,7 @@ impl StepIndex {
     }
 
     /// Returns the size of the index in memory, in bytes.
-    pub fn size(&self) -> usize {
+    pub fn size_in_bytes(&self) -> usize {
         self.entries.len() * size_of::<IndexEntry>()
     }
 }

@@ -122,27 +122,27 @@ impl<'a, P: Protocol> LogReader<'a, P> {
     }
 
     /// Returns the last step that has been computed.
-    pub fn last(self) -> u32 {
-        self.events.last()
+    pub fn last_step(self) -> u32 {
+        self.events.last_step()
     }
 
     /// The previous step of the same process, if the step has a process: its direct predecessor in the
     /// happened-before order (Lamport 1978).
-    pub fn previous(self, step: u32) -> Option<u32> {
-        self.events.index.previous(step)
+    pub fn previous_step_of_process(self, step: u32) -> Option<u32> {
+        self.events.index.previous_step_of_process(step)
     }
 
     /// Returns the Lamport time of a step: its process's clock after the step if the protocol keeps
     /// one, otherwise one more than the maximum of its direct predecessors. A step without a
     /// process has the time of the previous step, and a user action that duplicates or forges a
     /// message has the time of the original. Neither advances any process's time.
-    pub fn lamport(self, step: u32) -> u32 {
-        self.events.index.lamport(step)
+    pub fn lamport_time(self, step: u32) -> u32 {
+        self.events.index.lamport_time(step)
     }
 
     /// The reading of the clock of a step's process.
     pub fn clock_reading(self, step: u32) -> Option<Time> {
-        let record = self.record(step)?;
+        let record = self.step_record(step)?;
         Some(self.machine.clock(record.event.process()?, step).reading(record.time))
     }
 
@@ -153,8 +153,8 @@ impl<'a, P: Protocol> LogReader<'a, P> {
     }
 
     /// Returns the step that had the effect with index `origin`.
-    pub fn step_of(self, origin: u32) -> u32 {
-        self.events.index.step_of(origin)
+    pub fn step_of_effect(self, origin: u32) -> u32 {
+        self.events.index.step_of_effect(origin)
     }
 
     fn page(self, step: u32) -> Option<&'a LogPage<P::Process>> {
@@ -162,7 +162,7 @@ impl<'a, P: Protocol> LogReader<'a, P> {
     }
 
     /// Returns the time and event of a step, if it has been computed.
-    pub fn record(self, step: u32) -> Option<&'a StepRecord<P::Process>> {
+    pub fn step_record(self, step: u32) -> Option<&'a StepRecord<P::Process>> {
         self.page(step)?.record(step)
     }
 
@@ -175,7 +175,7 @@ impl<'a, P: Protocol> LogReader<'a, P> {
 
     /// Returns the effect with index `origin` in the run.
     fn effect(self, origin: u32) -> Option<&'a LoggedEffect<P::Process>> {
-        let step = self.step_of(origin);
+        let step = self.step_of_effect(origin);
         self.effects(step).get((origin - self.events.index.first_effect(step)) as usize)
     }
 
@@ -196,28 +196,28 @@ impl<'a, P: Protocol> LogReader<'a, P> {
     }
 
     /// The last step before `end` that sent a message, duplicated it or forged it.
-    pub fn sent_before(self, message: MessageId, end: u32) -> Option<u32> {
+    pub fn send_step_before(self, message: MessageId, end: u32) -> Option<u32> {
         self.last_send(message, end).map(|(_, sent)| sent.step)
     }
 
     /// The last step that sent a message, duplicated it or forged it.
-    pub fn sent(self, message: MessageId) -> Option<u32> {
-        self.sent_before(message, self.last() + 1)
+    pub fn send_step(self, message: MessageId) -> Option<u32> {
+        self.send_step_before(message, self.last_step() + 1)
     }
 
     /// The receiver of a message.
     pub fn receiver(self, message: MessageId) -> Option<ProcessId> {
-        self.last_send(message, self.last() + 1).map(|(to, _)| to)
+        self.last_send(message, self.last_step() + 1).map(|(to, _)| to)
     }
 
     /// The step in which a message arrived or was lost at its receiver.
-    pub fn arrival(self, message: MessageId) -> Option<u32> {
+    pub fn arrival_step(self, message: MessageId) -> Option<u32> {
         self.arrivals().find(|(id, ..)| *id == message).map(|(.., step)| step)
     }
 
     /// The messages that arrived or were lost at their receivers: (message, receiver, step).
     pub fn arrivals(self) -> impl Iterator<Item = (MessageId, ProcessId, u32)> {
-        (0..=self.last()).filter_map(move |step| match self.record(step)?.event {
+        (0..=self.last_step()).filter_map(move |step| match self.step_record(step)?.event {
             Event::Deliver { id, to, .. } => Some((id, to, step)),
             _ => None,
         })
@@ -227,7 +227,7 @@ impl<'a, P: Protocol> LogReader<'a, P> {
     pub fn sent_message(self, origin: u32) -> Option<SentMessage<'a, P::Process>> {
         match self.effect(origin)? {
             LoggedEffect::Sent { message, forged, .. } => {
-                Some(SentMessage { step: self.step_of(origin), message, forged: *forged })
+                Some(SentMessage { step: self.step_of_effect(origin), message, forged: *forged })
             }
             _ => None,
         }
@@ -235,7 +235,7 @@ impl<'a, P: Protocol> LogReader<'a, P> {
 
     /// The mean size of an event in the log, in bytes.
     pub fn bytes_per_event(self) -> u64 {
-        let size = self.events.index.size() + self.events.pages.size();
-        size as u64 / u64::from(self.last() + 1)
+        let size = self.events.index.size_in_bytes() + self.events.pages.size_in_bytes();
+        size as u64 / u64::from(self.last_step() + 1)
     }
 }

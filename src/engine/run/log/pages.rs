@@ -132,7 +132,7 @@ impl<P: Process> LogPages<P> {
     }
 
     /// Returns the size of the pages in memory, in bytes.
-    pub fn size(&self) -> usize {
+    pub fn size_in_bytes(&self) -> usize {
         self.0.iter().filter_map(|leaf| leaf.page.get()).map(LogPage::size).sum()
     }
 }

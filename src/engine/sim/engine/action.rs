@@ -3,7 +3,7 @@
 use super::queue::{NOT_QUEUED, PendingEvent};
 use super::{DeliveryState, Engine};
 use crate::sim::{
-    Action, CanvasPosition, CrashRetention, Envelope, FailureModel, ForgeError, HONEST,
+    Action, CanvasPosition, CrashRetention, Envelope, FailureModel, ForgeError, HONEST_BEHAVIOUR,
     InterventionRefusal, LinkQuality, LocalClock, LossReason, MessageId, ObservedEffect, Observer,
     PARTS_PER_THOUSAND, Process, ProcessId, ProcessSet, ProcessStatus, RecoveredState, Recovery,
     Time, TimerId,
@@ -41,33 +41,36 @@ impl<P: Process> Engine<P> {
                 _ => Err(InterventionRefusal::NotPaused(*p)),
             },
             Action::Drop(id) | Action::Delay(id, _) | Action::Hurry(id, _) => {
-                self.key(*id).map(|_| ())
+                self.buffer_key_of(*id).map(|_| ())
             }
             Action::Duplicate(id) => {
-                self.key(*id)?;
+                self.buffer_key_of(*id)?;
                 match self.env.copies.get(&(id.from, id.nth)) {
                     Some(&u16::MAX) => Err(InterventionRefusal::TooManyCopies(*id)),
                     _ => Ok(()),
                 }
             }
             Action::Deliver(id) => {
-                let key = self.key(*id)?;
+                let key = self.buffer_key_of(*id)?;
                 let envelope = self
                     .configuration
                     .buffer
                     .get(key)
                     .ok_or(InterventionRefusal::NoSuchMessage(*id))?;
-                match (self.configuration.state_of(envelope.to).status, self.ahead_of(envelope)) {
+                match (
+                    self.configuration.state_of(envelope.to).status,
+                    self.fifo_predecessor(envelope),
+                ) {
                     (ProcessStatus::Paused, _) => Err(InterventionRefusal::Paused(envelope.to)),
                     (_, Some(first)) => Err(InterventionRefusal::FifoViolation(*id, first)),
                     (_, None) => Ok(()),
                 }
             }
-            Action::Hold(id) => match self.delivery(self.key(*id)?).held {
+            Action::Hold(id) => match self.delivery_state(self.buffer_key_of(*id)?).held {
                 true => Err(InterventionRefusal::Held(*id)),
                 false => Ok(()),
             },
-            Action::Release(id) => match self.delivery(self.key(*id)?).held {
+            Action::Release(id) => match self.delivery_state(self.buffer_key_of(*id)?).held {
                 true => Ok(()),
                 false => Err(InterventionRefusal::NotHeld(*id)),
             },
@@ -125,7 +128,7 @@ impl<P: Process> Engine<P> {
             }
             Action::HealAll | Action::SetSchedule(_) | Action::SetCrashSemantics(_) => Ok(()),
             Action::SetBehaviour(group, behaviour) => self.check_behaviour(group, behaviour),
-            Action::Forge(id, field, value) => self.forged(*id, field, *value).map(|_| ()),
+            Action::Forge(id, field, value) => self.forge_message(*id, field, *value).map(|_| ()),
             Action::Replay(id, to) => {
                 self.status(*to)?;
                 let (by, _) = self
@@ -152,7 +155,7 @@ impl<P: Process> Engine<P> {
             Action::Pause(p) => self.configuration.state_mut(p).status = ProcessStatus::Paused,
             Action::Resume(p) => {
                 self.configuration.state_mut(p).status = ProcessStatus::Up;
-                self.wake(p);
+                self.requeue_events_of(p);
             }
             Action::Drop(id) => self.lose(|e| e.id == id, LossReason::Dropped, observer),
             Action::Duplicate(id) => self.duplicate(id, observer),
@@ -168,7 +171,7 @@ impl<P: Process> Engine<P> {
             }
             Action::Input(p, input) => {
                 (p, &input).hash(&mut self.env.digest);
-                self.react(p, observer, |process, cx, fx| process.input(cx, &input, fx));
+                self.run_handler(p, observer, |process, cx, fx| process.input(cx, &input, fx));
             }
             Action::Move(p, position) => self.env.positions[p.0 as usize] = position,
             Action::SetClock(p, clock) => {
@@ -182,11 +185,11 @@ impl<P: Process> Engine<P> {
             }
             Action::Partition(group) => self.partition(&group),
             Action::Mute(p) => {
-                let others = self.configuration.ids().filter(|other| *other != p);
+                let others = self.configuration.process_ids().filter(|other| *other != p);
                 self.env.network.cuts.extend(others.map(|other| (p, other)));
             }
             Action::Deafen(p) => {
-                let others = self.configuration.ids().filter(|other| *other != p);
+                let others = self.configuration.process_ids().filter(|other| *other != p);
                 self.env.network.cuts.extend(others.map(|other| (other, p)));
             }
             Action::HealAll => self.env.network.cuts.clear(),
@@ -241,21 +244,21 @@ impl<P: Process> Engine<P> {
 
     /// Looks up a Byzantine behaviour by name. Returns `Some(None)` for correct behaviour.
     pub(super) fn behaviour_named(&self, name: &str) -> Option<Option<u8>> {
-        let known = self.configuration.behaviours();
-        if name == HONEST && !known.is_empty() {
+        let known = self.configuration.byzantine_behaviours();
+        if name == HONEST_BEHAVIOUR && !known.is_empty() {
             return Some(None);
         }
         known.iter().position(|known| *known == name).map(|position| Some(position as u8))
     }
 
     /// Returns a copy of a Byzantine process's message in transit with one field forged.
-    pub(super) fn forged(
+    pub(super) fn forge_message(
         &self,
         id: MessageId,
         field: &str,
         value: u32,
     ) -> Result<P::Message, InterventionRefusal> {
-        let key = self.key(id)?;
+        let key = self.buffer_key_of(id)?;
         let envelope =
             self.configuration.buffer.get(key).ok_or(InterventionRefusal::NoSuchMessage(id))?;
         let slot = self.configuration.state_of(id.from);
@@ -271,7 +274,7 @@ impl<P: Process> Engine<P> {
     }
 
     fn status(&self, process: ProcessId) -> Result<ProcessStatus, InterventionRefusal> {
-        let processes = self.configuration.processes();
+        let processes = self.configuration.process_count();
         let slot = self.configuration.get(process);
         slot.map(|s| s.status).ok_or(InterventionRefusal::NoSuchProcess { process, processes })
     }
@@ -282,7 +285,7 @@ impl<P: Process> Engine<P> {
         p: ProcessId,
         least: FailureModel,
     ) -> Result<(), InterventionRefusal> {
-        let model = self.failures(p);
+        let model = self.failure_model_of(p);
         if model <= least {
             Ok(())
         } else {
@@ -308,7 +311,7 @@ impl<P: Process> Engine<P> {
         Ok(self.env.network.is_cut(from, to))
     }
 
-    pub(super) fn key(&self, id: MessageId) -> Result<u32, InterventionRefusal> {
+    pub(super) fn buffer_key_of(&self, id: MessageId) -> Result<u32, InterventionRefusal> {
         self.configuration.buffer.find(id).ok_or(InterventionRefusal::NoSuchMessage(id))
     }
 
@@ -330,7 +333,7 @@ impl<P: Process> Engine<P> {
                 self.env.byzantine_onsets.push((self.env.step, p));
             }
             let accomplices = all.without([p].into_iter().collect());
-            self.change(p, observer, |configuration, fx| {
+            self.apply_state_change(p, observer, |configuration, fx| {
                 configuration.set_behaviour(p, behaviour, accomplices, fx);
             });
         }
@@ -339,7 +342,7 @@ impl<P: Process> Engine<P> {
     /// Replaces a message in transit by a forged one with the same ID. The log records a loss and a
     /// send.
     fn replace(&mut self, id: MessageId, field: &str, value: u32, observer: &mut dyn Observer<P>) {
-        let Ok(message) = self.forged(id, field, value) else { return };
+        let Ok(message) = self.forge_message(id, field, value) else { return };
         let Some(key) = self.configuration.buffer.find(id) else { return };
         let Some(original) = self.configuration.buffer.remove(key) else { return };
         let DeliveryState { due, held, origin, .. } = self.env.deliveries[key as usize];
@@ -351,7 +354,7 @@ impl<P: Process> Engine<P> {
             origin: Some(origin),
         });
         (id, &message).hash(&mut self.env.digest);
-        self.remember(id.from, id, original.to, &message);
+        self.record_for_replay(id.from, id, original.to, &message);
         let forged = Envelope { message, forged: true, ..original };
         self.put_in_transit(forged, due, Some(origin), observer);
         if held {
@@ -360,7 +363,7 @@ impl<P: Process> Engine<P> {
     }
 
     /// Records a message for replay, if `p` is Byzantine.
-    pub(super) fn remember(
+    pub(super) fn record_for_replay(
         &mut self,
         p: ProcessId,
         id: MessageId,
@@ -369,12 +372,12 @@ impl<P: Process> Engine<P> {
     ) {
         if self.configuration.state_of(p).behaviour().is_some() {
             let byzantine = &mut self.configuration.state_mut(p).byzantine;
-            byzantine.iter_mut().for_each(|byzantine| byzantine.remember(id, to, message));
+            byzantine.iter_mut().for_each(|byzantine| byzantine.record_message(id, to, message));
         }
     }
 
     pub(super) fn crash(&mut self, p: ProcessId, observer: &mut dyn Observer<P>) {
-        let status = match self.crashes_of(p).recovery {
+        let status = match self.crash_semantics_of(p).recovery {
             Recovery::Never => ProcessStatus::Stopped,
             Recovery::Stable | Recovery::Amnesia => ProcessStatus::Crashed,
         };
@@ -393,7 +396,7 @@ impl<P: Process> Engine<P> {
         memory: Option<RecoveredState>,
         observer: &mut dyn Observer<P>,
     ) {
-        let memory = memory.unwrap_or(match self.crashes_of(p).recovery {
+        let memory = memory.unwrap_or(match self.crash_semantics_of(p).recovery {
             Recovery::Amnesia => RecoveredState::Nothing,
             Recovery::Stable | Recovery::Never => RecoveredState::Stable,
         });
@@ -405,8 +408,10 @@ impl<P: Process> Engine<P> {
             self.env.storage_losses.push((self.env.step, p));
         }
         (p, memory).hash(&mut self.env.digest);
-        self.change(p, observer, |configuration, fx| configuration.recover(p, memory, fx));
-        self.wake(p);
+        self.apply_state_change(p, observer, |configuration, fx| {
+            configuration.recover(p, memory, fx)
+        });
+        self.requeue_events_of(p);
     }
 
     /// Drops all messages in transit that `which` picks.
@@ -465,7 +470,7 @@ impl<P: Process> Engine<P> {
     }
 
     fn partition(&mut self, group: &[ProcessId]) {
-        for outside in self.configuration.ids().filter(|p| !group.contains(p)) {
+        for outside in self.configuration.process_ids().filter(|p| !group.contains(p)) {
             for &inside in group {
                 self.env.network.cuts.insert((inside, outside));
                 self.env.network.cuts.insert((outside, inside));

@@ -30,8 +30,8 @@ impl<P: Process> Engine<P> {
         (id, to, &message).hash(&mut self.env.digest);
         let why = match self.configuration.state_of(to).status {
             ProcessStatus::Up | ProcessStatus::Paused if !self.env.network.is_cut(id.from, to) => {
-                self.remember(to, id, to, &message);
-                self.react(to, observer, |p, cx, fx| p.receive(cx, id.from, &message, fx));
+                self.record_for_replay(to, id, to, &message);
+                self.run_handler(to, observer, |p, cx, fx| p.receive(cx, id.from, &message, fx));
                 return;
             }
             ProcessStatus::Up | ProcessStatus::Paused => LossReason::Cut,
@@ -46,7 +46,7 @@ impl<P: Process> Engine<P> {
         });
     }
 
-    pub(super) fn fire_ticket(
+    pub(super) fn fire_queued_timer(
         &mut self,
         p: ProcessId,
         ticket: u64,
@@ -54,26 +54,31 @@ impl<P: Process> Engine<P> {
     ) {
         let timers = &self.configuration.state_of(p).timers;
         if let Some(timer) = timers.iter().find(|t| t.ticket == ticket).map(|t| t.timer) {
-            self.fire(p, timer, observer);
+            self.fire_timer(p, timer, observer);
         }
     }
 
-    pub(super) fn fire(&mut self, p: ProcessId, timer: P::Timer, observer: &mut dyn Observer<P>) {
+    pub(super) fn fire_timer(
+        &mut self,
+        p: ProcessId,
+        timer: P::Timer,
+        observer: &mut dyn Observer<P>,
+    ) {
         let Some(pending) = self.configuration.remove_timer(p, timer) else { return };
         let id = TimerId { process: p, nth: pending.nth };
         self.begin_step(&Event::Fire { id, timer, origin: pending.origin }, observer);
         (id, timer).hash(&mut self.env.digest);
-        self.react(p, observer, |process, cx, fx| process.timer(cx, timer, fx));
+        self.run_handler(p, observer, |process, cx, fx| process.timer(cx, timer, fx));
     }
 
-    pub(super) fn choose(&mut self, p: ProcessId, observer: &mut dyn Observer<P>) {
+    pub(super) fn choose_randomly(&mut self, p: ProcessId, observer: &mut dyn Observer<P>) {
         let nth = u64::from(self.env.choices_made[p.0 as usize]) + 1;
         let mut rng = KeyedRng::keyed(self.env.seed, RngStream::Choice, p.0, nth);
-        self.pick(p, |options| rng.below(options), observer);
+        self.resolve_choice(p, |options| rng.below(options), observer);
     }
 
     /// Resolves the oldest pending choice of a process.
-    pub(super) fn pick(
+    pub(super) fn resolve_choice(
         &mut self,
         p: ProcessId,
         option: impl FnOnce(u32) -> u32,
@@ -87,10 +92,10 @@ impl<P: Process> Engine<P> {
         let option = option(slot.choices.remove(0));
         self.begin_step(&Event::Choose { process: p, option }, observer);
         (p, option).hash(&mut self.env.digest);
-        self.react(p, observer, |process, cx, fx| process.chosen(cx, option, fx));
+        self.run_handler(p, observer, |process, cx, fx| process.chosen(cx, option, fx));
     }
 
-    pub(super) fn react(
+    pub(super) fn run_handler(
         &mut self,
         p: ProcessId,
         observer: &mut dyn Observer<P>,
@@ -98,13 +103,14 @@ impl<P: Process> Engine<P> {
     ) {
         let now = self.env.now;
         let clock = if self.env.clocks.is_empty() { now } else { self.clock(p).reading(now) };
-        self.change(p, observer, |configuration, fx| {
-            configuration.react(p, fx, |process, cx, fx| handler(process, cx.at(clock), fx));
+        self.apply_state_change(p, observer, |configuration, fx| {
+            configuration
+                .run_handler(p, fx, |process, cx, fx| handler(process, cx.with_clock(clock), fx));
         });
     }
 
     /// Applies a state change at process `p` and performs its effects.
-    pub(super) fn change(
+    pub(super) fn apply_state_change(
         &mut self,
         p: ProcessId,
         observer: &mut dyn Observer<P>,
@@ -127,7 +133,7 @@ impl<P: Process> Engine<P> {
             }
             *process = before;
         }
-        self.env.footprint.resize(size, self.configuration.state_of(p).process.size());
+        self.env.footprint.update_state_size(size, self.configuration.state_of(p).process.size());
     }
 
     /// Adds effects to the memory footprint of the run.
@@ -206,7 +212,7 @@ impl<P: Process> Engine<P> {
         let nth = &mut self.env.sent[from.0 as usize];
         *nth += 1;
         let id = MessageId { from, nth: *nth, copy: 0 };
-        self.remember(from, id, to, &message);
+        self.record_for_replay(from, id, to, &message);
         let mut rng = KeyedRng::keyed(self.env.seed, RngStream::Network, from.0, u64::from(id.nth));
         let distance = self.distance(from, to);
         match self.env.network.transmit((from, to), distance, self.env.now, &mut rng) {

@@ -122,7 +122,7 @@ impl SimEnvironment {
     }
 
     /// The number of steps so far.
-    pub fn steps(&self) -> u32 {
+    pub fn step_count(&self) -> u32 {
         self.step
     }
 
@@ -146,18 +146,18 @@ impl SimEnvironment {
     }
 
     /// The crash semantics in force.
-    pub fn crashes(&self) -> CrashSemantics {
+    pub fn crash_semantics(&self) -> CrashSemantics {
         self.crashes
     }
 
     /// The failure model of a process.
-    pub fn failures(&self, p: ProcessId) -> FailureModel {
+    pub fn failure_model_of(&self, p: ProcessId) -> FailureModel {
         self.failures.get(&p).copied().unwrap_or_default()
     }
 
     /// Returns the run's crash semantics, restricted by the failure model of process `p`.
-    pub fn crashes_of(&self, p: ProcessId) -> CrashSemantics {
-        let recovery = match self.failures(p) {
+    pub fn crash_semantics_of(&self, p: ProcessId) -> CrashSemantics {
+        let recovery = match self.failure_model_of(p) {
             FailureModel::Any => self.crashes.recovery,
             FailureModel::Amnesia => Recovery::Amnesia,
             FailureModel::Recovery => Recovery::Stable,
@@ -206,13 +206,13 @@ impl SimEnvironment {
 
     /// Returns the send time, arrival time and blocked state of the message with the given buffer
     /// key.
-    pub fn delivery(&self, key: u32) -> DeliveryState {
+    pub fn delivery_state(&self, key: u32) -> DeliveryState {
         self.deliveries[key as usize]
     }
 
     /// Returns the number of entries in the event queue and the table of duplicates, which a
     /// snapshot copies.
-    pub fn queued(&self) -> usize {
+    pub fn queue_size(&self) -> usize {
         self.queue.len() + self.copies.len()
     }
 
@@ -250,22 +250,22 @@ impl<P: Process> Engine<P> {
         observer: &mut dyn Observer<P>,
     ) -> Self {
         let configuration = Configuration::new(processes);
-        let n = configuration.processes() as usize;
+        let n = configuration.process_count() as usize;
         assert_eq!(settings.positions.len(), n, "each process has a place");
         let env = SimEnvironment::new(settings);
         let mut engine = Self { configuration, env, effects: Effects::default() };
         engine.env.digest.write_u64(engine.env.seed);
         observer.event(engine.env.now, &Event::Start);
-        for p in engine.configuration.ids() {
+        for p in engine.configuration.process_ids() {
             let size = engine.configuration.state_of(p).process.size();
-            engine.env.footprint.resize(StateSize::default(), size);
+            engine.env.footprint.update_state_size(StateSize::default(), size);
         }
-        for p in engine.configuration.ids() {
+        for p in engine.configuration.process_ids() {
             // All processes start in one step, so this step alone could take many times the budget.
             if engine.memory_overrun().is_some() {
                 break;
             }
-            engine.react(p, observer, |process, cx, fx| process.start(cx, fx));
+            engine.run_handler(p, observer, |process, cx, fx| process.start(cx, fx));
         }
         engine
     }
@@ -284,13 +284,13 @@ impl<P: Process> Engine<P> {
     /// Returns what uses the most memory if the run has exceeded its memory budget. The caller must
     /// then stop stepping.
     pub fn memory_overrun(&self) -> Option<MemoryOverrun> {
-        self.env.footprint.exceeded(self.configuration.buffer.len())
+        self.env.footprint.find_overrun(self.configuration.buffer.len())
     }
 
     /// The estimated size of a clone, in bytes.
     pub fn snapshot_size(&self) -> u64 {
         let pending = self.env.deliveries.len().max(self.env.queue.len());
-        self.env.footprint.snapshot(pending)
+        self.env.footprint.snapshot_bytes(pending)
     }
 
     /// Takes the set of processes whose state may have changed.
@@ -303,14 +303,14 @@ impl<P: Process> Engine<P> {
         if let Some(p) =
             self.next_choice().and_then(|first| self.env.pending_choosers.remove(first))
         {
-            self.choose(p, observer);
+            self.choose_randomly(p, observer);
             return true;
         }
-        let next = if self.is_timed() { self.pop_earliest() } else { self.pick_random() };
+        let next = if self.is_timed() { self.pop_earliest() } else { self.pick_random_event() };
         match next {
             Some((PendingEvent::Message(key), _)) => self.deliver(key, observer),
             Some((PendingEvent::Timer(p), ticket)) => {
-                self.fire_ticket(ProcessId(p), ticket, observer)
+                self.fire_queued_timer(ProcessId(p), ticket, observer)
             }
             None => return false,
         }
@@ -318,7 +318,7 @@ impl<P: Process> Engine<P> {
     }
 
     /// Takes a step without an event.
-    pub fn idle(&mut self, observer: &mut dyn Observer<P>) {
+    pub fn take_idle_step(&mut self, observer: &mut dyn Observer<P>) {
         self.begin_step(&Event::Idle, observer);
     }
 
@@ -342,17 +342,18 @@ impl<P: Process> Engine<P> {
         }
         match action {
             Action::Deliver(id) => {
-                let key = self.key(id).expect("a possible action names a message in flight");
+                let key =
+                    self.buffer_key_of(id).expect("a possible action names a message in flight");
                 self.deliver(key, observer);
             }
             Action::Fire(id) => {
                 let timer = self.timer_kind(id).expect("a possible action names a pending timer");
-                self.fire(id.process, timer, observer);
+                self.fire_timer(id.process, timer, observer);
             }
             Action::Choose(p, option) => {
                 let first = self.env.pending_choosers.iter().position(|other| *other == p);
                 first.and_then(|first| self.env.pending_choosers.remove(first));
-                self.pick(p, |_| option, observer);
+                self.resolve_choice(p, |_| option, observer);
             }
             _ => {
                 self.begin_step(&Event::Intervention(Box::new(action.clone())), observer);

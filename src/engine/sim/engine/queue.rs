@@ -89,7 +89,7 @@ impl<P: Process> Engine<P> {
     }
 
     /// On a FIFO link, the message that has to arrive before this one.
-    pub(super) fn ahead_of(&self, envelope: &Envelope<P::Message>) -> Option<MessageId> {
+    pub(super) fn fifo_predecessor(&self, envelope: &Envelope<P::Message>) -> Option<MessageId> {
         if !self.env.network.fifo {
             return None;
         }
@@ -102,7 +102,7 @@ impl<P: Process> Engine<P> {
     fn is_behind(&self, pending: PendingEvent) -> bool {
         let PendingEvent::Message(key) = pending else { return false };
         let envelope = self.configuration.buffer.get(key);
-        envelope.is_some_and(|envelope| self.ahead_of(envelope).is_some())
+        envelope.is_some_and(|envelope| self.fifo_predecessor(envelope).is_some())
     }
 
     /// After a message has left a FIFO link, schedules the one behind it if that was waiting.
@@ -162,7 +162,7 @@ impl<P: Process> Engine<P> {
         });
         let timers = self
             .configuration
-            .ids()
+            .process_ids()
             .filter(|p| self.configuration.state_of(*p).status == ProcessStatus::Up);
         messages.chain(timers.flat_map(|p| {
             let timers = &self.configuration.state_of(p).timers;
@@ -171,7 +171,7 @@ impl<P: Process> Engine<P> {
     }
 
     /// Picks an enabled event at random and advances the time.
-    pub(super) fn pick_random(&mut self) -> Option<(PendingEvent, u64)> {
+    pub(super) fn pick_random_event(&mut self) -> Option<(PendingEvent, u64)> {
         let count = self.enabled_events().count() as u32;
         let mut rng =
             KeyedRng::keyed(self.env.seed, RngStream::Schedule, 0, u64::from(self.env.step));
@@ -195,7 +195,7 @@ impl<P: Process> Engine<P> {
     }
 
     /// Schedules the events that waited for `p`.
-    pub(super) fn wake(&mut self, p: ProcessId) {
+    pub(super) fn requeue_events_of(&mut self, p: ProcessId) {
         self.requeue(|q| q == p);
     }
 
@@ -215,7 +215,7 @@ impl<P: Process> Engine<P> {
                 self.enqueue(due, PendingEvent::Message(key));
             self.env.deliveries[key as usize].due = due;
         }
-        for p in self.configuration.ids().filter(|p| of(*p)) {
+        for p in self.configuration.process_ids().filter(|p| of(*p)) {
             for i in 0..self.configuration.state_of(p).timers.len() {
                 let due = self.configuration.state_of(p).timers[i].due.max(now);
                 let ticket = self.enqueue(due, PendingEvent::Timer(p.0));

@@ -115,11 +115,11 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
     /// `start`.
     pub fn run_rollout(&mut self, start: &EpisodeState<'a, P>) {
         self.swarm = SwarmConfig::random(self.guidance, &mut self.rng);
-        let known = self.archive.pick(&mut self.rng).filter(|_| self.chance(90));
+        let known = self.archive.pick(&mut self.rng).filter(|_| self.percent_chance(90));
         self.state = known.as_deref().unwrap_or(start).clone();
-        if known.is_some() && self.chance(60) {
+        if known.is_some() && self.percent_chance(60) {
             self.maybe_extra_action();
-            if self.chance(50) {
+            if self.percent_chance(50) {
                 self.regroup();
             }
             self.finish_episode();
@@ -128,13 +128,13 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
             // Every episode has a cost, even if nothing can happen in it, so that the search
             // terminates.
             self.messages_handled += MESSAGES_PER_STEP;
-            if self.is_over() {
+            if self.is_rollout_over() {
                 return;
             }
             self.choose_participants();
             self.start_episode();
             self.finish_episode();
-            while !self.is_over() && self.chance(self.swarm.act_again) {
+            while !self.is_rollout_over() && self.percent_chance(self.swarm.act_again) {
                 self.state.wave.clear();
                 self.act_spontaneously(self.state.actor, &|_, cost| {
                     cost.crashes + cost.byzantine == 0
@@ -145,11 +145,11 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
         }
     }
 
-    pub fn chance(&mut self, percent: u16) -> bool {
+    pub fn percent_chance(&mut self, percent: u16) -> bool {
         self.rng.chance(10 * percent)
     }
 
-    pub fn is_over(&self) -> bool {
+    pub fn is_rollout_over(&self) -> bool {
         let rollout = &self.state.rollout;
         self.effort() > self.max_effort
             || rollout.environment.is_out_of_operations()
@@ -161,32 +161,35 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
     /// Picks the process that acts next and the group that receives its messages. May also crash
     /// that process or one shared by two quorums, or make a process Byzantine.
     fn choose_participants(&mut self) {
-        match self.chance(self.swarm.reorder) {
-            true if self.guidance != Guidance::None || self.chance(50) => {
+        match self.percent_chance(self.swarm.reorder) {
+            true if self.guidance != Guidance::None || self.percent_chance(50) => {
                 self.state.lineup.reverse()
             }
             true => self.rng.shuffle(&mut self.state.lineup),
             false => {}
         }
         let middle = self.state.lineup[self.state.lineup.len() / 2];
-        self.state.actor = match self.chance(self.swarm.inner_actor) {
-            true if self.chance(40) => middle,
+        self.state.actor = match self.percent_chance(self.swarm.inner_actor) {
+            true if self.percent_chance(40) => middle,
             true => *self.rng.pick(&self.state.lineup[..self.quorum]),
             false => self.state.lineup[0],
         };
-        let size =
-            if self.chance(self.swarm.full_group) { self.state.lineup.len() } else { self.quorum };
+        let size = if self.percent_chance(self.swarm.full_group) {
+            self.state.lineup.len()
+        } else {
+            self.quorum
+        };
         self.form_group(size);
-        if !self.clients.is_empty() && self.chance(20) {
+        if !self.clients.is_empty() && self.percent_chance(20) {
             self.state.actor = *self.rng.pick(&self.clients);
         }
         self.state.wave.clear();
         (self.state.is_late, self.state.is_broadcast) = (false, false);
-        if !self.state.rollout.trace.is_empty() && self.chance(20) {
+        if !self.state.rollout.trace.is_empty() && self.percent_chance(20) {
             let process = *self.rng.pick(&[self.state.actor, middle]);
             self.act_spontaneously(process, &|_, cost| cost.crashes > 0);
         }
-        if self.chance(self.swarm.forgery / 4) {
+        if self.percent_chance(self.swarm.forgery / 4) {
             let process = *self.rng.pick(&self.state.lineup);
             self.act_spontaneously(process, &|_, cost| cost.byzantine > 0);
         }
@@ -199,10 +202,10 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
         let group = self.state.group;
         let trace = &self.state.rollout.trace;
         let is_first = trace.is_empty();
-        if trace.iter().all(|it| it.process != actor) && self.chance(80) {
+        if trace.iter().all(|it| it.process != actor) && self.percent_chance(80) {
             self.wave_from_links(&|from, _| from == actor || is_first && group.contains(from));
         }
-        if self.state.wave.is_empty() && self.chance(self.swarm.delayed_start) {
+        if self.state.wave.is_empty() && self.percent_chance(self.swarm.delayed_start) {
             self.release_delayed();
         }
         if self.state.wave.is_empty() {
@@ -212,7 +215,7 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
             }
         }
         self.archive_state();
-        if self.chance(self.swarm.delayed_start / 2) {
+        if self.percent_chance(self.swarm.delayed_start / 2) {
             self.release_delayed();
         }
     }
@@ -222,14 +225,14 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
         let actor = self.state.actor;
         let first = self.state.wave.len();
         let is_same = |other, _| other == kind;
-        if self.chance(self.swarm.group_repeats) {
+        if self.percent_chance(self.swarm.group_repeats) {
             for other in self.state.group.iter().filter(|p| *p != actor) {
                 let is_alike = self.clients.contains(&other) == self.clients.contains(&actor);
                 if is_alike && self.act_spontaneously(other, &is_same).is_none() {
                     self.act_spontaneously(other, &|_, cost| cost.timeouts > 0);
                 }
             }
-        } else if self.chance(self.swarm.actor_repeats)
+        } else if self.percent_chance(self.swarm.actor_repeats)
             && self.act_spontaneously(actor, &is_same).is_some()
         {
             self.state.wave.drain(..first);
@@ -239,7 +242,7 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
     /// Delivers the remaining messages of the current episode, and possibly a stale one.
     fn finish_episode(&mut self) {
         self.deliver_waves();
-        if self.chance(self.swarm.stale_message) && self.deliver_stale_message() {
+        if self.percent_chance(self.swarm.stale_message) && self.deliver_stale_message() {
             self.archive_state();
             self.deliver_waves();
         }
@@ -247,12 +250,13 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
 
     /// Delivers batches of messages until none is left or the episode is aborted.
     fn deliver_waves(&mut self) {
-        while !self.state.wave.is_empty() && !self.is_over() {
-            if self.chance(self.swarm.forgery) {
+        while !self.state.wave.is_empty() && !self.is_rollout_over() {
+            if self.percent_chance(self.swarm.forgery) {
                 self.forge_message();
             }
             let mut wave = std::mem::take(&mut self.state.wave);
-            let is_narrow = self.state.is_broadcast && self.chance(self.swarm.partial_broadcast);
+            let is_narrow =
+                self.state.is_broadcast && self.percent_chance(self.swarm.partial_broadcast);
             let audience = if is_narrow { self.pick_receivers(&wave) } else { self.state.group };
             wave.retain(|it| audience.contains(it.to) || is_narrow && it.to == it.from);
             self.rng.shuffle(&mut wave);
@@ -261,15 +265,15 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
             self.state.is_late = false;
             self.archive_state();
             // A broadcast starts a protocol phase, so it matters most which processes receive it.
-            if self.state.is_broadcast || self.chance(5) {
-                if self.state.is_broadcast && self.chance(self.swarm.switch_actor) {
+            if self.state.is_broadcast || self.percent_chance(5) {
+                if self.state.is_broadcast && self.percent_chance(self.swarm.switch_actor) {
                     self.switch_actor();
                 }
                 self.maybe_extra_action();
-                if self.chance(self.swarm.abort) {
+                if self.percent_chance(self.swarm.abort) {
                     return;
                 }
-                if self.chance(self.swarm.regroup) {
+                if self.percent_chance(self.swarm.regroup) {
                     self.regroup();
                 }
             }
@@ -289,12 +293,12 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
     /// Picks one or a few receivers of a batch of messages, from the current group or from all
     /// processes.
     fn pick_receivers(&mut self, wave: &[SharedMessage<P>]) -> ProcessSet {
-        let is_open = self.chance(70);
+        let is_open = self.percent_chance(70);
         let all: ProcessSet = wave.iter().map(|it| it.to).collect();
         let mut all: Vec<_> =
             all.iter().filter(|p| is_open || self.state.group.contains(*p)).collect();
         self.rng.shuffle(&mut all);
-        let more = if self.chance(50) { 0 } else { self.rng.below(all.len() as u32) };
+        let more = if self.percent_chance(50) { 0 } else { self.rng.below(all.len() as u32) };
         all.into_iter().take(1 + more as usize).collect()
     }
 
@@ -303,13 +307,13 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
         let before = self.state.wave.len();
         let who =
             if self.clients.is_empty() { self.state.actor } else { *self.rng.pick(&self.clients) };
-        if self.chance(self.swarm.extra_action)
+        if self.percent_chance(self.swarm.extra_action)
             && let Some(kind) = self.act_spontaneously(who, &|_, cost| cost == FaultCounts::NONE)
         {
-            if self.chance(20) {
+            if self.percent_chance(20) {
                 self.act_spontaneously(who, &|other, _| other == kind);
             }
-            if self.chance(30) {
+            if self.percent_chance(30) {
                 self.state.wave.truncate(before);
             }
             self.archive_state();
@@ -326,9 +330,12 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
     fn form_group(&mut self, mut size: usize) {
         let mut lineup = self.state.lineup.clone();
         let actor = self.state.actor;
-        if self.chance(self.swarm.random_quorum) {
+        if self.percent_chance(self.swarm.random_quorum) {
             self.rng.shuffle(&mut lineup);
-        } else if size == self.quorum && lineup.len() > size && self.chance(self.swarm.both_ends) {
+        } else if size == self.quorum
+            && lineup.len() > size
+            && self.percent_chance(self.swarm.both_ends)
+        {
             lineup.remove(lineup.len() / 2);
             size = lineup.len();
         }
@@ -344,7 +351,7 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
         let actor = self.state.actor;
         let group = self.state.group;
         self.wave_from_links(&|from, to| [from == actor, to == actor, group.contains(from)][which]);
-        if self.chance(50) {
+        if self.percent_chance(50) {
             self.state.wave.retain(|_| self.rng.chance(300));
         }
         self.state.is_late = true;
@@ -358,7 +365,7 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
 
     /// Offers the current state to the archive.
     fn archive_state(&mut self) {
-        if self.guidance != Guidance::None && !self.is_over() {
+        if self.guidance != Guidance::None && !self.is_rollout_over() {
             let features = self.state.novelty.take_new_features();
             let rollout = &self.state.rollout;
             let spent = self.budget.checked_sub(rollout.remaining_budget).unwrap_or_default();

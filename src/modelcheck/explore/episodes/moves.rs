@@ -2,7 +2,7 @@
 //! crashes), forgeries and stale messages.
 
 use super::generator::{EpisodeGenerator, MESSAGES_PER_STEP};
-use super::novelty::is_eventful;
+use super::novelty::is_more_than_reply;
 use crate::explore::FaultCounts;
 use crate::explore::forgery::{Forgery, forged_values};
 use crate::explore::moves::MoveKind;
@@ -23,12 +23,12 @@ impl<P: Process> EpisodeGenerator<'_, P> {
     pub fn deliver(&mut self, envelope: &SharedMessage<P>) {
         self.resolve_choices(envelope.to);
         while self.state.rollout.is_ready(envelope.to)
-            && !self.is_over()
+            && !self.is_rollout_over()
             && let Some(next) = self.state.rollout.next_on_link(envelope)
         {
             let may_drop =
                 self.state.rollout.environment.is_lossy_fifo && !Rc::ptr_eq(&next, envelope);
-            let drops = may_drop && self.chance(self.swarm.loss);
+            let drops = may_drop && self.percent_chance(self.swarm.loss);
             let next = if drops { Rc::clone(envelope) } else { next };
             let is_last = Rc::ptr_eq(&next, envelope);
             self.apply(envelope.to, MoveKind::Receive { envelope: next, is_duplicate: false });
@@ -52,7 +52,7 @@ impl<P: Process> EpisodeGenerator<'_, P> {
         self.rng.shuffle(&mut all);
         let rollout = &self.state.rollout;
         let (kind, move_kind) = all.into_iter().find(|(kind, move_kind)| {
-            let cost = rollout.cost(p, move_kind);
+            let cost = rollout.fault_cost(p, move_kind);
             let has_effect = || match move_kind {
                 MoveKind::ClientRequest(request) => {
                     rollout.reacts_to(p, &LocalEvent::Request(request.1.clone()))
@@ -61,7 +61,7 @@ impl<P: Process> EpisodeGenerator<'_, P> {
             };
             fits(*kind, cost)
                 && rollout.remaining_budget.checked_sub(cost).is_some()
-                && self.swarm.allows(*kind)
+                && self.swarm.allows_action(*kind)
                 && has_effect()
         })?;
         self.apply(p, move_kind);
@@ -155,7 +155,7 @@ impl<P: Process> EpisodeGenerator<'_, P> {
     pub fn deliver_stale_message(&mut self) -> bool {
         let rollout = &self.state.rollout;
         let actor = self.state.actor;
-        if !rollout.is_ready(actor) || self.is_over() {
+        if !rollout.is_ready(actor) || self.is_rollout_over() {
             return false;
         }
         let is_new = |it: &SharedMessage<P>| self.state.wave.iter().any(|new| Rc::ptr_eq(new, it));
@@ -165,7 +165,7 @@ impl<P: Process> EpisodeGenerator<'_, P> {
         self.rng.shuffle(&mut all);
         let causes_progress = |(_, it): &(_, &SharedMessage<P>)| {
             let stimulus = LocalEvent::Receive(it.from, it.message.clone());
-            !is_new(it) && is_eventful(&rollout.preview(actor, &stimulus).1)
+            !is_new(it) && is_more_than_reply(&rollout.preview(actor, &stimulus).1)
         };
         let Some((delivery, envelope)) = all.into_iter().take(MAX_TRIES).find(causes_progress)
         else {
@@ -186,7 +186,7 @@ impl<P: Process> EpisodeGenerator<'_, P> {
     fn resolve_choices(&mut self, p: ProcessId) {
         while let Some(options) = self.state.rollout.process_state(p).choices.first()
             && self.state.rollout.process_state(p).status == ProcessStatus::Up
-            && !self.is_over()
+            && !self.is_rollout_over()
         {
             let option = self.rng.below(*options);
             self.apply(p, MoveKind::Choose(option));
@@ -195,14 +195,16 @@ impl<P: Process> EpisodeGenerator<'_, P> {
 
     /// Applies a move. The messages that it sends join the next batch to deliver.
     fn apply(&mut self, p: ProcessId, move_kind: MoveKind<P>) {
-        if self.is_over() {
+        if self.is_rollout_over() {
             return;
         }
         let is_received = matches!(move_kind, MoveKind::Receive { .. });
         let may_crash = (is_received || matches!(move_kind, MoveKind::Fire(_)))
-            && self.chance(MID_STEP_CRASH_PERCENT);
+            && self.percent_chance(MID_STEP_CRASH_PERCENT);
         let removed = match &move_kind {
-            MoveKind::Receive { envelope, .. } => 1 + self.state.rollout.ahead_of(envelope).len(),
+            MoveKind::Receive { envelope, .. } => {
+                1 + self.state.rollout.messages_ahead_of(envelope).len()
+            }
             _ => 0,
         };
         let before = self.state.rollout.in_transit.len() - removed;

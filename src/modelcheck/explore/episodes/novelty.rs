@@ -37,11 +37,11 @@ impl NoveltyTracker {
         effects: &[Effect<P>],
     ) {
         let outputs = effects.iter().filter_map(|effect| match effect {
-            Effect::Output(output) => Some(ValueShape::of(output)),
+            Effect::Output(output) => Some(ValueShape::from_value(output)),
             _ => None,
         });
         let sent = effects.iter().filter_map(|effect| match effect {
-            Effect::Send { message, .. } => Some(ValueShape::of(message)),
+            Effect::Send { message, .. } => Some(ValueShape::from_value(message)),
             _ => None,
         });
         let statements = outputs.chain(sent.take(1));
@@ -51,11 +51,12 @@ impl NoveltyTracker {
                 let shapes = statements.fold(0, |shapes, one| shapes ^ self.compare(one));
                 if let MoveKind::Receive { envelope, .. } = what
                     && is_late
-                    && is_eventful(effects)
+                    && is_more_than_reply(effects)
                 {
-                    self.add_feature(
-                        digest_of(&(ValueShape::of(&envelope.message).shape, shapes)) as u64
-                    );
+                    self.add_feature(digest_of(&(
+                        ValueShape::from_value(&envelope.message).shape,
+                        shapes,
+                    )) as u64);
                 }
             }
             Guidance::FeatureCoverage => {
@@ -112,7 +113,7 @@ impl NoveltyTracker {
 }
 
 /// True if the effects are more than a reply: they include an output or several messages.
-pub fn is_eventful<P: Process>(effects: &[Effect<P>]) -> bool {
+pub fn is_more_than_reply<P: Process>(effects: &[Effect<P>]) -> bool {
     effects.iter().any(|effect| matches!(effect, Effect::Output(_)))
         || effects.iter().filter(|effect| matches!(effect, Effect::Send { .. })).count() > 1
 }

@@ -81,7 +81,7 @@ impl SwarmConfig {
     }
 
     /// True if actions of this kind are enabled in this random run.
-    pub fn allows(&self, kind: u64) -> bool {
+    pub fn allows_action(&self, kind: u64) -> bool {
         digest_of(&(self.omit_seed, kind)) as u64 % 100 >= self.omit.into()
     }
 }

@@ -1,8 +1,11 @@
 //! The form for a question about what happens next: its answers, their feedback and the run's
 //! actual result.
 
-use super::fields::{OPTIONAL, checkbox, on_input_value, result, signature, text_field};
-use crate::context::{PageContext, use_page};
+use super::fields::{
+    OPTIONAL_PLACEHOLDER, checkbox, on_input_value, render_question_url, signature_option,
+    text_field,
+};
+use crate::context::{PageContext, use_page_context};
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -102,7 +105,7 @@ pub struct AnswersFormProps {
 
 #[component]
 pub fn AnswersForm(props: &AnswersFormProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let given = &props.given;
     // If the author has played further, the question plays to that step by default.
@@ -118,7 +121,7 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
         let outcome = outcome.setter();
         move |(_, until, is_run)| {
             if *is_run {
-                session.request_then(Command::Outcome { until: *until }, move |answer| {
+                session.send_request_then(Command::Outcome { until: *until }, move |answer| {
                     if let Answer::Outcome(told) = answer {
                         outcome.set(Some(told.clone()));
                     }
@@ -158,9 +161,9 @@ pub fn AnswersForm(props: &AnswersFormProps) -> Html {
             if let Some(RunOutcomeView { step, told, .. }) = &*outcome {
                 <p class="quiet">{ say!(language, "Step {step} of the run: {told}", "运行的第 {step} 步：{told}") }</p>
             }
-            { signature(language, draft.signed.as_ref(), onsign) }
+            { signature_option(language, draft.signed.as_ref(), onsign) }
             if let Some(doubt) = doubt { <p class="warning" role="status">{ doubt }</p> }
-            { result(given, draft.question(), &given.link, INCOMPLETE.say(language)) }
+            { render_question_url(given, draft.question(), &given.link, INCOMPLETE.say(language)) }
         </>
     }
 }
@@ -189,7 +192,7 @@ fn row(page: &PageContext, draft: &UseStateHandle<QuestionDraft>, index: usize) 
     });
     let ontext = change(draft, move |draft, text| draft.options[index].text = text);
     let onremark = change(draft, move |draft, text| draft.options[index].reveal = text);
-    let hint = (index >= OPTION_COUNT_RANGE.0).then(|| OPTIONAL.say(language));
+    let hint = (index >= OPTION_COUNT_RANGE.0).then(|| OPTIONAL_PLACEHOLDER.say(language));
     html! {
         <div class="ask-answer">
             <label class="choice">

@@ -10,9 +10,9 @@ use bivalent_wire::{MAX_QUESTION_TEXT, Question};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-pub const TASK: Phrase = phrase!("Task", "任务");
-pub const HINT: Phrase = phrase!("Hint", "提示");
-pub const OPTIONAL: Phrase = phrase!("optional", "可以留空");
+pub const TASK_LABEL: Phrase = phrase!("Task", "任务");
+pub const HINT_LABEL: Phrase = phrase!("Hint", "提示");
+pub const OPTIONAL_PLACEHOLDER: Phrase = phrase!("optional", "可以留空");
 const SIGNED: Phrase = phrase!("Solutions are signed", "解答需要署名");
 const SIGNED_WITH: Phrase = phrase!("Solvers sign with", "解题者用什么署名");
 const SIGNED_DEFAULT: Phrase = phrase!("Your student number", "你的学号");
@@ -34,7 +34,7 @@ pub fn text_field(title: &str, placeholder_text: &str, oninput: Callback<String>
 
 /// Returns a callback that updates the form's draft by calling `set` with the draft and the
 /// callback's argument.
-pub fn edit<D: Clone + 'static, T>(
+pub fn update_draft_callback<D: Clone + 'static, T>(
     draft: &UseStateHandle<D>,
     set: impl Fn(&mut D, T) + 'static,
 ) -> Callback<T> {
@@ -67,7 +67,7 @@ pub fn checkbox(title: &str, is_on: bool, onset: Callback<bool>) -> Html {
 
 /// Renders the checkbox that requires students to sign their solutions, and the field for the label
 /// that they will see.
-pub fn signature(
+pub fn signature_option(
     language: Language,
     signed: Option<&String>,
     onset: Callback<Option<String>>,
@@ -87,7 +87,12 @@ pub fn signature(
 
 /// Renders the shareable URL that contains the question, or the message `missing` if the question
 /// is incomplete.
-pub fn result(given: &ShareTarget, question: Question, start: &str, missing: &'static str) -> Html {
+pub fn render_question_url(
+    given: &ShareTarget,
+    question: Question,
+    start: &str,
+    missing: &'static str,
+) -> Html {
     match question.in_link(start) {
         Some(link) => html! {
             <>

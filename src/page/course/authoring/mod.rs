@@ -8,7 +8,7 @@ mod task;
 
 use self::answers::AnswersForm;
 use self::task::TaskForm;
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
@@ -27,7 +27,7 @@ pub struct QuestionFormProps {
 /// is complete.
 #[component]
 pub fn QuestionForm(props: &QuestionFormProps) -> Html {
-    let language = use_page().language;
+    let language = use_page_context().language;
     let is_task = use_state_eq(|| false);
     let kind = |word: Phrase, value: bool| {
         let is_task = is_task.clone();

@@ -2,11 +2,12 @@
 //! checked before the task's URL appears, and is not part of that URL.
 
 use super::fields::{
-    HINT, OPTIONAL, TASK, checkbox, edit, on_input_value, result, signature, text_field,
+    HINT_LABEL, OPTIONAL_PLACEHOLDER, TASK_LABEL, checkbox, on_input_value, render_question_url,
+    signature_option, text_field, update_draft_callback,
 };
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::platform::client::WorkerConnection;
-use crate::run::program::checks::FAULTS;
+use crate::run::program::checks::FAULT_BUDGET_PRESETS;
 use crate::share::ShareTarget;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
@@ -43,14 +44,14 @@ struct ProgramTaskDraft {
     text: String,
     hint: String,
     solution: String,
-    /// For each entry of [`FAULTS`], whether a solution must tolerate it.
+    /// For each entry of [`FAULT_BUDGET_PRESETS`], whether a solution must tolerate it.
     tolerates: [bool; 3],
     signed: Option<String>,
 }
 
 impl ProgramTaskDraft {
     fn faults(&self) -> FaultBudget {
-        let chosen = FAULTS.iter().zip(self.tolerates).filter(|(_, is_on)| *is_on);
+        let chosen = FAULT_BUDGET_PRESETS.iter().zip(self.tolerates).filter(|(_, is_on)| *is_on);
         chosen.fold(FaultBudget::default(), |all, ((_, one), _)| FaultBudget {
             crashes: all.crashes.max(one.crashes),
             timeouts: all.timeouts.max(one.timeouts),
@@ -94,7 +95,7 @@ pub struct ProgramFormProps {
 
 #[component]
 pub fn ProgramForm(props: &ProgramFormProps) -> Html {
-    let language = use_page().language;
+    let language = use_page_context().language;
     let given = &props.given;
     let draft = use_state_eq(ProgramTaskDraft::default);
     let solution = Some(draft.solution.trim().to_owned()).filter(|link| !link.is_empty());
@@ -110,29 +111,29 @@ pub fn ProgramForm(props: &ProgramFormProps) -> Html {
     let solved = use_attempt_result(solution, link.clone(), language);
     let begun = use_attempt_result(Some(given.link.to_string()), link, language);
     let fault_checkbox = |(nth, (title, _)): (usize, &(Phrase, FaultBudget))| {
-        let onset = edit(&draft, move |draft, is_on| draft.tolerates[nth] = is_on);
+        let onset = update_draft_callback(&draft, move |draft, is_on| draft.tolerates[nth] = is_on);
         checkbox(title.say(language), draft.tolerates[nth], onset)
     };
-    let change = |set: fn(&mut ProgramTaskDraft, String)| edit(&draft, set);
-    let onsign = edit(&draft, |draft, signed| draft.signed = signed);
+    let change = |set: fn(&mut ProgramTaskDraft, String)| update_draft_callback(&draft, set);
+    let onsign = update_draft_callback(&draft, |draft, signed| draft.signed = signed);
     html! {
         <>
             <p class="quiet">{ ABOUT.say(language) }</p>
-            { text_field(TASK.say(language), TASK_PLACEHOLDER.say(language), change(|draft, text| draft.text = text)) }
+            { text_field(TASK_LABEL.say(language), TASK_PLACEHOLDER.say(language), change(|draft, text| draft.text = text)) }
             <label class="ask-text">
                 { SOLUTION.say(language) }
                 <input type="text" placeholder="#v1/own?code=…" oninput={on_input_value(change(|draft, text| draft.solution = text))} />
             </label>
             <fieldset class="ask-ticks">
                 <legend>{ TOLERATED_FAULTS.say(language) }</legend>
-                { for FAULTS.iter().enumerate().map(fault_checkbox) }
+                { for FAULT_BUDGET_PRESETS.iter().enumerate().map(fault_checkbox) }
             </fieldset>
             <label class="ask-text">
-                { HINT.say(language) }
-                <input type="text" maxlength="300" placeholder={OPTIONAL.say(language)}
+                { HINT_LABEL.say(language) }
+                <input type="text" maxlength="300" placeholder={OPTIONAL_PLACEHOLDER.say(language)}
                     oninput={on_input_value(change(|draft, text| draft.hint = text))} />
             </label>
-            { signature(language, draft.signed.as_ref(), onsign) }
+            { signature_option(language, draft.signed.as_ref(), onsign) }
             { match (&task, solved, begun) {
                 _ if draft.solution.trim().is_empty() => status_line(INCOMPLETE.say(language)),
                 _ if refused.is_some() => html! { <p class="warning" role="status">{ refused }</p> },
@@ -141,7 +142,7 @@ pub fn ProgramForm(props: &ProgramFormProps) -> Html {
                     html! { <p class="warning" role="status">{ ALREADY_SOLVED.say(language) }</p> }
                 }
                 (Some((goal, _)), Some(Ok(())), Some(Err(_))) => {
-                    result(given, draft.question(goal.clone()), &given.link, INCOMPLETE.say(language))
+                    render_question_url(given, draft.question(goal.clone()), &given.link, INCOMPLETE.say(language))
                 }
                 _ => status_line(TRYING.say(language)),
             } }

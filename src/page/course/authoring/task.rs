@@ -2,10 +2,11 @@
 //! solved.
 
 use super::fields::{
-    HINT, OPTIONAL, TASK, checkbox, edit, on_input_value, result, signature, text_field,
+    HINT_LABEL, OPTIONAL_PLACEHOLDER, TASK_LABEL, checkbox, on_input_value, render_question_url,
+    signature_option, text_field, update_draft_callback,
 };
 use super::program::ProgramForm;
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::share::ShareTarget;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -83,7 +84,7 @@ pub struct TaskFormProps {
 
 #[component]
 pub fn TaskForm(props: &TaskFormProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let given = &props.given;
     let draft = use_state_eq(TaskDraft::default);
@@ -112,14 +113,14 @@ pub fn TaskForm(props: &TaskFormProps) -> Html {
     let begin = |(from, words): &(u32, String)| {
         html! { <option value={from.to_string()} selected={*from == posed.from}>{ words }</option> }
     };
-    let change = |set: fn(&mut TaskDraft, String)| edit(&draft, set);
-    let onsign = edit(&draft, |draft, signed| draft.signed = signed);
+    let change = |set: fn(&mut TaskDraft, String)| update_draft_callback(&draft, set);
+    let onsign = update_draft_callback(&draft, |draft, signed| draft.signed = signed);
     let missing = if is_met { ALREADY_MET } else { INCOMPLETE };
     let text = if is_met { Question::task("", "") } else { draft.question(&chosen) };
     html! {
         <>
             <p class="quiet">{ ABOUT.say(language) }</p>
-            { text_field(TASK.say(language), TASK_PLACEHOLDER.say(language), change(|draft, text| draft.text = text)) }
+            { text_field(TASK_LABEL.say(language), TASK_PLACEHOLDER.say(language), change(|draft, text| draft.text = text)) }
             <label class="ask-aim">
                 { BEGINS.say(language) }
                 <select onchange={onbegin}>{ for posed.begins.iter().map(begin) }</select>
@@ -127,13 +128,13 @@ pub fn TaskForm(props: &TaskFormProps) -> Html {
             { goal_fields(language, &draft, posed, &chosen) }
             { means_fields(language, &draft, posed) }
             <label class="ask-text">
-                { HINT.say(language) }
-                <input type="text" maxlength="300" placeholder={OPTIONAL.say(language)}
+                { HINT_LABEL.say(language) }
+                <input type="text" maxlength="300" placeholder={OPTIONAL_PLACEHOLDER.say(language)}
                     oninput={on_input_value(change(|draft, text| draft.hint = text))} />
             </label>
-            { signature(language, draft.signed.as_ref(), onsign) }
+            { signature_option(language, draft.signed.as_ref(), onsign) }
             if is_idle { <p class="warning" role="status">{ MET_WITHOUT_INTERVENTION.say(language) }</p> }
-            { result(given, text, &posed.start, missing.say(language)) }
+            { render_question_url(given, text, &posed.start, missing.say(language)) }
         </>
     }
 }
@@ -145,13 +146,13 @@ fn use_task_options(
     link: &AttrValue,
     from: Option<u32>,
 ) -> UseStateHandle<Option<TaskSuggestions>> {
-    let page = &use_page();
+    let page = &use_page_context();
     let posed = use_state_eq(|| None::<TaskSuggestions>);
     use_effect_with((link.clone(), from, page.language), {
         let session = page.session.clone();
         let posed = posed.setter();
         move |(_, from, _)| {
-            session.request_then(Command::Pose { from: *from }, move |answer| {
+            session.send_request_then(Command::Pose { from: *from }, move |answer| {
                 if let Answer::Posed(now) = answer {
                     posed.set(Some((**now).clone()));
                 }
@@ -198,15 +199,16 @@ fn means_fields(
     draft: &UseStateHandle<TaskDraft>,
     posed: &TaskSuggestions,
 ) -> Html {
-    let allow =
-        |title: &str, is_on: bool, set: fn(&mut TaskRestrictions, bool, &TaskSuggestions)| {
-            let posed = posed.clone();
-            checkbox(
-                title,
-                is_on,
-                edit(draft, move |draft, is_on| set(&mut draft.means, is_on, &posed)),
-            )
-        };
+    let allow = |title: &str,
+                 is_on: bool,
+                 set: fn(&mut TaskRestrictions, bool, &TaskSuggestions)| {
+        let posed = posed.clone();
+        checkbox(
+            title,
+            is_on,
+            update_draft_callback(draft, move |draft, is_on| set(&mut draft.means, is_on, &posed)),
+        )
+    };
     let TaskRestrictions { only_timing, crashes, acts, setup, search, .. } = draft.means;
     let crashed = posed.crashes;
     let done = posed.acts;

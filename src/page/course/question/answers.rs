@@ -3,7 +3,7 @@
 
 use super::submission::Submission;
 use crate::components::{AnswerChoices as OneOf, icons};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::session::SessionHandle;
 use crate::state::{CourseAction, OpenQuestion};
@@ -32,7 +32,7 @@ pub struct AnswerSectionProps {
 
 #[component]
 pub fn AnswerSection(props: &AnswerSectionProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let AnswerSectionProps { asked, answers } = props;
     let language = page.language;
     let reply = {
@@ -65,7 +65,7 @@ pub fn AnswerSection(props: &AnswerSectionProps) -> Html {
             <div class="question-answers">{ choices }</div>
             if let Some(chosen) = &asked.answer {
                 { feedback(page, answers, chosen, &asked.typed) }
-                if page.session.state().view().is_some() {
+                if page.session.state().run_view().is_some() {
                     <button type="button" class="deed primary" onclick={onplay}>{ WATCH.say(language) }</button>
                 }
                 if asked.question.signed.is_some() {
@@ -89,11 +89,11 @@ fn continue_next_frame(session: &SessionHandle, answers: &AnswerKey) {
 /// the question's scripted actions instead.
 fn continue_after_answer(session: &SessionHandle, answers: &AnswerKey) {
     let state = session.state();
-    if state.view().is_none() {
+    if state.run_view().is_none() {
         let is_done =
-            |acts: &&String| state.link().is_some_and(|link| link.ends_with(acts.as_str()));
+            |acts: &&String| state.scenario_url().is_some_and(|link| link.ends_with(acts.as_str()));
         if let Some(acts) = answers.does.as_ref().filter(|acts| !is_done(acts)) {
-            acts.split(';').for_each(|act| session.intervene(act));
+            acts.split(';').for_each(|act| session.apply_action_text(act));
         }
         return;
     }
@@ -144,7 +144,7 @@ struct AnswerInputProps {
 /// Checkboxes for a question with several correct options, all of which must be chosen.
 #[component]
 fn MultipleChoice(props: &AnswerInputProps) -> Html {
-    let language = use_page().language;
+    let language = use_page_context().language;
     let ticked = use_state_eq(Vec::<usize>::new);
     let is_over = props.chosen.is_some();
     let option = |(index, option): (usize, &AnswerOption)| {
@@ -187,7 +187,7 @@ fn MultipleChoice(props: &AnswerInputProps) -> Html {
 /// A text field for a typed answer.
 #[component]
 fn TypedAnswer(props: &AnswerInputProps) -> Html {
-    let language = use_page().language;
+    let language = use_page_context().language;
     let field = use_node_ref();
     let onsubmit = {
         let field = field.clone();

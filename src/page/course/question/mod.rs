@@ -7,8 +7,8 @@ mod task;
 
 use self::answers::AnswerSection;
 use self::task::TaskSection;
-use super::worksheet::worksheet_nav;
-use crate::context::{PageContext, use_page};
+use super::worksheet::render_worksheet_nav;
+use crate::context::{PageContext, use_page_context};
 use crate::state::{OpenQuestion, PageState};
 use crate::texts;
 use bivalent_wire::QuestionKind;
@@ -20,12 +20,12 @@ const AGAIN: Phrase = phrase!("Start again", "重新开始");
 const CLOSE: Phrase = phrase!("Close the question", "关闭问题");
 
 /// Renders the open question, if any.
-pub fn question_panel(state: &PageState) -> Html {
+pub fn render_question_panel(state: &PageState) -> Html {
     let Some(asked) = state.course.open_question.clone() else { return html! {} };
-    let is_under_way = state.overlay().is_some_and(|overlay| overlay.view.work.is_some());
-    let link = state.link().filter(|_| !is_under_way).cloned();
+    let is_under_way = state.overlay_network().is_some_and(|overlay| overlay.view.work.is_some());
+    let link = state.scenario_url().filter(|_| !is_under_way).cloned();
     let key = asked.opened.clone();
-    html! { <QuestionPanel {key} {asked} link={link.map(AttrValue::from)} steps={worksheet_nav(state)} /> }
+    html! { <QuestionPanel {key} {asked} link={link.map(AttrValue::from)} steps={render_worksheet_nav(state)} /> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -39,7 +39,7 @@ struct QuestionProps {
 
 #[component]
 fn QuestionPanel(props: &QuestionProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let asked = &props.asked;
     let content = match &asked.question.asks {
         QuestionKind::Answers(answers) => {
@@ -49,13 +49,13 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
             html! { <TaskSection asked={asked.clone()} task={task.clone()} link={props.link.clone()} /> }
         }
     };
-    let class = classes!("question", (!asked.awaits_answer()).then_some("answered"));
+    let class = classes!("question", (!asked.is_unanswered()).then_some("answered"));
     html! {
-        <section {class} aria-label={texts::QUESTION.say(page.language)}>
+        <section {class} aria-label={texts::QUESTION_TITLE.say(page.language)}>
             { props.steps.clone() }
             <h2>{ &asked.question.text }</h2>
             { content }
-            if !asked.awaits_answer() { { exit_buttons(page, asked) } }
+            if !asked.is_unanswered() { { exit_buttons(page, asked) } }
         </section>
     }
 }
@@ -64,7 +64,7 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
 fn exit_buttons(page: &PageContext, asked: &OpenQuestion) -> Html {
     let session = page.session.clone();
     let link = asked.link.clone();
-    let onagain = Callback::from(move |_: MouseEvent| session.open_single(&link, false));
+    let onagain = Callback::from(move |_: MouseEvent| session.open_single_scenario(&link, false));
     let session = page.session.clone();
     let onclose = Callback::from(move |_: MouseEvent| session.close_question());
     html! {

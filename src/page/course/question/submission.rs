@@ -1,7 +1,7 @@
 //! Builds the URL that a student hands in as a solution. The page itself sends no data anywhere.
 
 use crate::components::CopyField;
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::state::OpenQuestion;
 use bivalent_wire::Question;
@@ -24,18 +24,18 @@ pub struct SubmissionProps {
 
 #[component]
 pub fn Submission(props: &SubmissionProps) -> Html {
-    let language = use_page().language;
+    let language = use_page_context().language;
     let SubmissionProps { asked, way } = props;
     let by = use_state_eq(|| match &asked.question.solution {
         Some(solution) => solution.by.clone(),
-        None => browser::load_local(browser::SIGNATURE_KEY).unwrap_or_default(),
+        None => browser::load_local(browser::SIGNATURE_STORAGE_KEY).unwrap_or_default(),
     });
     let label = asked.question.signed.clone();
     let oninput = {
         let by = by.clone();
         Callback::from(move |event: InputEvent| {
             if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-                browser::save_local(browser::SIGNATURE_KEY, &field.value());
+                browser::save_local(browser::SIGNATURE_STORAGE_KEY, &field.value());
                 by.set(field.value());
             }
         })

@@ -1,8 +1,8 @@
 //! Shows a task's goals and rules with their status and, once it is solved, the URL to hand in.
 
 use super::submission::Submission;
-use crate::components::{icons, success_status};
-use crate::context::use_page;
+use crate::components::{icons, render_success_status};
+use crate::context::use_page_context;
 use crate::state::{CourseAction, OpenQuestion};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Answer, ChecklistItem, Command, TaskChecklist, TaskSpec, VerdictStatus};
@@ -28,7 +28,7 @@ pub struct TaskSectionProps {
 
 #[component]
 pub fn TaskSection(props: &TaskSectionProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let TaskSectionProps { asked, task, link } = props;
     let is_program = task.means.program.is_some();
@@ -36,13 +36,13 @@ pub fn TaskSection(props: &TaskSectionProps) -> Html {
     let has_hint = use_state_eq(|| false);
     let session = page.session.clone();
     let shown = has_hint.clone();
-    let onundo = Callback::from(move |_: MouseEvent| session.execute(Command::Undo));
+    let onundo = Callback::from(move |_: MouseEvent| session.execute_command(Command::Undo));
     let onhint = Callback::from(move |_: MouseEvent| shown.set(true));
     let note = if is_program { Some(EDIT) } else { (!task.means.search).then_some(NO_SEARCH) };
     html! {
         <>
             if let Some(way) = &asked.solved {
-                { success_status(language, true) }
+                { render_success_status(language, true) }
                 <Submission asked={asked.clone()} way={way.clone()} />
             } else {
                 { checks(if is_program { PROGRAM_GOAL } else { GOAL }, &goals, language) }
@@ -102,9 +102,9 @@ fn checks(title: Phrase, checks: &[ChecklistItem], language: Language) -> Html {
 /// recorded, regardless of later changes.
 #[hook]
 fn use_checklist(task: &str, link: Option<AttrValue>) -> TaskChecklist {
-    let page = use_page();
+    let page = use_page_context();
     let checklist = use_state_eq(TaskChecklist::default);
-    use_effect_with((link, task.to_owned(), page.language, page.session.restarts()), {
+    use_effect_with((link, task.to_owned(), page.language, page.session.worker_restart_count()), {
         let session = page.session;
         let checklist = checklist.setter();
         move |(link, task, ..)| {
@@ -113,11 +113,14 @@ fn use_checklist(task: &str, link: Option<AttrValue>) -> TaskChecklist {
             }
             let asked = session.clone();
             let task_link = task.clone();
-            session.request_then(Command::Checklist { task: task.clone() }, move |answer| {
+            session.send_request_then(Command::Checklist { task: task.clone() }, move |answer| {
                 let Answer::Checklist(now) = answer else { return };
                 // Responses come in order, so the current URL is that of the run that was checked.
                 if now.solved {
-                    asked.dispatch(CourseAction::Solve { task: task_link, run_link: asked.link() });
+                    asked.dispatch(CourseAction::Solve {
+                        task: task_link,
+                        run_link: asked.current_scenario_url(),
+                    });
                 }
                 checklist.set(now.clone());
             });

@@ -1,7 +1,7 @@
 //! Compares two branches of a run: where they diverge and how their results differ.
 
 use crate::components::{ValueBadge, VerdictStrip, icons};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::state::{IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase, list};
@@ -33,7 +33,7 @@ pub struct BranchDiffProps {
 /// A table that compares two branches row by row.
 #[component]
 pub fn BranchDiff(props: &BranchDiffProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let BranchComparison { same_until, left, right } = &*props.comparison;
     let divergence = same_until.map_or(0, |same| same + 1);
@@ -52,7 +52,7 @@ pub fn BranchDiff(props: &BranchDiffProps) -> Html {
                         </tr>
                     </thead>
                     <tbody>
-                        { row(language, texts::step(language, divergence),
+                        { row(language, texts::format_step_number(language, divergence),
                             (diverging_event(language, left), diverging_event(language, right)),
                             left.parts_with != right.parts_with) }
                         { for left.lanes.iter().zip(&right.lanes)
@@ -64,8 +64,8 @@ pub fn BranchDiff(props: &BranchDiffProps) -> Html {
                             (html! { left.messages }, html! { right.messages }),
                             left.messages != right.messages) }
                         { row(language, TIME.say(language).to_owned(),
-                            (html! { texts::time(language, left.time) },
-                                html! { texts::time(language, right.time) }),
+                            (html! { texts::format_virtual_time(language, left.time) },
+                                html! { texts::format_virtual_time(language, right.time) }),
                             left.time != right.time) }
                         { row(language, STEPS.say(language).to_owned(),
                             (html! { left.step }, html! { right.step }), left.step != right.step) }
@@ -183,7 +183,7 @@ fn go_to_divergence(page: &PageContext, side: &ComparedBranch, divergence: u32) 
     let branch = side.branch.id;
     let onclick = Callback::from(move |_: MouseEvent| {
         session.dispatch(LayoutAction::Close);
-        session.execute(Command::Branch { branch });
+        session.execute_command(Command::Branch { branch });
         session.seek(divergence);
     });
     html! {

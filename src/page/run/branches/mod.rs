@@ -5,8 +5,8 @@ mod compare;
 pub mod strip;
 
 use self::compare::BranchDiff;
-use crate::context::{PageContext, use_page};
-use crate::platform::viewport::{use_narrow, use_size};
+use crate::context::{PageContext, use_page_context};
+use crate::platform::viewport::{use_element_size, use_is_narrow_layout};
 use crate::state::{IdentityRc, LayoutAction, PageAction};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
@@ -42,11 +42,11 @@ pub struct BranchesProps {
 /// The branch tree, with a button for each branch and the comparison of two of them.
 #[component]
 pub fn Branches(props: &BranchesProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let view = &props.view;
     let marked = use_state_eq(Vec::<u32>::new);
-    let rows = tree_order(&view.branches);
+    let rows = sort_in_tree_order(&view.branches);
     let mark = {
         let marked = marked.clone();
         let session = page.session.clone();
@@ -54,7 +54,7 @@ pub fn Branches(props: &BranchesProps) -> Html {
             let pair = toggled(&marked, id);
             match pair[..] {
                 [left, right] => {
-                    session.request(Command::Compare { left, right });
+                    session.send_request(Command::Compare { left, right });
                 }
                 _ => session.dispatch(PageAction::ClearComparison),
             }
@@ -71,7 +71,7 @@ pub fn Branches(props: &BranchesProps) -> Html {
     html! {
         <div class="branches">
             <p class="quiet">
-                { if rows.len() > 1 { texts::BRANCHES_ABOUT } else { ONLY_ONE }.say(language) }
+                { if rows.len() > 1 { texts::BRANCHES_HELP_TEXT } else { ONLY_ONE }.say(language) }
                 if rows.len() > 1 { { language.gap() }{ CHOOSE_TWO.say(language) } }
             </p>
             <div class="tree">
@@ -105,13 +105,13 @@ struct BranchRowProps {
 /// checkbox.
 #[component]
 fn BranchRow(props: &BranchRowProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let branch = &props.branch;
     let session = page.session.clone();
     let id = branch.id;
     let onclick = Callback::from(move |_: MouseEvent| {
-        session.execute(Command::Branch { branch: id });
+        session.execute_command(Command::Branch { branch: id });
         session.dispatch(LayoutAction::Close);
     });
     let onmark = props.onmark.reform(move |_: Event| id);
@@ -120,7 +120,7 @@ fn BranchRow(props: &BranchRowProps) -> Html {
             <button type="button" class="row" {onclick} aria-current={branch.current.then_some("true")}>
                 <span class="branch-title">{ &branch.title }</span>
                 <span class="quiet">
-                    { texts::branch_summary(language, branch.at, branch.steps) }
+                    { texts::format_branch_summary(language, branch.at, branch.steps) }
                     if branch.current { { " · " }<b>{ SHOWN.say(language) }</b> }
                 </span>
             </button>
@@ -148,12 +148,12 @@ fn compare_with_parent(
     let session = page.session.clone();
     let id = props.branch.id;
     Callback::from(move |_| {
-        session.request(Command::Compare { left: parent, right: id });
+        session.send_request(Command::Compare { left: parent, right: id });
     })
 }
 
 /// Orders branches depth first, with the latest fork first among siblings, so that no lines cross.
-pub fn tree_order(branches: &[BranchView]) -> Vec<&BranchView> {
+pub fn sort_in_tree_order(branches: &[BranchView]) -> Vec<&BranchView> {
     let is_listed = |id: u32| branches.iter().any(|branch| branch.id == id);
     let is_root = |branch: &&BranchView| branch.parent.is_none_or(|parent| !is_listed(parent));
     let mut order = Vec::new();
@@ -186,10 +186,10 @@ struct TreeProps {
 #[component]
 fn Tree(props: &TreeProps) -> Html {
     let room = use_node_ref();
-    let (width, _) = use_size(&room);
-    let high = if use_narrow() { NARROW_ROW_HEIGHT } else { ROW_HEIGHT };
+    let (width, _) = use_element_size(&room);
+    let high = if use_is_narrow_layout() { NARROW_ROW_HEIGHT } else { ROW_HEIGHT };
     let view = &props.view;
-    let rows = tree_order(&view.branches);
+    let rows = sort_in_tree_order(&view.branches);
     let longest = rows.iter().map(|branch| branch.steps).max().unwrap_or_default().max(1);
     let scale = (width - 2.0 * MARGIN).max(1.0) / f64::from(longest);
     let across = |step: u32| MARGIN + f64::from(step) * scale;
@@ -243,7 +243,7 @@ fn Tree(props: &TreeProps) -> Html {
 /// Returns the label of the button that opens the branch dialog.
 pub fn branch_count_label(language: Language, count: usize) -> String {
     match count {
-        0 | 1 => texts::BRANCHES.say(language).to_owned(),
+        0 | 1 => texts::BRANCHES_TITLE.say(language).to_owned(),
         _ => say!(language, "{count} branches", "{count} 个分支"),
     }
 }
@@ -265,7 +265,7 @@ mod tests {
             branch(7, Some(3), 40),
             branch(9, Some(8), 5),
         ];
-        let order: Vec<u32> = tree_order(&all).iter().map(|branch| branch.id).collect();
+        let order: Vec<u32> = sort_in_tree_order(&all).iter().map(|branch| branch.id).collect();
         assert_eq!(order, [0, 4, 3, 7, 9]);
     }
 

@@ -1,9 +1,9 @@
 //! A small tree of the run's branches above the timeline slider. Clicking a line switches to its
 //! branch. The branch dialog has the details and is keyboard accessible.
 
-use super::tree_order;
-use crate::components::tenths;
-use crate::context::use_page;
+use super::sort_in_tree_order;
+use crate::components::format_tenths;
+use crate::context::use_page_context;
 use crate::state::IdentityRc;
 use crate::texts;
 use bivalent_wire::{BranchView, Command, RunView};
@@ -23,7 +23,7 @@ pub struct BranchStripProps {
 /// A small tree of the run's branches, on the same step scale as the timeline slider.
 #[component]
 pub fn BranchStrip(props: &BranchStripProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let view = &props.view;
     let rows = visible_branches(&view.branches);
     let across =
@@ -33,17 +33,18 @@ pub fn BranchStrip(props: &BranchStripProps) -> Html {
         let above = rows.iter().position(|other| Some(other.id) == branch.parent);
         let from = across(branch.at);
         let to = across(branch.steps);
-        let y = tenths(down(row));
-        let begin = tenths(down(above.unwrap_or(row)));
-        let path = format!("M{} {begin}V{y}H{}", tenths(from), tenths(to.max(from + 4.0)));
+        let y = format_tenths(down(row));
+        let begin = format_tenths(down(above.unwrap_or(row)));
+        let path =
+            format!("M{} {begin}V{y}H{}", format_tenths(from), format_tenths(to.max(from + 4.0)));
         let session = page.session.clone();
         let id = branch.id;
         let onclick = Callback::from(move |_: MouseEvent| {
-            session.execute(Command::Branch { branch: id });
+            session.execute_command(Command::Branch { branch: id });
         });
         html! {
             <g key={branch.id} class={classes!("twig", branch.current.then_some("current"))} {onclick}>
-                <title>{ &branch.title }{ " · " }{ texts::branch_summary(page.language, branch.at, branch.steps) }</title>
+                <title>{ &branch.title }{ " · " }{ texts::format_branch_summary(page.language, branch.at, branch.steps) }</title>
                 <path class="reach" d={path.clone()} />
                 <path d={path} />
             </g>
@@ -51,7 +52,7 @@ pub fn BranchStrip(props: &BranchStripProps) -> Html {
     };
     let height = rows.len() as f64 * ROW_HEIGHT;
     html! {
-        <svg class="twigs" viewBox={format!("0 0 1000 {}", tenths(height))} height={tenths(height)}
+        <svg class="twigs" viewBox={format!("0 0 1000 {}", format_tenths(height))} height={format_tenths(height)}
             preserveAspectRatio="none" aria-hidden="true">
             { for rows.iter().enumerate().map(branch_line) }
         </svg>
@@ -64,7 +65,7 @@ fn visible_branches(branches: &[BranchView]) -> Vec<&BranchView> {
     let is_current = |id: u32| branches.iter().any(|branch| branch.id == id && branch.current);
     latest.sort_by_key(|id| (!is_current(*id), std::cmp::Reverse(*id)));
     latest.truncate(MAX_BRANCHES);
-    tree_order(branches).into_iter().filter(|branch| latest.contains(&branch.id)).collect()
+    sort_in_tree_order(branches).into_iter().filter(|branch| latest.contains(&branch.id)).collect()
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! The menu of a message arrow, which moves the message's delivery without dragging.
 
 use crate::components::{IconButton, icons, use_field_value};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::texts;
 use bivalent_draw::MovableDelivery;
@@ -34,7 +34,7 @@ pub struct ArrowMenuProps {
 /// Controls that move a message's delivery to another step.
 #[component]
 pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let MovableDelivery { message, sent, arrival, text, .. } = &props.delivery;
     let error = use_state_eq(|| None::<String>);
@@ -57,7 +57,7 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
         Callback::from(move |step: u32| {
             let error = error.clone();
             let on_error = move |why: &str| error.set(Some(why.to_owned()));
-            session.redeliver(message.clone(), step, on_error);
+            session.reschedule_delivery(message.clone(), step, on_error);
         })
     };
     let onsubmit = {
@@ -85,18 +85,18 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
             aria-label={menu_title(page, props)} onkeydown={on_menu_key(&props.onclose)}>
             <header class="sheet-head">
                 <h3>{ menu_title(page, props) }</h3>
-                <IconButton icon={icons::close()} label={texts::CLOSE.say(language)} key_hint="Esc"
+                <IconButton icon={icons::close()} label={texts::CLOSE_LABEL.say(language)} key_hint="Esc"
                     onclick={props.onclose.clone()} />
             </header>
             <p class="quiet">{ text }{ " " }{ timing_text(language, *sent, *arrival) }</p>
             <form class="arrival" novalidate=true {onsubmit}>
-                { step(EARLIER, icons::back(), now.saturating_sub(1)) }
+                { step(EARLIER, icons::step_back(), now.saturating_sub(1)) }
                 <label>
                     <span>{ AT.say(language) }</span>
                     <input ref={wanted} type="number" min={(sent + 1).to_string()}
                         max={(props.last + 1).to_string()} />
                 </label>
-                { step(LATER, icons::step(), now + 1) }
+                { step(LATER, icons::step_forward(), now + 1) }
                 <button type="submit" class="chip">{ MOVE.say(language) }</button>
             </form>
             if let Some(why) = &*error { <p class="refusal" role="alert">{ why }</p> }

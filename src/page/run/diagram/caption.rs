@@ -1,6 +1,6 @@
 //! The caption below the diagram, which describes the causal relations of the hovered event.
 
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::state::IdentityRc;
 use bivalent_draw::{CausalCone, CausalRelation, EventCache, Timestamps};
@@ -55,7 +55,7 @@ pub struct CaptionProps {
 /// causally related to the others.
 #[component]
 pub fn Caption(props: &CaptionProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     if let Some(description) = &props.cut {
         return html! {

@@ -12,10 +12,10 @@ use self::arrow::ArrowMenu;
 use self::caption::Caption;
 use self::scene::{DiagramCanvas, DiagramData};
 use crate::components::{IconButton, icons};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::theme::Theme;
-use crate::platform::viewport::{use_resolved_theme, use_size};
-use crate::state::{IdentityRc, WitnessHighlight};
+use crate::platform::viewport::{use_element_size, use_resolved_theme};
+use crate::state::{IdentityRc, PropertyHighlight};
 use crate::texts;
 use bivalent_draw::{
     CausalCone, CrossingMessages, Cut, DiagramInput, EventCache, LayoutCache, MovableDelivery,
@@ -90,17 +90,17 @@ pub struct DiagramProps {
     /// The step that is hovered or focused.
     pub hovered_step: Option<u32>,
     /// The property whose evidence (the events that explain its verdict) is highlighted.
-    pub highlight: Option<WitnessHighlight>,
+    pub highlight: Option<PropertyHighlight>,
 }
 
 #[component]
 pub fn Diagram(props: &DiagramProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let room = use_node_ref();
     let canvas = use_node_ref();
     let menu = use_node_ref();
-    let size = use_size(&room);
+    let size = use_element_size(&room);
     let shade = use_resolved_theme(props.theme);
     let axis = use_state_eq(DiagramAxis::default);
     let chosen = use_state_eq(|| None::<String>);
@@ -109,7 +109,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         LayoutCache::new(view, events)
     });
     let cone = use_memo((events.clone(), props.hovered_step), |(events, pointed)| {
-        let step = pointed.filter(|step| events.contains_key(step))?;
+        let step = pointed.filter(|step| events.contains_step(step))?;
         Some(CausalCone::new(events, step))
     });
     // Apply a toggle locally at once, because the next click may come before the engine's answer.
@@ -137,7 +137,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     });
     let scene = (*scene).clone();
     let run = DiagramInput { view: &props.view, events: &events, cache: &index, reordering: None };
-    let delivery = chosen.as_ref().and_then(|message| MovableDelivery::of(run, message));
+    let delivery =
+        chosen.as_ref().and_then(|message| MovableDelivery::from_message_id(run, message));
     let severed = cut.as_ref().map(|cut| cut.crossing_messages(run));
     let can_bend = severed.as_ref().is_some_and(CrossingMessages::is_consistent);
     let is_bent = can_bend && *is_straight;
@@ -178,24 +179,24 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     };
     let behind = Cut::after_step(props.view.step, rows);
     let showing = scene.clone();
-    use_effect(move || showing.show(shown));
+    use_effect(move || showing.set_data(shown));
     let summary = summary(language, &props.view, events.len());
     html! {
-        <section class="panel diagram" aria-label={texts::DIAGRAM.say(language)}>
+        <section class="panel diagram" aria-label={texts::DIAGRAM_TITLE.say(language)}>
             <header class="panel-head">
-                <h2>{ texts::DIAGRAM.say(language) }</h2>
+                <h2>{ texts::DIAGRAM_TITLE.say(language) }</h2>
                 { axes(language, &axis) }
                 { clock_toggles(page, &clocks, &cut, behind) }
                 { zoom_buttons(language, &scene) }
             </header>
             <div ref={room} class="diagram-room" tabindex="0" role="application"
-                aria-label={texts::DIAGRAM.say(language)} aria-describedby="diagram-how diagram-caption"
+                aria-label={texts::DIAGRAM_TITLE.say(language)} aria-describedby="diagram-how diagram-caption"
                 onkeydown={scene.on_keydown()}>
                 <p id="diagram-how" class="hidden">{ KEY_HELP.say(language) }</p>
                 <canvas ref={canvas} class="diagram-drawing" role="img" aria-label={summary}
-                    onpointerdown={scene.on_pointer(DiagramCanvas::press)} onpointermove={scene.on_pointer(DiagramCanvas::move_to)}
-                    onpointerup={scene.on_pointer(DiagramCanvas::release)} onpointercancel={scene.on_pointer(DiagramCanvas::cancel)}
-                    onpointerleave={scene.on_pointer(DiagramCanvas::leave)} onwheel={scene.on_wheel()} />
+                    onpointerdown={scene.on_pointer(DiagramCanvas::handle_pointer_down)} onpointermove={scene.on_pointer(DiagramCanvas::handle_pointer_move)}
+                    onpointerup={scene.on_pointer(DiagramCanvas::handle_pointer_up)} onpointercancel={scene.on_pointer(DiagramCanvas::handle_pointer_cancel)}
+                    onpointerleave={scene.on_pointer(DiagramCanvas::handle_pointer_leave)} onwheel={scene.on_wheel()} />
                 if let Some(delivery) = delivery {
                     <ArrowMenu node={menu} {delivery} last={props.view.steps}
                         onclose={scene.on_close_menu()} />
@@ -230,12 +231,12 @@ fn axes(language: Language, axis: &UseStateHandle<DiagramAxis>) -> Html {
         }
     };
     let all = [
-        (DiagramAxis::Order, texts::BY_ORDER, ABOUT_ORDER),
+        (DiagramAxis::Order, texts::AXIS_BY_STEP_LABEL, ABOUT_ORDER),
         (DiagramAxis::Lamport, BY_LAMPORT, ABOUT_LAMPORT),
-        (DiagramAxis::Time, texts::BY_TIME, ABOUT_TIME),
+        (DiagramAxis::Time, texts::AXIS_BY_TIME_LABEL, ABOUT_TIME),
     ];
     html! {
-        <div class="axes" role="group" aria-label={texts::AXIS.say(language)}>
+        <div class="axes" role="group" aria-label={texts::DIAGRAM_AXIS_LABEL.say(language)}>
             { for all.into_iter().map(choice) }
         </div>
     }
@@ -294,7 +295,7 @@ fn zoom_buttons(language: Language, scene: &DiagramCanvas) -> Html {
     html! {
         <div class="zooms">
             { tool(icons::zoom_out(), ZOOM_OUT, "−", |scene| scene.zoom(1.0 / ZOOM_STEP)) }
-            { tool(icons::fit(), FIT, "0", DiagramCanvas::fit) }
+            { tool(icons::zoom_to_fit(), FIT, "0", DiagramCanvas::zoom_to_fit) }
             { tool(icons::zoom_in(), ZOOM_IN, "+", |scene| scene.zoom(ZOOM_STEP)) }
         </div>
     }

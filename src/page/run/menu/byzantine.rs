@@ -3,7 +3,7 @@
 
 use super::{MenuProps, NumberForm, group};
 use crate::components::{CheckedProcesses, ValueBadge, icons, process_checkbox};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use bivalent_wire::intervention::{Action, MessageId, ProcessId};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -32,7 +32,7 @@ const MAX_FIELD_VALUE: i64 = u32::MAX as i64;
 
 /// Returns one action per Byzantine behaviour of `process`, so that the engine can check which are
 /// possible.
-pub fn interventions_to_check(view: &RunView, process: &ProcessView) -> Vec<Action> {
+pub fn actions_to_validate(view: &RunView, process: &ProcessView) -> Vec<Action> {
     view.conducts
         .iter()
         .map(|(conduct, _)| byzantine_intervention(&[process.id], conduct))
@@ -44,7 +44,11 @@ fn byzantine_intervention(group: &[u32], conduct: &str) -> Action {
 }
 
 /// The sections of a process's menu that make it Byzantine and replay messages that it has seen.
-pub fn process_sections(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
+pub fn render_byzantine_sections(
+    page: &PageContext,
+    props: &MenuProps,
+    process: &ProcessView,
+) -> Html {
     if props.view.conducts.is_empty() {
         return html! {};
     }
@@ -70,7 +74,7 @@ struct ByzantineFormProps {
 /// Selects a Byzantine behaviour for a process and, optionally, for processes that collude with it.
 #[component]
 fn BehaviourForm(props: &ByzantineFormProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let menu = &props.menu;
     let id = props.id;
     let language = page.language;
@@ -146,7 +150,7 @@ fn warning(view: &RunView, group: &[u32], language: Language) -> Option<String> 
 /// A form that replays a message that the Byzantine process has seen to a chosen receiver.
 #[component]
 fn ReplayForm(props: &ByzantineFormProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let menu = &props.menu;
     let id = props.id;
     let language = page.language;
@@ -162,7 +166,7 @@ fn ReplayForm(props: &ByzantineFormProps) -> Html {
             let message = chosen(&message).and_then(|id| MessageId::parse(&id));
             let receiver = chosen(&receiver).and_then(|id| id.parse().ok());
             if let (Some(message), Some(receiver)) = (message, receiver) {
-                session.apply(&[Action::Replay(message, ProcessId(receiver))]);
+                session.apply_actions(&[Action::Replay(message, ProcessId(receiver))]);
             }
         })
     };
@@ -194,7 +198,11 @@ fn ReplayForm(props: &ByzantineFormProps) -> Html {
 
 /// Renders the menu section for a message from a Byzantine sender: the fields that can be forged,
 /// and those that a signature protects.
-pub fn forge_section(page: &PageContext, props: &MenuProps, message: &MessageView) -> Html {
+pub fn render_forgery_section(
+    page: &PageContext,
+    props: &MenuProps,
+    message: &MessageView,
+) -> Html {
     if message.parts.is_empty() {
         return html! {};
     }
@@ -207,7 +215,7 @@ pub fn forge_section(page: &PageContext, props: &MenuProps, message: &MessageVie
         let name = part.name.clone();
         let session = page.session.clone();
         let deed = Callback::from(move |value: i64| {
-            session.apply(&[Action::Forge(id, name.clone(), value as u32)])
+            session.apply_actions(&[Action::Forge(id, name.clone(), value as u32)])
         });
         let deeds = vec![(FORGE.say(language).into(), deed.clone())];
         match part.options.is_empty() {

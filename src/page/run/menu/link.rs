@@ -2,9 +2,9 @@
 
 use super::{MenuProps, close_menu};
 use crate::components::use_field_value;
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::state::Selection;
-use bivalent_draw::describe_quality;
+use bivalent_draw::describe_link_quality;
 use bivalent_wire::intervention::{Action, LinkQuality, ProcessId, Time};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -28,7 +28,7 @@ const MAX_DELAY_MS: u32 = 3_600_000;
 
 /// Returns the actions that cut or restore the network link between `a` and `b`, so that the engine
 /// can check which are possible.
-pub fn interventions_to_check(a: u32, b: u32) -> Vec<Action> {
+pub fn actions_to_validate(a: u32, b: u32) -> Vec<Action> {
     let (a, b) = (ProcessId(a), ProcessId(b));
     let directions = [(a, b), (b, a)].into_iter();
     directions.flat_map(|(a, b)| [Action::Cut(a, b), Action::Heal(a, b)]).collect()
@@ -36,7 +36,7 @@ pub fn interventions_to_check(a: u32, b: u32) -> Vec<Action> {
 
 /// Renders the menu of the network link between `a` and `b`: both directions together, then each
 /// separately.
-pub fn menu_content(page: &PageContext, props: &MenuProps, a: u32, b: u32) -> Html {
+pub fn render_link_menu(page: &PageContext, props: &MenuProps, a: u32, b: u32) -> Html {
     let both = |word: Phrase, action: fn(ProcessId, ProcessId) -> Action| {
         let acts = [(a, b), (b, a)].map(|(from, to)| action(ProcessId(from), ProcessId(to)));
         let possible: Vec<Action> =
@@ -85,12 +85,12 @@ fn one_way(page: &PageContext, props: &MenuProps, from: u32, to: u32) -> Html {
         false => (CUT, Action::Cut(ProcessId(from), ProcessId(to))),
     };
     let title = format!("{} → {}", props.name(from), props.name(to));
-    let state = describe_quality(language, &quality);
+    let state = describe_link_quality(language, &quality);
     html! {
         <details class="group">
             <summary>{ title }{ " " }<span class="quiet">{ state }</span></summary>
             <div class="deeds">{ button(page, props, word, vec![act], None) }</div>
-            <QualityForm {quality} link={Some((from, to))} thing={props.thing.clone()} />
+            <LinkQualityForm {quality} link={Some((from, to))} thing={props.thing.clone()} />
         </details>
     }
 }
@@ -101,7 +101,7 @@ fn quality(view: &RunView, from: u32, to: u32) -> LinkQualityView {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct QualityFormProps {
+pub struct LinkQualityFormProps {
     /// The current loss, duplication, reordering and delay settings.
     pub quality: LinkQualityView,
     /// The sender and receiver of the network link, or `None` for all network links.
@@ -113,8 +113,8 @@ pub struct QualityFormProps {
 /// A form for the loss, duplication and reordering probabilities and the extra delay of one network
 /// link or all of them.
 #[component]
-pub fn QualityForm(props: &QualityFormProps) -> Html {
-    let page = &use_page();
+pub fn LinkQualityForm(props: &LinkQualityFormProps) -> Html {
+    let page = &use_page_context();
     let LinkQualityView { loss, duplicate, reorder, slow } = props.quality;
     let fields = [
         use_field_value(percent(loss)),
@@ -132,7 +132,7 @@ pub fn QualityForm(props: &QualityFormProps) -> Html {
             event.prevent_default();
             let acts = quality_interventions(link, before, read(&fields));
             if !acts.is_empty() {
-                session.apply(&acts);
+                session.apply_actions(&acts);
             }
             close_menu(&session, &thing);
         })

@@ -24,12 +24,12 @@ const MAX_DELAY_MS: i64 = 3_600_000;
 /// Returns the menu items that hold, release, drop, duplicate or deliver a message.
 pub fn menu_items(message: &MessageView) -> Vec<MenuItem> {
     let Some(id) = MessageId::parse(&message.id) else { return Vec::new() };
-    let hold = MenuItem::new(texts::HOLD, Action::Hold(id), "H");
-    let release = MenuItem::new(texts::RELEASE, Action::Release(id), "H");
+    let hold = MenuItem::new(texts::HOLD_MESSAGE_LABEL, Action::Hold(id), "H");
+    let release = MenuItem::new(texts::RELEASE_MESSAGE_LABEL, Action::Release(id), "H");
     let (first, last) = if message.held { (release, hold) } else { (hold, release) };
     vec![
         first,
-        MenuItem::new(texts::DROP, Action::Drop(id), "D"),
+        MenuItem::new(texts::DROP_MESSAGE_LABEL, Action::Drop(id), "D"),
         MenuItem::new(DUPLICATE, Action::Duplicate(id), "U"),
         MenuItem::new(DELIVER, Action::Deliver(id), "N"),
         last,
@@ -38,7 +38,7 @@ pub fn menu_items(message: &MessageView) -> Vec<MenuItem> {
 
 /// Renders the menu of a message: its sender and receiver, the actions on it, and the other
 /// messages between the same processes.
-pub fn menu_content(page: &PageContext, props: &MenuProps, message: &MessageView) -> Html {
+pub fn render_message_menu(page: &PageContext, props: &MenuProps, message: &MessageView) -> Html {
     let Some(id) = MessageId::parse(&message.id) else { return html! {} };
     let language = page.language;
     let from = props.name(message.from);
@@ -54,11 +54,11 @@ pub fn menu_content(page: &PageContext, props: &MenuProps, message: &MessageView
         <>
             <p class="menu-about">
                 if let Some(value) = message.mark { <ValueBadge {value} /> }
-                { texts::from_to(language, &from, &to) }
+                { texts::describe_sender_and_receiver(language, &from, &to) }
             </p>
             <NumberForm label={BY.say(language)} low={1} high={MAX_DELAY_MS} value={20} {deeds} />
             <div class="deeds">{ for menu_items(message).iter().map(|one| menu_button(page, props, one)) }</div>
-            { byzantine::forge_section(page, props, message) }
+            { byzantine::render_forgery_section(page, props, message) }
             { same_link_messages(page, props, message) }
         </>
     }

@@ -9,12 +9,12 @@ pub mod network;
 mod process;
 
 use self::network::NetworkForm;
-use super::shortcuts::interventions_for_key;
+use super::shortcuts::actions_for_shortcut;
 use crate::components::{IconButton, icons, use_field_value};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::{browser, keys};
 use crate::session::SessionHandle;
-use crate::state::{IdentityRc, Refusals, Selection, SelectionAction};
+use crate::state::{ActionRejectionReasons, IdentityRc, Selection, SelectionAction};
 use crate::texts;
 use bivalent_wire::RunView;
 use bivalent_wire::intervention::Action;
@@ -35,7 +35,7 @@ const TARGET_OFFSET: f64 = 48.0;
 pub struct MenuProps {
     pub view: IdentityRc<RunView>,
     /// For each user action checked: why it is currently impossible, if it is.
-    pub refusals: Refusals,
+    pub refusals: ActionRejectionReasons,
     pub thing: Selection,
     /// The position in the network view of the item that the menu was opened for, in pixels.
     pub at: (f64, f64),
@@ -58,7 +58,7 @@ impl MenuProps {
         let session = page.session.clone();
         let thing = self.thing.clone();
         Callback::from(move |()| {
-            session.apply(&acts);
+            session.apply_actions(&acts);
             close_menu(&session, &thing);
         })
     }
@@ -73,7 +73,7 @@ impl MenuProps {
         let session = page.session.clone();
         let thing = self.thing.clone();
         Callback::from(move |number| {
-            session.apply(&[act(number)]);
+            session.apply_actions(&[act(number)]);
             close_menu(&session, &thing);
         })
     }
@@ -104,7 +104,7 @@ impl MenuItem {
 /// A popup menu next to the selected item, or at the bottom of the page on narrow screens.
 #[component]
 pub fn ContextMenu(props: &MenuProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let node = use_node_ref();
     let put = {
         let node = node.clone();
@@ -140,7 +140,7 @@ pub fn ContextMenu(props: &MenuProps) -> Html {
         move |(view, thing)| {
             let acts = interventions_to_check(view, thing);
             if !acts.is_empty() {
-                session.check_interventions(&acts);
+                session.validate_actions(&acts);
             }
         }
     });
@@ -167,7 +167,7 @@ pub fn ContextMenu(props: &MenuProps) -> Html {
         <div ref={node} class="menu" role="dialog" aria-label={title.clone()} {onkeydown} {onclick}>
             <header class="sheet-head">
                 <h2>{ title }</h2>
-                <IconButton icon={icons::close()} label={texts::CLOSE.say(page.language)} key_hint="Esc"
+                <IconButton icon={icons::close()} label={texts::CLOSE_LABEL.say(page.language)} key_hint="Esc"
                     onclick={close} />
             </header>
             { deeds }
@@ -182,7 +182,7 @@ fn handle_shortcut(page: &PageContext, props: &MenuProps, event: &KeyboardEvent)
     if !is_bare || !page.session.state().shortcuts || keys::is_handled_by_target(event) {
         return;
     }
-    let acts = interventions_for_key(&props.view, &props.thing, &event.key());
+    let acts = actions_for_shortcut(&props.view, &props.thing, &event.key());
     if acts.is_empty() {
         return;
     }
@@ -202,19 +202,19 @@ fn content(page: &PageContext, props: &MenuProps) -> Option<(String, Html)> {
             let process = props.view.process(*id)?;
             (
                 format!("{} · {}", process.name, process.status_title),
-                process::menu_content(page, props, process),
+                process::render_process_menu(page, props, process),
             )
         }
         Selection::Message(id) => {
             let message = props.view.message(id)?;
             (
                 format!("{} {}", message.title, message.text),
-                message::menu_content(page, props, message),
+                message::render_message_menu(page, props, message),
             )
         }
         Selection::Link(a, b) => (
             format!("{} — {}", props.name(*a), props.name(*b)),
-            link::menu_content(page, props, *a, *b),
+            link::render_link_menu(page, props, *a, *b),
         ),
         Selection::Network => (
             NETWORK.say(page.language).to_owned(),
@@ -231,13 +231,13 @@ fn interventions_to_check(view: &RunView, thing: &Selection) -> Vec<Action> {
     let acts = |deeds: Vec<MenuItem>| deeds.into_iter().map(|deed| deed.intervention).collect();
     match thing {
         Selection::Process(id) => match view.process(*id) {
-            Some(process) => process::interventions_to_check(view, process),
+            Some(process) => process::actions_to_validate(view, process),
             None => Vec::new(),
         },
         Selection::Message(id) => {
             view.message(id).map_or_else(Vec::new, |m| acts(message::menu_items(m)))
         }
-        Selection::Link(a, b) => link::interventions_to_check(*a, *b),
+        Selection::Link(a, b) => link::actions_to_validate(*a, *b),
         Selection::Network | Selection::Event(_) => Vec::new(),
     }
 }
@@ -284,7 +284,8 @@ fn menu_button(page: &PageContext, props: &MenuProps, deed: &MenuItem) -> Html {
 
 /// A collapsible group of menu entries.
 fn group(title: String, content: Html) -> Html {
-    let ontoggle = Callback::from(|event: Event| browser::reveal_opened(&event, ".menu"));
+    let ontoggle =
+        Callback::from(|event: Event| browser::scroll_to_opened_section(&event, ".menu"));
     html! {
         <details class="group" key={title.clone()} {ontoggle}>
             <summary>{ title }</summary>

@@ -1,14 +1,14 @@
 //! The network menu: partitions, link quality, scheduling, crash semantics and the number of
 //! processes.
 
-use super::link::QualityForm;
+use super::link::LinkQualityForm;
 use crate::components::{CheckedProcesses, process_checkbox, use_field_value};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
-use crate::run::shortcuts::partition_intervention;
+use crate::run::shortcuts::partition_action;
 use crate::state::{IdentityRc, Selection, SelectionAction};
-use bivalent_draw::describe_quality;
-use bivalent_wire::intervention::{Action, Schedule as Timing, Time, parse_crashes};
+use bivalent_draw::describe_link_quality;
+use bivalent_wire::intervention::{Action, Schedule as Timing, Time, parse_crash_semantics};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
@@ -51,12 +51,12 @@ const RESTARTS_RUN: Phrase = phrase!(
 );
 
 /// Summarizes the network settings that differ from the default.
-pub fn summary(view: &RunView, language: Language) -> String {
+pub fn summarize_network_settings(view: &RunView, language: Language) -> String {
     let mut words = Vec::new();
     if view.schedule != "timed" {
         words.push(view.schedule_title.clone());
     }
-    let quality = describe_quality(language, &view.quality);
+    let quality = describe_link_quality(language, &view.quality);
     words.extend(Some(quality).filter(|quality| !quality.is_empty()));
     let cut = view.cuts.len();
     match cut {
@@ -76,7 +76,7 @@ pub struct NetworkFormProps {
 fn intervene_and_close(page: &PageContext) -> Callback<Action> {
     let session = page.session.clone();
     Callback::from(move |act: Action| {
-        session.apply(&[act]);
+        session.apply_actions(&[act]);
         session.dispatch(SelectionAction::Deselect);
         browser::focus(&Selection::Network.focus_selector());
     })
@@ -86,7 +86,7 @@ fn intervene_and_close(page: &PageContext) -> Callback<Action> {
 /// number of processes.
 #[component]
 pub fn NetworkForm(props: &NetworkFormProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let doing = intervene_and_close(page);
     html! {
@@ -97,9 +97,9 @@ pub fn NetworkForm(props: &NetworkFormProps) -> Html {
             </details>
             <details class="group">
                 <summary>{ ALL_LINKS.say(language) }{ " " }
-                    <span class="quiet">{ describe_quality(language, &props.view.quality) }</span>
+                    <span class="quiet">{ describe_link_quality(language, &props.view.quality) }</span>
                 </summary>
-                <QualityForm quality={props.view.quality} link={None} thing={Selection::Network} />
+                <LinkQualityForm quality={props.view.quality} link={None} thing={Selection::Network} />
             </details>
             <details class="group">
                 <summary>{ SCHEDULE.say(language) }{ " " }
@@ -147,7 +147,7 @@ struct PartitionProps {
 /// A form that partitions the network, as an alternative to drawing a line between the processes.
 #[component]
 fn PartitionForm(props: &PartitionProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let picked = use_state_eq(CheckedProcesses::default);
     let processes = &props.view.processes;
     let all = processes.len();
@@ -156,7 +156,7 @@ fn PartitionForm(props: &PartitionProps) -> Html {
         let doing = props.doing.clone();
         let picked = picked.clone();
         Callback::from(move |_: MouseEvent| {
-            doing.emit(partition_intervention(&picked.iter().copied().collect::<Vec<u32>>()));
+            doing.emit(partition_action(&picked.iter().copied().collect::<Vec<u32>>()));
         })
     };
     html! {
@@ -180,7 +180,7 @@ struct ChoiceProps {
 /// A form that selects the scheduler: timed, asynchronous or partially synchronous.
 #[component]
 fn ScheduleForm(props: &ChoiceProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let now = match props.now.split_once('.') {
         Some((kind, _)) => kind.to_owned(),
@@ -239,7 +239,7 @@ fn ScheduleForm(props: &ChoiceProps) -> Html {
 /// A form that sets what survives a crash.
 #[component]
 fn CrashModelForm(props: &ChoiceProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let part = |nth: usize| props.now.split('.').nth(nth).unwrap_or_default().to_owned();
     let fields = [
@@ -256,7 +256,7 @@ fn CrashModelForm(props: &ChoiceProps) -> Html {
             let value =
                 |field: &NodeRef| field.cast::<HtmlSelectElement>().map(|field| field.value());
             let values: Vec<String> = fields.iter().filter_map(value).collect();
-            if let Some(semantics) = parse_crashes(&values.join(".")) {
+            if let Some(semantics) = parse_crash_semantics(&values.join(".")) {
                 doing.emit(Action::SetCrashSemantics(semantics));
             }
         })
@@ -299,7 +299,8 @@ fn processes(page: &PageContext, props: &NetworkFormProps) -> Html {
         let possible = (number.low..=number.high).contains(&to);
         let session = page.session.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
-            session.execute(Command::Set { parameter: "n".to_owned(), value: to.to_string() });
+            session
+                .execute_command(Command::Set { parameter: "n".to_owned(), value: to.to_string() });
             browser::focus(&Selection::Network.focus_selector());
         });
         html! {

@@ -1,7 +1,7 @@
 //! The context menu of a process.
 
 use super::{MenuItem, MenuProps, NumberForm, byzantine, close_menu, group, menu_button};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::state::{Selection, SelectionAction};
 use crate::texts;
 use bivalent_wire::intervention::{Action, LocalClock, ProcessId, RecoveredState, TimerId};
@@ -70,7 +70,7 @@ fn input_intervention(id: u32, input: &InputView) -> Action {
 
 /// Returns the actions in a process's menu that may be impossible, so that the engine can check
 /// them.
-pub fn interventions_to_check(view: &RunView, process: &ProcessView) -> Vec<Action> {
+pub fn actions_to_validate(view: &RunView, process: &ProcessView) -> Vec<Action> {
     let (first, rest) = menu_items(process);
     let deeds = first.into_iter().chain(rest).map(|deed| deed.intervention);
     let inputs = view.inputs.first().map(|input| input_intervention(process.id, input));
@@ -78,20 +78,20 @@ pub fn interventions_to_check(view: &RunView, process: &ProcessView) -> Vec<Acti
     deeds
         .chain(inputs)
         .chain([fails])
-        .chain(byzantine::interventions_to_check(view, process))
+        .chain(byzantine::actions_to_validate(view, process))
         .collect()
 }
 
 /// Renders the menu of a process: protocol inputs first, then faults and settings, and last the
 /// actions that its status rules out.
-pub fn menu_content(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
+pub fn render_process_menu(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     let (first, rest) = menu_items(process);
     html! {
         <>
             { choices(page, props, process) }
             { inputs(page, props, process) }
             <div class="deeds">{ for first.iter().map(|one| menu_button(page, props, one)) }</div>
-            { byzantine::process_sections(page, props, process) }
+            { byzantine::render_byzantine_sections(page, props, process) }
             { crash_during(page, props, process) }
             { timers(page, props, process) }
             { clock(page, props, process) }
@@ -205,7 +205,7 @@ fn timers(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html 
         html! {
             <button type="button" class="deed" onclick={on_apply.reform(|_: MouseEvent| ())}>
                 <span>{ &timer.title }</span>
-                <span class="quiet">{ texts::time(page.language, timer.due) }</span>
+                <span class="quiet">{ texts::format_virtual_time(page.language, timer.due) }</span>
             </button>
         }
     };
@@ -260,7 +260,7 @@ fn links(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     let one_by_one = if others.len() <= MAX_BUTTONS {
         let button = |other: &u32| {
             let session = page.session.clone();
-            let thing = Selection::link(id, *other);
+            let thing = Selection::from_link_ends(id, *other);
             let onclick =
                 move |_: MouseEvent| session.dispatch(SelectionAction::Select(thing.clone()));
             html! {
@@ -305,7 +305,7 @@ struct LinkSelectProps {
 /// A drop-down list of a process's network links, used if there are too many for buttons.
 #[component]
 fn LinkSelect(props: &LinkSelectProps) -> Html {
-    let page = use_page();
+    let page = use_page_context();
     let other = use_node_ref();
     let onclick = {
         let session = page.session.clone();
@@ -316,7 +316,7 @@ fn LinkSelect(props: &LinkSelectProps) -> Html {
                 other.cast::<HtmlSelectElement>().and_then(|other| other.value().parse().ok());
             match other {
                 Some(other) => {
-                    session.dispatch(SelectionAction::Select(Selection::link(id, other)))
+                    session.dispatch(SelectionAction::Select(Selection::from_link_ends(id, other)))
                 }
                 None => close_menu(&session, &Selection::Process(id)),
             }

@@ -2,14 +2,16 @@
 //! exercise's own check if there is one.
 
 use crate::components::icons;
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::platform::client::WorkerConnection;
 use crate::search::form;
 use crate::search::pool::{SearchProgress, SearchRequest, WorkerPool};
 use crate::state::{CourseAction, PageState};
 use bivalent_wire::fragment::LinkFragment;
-use bivalent_wire::widening::{PROGRAM_ROUNDS, SearchPortfolio, TASK_ROUNDS};
+use bivalent_wire::widening::{
+    SEARCHES_PER_PROGRAM_CHECK, SEARCHES_PER_TASK_CHECK, SearchPortfolio,
+};
 use bivalent_wire::words::{Language, Phrase, group_digits};
 use bivalent_wire::{
     Answer, Command, Counterexample, FaultBudget, QuestionKind, RunView, SearchAssumptions,
@@ -30,7 +32,7 @@ const TASK: Phrase = phrase!("The task", "这道题");
 
 /// The fault limits that an exercise's author can choose from, with their labels. All allow
 /// timeouts, without which most programs do nothing.
-pub const FAULTS: [(Phrase, FaultBudget); 3] = [
+pub const FAULT_BUDGET_PRESETS: [(Phrase, FaultBudget); 3] = [
     (
         phrase!("Delayed or lost messages", "消息延迟或丢失"),
         FaultBudget { timeouts: 2, ..NO_FAULTS },
@@ -89,7 +91,7 @@ struct CheckedTask {
 }
 
 impl CheckedTask {
-    fn of(state: &PageState) -> Option<Self> {
+    fn from_state(state: &PageState) -> Option<Self> {
         let asked = state.course.open_question.as_ref()?;
         let QuestionKind::Task(task) = &asked.question.asks else { return None };
         Some(Self { link: asked.link.clone(), faults: task.means.program? })
@@ -126,7 +128,7 @@ pub struct ProgramCheckProps {
 /// A button that checks the user's program for property violations, and the list of results.
 #[component]
 pub fn ProgramCheck(props: &ProgramCheckProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let report = use_state_eq(CheckReport::default);
     let work = use_mut_ref(|| None::<RunningStage>);
@@ -144,17 +146,21 @@ pub fn ProgramCheck(props: &ProgramCheckProps) -> Html {
         let work = work.clone();
         Callback::from(move |_: MouseEvent| {
             page.session.pause();
-            let task = CheckedTask::of(&page.session.state());
+            let task = CheckedTask::from_state(&page.session.state());
             let page = page.clone();
             let report = report.clone();
             let work = work.clone();
-            page.session.clone().request_then(Command::Link { packed: false }, move |answer| {
-                if let Answer::Link(link) = answer {
-                    let (link, from) = (link.clone(), last_intervention_step(link));
-                    let check = CheckRun { page, link, from, task, rows: Vec::new(), report, work };
-                    check.enter(Some((ORDINARY, CheckRun::run)));
-                }
-            });
+            page.session.clone().send_request_then(
+                Command::Link { packed: false },
+                move |answer| {
+                    if let Answer::Link(link) = answer {
+                        let (link, from) = (link.clone(), last_intervention_step(link));
+                        let check =
+                            CheckRun { page, link, from, task, rows: Vec::new(), report, work };
+                        check.enter(Some((ORDINARY, CheckRun::run)));
+                    }
+                },
+            );
         })
     };
     let stop = {
@@ -187,7 +193,7 @@ fn progress(title: Phrase, search: Option<&SearchPortfolio>, language: Language)
     let (done, total) = search.map(SearchPortfolio::progress).unzip();
     let [value, max] = [done, total].map(|count| count.map(|count| count.to_string()));
     let visited = search.map(|search| {
-        let count = group_digits(search.configurations());
+        let count = group_digits(search.visited_state_count());
         say!(language, "{count} states", "{count} 个状态")
     });
     html! {
@@ -204,9 +210,11 @@ fn result_row(page: &PageContext, row: &CheckResult) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| {
             session.seek(from);
             match run.clone() {
-                Replay::Counterexample(finding) => form::play_finding(&session, from, finding),
+                Replay::Counterexample(finding) => {
+                    form::play_counterexample(&session, from, finding)
+                }
                 Replay::Stuck(trace) => {
-                    session.intervene(trace);
+                    session.apply_action_text(trace);
                     session.play_from(Some(from));
                 }
             }
@@ -271,7 +279,11 @@ impl CheckRun {
         let from = self.from;
         let link = self.link.clone();
         let limits = self.task.as_ref().map(|task| task.faults);
-        let rounds = Some(if limits.is_some() { TASK_ROUNDS } else { PROGRAM_ROUNDS });
+        let rounds = Some(if limits.is_some() {
+            SEARCHES_PER_TASK_CHECK
+        } else {
+            SEARCHES_PER_PROGRAM_CHECK
+        });
         let goal = SearchTarget::Violation;
         let assumed = limits.map(SearchAssumptions::of_task).unwrap_or_default();
         let request = SearchRequest { link, step: from, goal, limits, assumed, rounds, language };
@@ -376,19 +388,26 @@ fn search_results(search: &SearchPortfolio, from: u32, language: Language) -> Ve
         let row = CheckResult::new(
             SEARCH,
             VerdictStatus::Violated,
-            form::explain_finding(finding, language),
+            form::explain_counterexample(finding, language),
         );
         return vec![CheckResult {
             run: Some((from, Replay::Counterexample(finding.clone()))),
             ..row
         }];
     }
-    let safety =
-        CheckResult::new(SEARCH, search_status(search.is_exhausted()), search.safety(language));
-    let run = search.stuck().map(|trace| (from, Replay::Stuck(trace.to_owned())));
+    let safety = CheckResult::new(
+        SEARCH,
+        search_status(search.is_exhausted()),
+        search.describe_safety_result(language),
+    );
+    let run = search.stuck_trace().map(|trace| (from, Replay::Stuck(trace.to_owned())));
     let others = CheckResult {
         run,
-        ..CheckResult::new(OTHERS, VerdictStatus::Unknown, search.liveness(language))
+        ..CheckResult::new(
+            OTHERS,
+            VerdictStatus::Unknown,
+            search.describe_liveness_result(language),
+        )
     };
     [safety, others].into_iter().filter(|row| !row.text.is_empty()).collect()
 }

@@ -48,43 +48,43 @@ pub struct ProgramEditor {
 }
 
 impl ProgramEditor {
-    pub fn text(&self) -> Option<String> {
+    pub fn current_text(&self) -> Option<String> {
         self.field.cast::<HtmlTextAreaElement>().map(|field| field.value())
     }
 
     /// Saves the editor's text as a draft at once, and runs it after a pause in typing.
-    pub fn edited(&self) {
-        if let Some((task, text)) = self.task.as_ref().zip(self.text()) {
-            self.is_saved.set(progress::save_draft(&task.link, &text));
+    pub fn handle_edit(&self) {
+        if let Some((task, text)) = self.task.as_ref().zip(self.current_text()) {
+            self.is_saved.set(progress::save_program_draft(&task.link, &text));
         }
         self.run_later(PAUSE_MS, false);
     }
 
     /// Replaces the editor's text as if `text` had been typed.
-    pub fn replace(&self, text: &str) {
+    pub fn replace_text(&self, text: &str) {
         self.show(text);
-        self.edited();
+        self.handle_edit();
     }
 
     /// Shows the draft that another tab has stored.
     pub fn reload_draft(&self) {
-        let draft = self.task.as_ref().and_then(|task| progress::draft(&task.link));
-        if let Some(draft) = draft.filter(|draft| self.text().as_ref() != Some(draft)) {
+        let draft = self.task.as_ref().and_then(|task| progress::load_program_draft(&task.link));
+        if let Some(draft) = draft.filter(|draft| self.current_text().as_ref() != Some(draft)) {
             self.show(&draft);
             self.run_later(PAUSE_MS, false);
         }
     }
 
     /// Sends the editor's text to a restarted worker, which may have started from another program.
-    pub fn resend(&self) {
-        if !self.session.state().course.awaits_answer() {
+    pub fn resend_program(&self) {
+        if !self.session.state().course.has_unanswered_question() {
             self.run_later(0, true);
         }
     }
 
     /// Updates the text field after the running program changed, for example on load or after an
     /// undo.
-    pub fn sync_with_running(&self, source: &str) {
+    pub fn sync_with_running_program(&self, source: &str) {
         let last = {
             let mut edits = self.edits.borrow_mut();
             source.clone_into(&mut edits.running);
@@ -99,7 +99,9 @@ impl ProgramEditor {
         }
         let draft = match &self.task {
             Some(_) if last.is_some() => None,
-            Some(task) => progress::draft(&task.link).or_else(|| adopt_tab_draft(task)),
+            Some(task) => {
+                progress::load_program_draft(&task.link).or_else(|| adopt_tab_draft(task))
+            }
             // Do not bring back an edit that was undone.
             None => tab_draft(source).filter(|draft| last.as_ref() != Some(draft)),
         };
@@ -135,7 +137,7 @@ impl ProgramEditor {
     }
 
     fn run(self, count: u32, is_forced: bool) {
-        let Some(source) = self.text() else { return };
+        let Some(source) = self.current_text() else { return };
         let mut edits = self.edits.borrow_mut();
         let last = edits.last.replace(source.clone());
         let is_running = source == edits.running;
@@ -150,7 +152,7 @@ impl ProgramEditor {
         }
         drop(edits);
         self.session.pause();
-        self.session.clone().request_then(Command::Program { source }, move |answer| {
+        self.session.clone().send_request_then(Command::Program { source }, move |answer| {
             if self.edits.borrow().count == count {
                 self.edits.borrow_mut().is_pending = false;
                 self.diagnostics.set(match answer {
@@ -177,6 +179,6 @@ fn tab_draft(program: &str) -> Option<String> {
 fn adopt_tab_draft(task: &ProgramTask) -> Option<String> {
     let chain = std::iter::successors(tab_draft(&task.original), |text| tab_draft(text));
     let draft = chain.take(MAX_CHAIN).last()?;
-    progress::save_draft(&task.link, &draft);
+    progress::save_program_draft(&task.link, &draft);
     Some(draft)
 }

@@ -7,7 +7,7 @@ use self::checks::ProgramCheck;
 pub use self::editor::ProgramTask;
 use self::editor::{EditState, ProgramEditor};
 use crate::components::Collapsible;
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::state::progress;
 use crate::texts;
@@ -46,12 +46,12 @@ pub struct ProgramPanelProps {
 /// keeps the textarea in sync.
 #[component]
 pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     let language = page.language;
     let program = &props.program;
     let field = use_node_ref();
     let diagnostics = use_state_eq(|| None::<Vec<DiagnosticView>>);
-    let is_saved = use_state_eq(|| props.task.is_none() || progress::is_saved());
+    let is_saved = use_state_eq(|| props.task.is_none() || progress::is_all_work_saved());
     // The student's text, after the original was restored and until the next edit.
     let replaced = use_state_eq(|| None::<String>);
     let editor = ProgramEditor {
@@ -67,23 +67,23 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
         let editor = editor.clone();
         move |restarts| {
             if *restarts != first_restarts {
-                editor.resend();
+                editor.resend_program();
             }
         }
     });
     use_effect_with(program.source.clone(), {
         let editor = editor.clone();
-        move |source| editor.sync_with_running(source)
+        move |source| editor.sync_with_running_program(source)
     });
     use_effect_with((), {
         let editor = editor.clone();
-        move |()| browser::listen("storage", move |_| editor.reload_draft())
+        move |()| browser::add_removable_listener("storage", move |_| editor.reload_draft())
     });
     {
         let field = field.clone();
         use_effect_with((), move |()| {
             if let Some(field) = field.cast::<HtmlElement>() {
-                browser::call_boot("edit", &[JsValue::from(field)]);
+                browser::call_boot_script("edit", &[JsValue::from(field)]);
             }
         });
     }
@@ -98,16 +98,16 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
     });
     let oninput = Callback::from(move |_: InputEvent| {
         replaced.set(None);
-        editor.edited();
+        editor.handle_edit();
     });
     html! {
-        <section class="panel lesson program" aria-label={texts::PROGRAM.say(language)}>
+        <section class="panel lesson program" aria-label={texts::PROGRAM_EDITOR_TITLE.say(language)}>
             <header class="lesson-head">
                 <p><span class="lesson-name">{ TITLE.say(language) }</span></p>
             </header>
             <div class="lesson-beat">
                 <div class="program-text">
-                    <textarea ref={field} aria-label={texts::PROGRAM.say(language)} spellcheck="false"
+                    <textarea ref={field} aria-label={texts::PROGRAM_EDITOR_TITLE.say(language)} spellcheck="false"
                         autocapitalize="off" autocomplete="off" wrap="off" aria-describedby="program-mistakes"
                         data-ran={ran} data-mistakes={places} data-source={program.source.clone()} {oninput} />
                 </div>
@@ -138,8 +138,8 @@ fn reset_button(
     let replaced = replaced.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         let restored = (*replaced).clone();
-        let current = editor.text();
-        editor.replace(restored.as_ref().unwrap_or(&original));
+        let current = editor.current_text();
+        editor.replace_text(restored.as_ref().unwrap_or(&original));
         replaced.set(current.filter(|_| restored.is_none()));
     });
     html! { <p><button type="button" class="text-link" {onclick}>{ label.say(language) }</button></p> }

@@ -13,7 +13,7 @@ pub struct LogPanelProps {
 }
 
 /// A button with a process's name that selects the process. Byzantine processes get an icon.
-pub fn process_button(page: &PageContext, props: &LogPanelProps, id: u32) -> Html {
+pub fn render_process_button(page: &PageContext, props: &LogPanelProps, id: u32) -> Html {
     let process = props.view.processes.get(id as usize);
     let is_byzantine = process.is_some_and(|process| process.traitor);
     let session = page.session.clone();
@@ -22,18 +22,22 @@ pub fn process_button(page: &PageContext, props: &LogPanelProps, id: u32) -> Htm
     });
     html! {
         <button type="button" class={classes!("text-link", "who")} {onclick}>
-            if is_byzantine { { icons::byzantine() }<span class="hidden">{ texts::BYZANTINE.say(page.language) }{ " " }</span> }
+            if is_byzantine { { icons::byzantine() }<span class="hidden">{ texts::BYZANTINE_LABEL.say(page.language) }{ " " }</span> }
             { props.view.name(id) }
         </button>
     }
 }
 
 /// The protocol's summary of the current activity, in sections.
-pub fn activity_summary(page: &PageContext, props: &LogPanelProps, account: &SummaryView) -> Html {
+pub fn render_activity_summary(
+    page: &PageContext,
+    props: &LogPanelProps,
+    account: &SummaryView,
+) -> Html {
     let line = |line: &SummaryLineView| {
         html! {
             <li class={classes!(line.who.is_none().then_some("plain-line"))}>
-                if let Some(id) = line.who { { process_button(page, props, id) } }
+                if let Some(id) = line.who { { render_process_button(page, props, id) } }
                 <span>
                     if let Some(value) = line.mark { <ValueBadge {value} /> }
                     { &line.text }

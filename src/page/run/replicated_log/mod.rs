@@ -4,10 +4,10 @@
 mod account;
 pub mod table;
 
-use self::account::{LogPanelProps, activity_summary, process_button};
-use self::table::diverging_logs;
+use self::account::{LogPanelProps, render_activity_summary, render_process_button};
+use self::table::render_server_logs_panel;
 use crate::components::{ValueBadge, icons};
-use crate::context::{PageContext, use_page};
+use crate::context::{PageContext, use_page_context};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -34,14 +34,14 @@ const ABOUT: Phrase = phrase!(
 /// activity.
 #[component]
 pub fn LogPanel(props: &LogPanelProps) -> Html {
-    let page = &use_page();
+    let page = &use_page_context();
     // The slot that the user selected. Without one, the slot in progress is shown.
     let chosen = use_state_eq(|| None::<u32>);
     let language = page.language;
     let view = &props.view;
     let Some(ledger) = &view.ledger else { return html! {} };
     if ledger.parts {
-        return diverging_logs(page, props, ledger);
+        return render_server_logs_panel(page, props, ledger);
     }
     let is_there = |place: &u32| ledger.rows.iter().any(|row| row.place == *place);
     let place = chosen.filter(is_there).or(ledger.focus).filter(is_there);
@@ -60,7 +60,7 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
             } else {
                 <p class="quiet">{ EMPTY.say(language) }</p>
             }
-            if let Some(account) = &view.account { { activity_summary(page, props, account) } }
+            if let Some(account) = &view.account { { render_activity_summary(page, props, account) } }
         </section>
     }
 }
@@ -98,7 +98,7 @@ fn head(
     let follow = choose.reform(|_: MouseEvent| None);
     html! {
         <div class="ledger-head">
-            { to(before, icons::back(), BEFORE) }
+            { to(before, icons::step_back(), BEFORE) }
             <h3 aria-live="off">
                 { slot_title(row.place, language) }
                 if let Some(cell) = what {
@@ -106,7 +106,7 @@ fn head(
                     <span>{ cell.what.clone().unwrap_or_default() }</span>
                 }
             </h3>
-            { to(after, icons::step(), AFTER) }
+            { to(after, icons::step_forward(), AFTER) }
             if is_chosen {
                 <button type="button" class="chip" onclick={follow}>{ FOLLOW.say(language) }</button>
             }
@@ -128,7 +128,7 @@ fn phases(
             |(nth, title): (usize, &String)| phase(page, props, ids, cell, nth as u32, title);
         html! {
             <tr key={replica.process} class={classes!(replica.leads.then_some("leads"))}>
-                <th scope="row">{ process_button(page, props, replica.process) }</th>
+                <th scope="row">{ render_process_button(page, props, replica.process) }</th>
                 { for ledger.stages.iter().enumerate().map(stage) }
             </tr>
         }
@@ -159,7 +159,7 @@ fn note(
 ) -> Option<Html> {
     let text = cell.note.as_ref()?;
     Some(
-        html! { <p class="quiet ledger-note">{ process_button(page, props, replica.process) }{ " " }{ text }</p> },
+        html! { <p class="quiet ledger-note">{ render_process_button(page, props, replica.process) }{ " " }{ text }</p> },
     )
 }
 
@@ -194,7 +194,8 @@ fn phase(
 fn describe_votes(page: &PageContext, props: &LogPanelProps, votes: &QuorumProgress) -> String {
     let language = page.language;
     let who = list(language, votes.have.iter().map(|id| props.view.name(*id)));
-    let gathered = texts::quorum_progress(language, &votes.title, votes.have.len(), votes.need);
+    let gathered =
+        texts::describe_quorum_progress(language, &votes.title, votes.have.len(), votes.need);
     if who.is_empty() { gathered } else { format!("{gathered} ({who})") }
 }
 
@@ -230,7 +231,7 @@ fn table(
         let (low, high) = replica.room;
         html! {
             <th scope="col" key={replica.process} class={classes!(replica.leads.then_some("leads"))}>
-                { process_button(page, props, replica.process) }
+                { render_process_button(page, props, replica.process) }
                 <span class="part">{ &replica.part }</span>
                 <span class="room-marks" title={WATER_MARKS.say(language)}>{ format!("{low}–{high}") }</span>
             </th>

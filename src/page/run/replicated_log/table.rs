@@ -1,6 +1,6 @@
 //! Shows replicated logs that can diverge, as in Raft: a row per server and a box per entry.
 
-use super::account::{LogPanelProps, activity_summary, process_button};
+use super::account::{LogPanelProps, render_activity_summary, render_process_button};
 use crate::components::ValueBadge;
 use crate::context::PageContext;
 use bivalent_wire::phrase;
@@ -14,7 +14,7 @@ const OTHER_PROTOCOL: Phrase =
 const EMPTY: Phrase = phrase!("The logs are empty.", "日志都是空的。");
 
 /// Returns the caption that explains how to read the table of logs.
-pub fn caption(ledger: &ReplicatedLogView, language: Language) -> String {
+pub fn log_table_caption(ledger: &ReplicatedLogView, language: Language) -> String {
     if ledger.rows.is_empty() {
         return EMPTY.say(language).to_owned();
     }
@@ -27,7 +27,7 @@ pub fn caption(ledger: &ReplicatedLogView, language: Language) -> String {
 }
 
 /// Renders the panel with every server's log, for protocols such as Raft whose logs can diverge.
-pub fn diverging_logs(
+pub fn render_server_logs_panel(
     page: &PageContext,
     props: &LogPanelProps,
     ledger: &ReplicatedLogView,
@@ -36,20 +36,24 @@ pub fn diverging_logs(
     html! {
         <section class="panel ledger" aria-label={ledger.title.clone()}>
             <div class="ledger-room" tabindex="0" role="region" aria-label={ledger.title.clone()}>
-                { table(ledger, &|process| process_button(page, props, process), language) }
+                { render_log_table(ledger, &|process| render_process_button(page, props, process), language) }
             </div>
-            <p class="quiet">{ caption(ledger, language) }</p>
+            <p class="quiet">{ log_table_caption(ledger, language) }</p>
             if let Some(CounterpartRun { title, link, .. }) = &props.view.beside {
                 <p>{ OTHER_PROTOCOL.say(language) }<a href={link.clone()}>{ title }</a></p>
             }
-            if let Some(account) = &props.view.account { { activity_summary(page, props, account) } }
+            if let Some(account) = &props.view.account { { render_activity_summary(page, props, account) } }
         </section>
     }
 }
 
 /// Renders a table with a row per server and a column per log index. `name` renders a server's
 /// name.
-pub fn table(ledger: &ReplicatedLogView, name: &dyn Fn(u32) -> Html, language: Language) -> Html {
+pub fn render_log_table(
+    ledger: &ReplicatedLogView,
+    name: &dyn Fn(u32) -> Html,
+    language: Language,
+) -> Html {
     let index = |row: &LogRowView| html! { <th scope="col" key={row.place}>{ row.place }</th> };
     let line = |(nth, server): (usize, &ReplicaView)| {
         let cells = ledger.rows.iter().filter_map(|row| Some((row.place, row.cells.get(nth)?)));

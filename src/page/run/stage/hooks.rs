@@ -2,7 +2,7 @@
 
 use super::motion;
 use super::pointer::{self, DragPreview};
-use crate::context::use_page;
+use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::state::{IdentityRc, Selection};
 use bivalent_draw::stage::{PreviousFrame, Rect, StageLayout, StageViewport};
@@ -15,19 +15,20 @@ use yew::prelude::*;
 /// Computes the layout of the network view, and recomputes it only when the run, the viewport or a
 /// dragged process changes.
 #[hook]
-pub fn use_picture(
+pub fn use_network_layout(
     view: &IdentityRc<RunView>,
     panel: &NodeRef,
     frame: StageViewport,
     pull: DragPreview,
     drawn: &RefCell<PreviousFrame>,
 ) -> Rc<StageLayout> {
-    let page = &use_page();
-    let motion = page.session.motion();
+    let page = &use_page_context();
+    let motion = page.session.animation_state();
     let flows = motion.map(|motion| motion.flows);
     let buttons = use_memo((frame, page.language), |_| button_areas(panel, frame.zoom));
-    use_memo((view.clone(), frame, pull.moved(), flows), |(view, ..)| {
-        let mut picture = StageLayout::new(view, frame, pull.moved(), motion, &drawn.borrow());
+    use_memo((view.clone(), frame, pull.dragged_process(), flows), |(view, ..)| {
+        let mut picture =
+            StageLayout::new(view, frame, pull.dragged_process(), motion, &drawn.borrow());
         picture.buttons.clone_from(&buttons);
         picture
     })
@@ -43,20 +44,23 @@ fn button_areas(panel: &NodeRef, zoom: f64) -> Vec<Rect> {
         Rect { min: point(rect.left(), rect.top()), max: point(rect.right(), rect.bottom()) }
     };
     let place = panel.closest(".place").ok().flatten().unwrap_or(panel);
-    motion::query_all(&place, ".stage-tools .chip, .alone-button").iter().map(area).collect()
+    motion::query_selector_all(&place, ".stage-tools .chip, .alone-button")
+        .iter()
+        .map(area)
+        .collect()
 }
 
 /// Lets playback move the messages in the SVG elements `drawing` and `crowd` without a Yew render.
 /// `roving` is the one message that the Tab key reaches.
 #[hook]
-pub fn use_motion(
+pub fn use_message_animation(
     picture: &Rc<StageLayout>,
     roving: Option<String>,
     drawing: &NodeRef,
     crowd: &NodeRef,
     drawn: &Rc<RefCell<PreviousFrame>>,
 ) {
-    let session = use_page().session;
+    let session = use_page_context().session;
     let spans = use_mut_ref(motion::TimerDurations::new);
     let drawn = drawn.clone();
     let drawing = drawing.clone();
@@ -65,7 +69,7 @@ pub fn use_motion(
         if let Some(drawing) = drawing.cast::<Element>() {
             let crowd = crowd.cast::<Element>();
             let spans = &mut spans.borrow_mut();
-            session.set_playhead_listener(motion::playhead_listener(
+            session.set_playhead_listener(motion::create_animation_callback(
                 &drawing,
                 crowd,
                 picture.clone(),
@@ -81,7 +85,7 @@ pub fn use_motion(
 /// Returns a flag that makes the next `roving` message (the one that the Tab key reaches) take the
 /// focus, and the `focusin` handler.
 #[hook]
-pub fn use_focus(
+pub fn use_focus_retention(
     view: &IdentityRc<RunView>,
     roving: Option<String>,
 ) -> (Rc<Cell<bool>>, Callback<FocusEvent>) {
@@ -100,7 +104,7 @@ pub fn use_focus(
         move |view| keep_focus(view, &focused)
     });
     let onfocusin = Callback::from(move |event: FocusEvent| {
-        *focused.borrow_mut() = pointer::thing_of(&event);
+        *focused.borrow_mut() = pointer::selection_from_event(&event);
     });
     (takes_focus, onfocusin)
 }

@@ -9,20 +9,20 @@ mod motion;
 mod parts;
 mod pointer;
 
-use self::hooks::{use_focus, use_motion, use_picture};
-use self::parts::{MessageTokens, ProcessNode};
-use self::pointer::{DragPreview, PointerController, RovingFocus, sides};
+use self::hooks::{use_focus_retention, use_message_animation, use_network_layout};
+use self::parts::{InFlightMessages, ProcessNode};
+use self::pointer::{DragPreview, PointerController, RovingFocus, split_processes_by_line};
 use super::menu::ContextMenu;
-use super::menu::network::summary;
-use crate::components::{Drawing, drawing, icons};
-use crate::context::{PageContext, use_page};
-use crate::platform::viewport::use_size;
-use crate::state::{IdentityRc, PageState, Refusals, Selection, WitnessHighlight};
+use super::menu::network::summarize_network_settings;
+use crate::components::{Drawing, icons, render_svg_element};
+use crate::context::{PageContext, use_page_context};
+use crate::platform::viewport::use_element_size;
+use crate::state::{ActionRejectionReasons, IdentityRc, PageState, PropertyHighlight, Selection};
 use crate::texts;
 use bivalent_draw::stage::{
-    PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport, extend_line,
-    hatch_pattern, latencies, legend, line, links, message_batch, partition_groups, scale_bar,
-    tenths,
+    PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport, draw_latencies,
+    draw_link_legend, draw_links, draw_message_batch, draw_scale_bar, extend_line, hatch_pattern,
+    line_path, partition_groups, round_to_tenths,
 };
 use bivalent_draw::{EventCache, Point};
 use bivalent_wire::property::ASSUMPTIONS;
@@ -44,20 +44,20 @@ const ONE_SIDE: Phrase =
 
 /// Renders the drawing of the processes and messages in flight. The caption describes `throttled`,
 /// a copy of `view` that updates less often during playback.
-pub fn stage(
+pub fn render_network_view(
     state: &PageState,
     view: &IdentityRc<RunView>,
     throttled: &IdentityRc<RunView>,
 ) -> Html {
     html! {
-        <Stage view={view.clone()} throttled={throttled.clone()} log={state.log.clone()}
+        <NetworkView view={view.clone()} throttled={throttled.clone()} log={state.log.clone()}
             selected={state.selection.selected.clone()} menu={state.selection.is_menu_open} refusals={state.refusals.clone()}
             hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} toast_id={state.toast.as_ref().map(|toast| toast.0)} />
     }
 }
 
 #[derive(PartialEq, Properties)]
-pub struct StageProps {
+pub struct NetworkViewProps {
     pub view: IdentityRc<RunView>,
     /// The view for the caption, throttled during playback so that it can be read.
     pub throttled: IdentityRc<RunView>,
@@ -66,22 +66,22 @@ pub struct StageProps {
     /// True if the menu of the selected item is open.
     pub menu: bool,
     /// For each user action checked: why it is currently impossible, if it is.
-    pub refusals: Refusals,
+    pub refusals: ActionRejectionReasons,
     /// The step that is hovered or focused.
     pub hovered_step: Option<u32>,
     /// The property whose supporting events are highlighted.
-    pub highlight: Option<WitnessHighlight>,
+    pub highlight: Option<PropertyHighlight>,
     /// The id of the current error toast. A new one resets a drag that the engine rejected.
     pub toast_id: Option<u32>,
 }
 
 #[component]
-pub fn Stage(props: &StageProps) -> Html {
-    let page = &use_page();
+pub fn NetworkView(props: &NetworkViewProps) -> Html {
+    let page = &use_page_context();
     let panel = use_node_ref();
     let drawing_ref = use_node_ref();
     let crowd_layer = use_node_ref();
-    let size = use_size(&panel);
+    let size = use_element_size(&panel);
     let pull = use_state_eq(DragPreview::default);
     let armed = use_state_eq(|| false);
     let drag = use_mut_ref(|| None);
@@ -91,7 +91,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let is_presented = page.session.state().layout.is_presenting();
     let frame = if is_presented { StageViewport::for_presentation } else { StageViewport::new };
     let frame = frame(size, &props.view.processes);
-    let picture = use_picture(&props.view, &panel, frame, *pull, &drawn);
+    let picture = use_network_layout(&props.view, &panel, frame, *pull, &drawn);
     let count = props.view.processes.len();
     let groups = use_memo((props.view.cuts.clone(), count), |_| partition_groups(&props.view));
 
@@ -102,8 +102,8 @@ pub fn Stage(props: &StageProps) -> Html {
             back.set(DragPreview::Nothing);
         }
     });
-    use_motion(&picture, (*roving).clone(), &drawing_ref, &crowd_layer, &drawn);
-    let (takes_focus, onfocusin) = use_focus(&props.view, (*roving).clone());
+    use_message_animation(&picture, (*roving).clone(), &drawing_ref, &crowd_layer, &drawn);
+    let (takes_focus, onfocusin) = use_focus_retention(&props.view, (*roving).clone());
 
     let controller = PointerController {
         session: page.session.clone(),
@@ -127,26 +127,31 @@ pub fn Stage(props: &StageProps) -> Html {
     let renderer = StageRenderer { page, props, picture: &picture, pull: *pull };
     let marks = Rc::new(renderer.marks(*roving_link));
     let scene = StageScene { picture: &picture, language: page.language, highlights: &marks };
-    let view_box = format!("0 0 {} {}", tenths(frame.width), tenths(frame.height));
-    let around = [scale_bar(&scene), Some(legend(&scene)), latencies(&scene, pull.moved())];
+    let view_box =
+        format!("0 0 {} {}", round_to_tenths(frame.width), round_to_tenths(frame.height));
+    let around = [
+        draw_scale_bar(&scene),
+        Some(draw_link_legend(&scene)),
+        draw_latencies(&scene, pull.dragged_process()),
+    ];
     let class = classes!("stage-drawing", armed.then_some("armed"));
     html! {
-        <section class="panel stage" aria-label={texts::STAGE.say(page.language)}>
+        <section class="panel stage" aria-label={texts::NETWORK_VIEW_TITLE.say(page.language)}>
             <div class="stage-room" ref={panel}>
                 if size.0 > 0.0 {
                     if picture.is_crowded() {
                         <svg ref={crowd_layer} class="crowd" viewBox={view_box.clone()} aria-hidden="true">
-                            { drawing(&message_batch(&picture, &picture.message_positions(picture.start()))) }
+                            { render_svg_element(&draw_message_batch(&picture, &picture.message_positions(picture.start_playhead()))) }
                         </svg>
                     }
                     <svg ref={drawing_ref} {class} role="group"
-                        aria-label={texts::STAGE.say(page.language)} viewBox={view_box}
+                        aria-label={texts::NETWORK_VIEW_TITLE.say(page.language)} viewBox={view_box}
                         onpointerdown={controller.on_pointer_down()} onpointermove={controller.on_pointer_move()}
                         onpointerup={up} onpointercancel={controller.on_pointer_cancel()}
                         onclick={controller.on_click()} onkeydown={controller.on_keydown()} {onfocusin}>
                         <Drawing element={hatch_pattern()} />
-                        <Drawing element={links(&scene)} />
-                        { for around.iter().flatten().map(drawing) }
+                        <Drawing element={draw_links(&scene)} />
+                        { for around.iter().flatten().map(render_svg_element) }
                         { renderer.drag_preview() }
                         <g>
                             { for props.view.processes.iter().map(|process| html! {
@@ -154,7 +159,7 @@ pub fn Stage(props: &StageProps) -> Html {
                                     marks={marks.clone()} />
                             }) }
                         </g>
-                        <MessageTokens picture={picture.clone()} marks={marks.clone()} roving={(*roving).clone()} />
+                        <InFlightMessages picture={picture.clone()} marks={marks.clone()} roving={(*roving).clone()} />
                     </svg>
                 }
                 { renderer.drag_status(*armed) }
@@ -167,13 +172,13 @@ pub fn Stage(props: &StageProps) -> Html {
 }
 
 /// The buttons for the network menu and for drawing a partition.
-fn tools(page: &PageContext, props: &StageProps, armed: &UseStateHandle<bool>) -> Html {
+fn tools(page: &PageContext, props: &NetworkViewProps, armed: &UseStateHandle<bool>) -> Html {
     let session = page.session.clone();
-    let open = Callback::from(move |_: MouseEvent| session.select(Selection::Network));
+    let open = Callback::from(move |_: MouseEvent| session.select_and_pause(Selection::Network));
     let arm = armed.setter();
     let now = **armed;
     let arm = Callback::from(move |_: MouseEvent| arm.set(!now));
-    let summary = summary(&props.view, page.language);
+    let summary = summarize_network_settings(&props.view, page.language);
     html! {
         <div class="stage-tools">
             <span data-network="">
@@ -185,7 +190,7 @@ fn tools(page: &PageContext, props: &StageProps, armed: &UseStateHandle<bool>) -
             </span>
             <button type="button" class="chip" aria-pressed={now.to_string()} onclick={arm}
                 title={DRAW_HINT.say(page.language)}>
-                { icons::cut() }<span>{ DRAW.say(page.language) }</span>
+                { icons::cut_link() }<span>{ DRAW.say(page.language) }</span>
             </button>
         </div>
     }
@@ -197,18 +202,18 @@ fn caption(view: &RunView, language: Language) -> Html {
     html! {
         <div class="caption">
             <p class="happened">
-                <span class="quiet">{ texts::time(language, view.now) }</span>{ " " }
+                <span class="quiet">{ texts::format_virtual_time(language, view.now) }</span>{ " " }
                 { &view.happened }
                 if view.quiescent {
-                    <span class="quiet">{ language.gap() }{ texts::RUN_FINISHED.say(language) }</span>
+                    <span class="quiet">{ language.gap() }{ texts::RUN_FINISHED_NOTICE.say(language) }</span>
                 }
             </p>
             { for view.notes.iter().filter(|note| note.step == view.step).map(|note| html! {
                 <p class="note">
-                    <b>{ texts::NOTE.say(language) }</b>{ " " }{ &note.text }
+                    <b>{ texts::NOTE_LABEL.say(language) }</b>{ " " }{ &note.text }
                 </p>
             }) }
-            if let Some(notice) = texts::unlisted(language, view) { <p class="quiet">{ notice }</p> }
+            if let Some(notice) = texts::omitted_messages_notice(language, view) { <p class="quiet">{ notice }</p> }
             { assumptions_line(view) }
             { for view.warnings.iter().map(|warning| html! { <p class="warning">{ warning }</p> }) }
         </div>
@@ -231,7 +236,7 @@ fn assumptions_line(view: &RunView) -> Html {
 /// The context for one render of the network view.
 struct StageRenderer<'a> {
     page: &'a PageContext,
-    props: &'a StageProps,
+    props: &'a NetworkViewProps,
     picture: &'a StageLayout,
     pull: DragPreview,
 }
@@ -262,7 +267,7 @@ impl StageRenderer<'_> {
     /// Returns the processes on each side of the partition line being drawn.
     fn sides(&self) -> Option<(Vec<u32>, Vec<u32>)> {
         match self.pull {
-            DragPreview::Line(from, to) => Some(sides(self.picture, from, to)),
+            DragPreview::Line(from, to) => Some(split_processes_by_line(self.picture, from, to)),
             _ => None,
         }
     }
@@ -270,10 +275,10 @@ impl StageRenderer<'_> {
     /// The preview of the partition line or message being drawn.
     fn drag_preview(&self) -> Html {
         if let DragPreview::Message(from, to) = self.pull {
-            let Some(way) = self.picture.track(from, to) else { return html! {} };
+            let Some(way) = self.picture.track_between(from, to) else { return html! {} };
             return html! {
                 <g class="drawn-message" aria-hidden="true">
-                    <path d={line(way.from, way.to)} /><path class="head" d={way.head(12.0)} />
+                    <path d={line_path(way.from, way.to)} /><path class="head" d={way.arrowhead_path(12.0)} />
                 </g>
             };
         }
@@ -282,8 +287,8 @@ impl StageRenderer<'_> {
         let (start, end) = extend_line(from, to, (frame.width, frame.height));
         html! {
             <g class="cut-line" aria-hidden="true">
-                <path class="reaches" d={line(start, end)} />
-                <path class="drawn" d={line(from, to)} />
+                <path class="reaches" d={line_path(start, end)} />
+                <path class="drawn" d={line_path(from, to)} />
             </g>
         }
     }
@@ -294,7 +299,7 @@ impl StageRenderer<'_> {
         let view = &self.props.view;
         let words = match self.sides() {
             _ if let DragPreview::Message(from, to) = self.pull => {
-                texts::sends(language, &view.name(from), &view.name(to))
+                texts::describe_message_send(language, &view.name(from), &view.name(to))
             }
             Some((off, rest)) if !off.is_empty() && !rest.is_empty() => {
                 let who = |ids: &[u32]| list(language, ids.iter().map(|id| view.name(*id)));
@@ -312,7 +317,7 @@ impl StageRenderer<'_> {
     fn menu(&self, places: &[Point]) -> Html {
         let Some(thing) = self.props.selected.clone() else { return html! {} };
         let Some(at) = self.menu_anchor(&thing, places) else { return html! {} };
-        let key = thing.selector();
+        let key = thing.css_selector();
         let StageViewport { width, height, zoom, .. } = self.picture.viewport;
         let [at, room] = [at, (width, height)].map(|(x, y)| (x * zoom, y * zoom));
         html! {
@@ -326,13 +331,16 @@ impl StageRenderer<'_> {
         let view = &self.props.view;
         let corner = (0.0, self.picture.viewport.height);
         match thing {
-            Selection::Process(id) => view.process(*id).and_then(|_| self.picture.at(*id)),
+            Selection::Process(id) => {
+                view.process(*id).and_then(|_| self.picture.position_of_process(*id))
+            }
             Selection::Message(id) => {
                 let place = view.messages.iter().position(|message| message.id == *id)?;
                 Some(places.get(place).copied().unwrap_or(corner))
             }
             Selection::Link(a, b) => {
-                let (a, b) = (self.picture.at(*a)?, self.picture.at(*b)?);
+                let (a, b) =
+                    (self.picture.position_of_process(*a)?, self.picture.position_of_process(*b)?);
                 Some((f64::midpoint(a.0, b.0), f64::midpoint(a.1, b.1)))
             }
             Selection::Network => Some(corner),

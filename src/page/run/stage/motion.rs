@@ -2,7 +2,7 @@
 //! Yew render.
 
 use crate::session::PlayheadListener;
-use bivalent_draw::stage::{PreviousFrame, StageLayout, batch_paths, tenths};
+use bivalent_draw::stage::{PreviousFrame, StageLayout, batch_paths, round_to_tenths};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -15,7 +15,7 @@ pub type TimerDurations = BTreeMap<String, f64>;
 
 /// Returns a callback that moves the messages and the timers' clock hands to a given playback
 /// position.
-pub fn playhead_listener(
+pub fn create_animation_callback(
     drawing: &Element,
     crowd: Option<Element>,
     picture: Rc<StageLayout>,
@@ -25,7 +25,7 @@ pub fn playhead_listener(
     let tokens = message_elements(drawing, &picture);
     let hands = hands(drawing, &picture, spans);
     let crowd = crowd.filter(|_| picture.is_crowded());
-    let paths = crowd.map_or_else(Vec::new, |crowd| query_all(&crowd, ".points"));
+    let paths = crowd.map_or_else(Vec::new, |crowd| query_selector_all(&crowd, ".points"));
     Rc::new(move |playhead| {
         let now = picture.message_positions(playhead);
         for (token, place) in &tokens {
@@ -33,12 +33,12 @@ pub fn playhead_listener(
                 // Setting a valid attribute name cannot fail.
                 let _ = token.set_attribute(
                     "transform",
-                    &format!("translate({} {})", tenths(*x), tenths(*y)),
+                    &format!("translate({} {})", round_to_tenths(*x), round_to_tenths(*y)),
                 );
             }
         }
         for hand in &hands {
-            hand.turn(picture.time(playhead));
+            hand.turn(picture.virtual_time_at(playhead));
         }
         if !paths.is_empty() {
             for (path, points) in paths.iter().zip(batch_paths(&picture, &now)) {
@@ -102,10 +102,10 @@ fn hands(drawing: &Element, picture: &StageLayout, spans: &mut TimerDurations) -
 fn hand_elements(drawing: &Element) -> BTreeMap<String, Element> {
     let named =
         |face: Element| Some((face.get_attribute("data-timer")?, face.last_element_child()?));
-    query_all(drawing, ".clock-face").into_iter().filter_map(named).collect()
+    query_selector_all(drawing, ".clock-face").into_iter().filter_map(named).collect()
 }
 
-pub fn query_all(within: &Element, selector: &str) -> Vec<Element> {
+pub fn query_selector_all(within: &Element, selector: &str) -> Vec<Element> {
     let found = within.query_selector_all(selector).ok();
     let nodes = found.iter().flat_map(|list| (0..list.length()).filter_map(|nth| list.item(nth)));
     nodes.filter_map(|node| node.dyn_into().ok()).collect()

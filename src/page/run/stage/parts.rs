@@ -1,10 +1,10 @@
 //! The components of the network view that change with every step: processes and messages.
 
-use crate::components::drawing;
-use crate::context::use_page;
+use crate::components::render_svg_element;
+use crate::context::use_page_context;
 use bivalent_draw::stage::{
     LabelSides, MessageToken, StageHighlights, StageLayout, StageScene, choose_label_sides,
-    process, process_unchanged, token, tracks,
+    draw_message, draw_process, draw_tracks, is_process_unchanged,
 };
 use bivalent_wire::words::Language;
 use std::rc::Rc;
@@ -28,21 +28,21 @@ impl PartialEq for ProcessNodeProps {
     /// re-rendered.
     fn eq(&self, other: &Self) -> bool {
         let [a, b] = [self, other].map(|props| props.scene(Language::default()));
-        self.id == other.id && process_unchanged(&a, &b, self.id)
+        self.id == other.id && is_process_unchanged(&a, &b, self.id)
     }
 }
 
 /// Draws one process in the network view, with its state and timers.
 #[component]
 pub fn ProcessNode(props: &ProcessNodeProps) -> Html {
-    let scene = props.scene(use_page().language);
+    let scene = props.scene(use_page_context().language);
     let found = props.picture.view.process(props.id);
-    let element = found.and_then(|found| process(&scene, found));
-    element.as_ref().map_or_else(Html::default, drawing)
+    let element = found.and_then(|found| draw_process(&scene, found));
+    element.as_ref().map_or_else(Html::default, render_svg_element)
 }
 
 #[derive(PartialEq, Properties)]
-pub struct MessageTokensProps {
+pub struct InFlightMessagesProps {
     pub picture: Rc<StageLayout>,
     pub marks: Rc<StageHighlights>,
     /// The id of the one message that the Tab key reaches.
@@ -52,10 +52,10 @@ pub struct MessageTokensProps {
 /// Draws the messages in flight. If there are too many to draw individually, draws only the one
 /// that the Tab key reaches.
 #[component]
-pub fn MessageTokens(props: &MessageTokensProps) -> Html {
-    let language = use_page().language;
+pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
+    let language = use_page_context().language;
     let before = use_mut_ref(LabelSides::new);
-    let MessageTokensProps { picture, marks: highlights, roving } = props;
+    let InFlightMessagesProps { picture, marks: highlights, roving } = props;
     let scene = StageScene { picture, language, highlights };
     let messages = &picture.view.messages;
     let all = || picture.channels.iter().flat_map(|lane| &lane.tokens);
@@ -65,11 +65,11 @@ pub fn MessageTokens(props: &MessageTokensProps) -> Html {
     };
     let entry = all().find(is_next).or_else(|| all().next());
     // The initial positions, since a frame may be shown before playback moves them.
-    let places = picture.message_positions(picture.start());
+    let places = picture.message_positions(picture.start_playhead());
     let draw = |one: &MessageToken, spot| {
         let is_entry = entry.is_some_and(|entry| entry.message_index == one.message_index);
         let at = places.get(one.message_index).copied().unwrap_or_default();
-        drawing(&token(&scene, one, at, is_entry, spot))
+        render_svg_element(&draw_message(&scene, one, at, is_entry, spot))
     };
     if picture.is_crowded() {
         return html! { <g class="messages">{ for entry.map(|one| draw(one, None)) }</g> };
@@ -80,7 +80,7 @@ pub fn MessageTokens(props: &MessageTokensProps) -> Html {
     shown.sort_by_key(|token| picture.is_drawn_in_full(&messages[token.message_index]));
     let html = html! {
         <g class="messages">
-            { for tracks(picture).iter().map(drawing) }
+            { for draw_tracks(picture).iter().map(render_svg_element) }
             { for shown.into_iter().map(|one| draw(one, spots.get(&messages[one.message_index].id).copied())) }
         </g>
     };

@@ -1,7 +1,7 @@
 //! Pointer and keyboard input in the network view.
 
 use crate::platform::browser;
-use crate::run::shortcuts::{interventions_for_key, partition_intervention};
+use crate::run::shortcuts::{actions_for_shortcut, partition_action};
 use crate::session::SessionHandle;
 use crate::state::{Selection, SelectionAction};
 use bivalent_draw::Point;
@@ -41,7 +41,7 @@ pub enum DragPreview {
 
 impl DragPreview {
     /// Returns the dragged process and its position, if any.
-    pub fn moved(self) -> DraggedProcess {
+    pub fn dragged_process(self) -> DraggedProcess {
         match self {
             Self::Process(id, x, y) => Some((id, x, y)),
             _ => None,
@@ -82,10 +82,10 @@ impl DragState {
 }
 
 /// The shared drag state, which is `None` while no pointer is down.
-pub type SharedDrag = Rc<RefCell<Option<DragState>>>;
+pub type SharedDragState = Rc<RefCell<Option<DragState>>>;
 
 /// Returns true if a drag is in progress.
-pub fn is_dragging(drag: &SharedDrag) -> bool {
+pub fn is_dragging(drag: &SharedDragState) -> bool {
     drag.borrow().as_ref().is_some_and(DragState::is_dragging)
 }
 
@@ -111,7 +111,7 @@ pub struct PointerController {
     /// True if every drag draws a partition line, wherever it starts.
     pub is_cut_mode: bool,
     pub drawing: NodeRef,
-    pub drag: SharedDrag,
+    pub drag: SharedDragState,
     pub preview: UseStateSetter<DragPreview>,
     pub roving: RovingFocus,
 }
@@ -249,7 +249,7 @@ impl PointerController {
                     match preview {
                         DragPreview::Process(_, x, y) => controller
                             .session
-                            .apply(&[Action::Move(ProcessId(id), CanvasPosition { x, y })]),
+                            .apply_actions(&[Action::Move(ProcessId(id), CanvasPosition { x, y })]),
                         DragPreview::Message(from, to) => {
                             controller.preview.set(DragPreview::Nothing);
                             controller.session.send_message(from, to);
@@ -259,9 +259,9 @@ impl PointerController {
                 }
                 DragSource::Background => {
                     controller.preview.set(DragPreview::Nothing);
-                    let (off, rest) = sides(&controller.picture, start, at);
+                    let (off, rest) = split_processes_by_line(&controller.picture, start, at);
                     if !off.is_empty() && !rest.is_empty() {
-                        controller.session.apply(&[partition_intervention(&off)]);
+                        controller.session.apply_actions(&[partition_action(&off)]);
                     }
                 }
             }
@@ -297,12 +297,14 @@ impl PointerController {
             }
             let at = controller.point_of(&event);
             match controller.target(&event, at) {
-                Some(StageTarget::Thing(thing)) => controller.session.select(thing),
-                Some(StageTarget::Timer(id)) => controller.session.apply(&[Action::Fire(id)]),
+                Some(StageTarget::Thing(thing)) => controller.session.select_and_pause(thing),
+                Some(StageTarget::Timer(id)) => {
+                    controller.session.apply_actions(&[Action::Fire(id)])
+                }
                 None if controller.session.state().selection.selected.is_some() => {
                     controller.session.dispatch(SelectionAction::Deselect);
                 }
-                None => controller.session.select(Selection::Network),
+                None => controller.session.select_and_pause(Selection::Network),
             }
         })
     }
@@ -317,18 +319,18 @@ impl PointerController {
             }
             let key = event.key();
             if matches!(key.as_str(), "Enter" | " ") {
-                controller.session.select(thing);
+                controller.session.select_and_pause(thing);
             } else if let Some(step) = direction(&key).filter(|_| !event.shift_key()) {
                 controller.arrow(thing, step);
             } else if !controller.session.state().shortcuts {
                 return;
             } else {
-                let acts = interventions_for_key(&controller.picture.view, &thing, &key);
+                let acts = actions_for_shortcut(&controller.picture.view, &thing, &key);
                 if acts.is_empty() {
                     return;
                 }
                 controller.session.pause();
-                controller.session.apply(&acts);
+                controller.session.apply_actions(&acts);
             }
             event.prevent_default();
         })
@@ -359,14 +361,14 @@ impl PointerController {
         let Some(process) = view.process(id) else { return };
         let others = (0..).zip(points).filter(|(other, _)| *other != id);
         let others: Vec<Point> = others.map(|(_, other)| *other).collect();
-        let at = viewport.point(process.x + dx * KEY_STEP, process.y + dy * KEY_STEP);
+        let at = viewport.world_to_pixels(process.x + dx * KEY_STEP, process.y + dy * KEY_STEP);
         if let Some((x, y)) = viewport.free_position(&others, at) {
-            self.session.apply(&[Action::Move(ProcessId(id), CanvasPosition { x, y })]);
+            self.session.apply_actions(&[Action::Move(ProcessId(id), CanvasPosition { x, y })]);
         }
     }
 
     fn next_link(&self, link: (u32, u32), by: i32) -> (u32, u32) {
-        let all = visible_links(&self.picture.view, self.picture.is_mesh(), &self.groups);
+        let all = visible_links(&self.picture.view, self.picture.shows_all_links(), &self.groups);
         cyclic_neighbour(&all, |other| *other == link, by).copied().unwrap_or(link)
     }
 
@@ -406,7 +408,11 @@ fn nearest(places: &[Point], at: Point) -> Option<(usize, f64)> {
 }
 
 /// Returns the processes on each side of a line, the smaller group first.
-pub fn sides(picture: &StageLayout, from: Point, to: Point) -> (Vec<u32>, Vec<u32>) {
+pub fn split_processes_by_line(
+    picture: &StageLayout,
+    from: Point,
+    to: Point,
+) -> (Vec<u32>, Vec<u32>) {
     let all = (0..).zip(&picture.points);
     let (right, left): (Vec<_>, Vec<_>) =
         all.partition(|(_, at)| side_of_line(from, to, **at) > 0.0);
@@ -441,7 +447,7 @@ fn cyclic_neighbour<T>(all: &[T], is: impl Fn(&T) -> bool, by: i32) -> Option<&T
 }
 
 /// Returns the process, message or network link that a DOM event targets.
-pub fn thing_of(event: &Event) -> Option<Selection> {
+pub fn selection_from_event(event: &Event) -> Option<Selection> {
     match target_of(event)? {
         StageTarget::Thing(thing) => Some(thing),
         StageTarget::Timer(_) => None,
@@ -461,7 +467,10 @@ fn target_of(event: &Event) -> Option<StageTarget> {
     }
     if let Some(link) = named("data-link") {
         let (a, b) = link.split_once('-')?;
-        return Some(StageTarget::Thing(Selection::link(a.parse().ok()?, b.parse().ok()?)));
+        return Some(StageTarget::Thing(Selection::from_link_ends(
+            a.parse().ok()?,
+            b.parse().ok()?,
+        )));
     }
     Some(StageTarget::Thing(Selection::Process(named("data-process")?.parse().ok()?)))
 }

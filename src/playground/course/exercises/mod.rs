@@ -82,7 +82,7 @@ impl Exercise {
 /// Returns the link of a built-in program, positioned after the interventions of its scenario.
 fn program_link(name: &str, language: Language) -> String {
     let built_in =
-        AnyProtocol::named(own::ABOUT.name).map(|own| own.scenarios()).unwrap_or_default();
+        AnyProtocol::from_name(own::ABOUT.name).map(|own| own.scenarios()).unwrap_or_default();
     let found = built_in.into_iter().find(|one| one.name == name);
     let Some(found) = found else { return String::new() };
     let scenario = own::in_language(&found.scenario, language);

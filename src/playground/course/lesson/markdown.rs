@@ -12,7 +12,7 @@ const SYNTAX_CHARS: [char; 4] = ['*', '`', '$', '['];
 ///
 /// # Errors
 /// Returns an error for raw HTML, images, an invalid formula or link, or a stray syntax character.
-pub fn html(text: &str, line: usize) -> Result<String, LessonError> {
+pub fn markdown_to_html(text: &str, line: usize) -> Result<String, LessonError> {
     let parser = Parser::new_ext(text, Options::ENABLE_MATH).into_offset_iter();
     let mut events: Vec<Event<'_>> = Vec::new();
     for (event, range) in parser {
@@ -49,7 +49,7 @@ pub fn html(text: &str, line: usize) -> Result<String, LessonError> {
 /// Returns an error if [`markdown_to_html`] does, or if the text is not a paragraph (`5.` is a
 /// list, for example).
 pub fn inline_html(text: &str, line: usize) -> Result<String, LessonError> {
-    let whole = html(text, line)?;
+    let whole = markdown_to_html(text, line)?;
     let inner = whole.strip_prefix("<p>").and_then(|rest| rest.strip_suffix("</p>"));
     let what = "Markdown parses this as a list or a heading; rephrase it";
     inner.map(str::to_owned).ok_or_else(|| LessonError::at(line, what))

@@ -1,7 +1,7 @@
 //! Parses a lesson file.
 
 use super::error::LessonError;
-use super::markdown::{html, inline_html};
+use super::markdown::{inline_html, markdown_to_html};
 use bivalent_wire::{AnswerOption, Lesson, LessonSection, LessonTask, Prediction, TaskGoal};
 
 /// The maximum line width of a lesson file, in columns (a Chinese character takes two). Lines with
@@ -106,7 +106,7 @@ fn text(lines: &[Line<'_>]) -> (String, usize) {
 
 fn html_of(lines: &[Line<'_>]) -> Result<String, LessonError> {
     let (whole, line) = text(lines);
-    html(&whole, line)
+    markdown_to_html(&whole, line)
 }
 
 fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonError> {

@@ -32,7 +32,8 @@ pub fn propose_tasks(
     language: Language,
 ) -> Result<TaskSuggestions, String> {
     let link = opened.link(LinkEncoding::Readable);
-    let interventions = LinkInterventions::of(&link).map_err(|error| error.explain(language))?;
+    let interventions =
+        LinkInterventions::from_link(&link).map_err(|error| error.explain(language))?;
     let has_steps = matches!(opened, Document::Run(_));
     let before = |(index, (step, _)): (usize, &(u32, String))| {
         if has_steps { step.saturating_sub(1) } else { index as u32 }
@@ -40,9 +41,9 @@ pub fn propose_tasks(
     let starting_points: Vec<u32> = interventions.acts.iter().enumerate().map(before).collect();
     let from = from.or_else(|| starting_points.first().copied()).unwrap_or(0);
     let start = starting_link(&link, from).map_err(|error| error.explain(language))?;
-    let own = LinkInterventions::of(&start)
+    let own = LinkInterventions::from_link(&start)
         .ok()
-        .and_then(|start| interventions.since(&start))
+        .and_then(|start| interventions.added_since(&start))
         .unwrap_or_default();
     let mut begins = vec![(0, say!(language, "at the beginning", "从头开始"))];
     for (from, (step, act)) in

@@ -44,7 +44,8 @@ pub fn checklist(
         let rules = program_rules(faults, &start, &link, language)?;
         return Ok(TaskChecklist { goals, rules, solved: false, refused: None });
     }
-    let read = |link: &str| LinkInterventions::of(link).map_err(|error| error.explain(language));
+    let read =
+        |link: &str| LinkInterventions::from_link(link).map_err(|error| error.explain(language));
     let begin = read(&start)?;
     let now = read(&link)?;
     let rules = run_rules(set.means, &begin, &now, language);
@@ -64,7 +65,7 @@ fn run_rules(
     now: &LinkInterventions,
     language: Language,
 ) -> Vec<ChecklistItem> {
-    let own = now.since(begin);
+    let own = now.added_since(begin);
     let interventions = own.as_deref().unwrap_or(&now.acts);
     let limit = |text: String, count: usize, max: u32| ChecklistItem {
         current: Some(count as u32),
@@ -113,14 +114,16 @@ fn program_rules(
     let begin = read(start)?.scenario;
     let mut now = read(link)?.scenario;
     let mut rules = Vec::new();
-    if own::is_program(&begin) && own::is_program(&now) {
-        let wanted = own::property_sources(begin.settings.text(&own::CODE)).unwrap_or_default();
+    if own::is_user_program(&begin) && own::is_user_program(&now) {
+        let wanted =
+            own::property_sources(begin.settings.text_value(&own::CODE)).unwrap_or_default();
         if !wanted.is_empty() {
-            let present = own::property_sources(now.settings.text(&own::CODE)).unwrap_or_default();
+            let present =
+                own::property_sources(now.settings.text_value(&own::CODE)).unwrap_or_default();
             rules.push(rule(SAME_PROPERTIES.say(language), wanted.is_subset(&present)));
         }
         let is_declared = |(it, _): &(&Parameter, String)| !own::ABOUT.parameters.contains(it);
-        for (parameter, value) in begin.settings.all().filter(is_declared) {
+        for (parameter, value) in begin.settings.all_values().filter(is_declared) {
             let name = parameter.name;
             let is_kept = now.set(name, &value).is_ok();
             let mut values = vec![value, parameter.format(parameter.default)];
@@ -134,7 +137,7 @@ fn program_rules(
             rules.push(rule(text, is_kept));
         }
     }
-    let bounds = faults.limits(language);
+    let bounds = faults.describe_limits(language);
     let text =
         say!(language, "a search {bounds} finds no counterexample", "搜索（{bounds}）找不到反例");
     rules.push(ChecklistItem { text, status: VerdictStatus::Pending, current: None });

@@ -77,7 +77,7 @@ impl LinkInterventions {
     ///
     /// # Errors
     /// Returns an error if the link cannot be parsed.
-    pub fn of(link: &str) -> Result<Self, OpenError> {
+    pub fn from_link(link: &str) -> Result<Self, OpenError> {
         let fragment = LinkFragment::read(link).map_err(LinkError::from)?;
         if Kind::named(fragment.name()).is_some() {
             let link = OverlayLink::of_fragment(&fragment)?;
@@ -106,7 +106,7 @@ impl LinkInterventions {
 
     /// Returns the user actions that are in `self` but not in `start`, or `None` if a mandatory
     /// action of `start` is missing.
-    pub fn since(&self, start: &Self) -> Option<Vec<(u32, String)>> {
+    pub fn added_since(&self, start: &Self) -> Option<Vec<(u32, String)>> {
         let mut own = self.acts.clone();
         for (index, act) in start.acts.iter().enumerate() {
             match own.iter().position(|other| other == act) {

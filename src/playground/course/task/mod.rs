@@ -68,7 +68,7 @@ pub fn grade(
         .parse()
         .map_err(|error: crate::ConditionError| error.explain(language))?;
     if let Some(faults) = assignment.means.program {
-        return program::grade(
+        return program::grade_program(
             &condition,
             faults,
             start,
@@ -77,7 +77,7 @@ pub fn grade(
         );
     }
     let read = |link: &str| {
-        LinkInterventions::of(link).map_err(|error: OpenError| error.explain(language))
+        LinkInterventions::from_link(link).map_err(|error: OpenError| error.explain(language))
     };
     let begin = read(start)?;
     let now = read(&opened.link(LinkEncoding::Readable))?;
@@ -95,7 +95,7 @@ fn grade_run(
     opened: &mut Document,
     language: Language,
 ) -> TaskAttempt {
-    let own = now.since(begin);
+    let own = now.added_since(begin);
     let refused = match &own {
         _ if begin.settings != now.settings && !means.setup => {
             Some(SETTINGS_CHANGED.say(language).into())

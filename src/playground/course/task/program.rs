@@ -6,7 +6,7 @@ use super::NO_TASK;
 use crate::{Condition, Document, Link, Session};
 use bivalent_engine::run::Parameter;
 use bivalent_protocols::own;
-use bivalent_wire::widening::{SearchPortfolio, TASK_ROUNDS};
+use bivalent_wire::widening::{SEARCHES_PER_TASK_CHECK, SearchPortfolio};
 use bivalent_wire::words::{Language, LocalizedError, Phrase, list};
 use bivalent_wire::{FaultBudget, SearchAssumptions, SearchBounds, SearchTarget, TaskAttempt};
 use bivalent_wire::{phrase, say};
@@ -35,7 +35,7 @@ const GOAL_NOT_REACHED: Phrase =
 
 /// Grades the program in the URL `solution` against the task whose starting scenario is the URL
 /// `start`.
-pub fn grade(
+pub fn grade_program(
     condition: &Condition,
     faults: FaultBudget,
     start: &str,
@@ -45,16 +45,16 @@ pub fn grade(
     let read = |link: &str| Link::read(link).map_err(|error| error.explain(language));
     let mut begin = read(start)?;
     let now = read(solution)?;
-    if !own::is_program(&begin.scenario) {
+    if !own::is_user_program(&begin.scenario) {
         return Err(NO_TASK.say(language).to_owned());
     }
     let refused = |why: String| Ok(TaskAttempt { refused: Some(why), ..TaskAttempt::default() });
-    if !own::is_program(&now.scenario) {
+    if !own::is_user_program(&now.scenario) {
         return refused(NO_PROGRAM.say(language).to_owned());
     }
-    let code = now.scenario.settings.text(&own::CODE);
+    let code = now.scenario.settings.text_value(&own::CODE);
     let wanted =
-        own::property_sources(begin.scenario.settings.text(&own::CODE)).unwrap_or_default();
+        own::property_sources(begin.scenario.settings.text_value(&own::CODE)).unwrap_or_default();
     match own::property_sources(code) {
         None => return refused(HAS_ERRORS.say(language).to_owned()),
         Some(judges) if !wanted.is_subset(&judges) => {
@@ -63,7 +63,7 @@ pub fn grade(
         Some(_) => {}
     }
     let of_program = |(it, _): &(&Parameter, String)| !own::ABOUT.parameters.contains(it);
-    let given = || begin.scenario.settings.all().filter(of_program);
+    let given = || begin.scenario.settings.all_values().filter(of_program);
     let set: Vec<_> = given().map(|(it, value)| (it.name, value)).collect();
     let written: Vec<_> = given().map(|(it, _)| (it.name, it.format(it.default))).collect();
     begin.scenario.name = None;
@@ -122,16 +122,16 @@ fn check(
 /// Searches for a counterexample with at most `faults`, for a fixed amount of work.
 fn search(run: &mut Session, faults: FaultBudget, language: Language) -> Result<Checked, String> {
     run.assume(SearchAssumptions::of_task(faults));
-    let mut search =
-        SearchPortfolio::new(SearchTarget::Violation, Some(faults)).with_rounds(TASK_ROUNDS);
-    while let Some((nth, round)) = search.next_round() {
+    let mut search = SearchPortfolio::new(SearchTarget::Violation, Some(faults))
+        .with_max_searches(SEARCHES_PER_TASK_CHECK);
+    while let Some((nth, round)) = search.assign_next_search() {
         let searched = run.search(SearchTarget::Violation, round, language);
         search.record_result(nth, searched.map_err(|why| why.say(language).to_owned())?);
         if let Some(finding) = search.counterexample() {
             return Ok(Err([&*finding.told, &finding.why].join(language.gap())));
         }
     }
-    Ok(Ok(search.bounds(language)))
+    Ok(Ok(search.summarize_bounds(language)))
 }
 
 #[cfg(test)]
@@ -148,22 +148,27 @@ mod tests {
         let link = |source: &str| format!("#v1/own?n=3&code={}", pack(source));
         let condition = "eventually_done is holds".parse().expect("it is a condition");
         let faults = FaultBudget { timeouts: 1, ..FaultBudget::default() };
-        grade(&condition, faults, &link(START), &link(source), Language::English)
+        grade_program(&condition, faults, &link(START), &link(source), Language::English)
             .expect("it is a task")
     }
 
     #[test]
     fn commit_program_with_a_constant_outcome_is_rejected() {
         let scenario = own::exercise_on("commit").expect("there is one").scenario;
-        let source = unpack(scenario.settings.text(&own::CODE)).expect("it is a program");
+        let source = unpack(scenario.settings.text_value(&own::CODE)).expect("it is a program");
         let start = Link { scenario: Scenario { at: 0, ..scenario }, checks: Vec::new() }.write();
         let condition = "termination is holds".parse().expect("it is a condition");
         let source = source.replace(">= majority", "== n and all(votes.values())");
         let refused = |old: &str, new: &str| {
             assert!(source.contains(old), "{old}");
             let solution = format!("#v1/own?code={}", pack(&source.replace(old, new)));
-            let attempt =
-                grade(&condition, FaultBudget::default(), &start, &solution, Language::English);
+            let attempt = grade_program(
+                &condition,
+                FaultBudget::default(),
+                &start,
+                &solution,
+                Language::English,
+            );
             attempt.expect("it is a task").refused
         };
         assert_eq!(refused("", ""), None, "the solution, unchanged");

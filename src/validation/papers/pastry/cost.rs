@@ -1,6 +1,9 @@
 //! Measures the state per node as the network grows.
 
-use super::script::{ScriptTask, TaskResult, cell, mean_hops, outcome, scripted, start};
+use super::script::{
+    ScriptTask, TaskResult, lookup_results, mean_hops, result_cell, scripted_experiment,
+    start_network_task,
+};
 use super::{PAPER, default_settings};
 use crate::papers::{Experiment, ExperimentSize, PaperFigure, ResultRow, ResultTable, XAxis};
 use bivalent_overlay::measure::ratio;
@@ -30,13 +33,13 @@ fn cost(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
     let settings = default_settings(seed);
     let tasks = counts.iter().flat_map(|count| {
         [
-            start(&settings, *count),
+            start_network_task(&settings, *count),
             ScriptTask::Build,
             ScriptTask::Lookups(Keys::Nodes, 20_000, 1),
             ScriptTask::MeasureState,
         ]
     });
-    scripted(tasks.chain([start(&settings, 0)]).collect(), move |found| {
+    scripted_experiment(tasks.chain([start_network_task(&settings, 0)]).collect(), move |found| {
         let row = |(nth, count): (usize, &u32)| {
             let weight = match found.get(nth * 2 + 1) {
                 Some(TaskResult::StateSize { bytes, entries, rows }) => {
@@ -46,10 +49,10 @@ fn cost(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
             };
             let each = weight.map(|it| it.map(|all| ratio(all.into(), (*count).into(), 10_000)));
             let per_bit = each.map(|[bytes, ..]| ratio(bytes.into(), log2(*count).into(), 1_000));
-            let hops = outcome(found, nth * 2).map(mean_hops);
+            let hops = lookup_results(found, nth * 2).map(mean_hops);
             let measured = [0, 1, 2].map(|kind| each.map(|it| it[kind]));
             let measured = measured.into_iter().chain([hops, per_bit]);
-            let cells = measured.map(|value| cell(value, None, None));
+            let cells = measured.map(|value| result_cell(value, None, None));
             ResultRow { at: u64::from(*count), cells: cells.collect() }
         };
         ResultTable {

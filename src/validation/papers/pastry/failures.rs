@@ -1,6 +1,9 @@
 //! Figures 9 and 10, and the cost of repair.
 
-use super::script::{ScriptTask, TaskResult, cell, mean_hops, outcome, qualities, scripted, start};
+use super::script::{
+    ScriptTask, TaskResult, lookup_results, mean_hops, result_cell, routing_table_quality,
+    scripted_experiment, start_network_task,
+};
 use super::{CONTACT, PAPER, default_settings};
 use crate::papers::{Experiment, ExperimentSize, PaperFigure, ResultRow, ResultTable, XAxis};
 use bivalent_overlay::measure::ratio;
@@ -73,7 +76,7 @@ fn failures(
     let lookups = if size == ExperimentSize::Small { 40_000 } else { 200_000 };
     let look = |lookups| ScriptTask::Lookups(Keys::Uniform, lookups, 2);
     let mut tasks = vec![
-        start(&without_repair, 5_000),
+        start_network_task(&without_repair, 5_000),
         ScriptTask::Join,
         look(lookups),
         ScriptTask::CompareWithIdeal(3, false),
@@ -92,7 +95,7 @@ fn failures(
         let more = if size == ExperimentSize::Small { 800_000 } else { 1_800_000 };
         tasks.extend([look(more), ScriptTask::CountRepairs]);
     }
-    scripted(tasks, table)
+    scripted_experiment(tasks, table)
 }
 
 const FAILED: u32 = 500;
@@ -104,9 +107,9 @@ const FIGURE_9: [[i64; 4]; 3] =
 
 fn figure_9(results: &[TaskResult]) -> ResultTable {
     let row = |row: usize| {
-        let before = qualities(results, 1).and_then(|all| all.get(row));
-        let after = qualities(results, 3).and_then(|all| all.get(row));
-        let repaired = qualities(results, 5).and_then(|all| all.get(row));
+        let before = routing_table_quality(results, 1).and_then(|all| all.get(row));
+        let after = routing_table_quality(results, 3).and_then(|all| all.get(row));
+        let repaired = routing_table_quality(results, 5).and_then(|all| all.get(row));
         let each = |count: u64, nodes: u32| ratio(count.into(), nodes.into(), 10_000);
         // Scale the counts of used entries up to a full row.
         let scaled = |it: &Quality| {
@@ -122,7 +125,7 @@ fn figure_9(results: &[TaskResult]) -> ResultTable {
             repaired.map(scaled),
         ];
         let cells = measured.into_iter().enumerate().map(|(nth, measured)| {
-            cell(measured, Some(FIGURE_9[row][nth] * 100), (nth < 3).then_some(3_000))
+            result_cell(measured, Some(FIGURE_9[row][nth] * 100), (nth < 3).then_some(3_000))
         });
         ResultRow { at: row as u64, cells: cells.collect() }
     };
@@ -153,8 +156,8 @@ const STAGES: &[Phrase] = &[
 
 fn figure_10(results: &[TaskResult]) -> ResultTable {
     let row = |(stage, paper): (usize, &i64)| {
-        let measured = outcome(results, stage * 2).map(mean_hops);
-        ResultRow { at: stage as u64, cells: vec![cell(measured, Some(*paper), Some(500))] }
+        let measured = lookup_results(results, stage * 2).map(mean_hops);
+        ResultRow { at: stage as u64, cells: vec![result_cell(measured, Some(*paper), Some(500))] }
     };
     ResultTable {
         columns: vec![phrase!("average hops", "平均跳数")],
@@ -201,7 +204,7 @@ fn repair(results: &[TaskResult]) -> ResultTable {
         let each = counted(kind).map(|it| ratio(it.into(), FAILED.into(), 10_000));
         let paper = (kind > 2).then_some(570_000);
         let tolerance = (kind == 6).then_some(85_500);
-        ResultRow { at: kind as u64, cells: vec![cell(each, paper, tolerance)] }
+        ResultRow { at: kind as u64, cells: vec![result_cell(each, paper, tolerance)] }
     };
     ResultTable {
         columns: vec![phrase!("requests for each failed node", "每个失效节点的请求数")],

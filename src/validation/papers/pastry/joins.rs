@@ -1,6 +1,9 @@
 //! Figures 7 and 8: the quality of routing tables built by the join protocol.
 
-use super::script::{ScriptTask, cell, outcome, qualities, scripted, start};
+use super::script::{
+    ScriptTask, lookup_results, result_cell, routing_table_quality, scripted_experiment,
+    start_network_task,
+};
 use super::{CONTACT, PAPER, default_settings};
 use crate::papers::{Experiment, ExperimentSize, PaperFigure, ResultRow, ResultTable, XAxis};
 use bivalent_overlay::measure::ratio;
@@ -65,15 +68,15 @@ const FIGURE_7: [[[i64; 3]; 3]; 4] = [
 fn figure_7(_: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
     let tasks = JOINS.into_iter().flat_map(|join| {
         [
-            start(&join_settings(join, seed), 5_000),
+            start_network_task(&join_settings(join, seed), 5_000),
             ScriptTask::Join,
             ScriptTask::CompareWithIdeal(4, false),
         ]
     });
-    scripted(tasks.collect(), |found| {
+    scripted_experiment(tasks.collect(), |found| {
         let row = |row: usize| {
             let cells = (0..3).flat_map(|join| {
-                let quality = qualities(found, join).and_then(|all| all.get(row));
+                let quality = routing_table_quality(found, join).and_then(|all| all.get(row));
                 let measured = quality.map(|it| {
                     let each = |count: u64| ratio(count.into(), 5_000, 10_000);
                     [each(it.optimal), each(it.suboptimal), each(it.empty)]
@@ -85,7 +88,7 @@ fn figure_7(_: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
                         _ => None,
                     };
                     let paper = FIGURE_7[row][join][kind] * 100;
-                    cell(measured.map(|it| it[kind]), Some(paper), tolerance)
+                    result_cell(measured.map(|it| it[kind]), Some(paper), tolerance)
                 })
             });
             ResultRow { at: row as u64, cells: cells.collect() }
@@ -131,18 +134,18 @@ fn figure_8(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
     let mut tasks = Vec::new();
     for join in JOINS {
         let settings = Settings { bits: 3, leaves: 8, neighbours: 16, ..join_settings(join, seed) };
-        tasks.extend([start(&settings, nodes), ScriptTask::Join]);
+        tasks.extend([start_network_task(&settings, nodes), ScriptTask::Join]);
         for heuristic in HEURISTICS {
             let aim = Aim::Replica { k: 5, heuristic };
             tasks.push(ScriptTask::Set(Box::new(Settings { aim, ..settings.clone() })));
             tasks.push(ScriptTask::Lookups(Keys::Uniform, lookups, 1));
         }
     }
-    scripted(tasks, |found| {
+    scripted_experiment(tasks, |found| {
         let row = |copies: usize| {
             let cell = |nth: usize| {
-                let measured = outcome(found, nth).map(|it| it.nearer.share(copies, 10_000));
-                cell(measured, Some(FIGURE_8[nth / 3][nth % 3][copies] * 10), None)
+                let measured = lookup_results(found, nth).map(|it| it.nearer.share(copies, 10_000));
+                result_cell(measured, Some(FIGURE_8[nth / 3][nth % 3][copies] * 10), None)
             };
             ResultRow { at: copies as u64, cells: (0..9).map(cell).collect() }
         };

@@ -68,7 +68,7 @@ struct ScriptedExperiment {
     table: Box<Tabulate>,
 }
 
-pub(super) fn scripted(
+pub(super) fn scripted_experiment(
     tasks: Vec<ScriptTask>,
     table: impl Fn(&[TaskResult]) -> ResultTable + 'static,
 ) -> Box<dyn Experiment> {
@@ -231,21 +231,21 @@ fn measure_state(pastry: &Pastry) -> TaskResult {
     TaskResult::StateSize { bytes: pastry.bytes(), entries, rows }
 }
 
-pub(super) fn outcome(results: &[TaskResult], nth: usize) -> Option<&Outcome> {
+pub(super) fn lookup_results(results: &[TaskResult], nth: usize) -> Option<&Outcome> {
     match results.get(nth)? {
         TaskResult::Outcome(outcome) => Some(outcome),
         _ => None,
     }
 }
 
-pub(super) fn qualities(results: &[TaskResult], nth: usize) -> Option<&[Quality]> {
+pub(super) fn routing_table_quality(results: &[TaskResult], nth: usize) -> Option<&[Quality]> {
     match results.get(nth)? {
         TaskResult::Quality(quality) => Some(quality),
         _ => None,
     }
 }
 
-pub(super) fn cell(
+pub(super) fn result_cell(
     measured: Option<u64>,
     paper: Option<i64>,
     tolerance: Option<i64>,
@@ -253,7 +253,7 @@ pub(super) fn cell(
     ResultCell { measured: measured.map(|value| value as i64), paper, tolerance }
 }
 
-pub(super) fn start(settings: &Settings, count: u32) -> ScriptTask {
+pub(super) fn start_network_task(settings: &Settings, count: u32) -> ScriptTask {
     ScriptTask::Start(Box::new(settings.clone()), count)
 }
 

@@ -1,6 +1,8 @@
 //! Figures 4 to 6: hop counts and route distances by network size.
 
-use super::script::{ScriptTask, cell, mean_hops, outcome, scripted, start};
+use super::script::{
+    ScriptTask, lookup_results, mean_hops, result_cell, scripted_experiment, start_network_task,
+};
 use super::{PAPER, default_settings};
 use crate::papers::{Experiment, ExperimentSize, PaperFigure, ResultRow, ResultTable, XAxis};
 use bivalent_overlay::measure::ratio;
@@ -107,14 +109,18 @@ fn sizes(
     let rows: Vec<(u32, i64)> = paper.iter().filter(|(count, _)| *count <= most).copied().collect();
     let settings = default_settings(seed);
     let tasks = rows.iter().flat_map(|(count, _)| {
-        [start(&settings, *count), ScriptTask::Build, ScriptTask::Lookups(Keys::Nodes, lookups, 1)]
+        [
+            start_network_task(&settings, *count),
+            ScriptTask::Build,
+            ScriptTask::Lookups(Keys::Nodes, lookups, 1),
+        ]
     });
-    scripted(tasks.collect(), move |found| {
+    scripted_experiment(tasks.collect(), move |found| {
         let row = |(nth, (count, paper)): (usize, &(u32, i64))| {
-            let measured = outcome(found, nth).map(value);
+            let measured = lookup_results(found, nth).map(value);
             ResultRow {
                 at: u64::from(*count),
-                cells: vec![cell(measured, Some(*paper), Some(tolerance))],
+                cells: vec![result_cell(measured, Some(*paper), Some(tolerance))],
             }
         };
         ResultTable {
@@ -131,14 +137,17 @@ const SHARES: [i64; 7] = [0, 6, 156, 1643, 6449, 1745, 0];
 fn figure_5(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
     let lookups = if size == ExperimentSize::Small { 50_000 } else { 200_000 };
     let tasks = vec![
-        start(&default_settings(seed), 100_000),
+        start_network_task(&default_settings(seed), 100_000),
         ScriptTask::Build,
         ScriptTask::Lookups(Keys::Nodes, lookups, 1),
     ];
-    scripted(tasks, |found| {
+    scripted_experiment(tasks, |found| {
         let row = |(hops, paper): (usize, &i64)| {
-            let measured = outcome(found, 0).map(|it| it.hops.share(hops, 10_000));
-            ResultRow { at: hops as u64, cells: vec![cell(measured, Some(*paper), Some(50))] }
+            let measured = lookup_results(found, 0).map(|it| it.hops.share(hops, 10_000));
+            ResultRow {
+                at: hops as u64,
+                cells: vec![result_cell(measured, Some(*paper), Some(50))],
+            }
         };
         ResultTable {
             columns: vec![phrase!("share", "比例")],

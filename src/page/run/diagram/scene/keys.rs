@@ -2,7 +2,7 @@
 
 use super::DiagramCanvas;
 use crate::state::{Selection, SelectionAction};
-use bivalent_draw::{NavigationDirection, neighbour};
+use bivalent_draw::{NavigationDirection, find_neighbour_event};
 use yew::prelude::*;
 
 /// The zoom factor of one key press.
@@ -31,7 +31,7 @@ impl DiagramCanvas {
         match key {
             "+" | "=" => self.zoom(ZOOM_STEP),
             "-" => self.zoom(1.0 / ZOOM_STEP),
-            "0" => self.fit(),
+            "0" => self.zoom_to_fit(),
             "ArrowLeft" if shift => self.update_camera(|camera, e| camera.pan((-PAN_STEP, 0.0), e)),
             "ArrowRight" if shift => self.update_camera(|camera, e| camera.pan((PAN_STEP, 0.0), e)),
             "ArrowUp" if shift => self.update_camera(|camera, e| camera.pan((0.0, -PAN_STEP), e)),
@@ -56,7 +56,7 @@ impl DiagramCanvas {
         let Some(view) = state.data.as_ref().map(|data| data.view.clone()) else { return false };
         let number = key.parse().ok().filter(|number| view.process(*number).is_some());
         match (state.typed.take(), number) {
-            (None, _) if matches!(key, "d" | "D") && state.is_drawing() => {
+            (None, _) if matches!(key, "d" | "D") && state.can_draw_messages() => {
                 state.typed = Some(None);
             }
             (Some(None), Some(from)) => state.typed = Some(Some(from)),
@@ -75,18 +75,18 @@ impl DiagramCanvas {
         let next = {
             let state = self.0.borrow();
             let (Some(data), Some(camera)) = (&state.data, &state.camera) else { return };
-            match state.selected.filter(|step| data.log.contains_key(step)) {
-                Some(step) => neighbour(data.run(), camera, step, direction),
+            match state.selected.filter(|step| data.log.contains_step(step)) {
+                Some(step) => find_neighbour_event(data.run(), camera, step, direction),
                 None => Some(data.view.step),
             }
         };
         if let Some(step) = next {
-            self.select(step);
+            self.select_event(step);
         }
     }
 
     /// Selects an event and scrolls it into view.
-    pub(super) fn select(&self, step: u32) {
+    pub(super) fn select_event(&self, step: u32) {
         let session = {
             let mut state = self.0.borrow_mut();
             state.selected = Some(step);

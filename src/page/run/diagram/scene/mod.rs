@@ -13,7 +13,7 @@ use crate::state::event_log::EventConsumer;
 use crate::state::{IdentityRc, Selection, SelectionAction, current_branch_id};
 use bivalent_draw::{
     Camera, CausalCone, Cut, CutReordering, DiagramHighlights, DiagramInput, DragPreview,
-    EventCache, LayoutCache, MovableDelivery, Point, RunExtent, Timestamps, diagram,
+    EventCache, LayoutCache, MovableDelivery, Point, RunExtent, Timestamps, draw_diagram,
 };
 use bivalent_wire::words::Language;
 use bivalent_wire::{ColourTheme, DiagramAxis, RunView};
@@ -117,7 +117,7 @@ impl DiagramCanvas {
     }
 
     /// Replaces the displayed data and requests a frame.
-    pub fn show(&self, data: DiagramData) {
+    pub fn set_data(&self, data: DiagramData) {
         self.0.borrow_mut().show(data);
         self.request_frame();
     }
@@ -151,9 +151,9 @@ impl DiagramCanvas {
     }
 
     /// Zooms to fit the whole run.
-    pub fn fit(&self) {
+    pub fn zoom_to_fit(&self) {
         let present = self.0.borrow().current_position();
-        self.update_camera(|camera, extent| camera.fit(present, extent));
+        self.update_camera(|camera, extent| camera.zoom_to_fit(present, extent));
     }
 
     fn update_camera(&self, change: impl FnOnce(&mut Camera, RunExtent)) {
@@ -258,12 +258,16 @@ impl CanvasState {
             camera.resize(data.size, rows);
         }
         if is_new && data.view.by_hand {
-            camera.fit(run.current_position(axis), extent);
+            camera.zoom_to_fit(run.current_position(axis), extent);
         }
         let clocks = data.view.clocks;
         let is_other = before.as_ref().is_none_or(|before| before.view.clocks != clocks);
         if (is_new || is_other) && !clocks.hidden {
-            camera.ensure_spacing(data.clocks.spacing(), run.current_position(axis), extent);
+            camera.ensure_spacing(
+                data.clocks.required_step_spacing(),
+                run.current_position(axis),
+                extent,
+            );
         }
         if camera.axis != axis {
             let was = run.current_position(camera.axis);
@@ -276,7 +280,7 @@ impl CanvasState {
         let is_held = matches!(self.gesture, PointerMode::Pan(_) | PointerMode::Pinch(..));
         // After fitting, everything is already in view.
         if moved && !is_held && !(is_new && data.view.by_hand) {
-            camera.follow(run.current_position(axis), extent);
+            camera.scroll_to_position(run.current_position(axis), extent);
         }
         if before
             .is_some_and(|before| current_branch_id(&before.view) != current_branch_id(&data.view))
@@ -299,18 +303,18 @@ impl CanvasState {
             cut: data.cut.as_ref(),
             show_current_step: true,
         };
-        let shapes = diagram(data.run(), camera, &marks);
+        let shapes = draw_diagram(data.run(), camera, &marks);
         canvas::paint(&canvas, camera.size, &shapes, data.shade);
         self.place_menu();
         self.write_data_attributes(&canvas);
-        self.session.want_events(EventConsumer::Diagram, vec![self.visible_steps()]);
+        self.session.request_events(EventConsumer::Diagram, vec![self.visible_steps()]);
     }
 
     /// Returns the range of visible steps, with a margin on both sides.
     fn visible_steps(&self) -> (u32, u32) {
         let (Some(run), Some(camera)) = (self.run(), &self.camera) else { return (0, 0) };
         let extent = run.extent(camera.axis);
-        let (from, to) = camera.window();
+        let (from, to) = camera.visible_axis_range();
         // Steps are unevenly spaced on the other axes, so this is an estimate. It only decides what
         // is fetched first.
         let step = |unit: f64| (unit / extent.units * extent.steps).clamp(0.0, extent.steps);
@@ -325,9 +329,9 @@ impl CanvasState {
         let facts = [
             ("data-lit", lit.join(" ")),
             ("data-steps", format!("{first}-{last}")),
-            ("data-origin", format!("{:.2}", camera.x(0.0))),
+            ("data-origin", format!("{:.2}", camera.axis_to_x(0.0))),
             ("data-unit", format!("{:.6}", camera.scale)),
-            ("data-top", format!("{:.2}", camera.y(0))),
+            ("data-top", format!("{:.2}", camera.row_to_y(0))),
             ("data-row", format!("{:.2}", camera.row_height)),
         ];
         for (name, fact) in facts {
@@ -346,12 +350,12 @@ impl CanvasState {
         let delivery = data
             .selected_message
             .as_ref()
-            .and_then(|chosen| MovableDelivery::of(data.run(), chosen));
+            .and_then(|chosen| MovableDelivery::from_message_id(data.run(), chosen));
         let Some(delivery) = delivery else { return };
         let run = data.run();
-        let unit = delivery.arrival.and_then(|step| run.unit(camera.axis, step));
-        let x = camera.x(unit.unwrap_or_else(|| run.current_position(camera.axis)));
-        let y = run.row(delivery.to).map_or(0.0, |row| camera.y(row));
+        let unit = delivery.arrival.and_then(|step| run.step_axis_position(camera.axis, step));
+        let x = camera.axis_to_x(unit.unwrap_or_else(|| run.current_position(camera.axis)));
+        let y = run.row(delivery.to).map_or(0.0, |row| camera.row_to_y(row));
         let width = f64::from(menu.offset_width());
         let height = f64::from(menu.offset_height());
         let left = (x + 18.0).min(camera.size.0 - width - 8.0).max(camera.margins.names);
@@ -366,12 +370,12 @@ impl CanvasState {
         let (Some(data), Some(camera)) = (&self.data, &mut self.camera) else { return };
         let run = data.run();
         let extent = run.extent(camera.axis);
-        if let Some(unit) = run.unit(camera.axis, step) {
-            camera.follow(unit, extent);
+        if let Some(unit) = run.step_axis_position(camera.axis, step) {
+            camera.scroll_to_position(unit, extent);
         }
         let process = data.log.get(&step).and_then(|event| event.process);
         if let Some(row) = process.and_then(|process| run.row(process)) {
-            camera.reveal(row, extent);
+            camera.scroll_to_row(row, extent);
         }
     }
 

@@ -76,7 +76,7 @@ impl DiagramCanvas {
         })
     }
 
-    pub fn press(&self, event: &PointerEvent) {
+    pub fn handle_pointer_down(&self, event: &PointerEvent) {
         if event.button() != 0 {
             return;
         }
@@ -91,7 +91,7 @@ impl DiagramCanvas {
         self.request_frame();
     }
 
-    pub fn move_to(&self, event: &PointerEvent) {
+    pub fn handle_pointer_move(&self, event: &PointerEvent) {
         let gesture = {
             let mut state = self.0.borrow_mut();
             state.drag(event);
@@ -107,7 +107,7 @@ impl DiagramCanvas {
     }
 
     /// Handles `pointerup`: completes a click, drops a dragged arrow or sends a drawn message.
-    pub fn release(&self, event: &PointerEvent) {
+    pub fn handle_pointer_up(&self, event: &PointerEvent) {
         let gesture = self.0.borrow_mut().release(event.pointer_id());
         match gesture {
             PointerMode::Press { hit, is_touch, .. } => self.click(hit, is_touch),
@@ -118,7 +118,7 @@ impl DiagramCanvas {
         self.request_frame();
     }
 
-    pub fn cancel(&self, event: &PointerEvent) {
+    pub fn handle_pointer_cancel(&self, event: &PointerEvent) {
         let mut state = self.0.borrow_mut();
         state.release(event.pointer_id());
         state.ghost = None;
@@ -126,7 +126,7 @@ impl DiagramCanvas {
         self.request_frame();
     }
 
-    pub fn leave(&self, event: &PointerEvent) {
+    pub fn handle_pointer_leave(&self, event: &PointerEvent) {
         let state = self.0.borrow();
         if matches!(state.gesture, PointerMode::None) && event.pointer_type() == "mouse" {
             let session = state.session.clone();
@@ -168,7 +168,7 @@ impl DiagramCanvas {
         match hit {
             Some(DiagramHit::Event(step)) if is_touch => {
                 let again = self.0.borrow().selected == Some(step);
-                self.select(step);
+                self.select_event(step);
                 if again {
                     self.seek_to_selected();
                 }
@@ -192,7 +192,7 @@ impl DiagramCanvas {
         let (session, ghost, place) = {
             let mut state = self.0.borrow_mut();
             let Some(ghost) = state.ghost.take() else { return };
-            let place = state.is_drawing().then(|| {
+            let place = state.can_draw_messages().then(|| {
                 // The send adds an event before the arrival, which shifts the arrival by one.
                 (state.next_at(ghost.tail), state.next_at(ghost.x).saturating_add(1))
             });
@@ -213,7 +213,7 @@ impl DiagramCanvas {
             (state.session.clone(), step)
         };
         let scene = self.clone();
-        session.redeliver(delivery.message, step, move |why| {
+        session.reschedule_delivery(delivery.message, step, move |why| {
             if let Some(ghost) = &mut scene.0.borrow_mut().ghost {
                 (ghost.is_blocked, ghost.label) = (true, why.to_owned());
             }
@@ -241,11 +241,12 @@ impl CanvasState {
     fn step_at(&self, x: f64) -> Option<u32> {
         let run = self.run()?;
         let camera = self.camera.as_ref()?;
-        let place = camera.unit(x);
+        let place = camera.x_to_axis(x);
         if camera.axis == DiagramAxis::Order {
             return Some((place.round().max(0.0) as u32).min(run.view.steps));
         }
-        let off = |step: u32| run.unit(camera.axis, step).map(|unit| (unit - place).abs());
+        let off =
+            |step: u32| run.step_axis_position(camera.axis, step).map(|unit| (unit - place).abs());
         let steps = run.events.range(..).filter_map(|(step, _)| Some((step, off(step)?)));
         steps.min_by(|(_, a), (_, b)| a.total_cmp(b)).map(|(step, _)| step)
     }
@@ -255,7 +256,7 @@ impl CanvasState {
         let shape = match hit {
             Some(DiagramHit::Tip(_)) => "ew-resize",
             Some(_) => "pointer",
-            None if self.is_drawing() => "crosshair",
+            None if self.can_draw_messages() => "crosshair",
             None => "grab",
         };
         if let Some(canvas) = self.canvas.cast::<HtmlElement>() {
@@ -338,7 +339,7 @@ impl CanvasState {
         let camera = self.camera.as_ref()?;
         let layout = DiagramLayout::new(data.run(), camera);
         let process = data.run().process_at(camera.row_at(at.1))?;
-        let (x, _) = data.cut.as_ref()?.crossing(&layout, process)?;
+        let (x, _) = data.cut.as_ref()?.crossing_point(&layout, process)?;
         let reach = if is_touch { HIT_RADIUS.1 } else { HIT_RADIUS.0 };
         ((x - at.0).abs() <= reach).then_some(process)
     }
@@ -349,7 +350,7 @@ impl CanvasState {
         let layout = DiagramLayout::new(run, camera);
         let own = run.events.values().rev().filter(|event| event.process == Some(process));
         own.map(|event| &**event)
-            .find(|event| layout.x_of(event) <= x)
+            .find(|event| layout.event_x(event) <= x)
             .map_or(0, |event| event.step)
     }
 
@@ -370,9 +371,9 @@ impl CanvasState {
         let camera = self.camera.as_ref()?;
         let row = camera.row_at(start.1);
         let reach = if is_touch { HIT_RADIUS.1 } else { HIT_RADIUS.0 };
-        let is_on_line = (camera.y(row) - start.1).abs() <= reach;
+        let is_on_line = (camera.row_to_y(row) - start.1).abs() <= reach;
         // Hand-drawn arrows are often flat, but a flat drag by touch means panning.
-        let steep = match (self.is_drawing(), is_touch) {
+        let steep = match (self.can_draw_messages(), is_touch) {
             (true, true) => 0.25,
             (true, false) => 0.0,
             (false, _) => 1.0,
@@ -383,7 +384,7 @@ impl CanvasState {
     }
 
     /// Returns true if messages can be drawn at any point of the run.
-    pub(super) fn is_drawing(&self) -> bool {
+    pub(super) fn can_draw_messages(&self) -> bool {
         let is_drawing =
             |view: &RunView| view.by_hand && view.inputs.iter().any(InputView::is_send);
         self.data.as_ref().is_some_and(|data| is_drawing(&data.view))
@@ -394,7 +395,7 @@ impl CanvasState {
     fn next_at(&self, x: f64) -> u32 {
         let Some((run, camera)) = self.run().zip(self.camera.as_ref()) else { return u32::MAX };
         let layout = DiagramLayout::new(run, camera);
-        let next = run.events.range(1..).find(|(_, event)| layout.x_of(event) > x);
+        let next = run.events.range(1..).find(|(_, event)| layout.event_x(event) > x);
         next.map_or(u32::MAX, |(step, _)| step)
     }
 
@@ -407,8 +408,8 @@ impl CanvasState {
         let view = &data.view;
         let to = run.process_at(camera.row_at(at.1)).filter(|to| *to != from)?;
         let (a, b) = (view.name(from), view.name(to));
-        let present = camera.x(run.current_position(camera.axis));
-        let tail = if self.is_drawing() { tail } else { present };
+        let present = camera.axis_to_x(run.current_position(camera.axis));
+        let tail = if self.can_draw_messages() { tail } else { present };
         Some(DragPreview {
             message: String::new(),
             tail,
@@ -416,7 +417,7 @@ impl CanvasState {
             to,
             x: at.0.max(tail),
             is_blocked: false,
-            label: texts::sends(data.language, &a, &b),
+            label: texts::describe_message_send(data.language, &a, &b),
         })
     }
 
@@ -441,7 +442,7 @@ impl CanvasState {
         };
         let data = self.data.as_ref()?;
         let may = !is_touch || data.selected_message.as_ref() == Some(&message);
-        let delivery = MovableDelivery::of(data.run(), &message).filter(|_| may)?;
+        let delivery = MovableDelivery::from_message_id(data.run(), &message).filter(|_| may)?;
         (delivery.from != delivery.to).then_some(delivery)
     }
 
@@ -450,9 +451,11 @@ impl CanvasState {
             return;
         };
         let x = x.clamp(camera.margins.names, camera.size.0);
-        let step = delivery.step_at(run, camera.axis, camera.unit(x));
-        let refusal = delivery.obstacle(run, step);
-        let tail = run.unit(camera.axis, delivery.sent).map_or(x, |unit| camera.x(unit));
+        let step = delivery.arrival_step_at(run, camera.axis, camera.x_to_axis(x));
+        let refusal = delivery.find_obstacle(run, step);
+        let tail = run
+            .step_axis_position(camera.axis, delivery.sent)
+            .map_or(x, |unit| camera.axis_to_x(unit));
         let label = match &refusal {
             Some(refusal) => refusal_text(refusal, data.language),
             None if delivery.arrival == Some(step) => {
@@ -475,7 +478,7 @@ impl CanvasState {
     fn target(&self, delivery: &MovableDelivery) -> Option<u32> {
         let camera = self.camera.as_ref()?;
         let ghost = self.ghost.as_ref()?;
-        Some(delivery.step_at(self.run()?, camera.axis, camera.unit(ghost.x)))
+        Some(delivery.arrival_step_at(self.run()?, camera.axis, camera.x_to_axis(ghost.x)))
     }
 
     /// Ends a pointer's interaction and returns it.
