@@ -1,6 +1,6 @@
 //! Peer-to-peer overlays: networks in which any node can find the node responsible for a key.
 //!
-//! Overlays do not run on the engine in [`sim`]. That engine logs every event, and a
+//! Overlays do not run on the engine in [`bivalent_engine::sim`]. That engine logs every event, and a
 //! page could not hold the log of a hundred thousand nodes. Here a node is a number, and its tables
 //! are rows of numbers in flat arrays. The same rules apply as elsewhere: integers only, every draw
 //! keyed by its purpose, and the same result for the same seed natively and in every browser.

@@ -201,7 +201,7 @@ impl ReplicaStep<'_> {
         let stable = replica.low_water_mark;
         let executed = replica.last_executed;
         let status = self.cx.sign(ReplicaStatus { view, stable, executed });
-        self.send_to_others(&Message::ProcessStatus(status));
+        self.send_to_others(&Message::Status(status));
         if !self.state.active
             && let Some(change) = self.state.view_changes.get(&self.cx.me).cloned()
         {

@@ -21,7 +21,7 @@ fn signer(message: &Message) -> Option<ProcessId> {
         Message::Checkpoint(vote) => vote.signer(),
         Message::ViewChange(change) => change.signer(),
         Message::NewView(new_view) => new_view.signer(),
-        Message::ProcessStatus(status) => status.signer(),
+        Message::Status(status) => status.signer(),
         Message::Fetch(missing) => missing.signer(),
         Message::State(..) => return None,
     })
@@ -116,7 +116,7 @@ pub fn editable_fields(sender: ProcessId, message: &Message) -> Vec<MessageField
                 choice("changes", sealed.or(others)),
             ]
         }
-        Message::ProcessStatus(status) => {
+        Message::Status(status) => {
             vec![
                 part("view", status.view),
                 part("place", status.executed),
@@ -191,14 +191,14 @@ pub fn forge_message(
             let forged = forge_new_view(cx, new_view, field, value);
             Message::NewView(Arc::new(cx.sign(forged)))
         }
-        Message::ProcessStatus(status) => {
+        Message::Status(status) => {
             let mut forged = **status;
             match field {
                 "view" => forged.view = value,
                 "stable" => forged.stable = value,
                 _ => forged.executed = value,
             }
-            Message::ProcessStatus(cx.sign(forged))
+            Message::Status(cx.sign(forged))
         }
         Message::Fetch(missing) => Message::Fetch(cx.sign(match **missing {
             FetchTarget::Request(_) => FetchTarget::Request(digest(cx, value)),

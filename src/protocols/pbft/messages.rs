@@ -178,7 +178,7 @@ pub enum Message {
     /// NEW-VIEW: the new primary starts its view.
     NewView(Arc<Signed<NewView>>),
     /// The sender's status, which triggers retransmissions.
-    ProcessStatus(Signed<ReplicaStatus>),
+    Status(Signed<ReplicaStatus>),
     /// Asks for a missing request or state.
     Fetch(Signed<FetchTarget>),
     /// Reply to `Fetch`: the body of a request.
@@ -196,7 +196,7 @@ pub enum Timer {
     /// A view change took too long.
     ViewChange,
     /// The replica is still missing messages, and multicasts its status.
-    ProcessStatus,
+    Status,
     /// A client waited too long for replies.
     Retry,
     /// A deliberately slow Byzantine primary sends its delayed proposal.

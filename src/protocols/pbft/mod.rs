@@ -67,7 +67,7 @@
 //! only f+1 replicas vouch for. Here no log is discarded until 2f+1 have signed a checkpoint, so
 //! the water marks count from the start of the view, and the log may grow to 2L in the meantime.
 //! TOCS'02 also has replicas exchange status messages to trigger retransmissions. OSDI'99 leaves
-//! that open, and it is implemented here ([`messages::Progress`]). The rule that a backup's timer
+//! that open, and it is implemented here ([`messages::ReplicaStatus`]). The rule that a backup's timer
 //! stops only for the *first* request in its queue is also from TOCS'02.
 //!
 //! Each of the fifteen seeded bugs breaks one rule, and has a scenario that shows why the rule is

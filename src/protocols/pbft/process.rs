@@ -88,7 +88,7 @@ impl ReplicaStep<'_> {
             Message::Checkpoint(vote) => self.on_checkpoint(*vote),
             Message::ViewChange(change) => self.on_view_change(change),
             Message::NewView(new_view) => self.on_new_view(new_view),
-            Message::ProcessStatus(status) => self.on_status(*status),
+            Message::Status(status) => self.on_status(*status),
             Message::Fetch(missing) => self.on_fetch(*missing),
             Message::Body(request) => self.on_fetched_request(request),
             Message::State(sequence, state) => self.on_fetched_state(*sequence, state),
@@ -104,7 +104,7 @@ impl ReplicaStep<'_> {
                 let next = self.state.view.saturating_add(1);
                 self.start_view_change(next);
             }
-            Timer::ProcessStatus => self.on_status_timer(),
+            Timer::Status => self.on_status_timer(),
             Timer::DelayedProposal => self.propose_after_delay(),
             Timer::Retry => self.fx.ignored(Reason::WrongRecipient),
         }

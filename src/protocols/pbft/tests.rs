@@ -500,7 +500,7 @@ fn forgery_can_change_every_field_that_the_sender_signed() {
         Message::ViewChange(change(1, 1, Vec::new())),
         Message::ViewChange(claims(1, &[(0, digest(1))], &[])),
         Message::NewView(Arc::new(me.sign(new_view))),
-        Message::ProcessStatus(me.sign(ReplicaStatus { view: 0, stable: 0, executed: 0 })),
+        Message::Status(me.sign(ReplicaStatus { view: 0, stable: 0, executed: 0 })),
         Message::Fetch(me.sign(FetchTarget::State(4))),
         Message::Fetch(me.sign(FetchTarget::Request(digest(1)))),
         Message::State(4, Arc::new(state)),

@@ -265,7 +265,7 @@ impl ProtocolText for Pbft {
             Message::Checkpoint(_) => 5,
             Message::ViewChange(_) => 6,
             Message::NewView(_) => 7,
-            Message::ProcessStatus(_) => 8,
+            Message::Status(_) => 8,
             Message::Fetch(_) => 9,
             Message::Body(_) => 10,
             Message::State(..) => 11,
@@ -328,7 +328,7 @@ impl ProtocolText for Pbft {
                     "视图 {view}，依据 {from}：{order}",
                 )
             }
-            Message::ProcessStatus(status) => {
+            Message::Status(status) => {
                 let view = status.view;
                 let executed = status.executed;
                 say!(language, "view {view}, executed {executed}", "视图 {view}，执行到 {executed}",)
@@ -357,7 +357,7 @@ impl ProtocolText for Pbft {
         match timer {
             Timer::Request => phrase!("suspect the primary", "怀疑主节点"),
             Timer::ViewChange => phrase!("view-change timeout", "视图切换超时"),
-            Timer::ProcessStatus => phrase!("report progress", "报告进度"),
+            Timer::Status => phrase!("report progress", "报告进度"),
             Timer::Retry => phrase!("retransmit to all", "向所有副本重发"),
             Timer::DelayedProposal => phrase!("delayed pre-prepare", "延迟的预准备"),
         }

@@ -30,7 +30,7 @@ impl ReplicaStep<'_> {
         if lacks != self.state.is_status_timer_set {
             match lacks {
                 true => self.set_status_timer(),
-                false => self.fx.cancel_timer(Timer::ProcessStatus),
+                false => self.fx.cancel_timer(Timer::Status),
             }
             self.state_mut().is_status_timer_set = lacks;
         }
@@ -46,7 +46,7 @@ impl ReplicaStep<'_> {
 
     pub fn set_status_timer(&mut self) {
         let half = Time(self.config.view_change_timeout(self.state.status_attempts).0 / 2);
-        self.fx.set_timer(Timer::ProcessStatus, half, half);
+        self.fx.set_timer(Timer::Status, half, half);
     }
 
     fn is_missing_messages(&self) -> bool {

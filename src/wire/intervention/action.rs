@@ -62,7 +62,7 @@ pub enum Action<I = String> {
     /// Sets the extra latency of one network link (from, to), or with `None` the default.
     Slow(Option<(ProcessId, ProcessId)>, Time),
     /// Makes the processes Byzantine and colluding, with the named behaviour, or lets them follow
-    /// their protocol again ([`HONEST_BEHAVIOUR`]).
+    /// their protocol again (`HONEST_BEHAVIOUR`).
     SetBehaviour(Vec<ProcessId>, String),
     /// Sets a field of a message in transit from a Byzantine process to the given number.
     Forge(MessageId, String, u32),
