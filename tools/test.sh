@@ -99,6 +99,7 @@ static_folder() {
 }
 
 docs() {
+    cargo test "${workspace[@]}" --exclude bivalent-web --doc --quiet
     RUSTDOCFLAGS="-D warnings" cargo doc "${workspace[@]}" --no-deps
 }
 

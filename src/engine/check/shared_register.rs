@@ -350,10 +350,7 @@ impl<P: SharedRegister> Monitor<P> for RegisterTermination {
         match self.status(engine) {
             VerdictStatus::Pending => {
                 let waits = self.waits(engine);
-                waits
-                    .iter()
-                    .flat_map(|(_, waits)| waits.iter().map(MessageWait::to_claim))
-                    .collect()
+                waits.iter().flat_map(|(_, waits)| waits.iter().map(MessageWait::claim)).collect()
             }
             _ => Vec::new(),
         }

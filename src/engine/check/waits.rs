@@ -38,7 +38,7 @@ impl MessageWait {
         Self { who, kind, need, from, sent, idle, spent, view: None, sequence: None }
     }
 
-    pub(super) fn to_claim(self) -> VerdictClaim {
+    pub(super) fn claim(&self) -> VerdictClaim {
         VerdictClaim::Awaits { who: self.who, kind: self.kind, need: self.need, from: self.from }
     }
 

@@ -291,7 +291,7 @@ fn claim<P: Consensus>(engine: &dyn GlobalState<P>, who: ProcessId) -> Option<Ve
         return Some(VerdictClaim::Awaits { who, kind: P::TERMINOLOGY.outcome, need: 1, from });
     }
     Some(match effective_wait(engine, who) {
-        WaitingFor::Messages(wait) => wait.to_claim(),
+        WaitingFor::Messages(wait) => wait.claim(),
         WaitingFor::Decision(from) if from.is_empty() => return None,
         WaitingFor::Decision(from) => {
             VerdictClaim::Awaits { who, kind: P::TERMINOLOGY.outcome, need: 1, from }

@@ -171,7 +171,7 @@ impl<P: Replication> Monitor<P> for RequestTermination {
         let is_up = |it: &RequestId| configuration.state_of(it.client).status == ProcessStatus::Up;
         let waits =
             self.waiting(engine).filter(is_up).flat_map(|it| P::wait_chain(configuration, it));
-        waits.map(|wait| wait.to_claim()).collect()
+        waits.map(|wait| wait.claim()).collect()
     }
 
     fn fingerprint(&self) -> u128 {
