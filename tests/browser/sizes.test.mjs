@@ -11,7 +11,7 @@ import { dist } from "./support.mjs";
  * The most bytes, compressed: what it was on 26 December 2026 and a hundredth more. A feature that is worth its
  * size may raise them: write the new numbers here, and those in README.md and embed/README.md.
  */
-const MOST = { page: 1_969_000, embed: 1_705_000 };
+const MOST = { page: 1_912_000, embed: 1_654_000 };
 
 test("no kind of link downloads more than is planned", async (t) => {
   const browser = await launch();
