@@ -110,7 +110,7 @@ pub fn HistoryEditor(props: &HistoryEditorProps) -> Html {
             </section>
             <div class="lab-tools">
                 { object_select(page, view) }
-                { for view.object.deeds()[..2].iter().map(|deed| add_operation_button(page, view, &choose, *deed)) }
+                { for view.object.deeds()[..2].iter().map(|kind| add_operation_button(page, view, &choose, *kind)) }
                 <button type="button" class="deed" aria-pressed={is_picking.to_string()} onclick={propose}>
                     { PROPOSE.say(language) }
                 </button>

@@ -214,18 +214,18 @@ pub fn render_forgery_section(
     let part = |part: &&ForgeableField| {
         let name = part.name.clone();
         let session = page.session.clone();
-        let deed = Callback::from(move |value: i64| {
+        let on_submit = Callback::from(move |value: i64| {
             session.apply_actions(&[Action::Forge(id, name.clone(), value as u32)])
         });
-        let deeds = vec![(FORGE.say(language).into(), deed.clone())];
+        let buttons = vec![(FORGE.say(language).into(), on_submit.clone())];
         match part.options.is_empty() {
             true => html! {
                 <NumberForm key={part.name.clone()} label={part.title.clone()} high={MAX_FIELD_VALUE}
-                    value={i64::from(part.value.unwrap_or_default())} {deeds} />
+                    value={i64::from(part.value.unwrap_or_default())} {buttons} />
             },
             false => html! {
                 <ForgeChoice key={part.name.clone()} part={(*part).clone()} word={FORGE.say(language)}
-                    {deed} />
+                    {on_submit} />
             },
         }
     };
@@ -267,7 +267,7 @@ struct ForgeChoiceProps {
     /// The label of the submit button.
     word: AttrValue,
     /// Called with the index of the chosen option.
-    deed: Callback<i64>,
+    on_submit: Callback<i64>,
 }
 
 /// A form that forges a message field with a fixed set of options.
@@ -276,13 +276,13 @@ fn ForgeChoice(props: &ForgeChoiceProps) -> Html {
     let choice = use_node_ref();
     let onsubmit = {
         let choice = choice.clone();
-        let deed = props.deed.clone();
+        let on_submit = props.on_submit.clone();
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(choice) = choice.cast::<HtmlSelectElement>()
                 && let Ok(number) = choice.value().parse()
             {
-                deed.emit(number);
+                on_submit.emit(number);
             }
         })
     };

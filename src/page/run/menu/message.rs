@@ -46,7 +46,7 @@ pub fn render_message_menu(page: &PageContext, props: &MenuProps, message: &Mess
     let by = |action: fn(MessageId, Time) -> Action| {
         props.on_apply_with(page, move |by| action(id, Time::millis(by as u64)))
     };
-    let deeds = vec![
+    let buttons = vec![
         (DELAY.say(language).into(), by(Action::Delay)),
         (HURRY.say(language).into(), by(Action::Hurry)),
     ];
@@ -56,7 +56,7 @@ pub fn render_message_menu(page: &PageContext, props: &MenuProps, message: &Mess
                 if let Some(value) = message.mark { <ValueBadge {value} /> }
                 { texts::describe_sender_and_receiver(language, &from, &to) }
             </p>
-            <NumberForm label={BY.say(language)} low={1} high={MAX_DELAY_MS} value={20} {deeds} />
+            <NumberForm label={BY.say(language)} low={1} high={MAX_DELAY_MS} value={20} {buttons} />
             <div class="deeds">{ for menu_items(message).iter().map(|one| menu_button(page, props, one)) }</div>
             { byzantine::render_forgery_section(page, props, message) }
             { same_link_messages(page, props, message) }

@@ -162,7 +162,7 @@ pub fn ContextMenu(props: &MenuProps) -> Html {
             }
         })
     };
-    let Some((title, deeds)) = content(page, props) else { return html! {} };
+    let Some((title, items)) = content(page, props) else { return html! {} };
     html! {
         <div ref={node} class="menu" role="dialog" aria-label={title.clone()} {onkeydown} {onclick}>
             <header class="sheet-head">
@@ -170,7 +170,7 @@ pub fn ContextMenu(props: &MenuProps) -> Html {
                 <IconButton icon={icons::close()} label={texts::CLOSE_LABEL.say(page.language)} key_hint="Esc"
                     onclick={close} />
             </header>
-            { deeds }
+            { items }
         </div>
     }
 }
@@ -228,7 +228,7 @@ fn content(page: &PageContext, props: &MenuProps) -> Option<(String, Html)> {
 
 /// Returns the actions in an item's menu that may be impossible, so that the engine can check them.
 fn interventions_to_check(view: &RunView, thing: &Selection) -> Vec<Action> {
-    let acts = |deeds: Vec<MenuItem>| deeds.into_iter().map(|deed| deed.intervention).collect();
+    let acts = |items: Vec<MenuItem>| items.into_iter().map(|item| item.intervention).collect();
     match thing {
         Selection::Process(id) => match view.process(*id) {
             Some(process) => process::actions_to_validate(view, process),
@@ -259,10 +259,10 @@ fn position_menu(menu: &HtmlElement, at: (f64, f64), room: (f64, f64)) {
 }
 
 /// The button of a menu item, with its shortcut key or the reason why it is disabled.
-fn menu_button(page: &PageContext, props: &MenuProps, deed: &MenuItem) -> Html {
-    let word = deed.label.say(page.language);
-    let refusal = props.refusal(&deed.intervention);
-    let on_apply = props.on_apply(page, vec![deed.intervention.clone()]);
+fn menu_button(page: &PageContext, props: &MenuProps, item: &MenuItem) -> Html {
+    let word = item.label.say(page.language);
+    let refusal = props.refusal(&item.intervention);
+    let on_apply = props.on_apply(page, vec![item.intervention.clone()]);
     let possible = refusal.is_none();
     let onclick = Callback::from(move |_: MouseEvent| {
         if possible {
@@ -270,13 +270,13 @@ fn menu_button(page: &PageContext, props: &MenuProps, deed: &MenuItem) -> Html {
         }
     });
     html! {
-        <button key={deed.intervention.to_string()} type="button" class={classes!("deed", (!possible).then_some("deed-not"))}
+        <button key={item.intervention.to_string()} type="button" class={classes!("deed", (!possible).then_some("deed-not"))}
             aria-disabled={(!possible).then_some("true")} {onclick}>
             <span>{ word }</span>
             if let Some(reason) = refusal {
                 <span class="reason">{ reason.to_owned() }</span>
             } else {
-                <kbd aria-hidden="true">{ deed.key }</kbd>
+                <kbd aria-hidden="true">{ item.key }</kbd>
             }
         </button>
     }
@@ -304,7 +304,7 @@ struct NumberFormProps {
     /// The initial value.
     value: i64,
     /// The buttons, each with a label and a callback that receives the number.
-    deeds: Vec<(AttrValue, Callback<i64>)>,
+    buttons: Vec<(AttrValue, Callback<i64>)>,
 }
 
 /// A number field with buttons that submit its value. Enter triggers the first button.
@@ -315,17 +315,17 @@ fn NumberForm(props: &NumberFormProps) -> Html {
         let field = field.cast::<HtmlInputElement>()?;
         field.report_validity().then(|| field.value_as_number() as i64)
     };
-    let press = |deed: &Callback<i64>| {
+    let press = |on_submit: &Callback<i64>| {
         let field = field.clone();
-        let deed = deed.clone();
+        let on_submit = on_submit.clone();
         move || {
             if let Some(number) = number(&field) {
-                deed.emit(number);
+                on_submit.emit(number);
             }
         }
     };
     let onsubmit = {
-        let first = props.deeds.first().map(|(_, deed)| press(deed));
+        let first = props.buttons.first().map(|(_, on_submit)| press(on_submit));
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             if let Some(first) = &first {
@@ -333,15 +333,15 @@ fn NumberForm(props: &NumberFormProps) -> Html {
             }
         })
     };
-    let button = |(word, deed): &(AttrValue, Callback<i64>)| {
-        let press = press(deed);
+    let button = |(word, on_submit): &(AttrValue, Callback<i64>)| {
+        let press = press(on_submit);
         html! {
             <button type="button" class="deed" onclick={move |_: MouseEvent| press()}>{ word }</button>
         }
     };
     html! {
         <form class="ask" {onsubmit}>
-            { for props.deeds.iter().map(button) }
+            { for props.buttons.iter().map(button) }
             <label>
                 <span>{ &props.label }</span>
                 <input ref={field.clone()} type="number" min={props.low.to_string()}

@@ -72,10 +72,10 @@ fn input_intervention(id: u32, input: &InputView) -> Action {
 /// them.
 pub fn actions_to_validate(view: &RunView, process: &ProcessView) -> Vec<Action> {
     let (first, rest) = menu_items(process);
-    let deeds = first.into_iter().chain(rest).map(|deed| deed.intervention);
+    let items = first.into_iter().chain(rest).map(|item| item.intervention);
     let inputs = view.inputs.first().map(|input| input_intervention(process.id, input));
     let fails = Action::SetFailures(ProcessId(process.id), FailureModel::Any);
-    deeds
+    items
         .chain(inputs)
         .chain([fails])
         .chain(byzantine::actions_to_validate(view, process))
@@ -171,7 +171,7 @@ fn input_control(page: &PageContext, props: &MenuProps, id: u32, input: &InputVi
             </div>
         };
     }
-    let deeds = vec![(
+    let buttons = vec![(
         input.title.clone().into(),
         props.on_apply_with(page, move |number| {
             Action::Input(ProcessId(id), format!("{name}.{number}"))
@@ -179,18 +179,19 @@ fn input_control(page: &PageContext, props: &MenuProps, id: u32, input: &InputVi
     )];
     html! {
         <NumberForm key={input.name.clone()} label={number.clone()} high={i64::from(input.high)} value={1}
-            {deeds} />
+            {buttons} />
     }
 }
 
 fn crash_during(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     let id = process.id;
     let language = page.language;
-    let deeds = vec![(
+    let buttons = vec![(
         SCHEDULE_CRASH.say(language).into(),
         props.on_apply_with(page, move |after| Action::CrashDuring(ProcessId(id), after as u32)),
     )];
-    let form = || html! { <NumberForm label={AFTER.say(language)} high={99} value={1} {deeds} /> };
+    let form =
+        || html! { <NumberForm label={AFTER.say(language)} high={99} value={1} {buttons} /> };
     let form = unless_refused(props, &Action::Crash(ProcessId(id)), form);
     group(CRASH_DURING.say(language).to_owned(), form)
 }
@@ -227,9 +228,9 @@ fn clock(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     let content = html! {
         <>
             <NumberForm label={AHEAD.say(language)} low={-3_600_000} high={3_600_000} value={offset}
-                deeds={ahead} />
+                buttons={ahead} />
             <NumberForm label={DRIFT.say(language)} low={-MAX_DRIFT_PPM} high={MAX_DRIFT_PPM}
-                value={i64::from(drift)} deeds={drifts} />
+                value={i64::from(drift)} buttons={drifts} />
         </>
     };
     group(CLOCK.say(language).to_owned(), content)
