@@ -253,12 +253,16 @@ impl ProtocolText for Raft {
                 let after = describe_position(*prev_log, language);
                 match entries.len() {
                     0 => {
-                        say!(language, "term {term}, after {after}", "任期 {term}，接在{after}之后")
+                        say!(
+                            language,
+                            "term {term}, after {after}",
+                            "任期 {term}，接在{after} 之后"
+                        )
                     }
                     1 if entries[0].content == EntryPayload::NoOp => say!(
                         language,
                         "term {term}, a no-op after {after}",
-                        "任期 {term}，把空操作接在{after}之后"
+                        "任期 {term}，把空操作接在{after} 之后"
                     ),
                     1 => {
                         let what = describe_entry(entries[0], language);
@@ -266,13 +270,13 @@ impl ProtocolText for Raft {
                         say!(
                             language,
                             "term {term}, {what} after {after}",
-                            "任期 {term}，{put}{after}之后"
+                            "任期 {term}，{put}{after} 之后"
                         )
                     }
                     count => say!(
                         language,
                         "term {term}, {count} entries after {after}",
-                        "任期 {term}，把 {count} 个条目接在{after}之后"
+                        "任期 {term}，把 {count} 个条目接在{after} 之后"
                     ),
                 }
             }
@@ -311,7 +315,7 @@ impl ProtocolText for Raft {
             }
             Message::InstallSnapshot { last_included: last_log, .. } => {
                 let last_log = describe_position(*last_log, language);
-                say!(language, "state up to {last_log}", "到{last_log}为止的全部状态")
+                say!(language, "state up to {last_log}", "到{last_log} 为止的全部状态")
             }
             Message::ClientRequest(request) => service::describe_request(*request, language),
             Message::ClientReply { number, value } => {
