@@ -14,6 +14,8 @@ const crashed = "#v1/paxos?do=14:crash.0;30:recover.0&at=43";
 const step = (page) =>
   page.locator(".where").innerText().then((text) => Number(/\d+/.exec(text)[0]));
 const fragment = (page) => page.evaluate(() => decodeURIComponent(location.hash));
+/** Waits for the address that the page writes shortly after opening a run, which adds the digest. */
+const writtenFragment = (page) => until(() => fragment(page).then((text) => text.includes("&d=") && text), "the digest");
 const number = async (page, name) => Number(await fact(page, name));
 
 /** Shows all of the run, from its first step to `last`. */
@@ -159,7 +161,7 @@ test("an arrowhead is dragged to another delivery, and one undo takes it back", 
   const { open } = await chromium(t);
   const page = await opened(open, crashed, 43);
   await fitted(page, 43);
-  const before = await fragment(page);
+  const before = await writtenFragment(page);
   await drag(page, await point(page, 21, 2), await point(page, 24, 2));
   await until(async () => (await step(page)) === 24, "the new delivery");
   await until(async () => /21:hold\.1-9;24:next\.1-9/.test(await fragment(page)), "the address");
@@ -195,7 +197,7 @@ test("where an arrow cannot end it snaps back, and the reason is said", async (t
   const { open } = await chromium(t);
   const page = await opened(open, crashed, 43);
   await fitted(page, 43);
-  const before = await fragment(page);
+  const before = await writtenFragment(page);
   await drag(page, await point(page, 21, 2), await point(page, 12, 2));
   await page.locator(".toast").waitFor();
   assert.match(await page.locator(".toast p").innerText(), /cannot arrive before step 16/);
