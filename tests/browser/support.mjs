@@ -18,7 +18,7 @@ const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
 export const dist = process.env.BIVALENT_DIST ?? join(root, "dist");
 
 /** How long a condition may take to come true; a machine under load is slow, not wrong. */
-const patience = 30_000;
+const patience = Number(process.env.BIVALENT_PATIENCE_MS ?? 30_000);
 
 /** A graphics card made of software; without one the browser draws by itself, which is faster. */
 const graphics = ["--use-angle=swiftshader", "--enable-unsafe-swiftshader"];
