@@ -114,6 +114,16 @@ impl Session {
         self.run.parse_and_apply(text)
     }
 
+    /// Applies user actions like [`Session::act`], but keeps the later scripted faults that remain
+    /// possible.
+    ///
+    /// # Errors
+    /// If the text is malformed or an action is impossible at this step.
+    pub fn intervene(&mut self, text: &str) -> Result<(), RunError> {
+        self.exploration = None;
+        self.run.intervene(text)
+    }
+
     /// Applies injected faults or other user actions on a new branch of the run.
     pub(crate) fn apply(&mut self, actions: &[Action]) -> Result<(), RunError> {
         self.exploration = None;

@@ -98,6 +98,7 @@ impl Worker {
                 self.opened()?.act(&act, language)?;
                 self.view()
             }
+            Command::Intervene { act } => self.try_update(|run| run.intervene(&act)),
             Command::Set { parameter, value } => {
                 self.opened()?.set(&parameter, &value, language)?;
                 self.view()

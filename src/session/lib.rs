@@ -13,6 +13,7 @@ mod rounds;
 mod run;
 mod salvage;
 mod saved;
+mod script;
 mod until;
 mod view;
 

@@ -3,6 +3,7 @@
 use super::event_counts::EventCounts;
 use super::link::{self, Link, MAX_NOTES};
 use super::saved::SavedTree;
+use super::script::Script;
 use super::view::matrix::count_messages;
 use super::{LoadError, describe};
 use bivalent_engine::check::{PropertyVerdict, VerdictStatus};
@@ -34,6 +35,7 @@ pub struct OpenRun {
     pub(crate) previous: Option<PreviousState>,
     /// The parse or load error, if the scenario URL was damaged and only part of it was opened.
     pub(crate) damage: Option<LoadError>,
+    pub(crate) script: Script,
 }
 
 impl OpenRun {
@@ -45,8 +47,9 @@ impl OpenRun {
         let checks: Vec<(u32, u16)> = link.checked_steps().collect();
         let target = link.scenario.at;
         let undo_steps = undoable_steps(&protocol, &link.scenario);
+        let script = Script::new(&protocol, &link.scenario);
         let tree = RunTree::with_undo_history(protocol, link.scenario, checks, &undo_steps)?;
-        Ok(Self { tree, target, previous: None, damage })
+        Ok(Self { tree, target, previous: None, damage, script })
     }
 
     pub(super) fn restored(protocol: AnyProtocol, kept: SavedTree) -> Result<Self, LoadError> {
@@ -55,7 +58,9 @@ impl OpenRun {
         let mut tree = RunTree::from_branches(protocol, kept.branches, current)?;
         tree.current_run_mut().seek(step);
         let target = tree.current_branch().scenario.at;
-        Ok(Self { tree, target, previous: None, damage: None })
+        let first = tree.branches().first().unwrap_or(tree.current_branch());
+        let script = Script::new(&protocol, &first.scenario);
+        Ok(Self { tree, target, previous: None, damage: None, script })
     }
 
     /// Takes one step and remembers the configuration before it. Returns false if no step is
@@ -205,9 +210,30 @@ impl OpenRun {
     /// # Errors
     /// Returns an error if one of them is not possible. The run is then unchanged.
     pub fn apply_actions(&mut self, actions: &[Action]) -> Result<(), RunError> {
+        self.apply(actions, false)
+    }
+
+    /// Applies user actions like [`Self::parse_and_apply`], but keeps the later scripted
+    /// interventions that remain possible.
+    ///
+    /// # Errors
+    /// Returns the reason if an action is not possible. The run is then unchanged.
+    pub fn intervene(&mut self, text: &str) -> Result<(), RunError> {
+        let actions: Vec<Action> = text.split(';').map(str::parse).collect::<Result<_, _>>()?;
+        self.apply(&actions, !self.tree.is_manual())
+    }
+
+    fn apply(&mut self, actions: &[Action], keeps_script: bool) -> Result<(), RunError> {
         self.remember_previous();
         let at = self.tree.current_run().step();
-        self.tree.intervene(actions)?;
+        // The script must not deliver a message that the user has just held or delayed.
+        let is_overridden = |later: &Action| {
+            let message = later.affected_message();
+            message.is_some() && actions.iter().any(|now| now.affected_message() == message)
+        };
+        let script = &self.script;
+        let keep = |later: &Action| keeps_script && script.contains(later) && !is_overridden(later);
+        self.tree.intervene_and_keep(actions, &keep)?;
         // The remembered configuration still precedes this step, which now belongs to a new branch.
         let branch = self.tree.current_branch().id;
         self.previous = self.previous.take().filter(|earlier| earlier.step == at);

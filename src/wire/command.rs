@@ -203,6 +203,9 @@ pub enum Command {
     /// Replaces the source of a user-written protocol and replays the run up to the current step.
     /// If the source has errors, nothing changes and the answer lists the diagnostics.
     Program { source: String },
+    /// Applies user actions like `act`, but keeps the run's later scripted faults where they remain
+    /// possible.
+    Intervene { act: String },
 }
 
 /// The format of an exported file.

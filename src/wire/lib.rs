@@ -19,6 +19,7 @@ mod packet;
 pub mod property;
 mod question;
 mod replicated_log;
+mod script;
 mod shared;
 mod status;
 mod task;
@@ -59,6 +60,7 @@ pub use replicated_log::{
     LogEntryView, LogRowView, QuorumProgress, ReplicaView, ReplicatedLogView, SceneView,
     SideBySideRun, SummaryLineView, SummarySectionView, SummaryView,
 };
+pub use script::{FaultKind, ScriptView, ScriptedFault, Stop, StopKind, ViolationView};
 pub use shared::IdentityRc;
 pub use status::{EventKind, FailureModel, ProcessStatus, StatusChange, VerdictStatus};
 pub use task::{

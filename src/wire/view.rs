@@ -7,6 +7,7 @@ use super::failures::FailureRow;
 use super::history::HistoryView;
 use super::overlay::OverlayAnswer;
 use super::replicated_log::{QuorumProgress, ReplicatedLogView, SummaryView};
+use super::script::ScriptView;
 use super::status::{EventKind, FailureModel, ProcessStatus, StatusChange, VerdictStatus};
 use super::task::{RunOutcomeView, TaskAttempt, TaskChecklist, TaskSuggestions};
 use super::valence::ValenceView;
@@ -255,6 +256,9 @@ pub struct RunView {
     pub account: Option<SummaryView>,
     /// A quantity plotted over time, if one of the properties sets a bound on it.
     pub curve: Option<TimeSeriesView>,
+    /// The length, faults and stops of the run's script.
+    #[serde(default)]
+    pub script: ScriptView,
 }
 
 impl RunView {

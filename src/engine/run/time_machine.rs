@@ -454,6 +454,15 @@ impl<P: Protocol> TimeMachine<P> {
         self.checks.retain(|&at, _| at <= step);
     }
 
+    /// Replaces the planned user actions. Those of the logged steps must stay the same.
+    pub(super) fn replace_plan(
+        &mut self,
+        interventions: &[Intervention],
+    ) -> Result<(), InputError> {
+        self.plan.interventions = parse_inputs(&self.now.protocol, interventions)?;
+        Ok(())
+    }
+
     /// Replays a step that is already logged. Only the monitors observe it.
     fn replay_step(&mut self) -> bool {
         let step = self.step();

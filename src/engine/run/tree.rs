@@ -291,6 +291,44 @@ impl<P: Protocol> RunTree<P> {
         self.undo_group(|tree| actions.iter().try_for_each(|action| tree.branch_with(action)))
     }
 
+    /// Applies actions like [`Self::intervene`], but keeps the later interventions that `keep`
+    /// selects, unless they become impossible. One whose step is taken moves to the next step.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error and changes nothing if one of `actions` is not possible.
+    pub fn intervene_and_keep(
+        &mut self,
+        actions: &[Action],
+        keep: &dyn Fn(&Action) -> bool,
+    ) -> Result<(), RunError> {
+        let start = self.machine.step();
+        let mut later = self.current_branch().scenario.interventions.clone();
+        later.retain(|one| one.step > start && keep(&one.action));
+        self.undo_group(|tree| {
+            actions.iter().try_for_each(|action| tree.branch_with(action))?;
+            if later.is_empty() {
+                return Ok(());
+            }
+            let now = tree.machine.step();
+            let mut scenario = tree.current_branch().scenario.clone();
+            let mut previous = now;
+            for Intervention { step, action } in later {
+                previous = step.max(previous + 1);
+                if previous <= MAX_STEPS && scenario.interventions.len() < MAX_INTERVENTIONS {
+                    scenario.interventions.push(Intervention { step: previous, action });
+                }
+            }
+            let scenario = without_refused(tree.protocol(), scenario, now)?;
+            tree.machine.replace_plan(&scenario.interventions)?;
+            // The new branch is the last one.
+            if let Some(branch) = tree.branches.last_mut() {
+                branch.scenario = scenario;
+            }
+            Ok(())
+        })
+    }
+
     /// Runs a transaction that is one undo entry. Rolls back if it fails.
     fn undo_group(
         &mut self,
@@ -462,7 +500,7 @@ impl<P: Protocol> RunTree<P> {
             scenario.set(name, value)?;
         }
         scenario.at = 0;
-        let scenario = without_refused(self.protocol(), scenario)?;
+        let scenario = without_refused(self.protocol(), scenario, 0)?;
         let machine = TimeMachine::new(self.protocol().clone(), &scenario)?;
         self.push_undo(self.here());
         self.save_known_steps();
@@ -664,10 +702,11 @@ fn undo_history(branches: &[Branch], current: u32) -> Vec<UndoEntry> {
     undo
 }
 
-/// Removes the scenario's user actions that are impossible when their step comes.
+/// Removes the user actions after step `after` that are impossible when their step comes.
 fn without_refused<P: Protocol>(
     protocol: &P,
     mut scenario: Scenario,
+    after: u32,
 ) -> Result<Scenario, RunError> {
     let mut taken = 0;
     while let Some(last) = scenario.interventions.last().map(|last| last.step) {
@@ -677,7 +716,8 @@ fn without_refused<P: Protocol>(
             let record = machine.log().step_record(step);
             record.is_some_and(|record| matches!(record.event, Event::Refused(_)))
         };
-        let refused = scenario.interventions.iter().position(|it| is_refused(it.step));
+        let refused =
+            scenario.interventions.iter().position(|it| it.step > after && is_refused(it.step));
         let Some(refused) = refused else { break };
         // Later interventions may be possible without it. Finding out takes a replay, so the total
         // work is bounded.

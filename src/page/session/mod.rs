@@ -343,7 +343,12 @@ impl SessionHandle {
     /// Pauses playback if the command changes the current step, and clears the selection if it
     /// replaces the run.
     fn prepare(&self, command: &Command) {
-        if command.moves() && !matches!(command, Command::Act { .. } | Command::Overlay(_)) {
+        if command.moves()
+            && !matches!(
+                command,
+                Command::Act { .. } | Command::Intervene { .. } | Command::Overlay(_)
+            )
+        {
             self.pause();
         }
         if command.opens() || matches!(command, Command::Set { .. }) {
@@ -390,7 +395,11 @@ impl SessionHandle {
         let was_over = self.state().run_view().is_some_and(|view| view.quiescent);
         let session = self.clone();
         let resume = resume && was_over;
-        self.send_request_then(Command::Act { act }, move |answer| {
+        let command = match self.state().script() {
+            Some(_) => Command::Intervene { act },
+            None => Command::Act { act },
+        };
+        self.send_request_then(command, move |answer| {
             if resume && matches!(answer, Answer::View(view) if !view.quiescent) {
                 browser::next_frame(move |_| session.play_from(None));
             }

@@ -181,6 +181,13 @@ impl PageState {
         }
     }
 
+    /// Returns the script of the open run. Lessons and questions have none, because its stops would
+    /// give their answers away.
+    pub fn script(&self) -> Option<&bivalent_wire::ScriptView> {
+        let is_free = self.course.open_lesson.is_none() && self.course.open_question.is_none();
+        self.run_view().filter(|_| is_free).map(|view| &view.script)
+    }
+
     /// Returns the state of the open overlay network, or `None` if none is open.
     pub fn overlay_network(&self) -> Option<&OverlayState> {
         match &self.document {

@@ -51,6 +51,8 @@ pub struct SearchPortfolio {
     /// The maximal fault budgets within which exhaustive searches proved that there is no
     /// violation.
     verified: Vec<FaultBudget>,
+    /// Each fault budget that was verified before a larger one, with its number of states.
+    covered: Vec<(FaultBudget, u64)>,
     /// True if `verified` covers only runs without further client requests.
     omits_requests: bool,
     /// True once an exhaustive search has run out of memory.
@@ -132,6 +134,26 @@ impl FaultBudget {
         }
         let some = list(language, some);
         say!(language, "with at most {some}", "最多有{some}")
+    }
+
+    /// Describes the budget as a label: `1 crash, 2 timeouts`. Unlimited kinds are omitted.
+    pub fn label(self, language: Language) -> String {
+        let kinds = [
+            (self.crashes, "crash", CRASHES, "次崩溃"),
+            (self.timeouts, "timeout", TIMEOUTS, "次超时"),
+            (self.duplicates, "duplicate", phrase!("duplicates", "重复"), "次重复"),
+            (self.lies, "Byzantine action", LIES, "次拜占庭行为"),
+        ];
+        let some = kinds.into_iter().filter(|(count, ..)| (1..UNLIMITED).contains(count));
+        let some = some.map(|(count, one, many, chinese)| match language {
+            Language::English if count == 1 => format!("1 {one}"),
+            Language::English => format!("{count} {}", many.en),
+            Language::Chinese => format!("{count} {chinese}"),
+        });
+        match some.collect::<Vec<_>>().join(phrase!(", ", "，").say(language)) {
+            label if label.is_empty() => say!(language, "Message order only", "只改变消息顺序"),
+            label => label,
+        }
     }
 
     /// Returns all budgets within `limits` that have at most `most` faults in total, smallest
@@ -283,6 +305,7 @@ impl SearchPortfolio {
         {
             self.verified.retain(|known| !known.is_within(faults));
             self.verified.push(faults);
+            self.covered.push((faults, result.configurations));
         }
         self.omits_requests |= result.omits_requests;
         self.scope = result.scope;
@@ -327,6 +350,12 @@ impl SearchPortfolio {
     /// Returns the number of global states visited.
     pub fn visited_state_count(&self) -> u64 {
         self.configurations
+    }
+
+    /// Returns the fault budgets that are proved free of violations, each with its number of
+    /// states, in the order in which they were proved.
+    pub fn covered_bounds(&self) -> &[(FaultBudget, u64)] {
+        &self.covered
     }
 
     /// Returns the number of randomized searches that were run.

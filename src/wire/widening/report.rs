@@ -94,6 +94,14 @@ impl SearchPortfolio {
         join(&sentences, language)
     }
 
+    /// Explains what it means that a fault budget of [`Self::covered_bounds`] is safe.
+    pub fn describe_coverage(&self, language: Language) -> String {
+        let unasked = if self.scope.is_program { NO_BUTTON_PRESSES } else { NO_FURTHER_REQUESTS };
+        let unasked = when(self.omits_requests, unasked, language);
+        let links = if self.scope.is_lossless { LOSSLESS } else { LOSSY }.say(language);
+        say!(language, "Safe: {links}{unasked}.", "安全：{unasked}{links}，都没有反例。")
+    }
+
     /// Describes the result for a program's safety properties, once the search has ended or was
     /// stopped.
     pub fn describe_safety_result(&self, language: Language) -> String {

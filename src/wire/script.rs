@@ -1,0 +1,108 @@
+//! The script of a run: its length, its faults, its stops, and the cause of its violation.
+
+use serde::{Deserialize, Serialize};
+
+/// The planned course of a run. It includes steps that have not been played yet.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Script"))]
+pub struct ScriptView {
+    /// The last step of the script; 0 if the run has none. The run may continue after it.
+    pub length: u32,
+    /// The injected faults and repairs, in the order of their steps.
+    pub faults: Vec<ScriptedFault>,
+    /// The steps at which playback pauses, in order. A step has at most one stop.
+    pub stops: Vec<Stop>,
+    /// The first violation of a safety property, if the script or the steps so far contain one.
+    pub violation: Option<ViolationView>,
+    /// If an injected bug needs a restart and the failure model forbids restarts: the value of the
+    /// parameter `crashes` that allows them.
+    pub allow_restarts: Option<String>,
+}
+
+impl ScriptView {
+    /// Returns the index of the last stop at or before `step`.
+    pub fn current_stop(&self, step: u32) -> Option<usize> {
+        self.stops.iter().rposition(|stop| stop.step <= step)
+    }
+
+    /// Returns the first step after `step` that is a stop or the end of the script.
+    pub fn next_pause(&self, step: u32) -> Option<u32> {
+        let pauses = self.stops.iter().map(|stop| stop.step).chain([self.length]);
+        pauses.filter(|pause| *pause > step).min()
+    }
+}
+
+/// An injected fault, or the repair of one.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ScriptedFault {
+    pub step: u32,
+    pub kind: FaultKind,
+    /// A short description: `p3 crashes`.
+    pub title: String,
+}
+
+/// The kind of a [`ScriptedFault`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum FaultKind {
+    /// A process crashes or is paused.
+    Crash,
+    /// A process restarts or resumes, or network links are healed.
+    Repair,
+    /// Network links are cut or become unreliable.
+    Network,
+    /// A process becomes Byzantine.
+    Byzantine,
+}
+
+/// A step of a run that has a caption.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Stop {
+    pub step: u32,
+    pub kind: StopKind,
+    /// The process at which the step happens, if it is known.
+    pub process: Option<u32>,
+    /// A few words: `p0 wins term 2`.
+    pub title: String,
+    /// One or two sentences, or nothing. For a note: its whole text, which is never markup.
+    pub caption: String,
+}
+
+impl Stop {
+    /// Returns the letter of the stop with this index. After `z` the letters repeat.
+    pub fn letter(index: usize) -> char {
+        char::from(b'a' + (index % 26) as u8)
+    }
+}
+
+/// The origin of a [`Stop`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum StopKind {
+    /// A caption of a built-in scenario.
+    #[default]
+    Caption,
+    /// A note in the scenario URL.
+    Note,
+    /// A fault, a change of a verdict, or another step that leads to a violation.
+    Event,
+    /// A step that is the cause of a violation, such as each of two votes in one term.
+    Cause,
+}
+
+/// A violation of a safety property, with its cause.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Violation"))]
+pub struct ViolationView {
+    pub step: u32,
+    /// The display name of the property.
+    pub property: String,
+    /// The cause in a few words, if one is recognized: `p4 voted twice in term 1`.
+    pub cause: Option<String>,
+    /// An explanation of how the property came to be violated.
+    pub explanation: String,
+}
