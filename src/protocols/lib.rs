@@ -37,6 +37,7 @@ pub mod raft;
 mod reasons;
 pub mod register;
 pub mod ring;
+mod roles;
 pub mod service;
 pub mod total_order;
 

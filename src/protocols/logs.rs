@@ -62,13 +62,16 @@ pub struct LogRow<'a> {
     pub role: String,
     pub is_leader: bool,
     pub length: u32,
+    pub commit_index: u32,
+    /// The leader's (nextIndex, matchIndex) for this server.
+    pub progress: Option<(u32, u32)>,
     pub cell: Box<dyn Fn(u32) -> Option<LogCell> + 'a>,
 }
 
-/// Builds the table that shows the last entries of all servers' logs side by side. `number` is the
-/// protocol's word for an entry's number, such as "term".
+/// Builds the table that shows the last entries of all servers' logs side by side. The phrases are
+/// the protocol's words for a term, a log index and the commit index.
 pub fn log_table_view(
-    number: Phrase,
+    [number, index, commit]: [Phrase; 3],
     logs: &[LogRow<'_>],
     language: Language,
 ) -> ReplicatedLogView {
@@ -90,6 +93,9 @@ pub fn log_table_view(
         part: log.role.clone(),
         leads: log.is_leader,
         room: (0, u32::MAX),
+        commit_index: log.commit_index,
+        progress: log.progress,
+        ..ReplicaView::default()
     };
     ReplicatedLogView {
         title: phrase!("Logs", "日志").say(language).to_owned(),
@@ -99,5 +105,7 @@ pub fn log_table_view(
         focus: (last > 0).then_some(last),
         parts: true,
         number: number.say(language).to_owned(),
+        index_title: index.say(language).to_owned(),
+        commit_title: commit.say(language).to_owned(),
     }
 }

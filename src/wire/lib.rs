@@ -19,6 +19,7 @@ mod packet;
 pub mod property;
 mod question;
 mod replicated_log;
+mod role;
 mod script;
 mod shared;
 mod status;
@@ -60,6 +61,7 @@ pub use replicated_log::{
     LogEntryView, LogRowView, QuorumProgress, ReplicaView, ReplicatedLogView, SceneView,
     SideBySideRun, SummaryLineView, SummarySectionView, SummaryView,
 };
+pub use role::{MessageLabel, RoleKind, RoleView};
 pub use script::{FaultKind, ScriptView, ScriptedFault, Stop, StopKind, ViolationView};
 pub use shared::IdentityRc;
 pub use status::{EventKind, FailureModel, ProcessStatus, StatusChange, VerdictStatus};

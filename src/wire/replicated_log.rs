@@ -1,6 +1,7 @@
 //! Views that span all processes: the replicated log of each replica, and a text summary of the
 //! protocol's progress.
 
+use crate::{ProcessStatus, RoleView};
 use serde::{Deserialize, Serialize};
 
 /// A replicated log as each replica holds it. Every entry advances through the same phases, such as
@@ -22,10 +23,16 @@ pub struct ReplicatedLogView {
     pub parts: bool,
     /// The protocol's word for a term; empty if logs cannot diverge.
     pub number: String,
+    /// The protocol's word for a log index.
+    #[serde(default)]
+    pub index_title: String,
+    /// The protocol's name for the replicas' `commit_index`.
+    #[serde(default)]
+    pub commit_title: String,
 }
 
 /// A replica of the log.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HolderView"))]
 pub struct ReplicaView {
     /// The id of the replica's process.
@@ -37,6 +44,19 @@ pub struct ReplicaView {
     /// The replica's low and high water marks: it accepts log indexes above the first and up to the
     /// second.
     pub room: (u32, u32),
+    #[serde(default)]
+    pub role: Option<RoleView>,
+    #[serde(default)]
+    pub status: ProcessStatus,
+    /// True if the replica is or was Byzantine.
+    #[serde(default)]
+    pub byzantine: bool,
+    /// The index up to which the replica knows that all entries have passed the last phase.
+    #[serde(default)]
+    pub commit_index: u32,
+    /// The leader's (nextIndex, matchIndex) for this replica, if it tracks them.
+    #[serde(default)]
+    pub progress: Option<(u32, u32)>,
 }
 
 /// One log index, across all replicas.

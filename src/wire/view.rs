@@ -7,6 +7,7 @@ use super::failures::FailureRow;
 use super::history::HistoryView;
 use super::overlay::OverlayAnswer;
 use super::replicated_log::{QuorumProgress, ReplicatedLogView, SummaryView};
+use super::role::{MessageLabel, RoleView};
 use super::script::ScriptView;
 use super::status::{EventKind, FailureModel, ProcessStatus, StatusChange, VerdictStatus};
 use super::task::{RunOutcomeView, TaskAttempt, TaskChecklist, TaskSuggestions};
@@ -391,6 +392,9 @@ pub struct ProcessView {
     pub status: ProcessStatus,
     /// The display name of the process's status.
     pub status_title: String,
+    /// The process's role, if the protocol has roles.
+    #[serde(default)]
+    pub role: Option<RoleView>,
     /// The process's horizontal position in the drawing, 0 to 1000.
     pub x: i32,
     /// The process's vertical position in the drawing, 0 to 1000.
@@ -487,6 +491,9 @@ pub struct TimerView {
     pub id: String,
     /// A description of the timer's purpose.
     pub title: String,
+    /// The virtual time at which the timer was set, in microseconds.
+    #[serde(default)]
+    pub set: u64,
     /// The virtual time at which the timer fires, in microseconds.
     pub due: u64,
 }
@@ -509,6 +516,9 @@ pub struct MessageView {
     pub text: String,
     /// The proposed value that the message carries, if any.
     pub mark: Option<u32>,
+    /// The message's label in the network drawing.
+    #[serde(default)]
+    pub label: MessageLabel,
     /// The send time, in microseconds.
     pub sent: u64,
     /// The arrival time, in microseconds.

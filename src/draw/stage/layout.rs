@@ -478,32 +478,10 @@ pub fn text_width(text: &str, size: f64) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bivalent_wire::{FailureModel, NextStep, ProcessStatus};
+    use bivalent_wire::NextStep;
 
     fn process(id: u32, x: i32, y: i32) -> ProcessView {
-        ProcessView {
-            id,
-            name: format!("p{id}"),
-            status: ProcessStatus::Up,
-            status_title: String::new(),
-            x,
-            y,
-            clock: 0,
-            clock_offset: 0,
-            clock_drift: 0,
-            glance: Vec::new(),
-            state: Vec::new(),
-            stable: Vec::new(),
-            timers: Vec::new(),
-            choices: Vec::new(),
-            gathering: None,
-            decided: None,
-            doomed: None,
-            fails: FailureModel::Any,
-            traitor: false,
-            conduct: None,
-            seen: Vec::new(),
-        }
+        ProcessView { id, name: format!("p{id}"), x, y, ..ProcessView::default() }
     }
 
     fn message(id: &str, to: u32, sent: u64, due: u64) -> MessageView {

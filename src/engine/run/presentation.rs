@@ -7,7 +7,9 @@ use crate::check::Value;
 use crate::sim::{GlobalState, Process, ProcessId};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ProgramView, QuorumProgress, ReplicatedLogView, SummaryView};
+use bivalent_wire::{
+    MessageLabel, ProgramView, QuorumProgress, ReplicatedLogView, RoleView, SummaryView,
+};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StateEntry {
@@ -88,6 +90,16 @@ pub trait ProtocolText: Protocol {
         n: u32,
         language: Language,
     ) -> ProcessSummary;
+
+    /// Returns the role of process `p` of `n`, if the protocol has roles.
+    fn role(&self, _: &Self::Process, _p: ProcessId, _n: u32, _: Language) -> Option<RoleView> {
+        None
+    }
+
+    /// Returns the label of a message in the network drawing.
+    fn message_label(&self, _: &<Self::Process as Process>::Message, _: Language) -> MessageLabel {
+        MessageLabel::default()
+    }
 
     /// The kind of a message, as an index in the protocol's list.
     fn kind_of(&self, message: &<Self::Process as Process>::Message) -> usize;

@@ -86,6 +86,14 @@ macro_rules! define_any_protocol {
                 }
             }
 
+            fn role(&self, process: &AnyProcess, p: ProcessId, n: u32, language: Language) -> Option<bivalent_wire::RoleView> {
+                match process { $(AnyProcess::$Protocol(it) => $module::$Protocol.role(&it.process, p, n, language),)* }
+            }
+
+            fn message_label(&self, message: &AnyMessage, language: Language) -> bivalent_wire::MessageLabel {
+                match message { $(AnyMessage::$Protocol(it) => $module::$Protocol.message_label(it, language),)* }
+            }
+
             fn kind_of(&self, message: &AnyMessage) -> usize {
                 match message { $(AnyMessage::$Protocol(it) => $module::$Protocol.kind_of(it),)* }
             }

@@ -33,6 +33,7 @@ use crate::consensus_text::consensus_output_text;
 use crate::labels;
 use crate::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::reasons;
+use crate::roles;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
@@ -40,7 +41,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
-use bivalent_wire::{ParameterGroup, QuorumProgress};
+use bivalent_wire::{ParameterGroup, QuorumProgress, RoleView};
 use bivalent_wire::{phrase, say};
 use messages::{Disk, Estimate, Input, Message, Reason, RoundState, Timer};
 use process::{Bug, ChandraTouegProcess, Config, coordinator, majority};
@@ -220,6 +221,18 @@ impl ProtocolText for ChandraToueg {
             quorum: quorum_progress(memory, n, language),
             decided: disk.decided,
         }
+    }
+
+    fn role(
+        &self,
+        process: &ChandraTouegProcess,
+        p: ProcessId,
+        n: u32,
+        language: Language,
+    ) -> Option<RoleView> {
+        let state = &process.state;
+        let leads = state.round > 0 && state.decided.is_none() && coordinator(state.round, n) == p;
+        Some(roles::leader_or_not(leads, roles::COORDINATOR, language))
     }
 
     fn kind_of(&self, message: &Message) -> usize {

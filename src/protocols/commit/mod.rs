@@ -27,6 +27,7 @@ mod termination;
 #[cfg(test)]
 mod tests;
 
+use crate::roles;
 use bivalent_engine::check::{Monitor, Termination, Value};
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
@@ -37,6 +38,7 @@ use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
+use bivalent_wire::{MessageLabel, RoleView};
 use messages::{
     AbortCause, CommitOutput, LogRecord, Message, OperatorDecision, Outcome, Reason, Timeout,
     TransactionState,
@@ -233,6 +235,24 @@ impl ProtocolText for TwoPhaseCommit {
             quorum: is_collecting
                 .then(|| run::quorum_progress(votes, member.votes.iter(), n, None, language)),
             decided: logged_outcome(disk).map(Outcome::to_value),
+        }
+    }
+
+    fn role(
+        &self,
+        _: &CommitProcess,
+        p: ProcessId,
+        _: u32,
+        language: Language,
+    ) -> Option<RoleView> {
+        Some(roles::leader_or_not(p == process::COORDINATOR, roles::COORDINATOR, language))
+    }
+
+    fn message_label(&self, message: &Message, _: Language) -> MessageLabel {
+        match message {
+            Message::Yes | Message::Acknowledgement => MessageLabel::reply(true),
+            Message::No => MessageLabel::reply(false),
+            _ => MessageLabel::default(),
         }
     }
 

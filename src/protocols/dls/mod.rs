@@ -30,6 +30,7 @@ use crate::proposals::{
     self, ALTERNATING_PROPOSALS, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal,
 };
 use crate::reasons;
+use crate::roles;
 use bivalent_engine::check::{Ballot, ConsensusEvent, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Milestone, Parameter, ProcessSummary, Protocol,
@@ -37,7 +38,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::{ProcessId, Time};
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
-use bivalent_wire::{ParameterGroup, QuorumProgress};
+use bivalent_wire::{ParameterGroup, QuorumProgress, RoleView};
 use bivalent_wire::{phrase, say};
 use deadline::DeadlineMonitor;
 use messages::{Disk, Message, Payload, Reason, RoundTimer};
@@ -209,6 +210,18 @@ impl ProtocolText for Dls {
             quorum: if leads { quorum_progress(memory, n, language) } else { None },
             decided: disk.decided,
         }
+    }
+
+    fn role(
+        &self,
+        process: &DlsProcess,
+        p: ProcessId,
+        n: u32,
+        language: Language,
+    ) -> Option<RoleView> {
+        let state = &process.state;
+        let leads = state.round > 0 && state.decided.is_none() && coordinator(state.round, n) == p;
+        Some(roles::leader_or_not(leads, roles::COORDINATOR, language))
     }
 
     fn kind_of(&self, message: &Message) -> usize {

@@ -9,12 +9,13 @@ use crate::access;
 use crate::initial_logs;
 use crate::labels;
 use crate::logs::{self, LogCell};
+use crate::roles;
 use crate::service;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{self, ProcessSummary, ProtocolSettings, ProtocolText, StateEntry};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::{Language, Phrase, concat_spaced, list, or_dash};
-use bivalent_wire::{ReplicatedLogView, SummaryLineView, SummaryView};
+use bivalent_wire::{MessageLabel, ReplicatedLogView, RoleView, SummaryLineView, SummaryView};
 use bivalent_wire::{phrase, say};
 
 const DIFFERS: Phrase =
@@ -209,6 +210,29 @@ impl ProtocolText for MultiPaxos {
         }
     }
 
+    fn role(&self, server: &Server, _: ProcessId, _: u32, language: Language) -> Option<RoleView> {
+        let role = match server.role {
+            Role::Preparing { .. } => roles::candidate(language),
+            _ => roles::leader_or_not(server.is_leader(), roles::LEADER, language),
+        };
+        let ballot = server.ballot().unwrap_or(server.disk.promised);
+        Some(role.with_term(phrase!("ballot", "轮次"), ballot, language))
+    }
+
+    fn message_label(&self, message: &Message, language: Language) -> MessageLabel {
+        let slot = |index: &u32| say!(language, "slot {index}", "槽位 {index}");
+        match message {
+            Message::Accept { ballot, index, .. } => {
+                MessageLabel { terms: vec![*ballot], ..MessageLabel::default() }
+                    .with_detail(slot(index))
+            }
+            Message::Accepted { index, .. } => MessageLabel::reply(true).with_detail(slot(index)),
+            Message::Promise { .. } | Message::ClientReply { .. } => MessageLabel::reply(true),
+            Message::Rejected { .. } | Message::NotLeader { .. } => MessageLabel::reply(false),
+            _ => MessageLabel::default(),
+        }
+    }
+
     fn kind_of(&self, message: &Message) -> usize {
         match message {
             Message::Prepare { .. } => 0,
@@ -375,9 +399,16 @@ impl ProtocolText for MultiPaxos {
             role: describe_role(server, language),
             is_leader: server.is_leader(),
             length: server.disk.log.length(),
+            commit_index: server.applied,
+            progress: None,
             cell: Box::new(|index| cell(server, index)),
         });
-        Some(logs::log_table_view(phrase!("ballot", "轮次"), &logs.collect::<Vec<_>>(), language))
+        let words = [
+            phrase!("ballot", "轮次"),
+            phrase!("slot", "槽位"),
+            phrase!("last applied", "已执行到"),
+        ];
+        Some(logs::log_table_view(words, &logs.collect::<Vec<_>>(), language))
     }
 
     fn progress_summary(

@@ -53,7 +53,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
-use bivalent_wire::{ParameterGroup, QuorumProgress};
+use bivalent_wire::{MessageLabel, ParameterGroup, QuorumProgress, RoleKind, RoleView};
 use bivalent_wire::{phrase, say};
 use bugs::BUGS;
 use messages::{Disk, Input, Message, Reason, Timer, Vote};
@@ -325,6 +325,36 @@ impl ProtocolText for Paxos {
             stable: disk_entries(stable),
             quorum: quorum_progress(&process.proposer, n, language),
             decided: stable.outcome,
+        }
+    }
+
+    fn role(
+        &self,
+        process: &PaxosProcess,
+        p: ProcessId,
+        _: u32,
+        language: Language,
+    ) -> Option<RoleView> {
+        let kind = match process.proposer {
+            ProposerState::Proposing { .. } => RoleKind::Leader,
+            _ if process.leader == Some(p) => RoleKind::Leader,
+            ProposerState::Preparing { .. } => RoleKind::Candidate,
+            ProposerState::Idle => RoleKind::Follower,
+        };
+        let title = match kind == RoleKind::Follower && proposer_entry(process).is_none() {
+            true => phrase!("acceptor", "接受者"),
+            false => phrase!("proposer", "提议者"),
+        };
+        Some(RoleView::new(kind, title, language))
+    }
+
+    fn message_label(&self, message: &Message, _: Language) -> MessageLabel {
+        match message {
+            Message::Promise(ballot, _) | Message::Accepted(ballot, _) => {
+                MessageLabel::reply(true).with_detail(ballot.to_string())
+            }
+            Message::Accept(ballot, _) => MessageLabel::default().with_detail(ballot.to_string()),
+            _ => MessageLabel::default(),
         }
     }
 

@@ -10,11 +10,12 @@ use super::process::{Disk, PbftProcess};
 use super::replica::Replica;
 use super::state::{LogEntry as Logged, ReplicaState};
 use super::views::{self, PHASE_LABELS};
+use crate::roles;
 use bivalent_engine::check::{KEY_COUNT, KeyValueOperation, ReplicationEvent, RequestId, Value};
 use bivalent_engine::run::{self, MessageComplexity, ProcessSummary, ProtocolText, StateEntry};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
-use bivalent_wire::{QuorumProgress, ReplicatedLogView, SummaryView};
+use bivalent_wire::{QuorumProgress, ReplicatedLogView, RoleKind, RoleView, SummaryView};
 use bivalent_wire::{phrase, say};
 
 fn request_id(request: &SignedRequest) -> RequestId {
@@ -253,6 +254,28 @@ impl ProtocolText for Pbft {
             PbftProcess::Client(client) => client_summary(client, language),
         };
         ProcessSummary { stable: disk_entries(stable), ..summary }
+    }
+
+    fn role(
+        &self,
+        process: &PbftProcess,
+        p: ProcessId,
+        _: u32,
+        language: Language,
+    ) -> Option<RoleView> {
+        let Some(replica) = process.as_replica() else {
+            return Some(RoleView::new(RoleKind::Client, phrase!("client", "客户端"), language));
+        };
+        let view = replica.state.view;
+        let role = match replica.state.active {
+            true => {
+                roles::leader_or_not(replica.config.primary(view) == p, roles::PRIMARY, language)
+            }
+            false => {
+                RoleView::new(RoleKind::Candidate, phrase!("view change", "视图切换中"), language)
+            }
+        };
+        Some(role.with_term(phrase!("view", "视图"), view, language))
     }
 
     fn kind_of(&self, message: &Message) -> usize {

@@ -112,6 +112,8 @@ pub fn log_table(
             .collect(),
         rows: (from..=to).map(row).collect(),
         focus,
+        index_title: say!(language, "seq. number", "序号"),
+        commit_title: say!(language, "last executed", "已执行到"),
         ..ReplicatedLogView::default()
     })
 }
@@ -137,6 +139,8 @@ fn replica_header(
         part,
         leads: leads && state.active,
         room: replica.water_marks(),
+        commit_index: state.last_executed,
+        ..ReplicaView::default()
     }
 }
 

@@ -28,6 +28,7 @@ mod tests;
 use super::access::{self, INPUTS, Input, Output, Workload, colour_value};
 use crate::labels;
 use crate::reasons;
+use crate::roles;
 use bivalent_engine::check::{Monitor, Value, register_monitors};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, Milestone, Parameter, ProcessSummary, Protocol,
@@ -35,6 +36,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::ParameterGroup;
+use bivalent_wire::RoleView;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use messages::{Message, Reason, StoreOperation, Timer, VersionedStore};
@@ -163,6 +165,16 @@ impl ProtocolText for PrimaryBackup {
             stable: store_entries(&disk.store).into_iter().chain([written(&disk.store)]).collect(),
             ..ProcessSummary::default()
         }
+    }
+
+    fn role(
+        &self,
+        _: &PrimaryBackupProcess,
+        p: ProcessId,
+        _: u32,
+        language: Language,
+    ) -> Option<RoleView> {
+        Some(roles::leader_or_not(p == process::PRIMARY, roles::PRIMARY, language))
     }
 
     fn kind_of(&self, message: &Message) -> usize {

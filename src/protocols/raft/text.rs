@@ -15,12 +15,15 @@ use crate::access;
 use crate::initial_logs;
 use crate::labels;
 use crate::logs::{self, LogCell, LogRow};
+use crate::roles;
 use crate::service;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{self, ProcessSummary, ProtocolSettings, ProtocolText, StateEntry};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::{Language, Phrase, concat_spaced, join_or_dash, list, or_dash};
-use bivalent_wire::{ReplicatedLogView, SummaryLineView, SummaryView};
+use bivalent_wire::{
+    MessageLabel, ReplicatedLogView, RoleKind, RoleView, SummaryLineView, SummaryView,
+};
 use bivalent_wire::{phrase, say};
 
 /// Formats the terms of a log's last entries, such as `1 1 2`.
@@ -212,6 +215,47 @@ impl ProtocolText for Raft {
                 )
             }),
             decided: None,
+        }
+    }
+
+    fn role(&self, server: &Server, _: ProcessId, _: u32, language: Language) -> Option<RoleView> {
+        let role = match server.role {
+            Role::Candidate { .. } => roles::candidate(language),
+            Role::PreCandidate { .. } => {
+                RoleView::new(RoleKind::Candidate, phrase!("pre-candidate", "预候选人"), language)
+            }
+            _ => roles::leader_or_not(server.is_leader(), roles::LEADER, language),
+        };
+        Some(role.with_term(phrase!("term", "任期"), server.disk.current_term, language))
+    }
+
+    fn message_label(&self, message: &Message, language: Language) -> MessageLabel {
+        let plain = MessageLabel::default();
+        let term = message.term().unwrap_or_default();
+        match message {
+            Message::AppendEntries { entries, .. } => {
+                MessageLabel { terms: entries.iter().map(|entry| entry.term).collect(), ..plain }
+            }
+            Message::AppendEntriesReply { result, .. } => {
+                let label = match result {
+                    AppendResult::Success(index) => {
+                        MessageLabel::reply(true).with_detail(format!("matchIndex {index}"))
+                    }
+                    _ => MessageLabel::reply(false).with_detail(say!(language, "rejected", "拒绝")),
+                };
+                MessageLabel { name: Some(say!(language, "reply", "应答")), ..label }
+            }
+            Message::RequestVote { .. } | Message::RequestTransferVote { .. } => {
+                plain.with_detail(say!(language, "term {term}", "任期 {term}"))
+            }
+            Message::RequestVoteReply { granted, .. } | Message::PreVoteReply { granted, .. } => {
+                MessageLabel::reply(*granted)
+            }
+            Message::ConfirmLeaderReply { .. } | Message::ClientReply { .. } => {
+                MessageLabel::reply(true)
+            }
+            Message::NotLeader { .. } => MessageLabel::reply(false),
+            _ => plain,
         }
     }
 
@@ -411,6 +455,15 @@ impl ProtocolText for Raft {
                 note: differs.then_some(DIFFERS),
             })
         };
+        let leaders =
+            servers.iter().filter(|(p, it)| it.is_leader() && !all.state_of(*p).status.is_down());
+        let leader = leaders.max_by_key(|(_, it)| it.disk.current_term);
+        let progress = |p: ProcessId| {
+            let (_, leader) = leader.filter(|(leader, _)| *leader != p)?;
+            let Role::Leader { next_index, match_index } = &leader.role else { return None };
+            let is_member = leader.members(all.processes()).voters().contains(p);
+            is_member.then(|| (next_index[p.0 as usize], match_index[p.0 as usize]))
+        };
         let logs = servers.iter().map(|(p, server)| {
             let part = describe_role(server, language);
             let term = server.disk.current_term;
@@ -419,10 +472,17 @@ impl ProtocolText for Raft {
                 role: say!(language, "{part}, term {term}", "{part}，任期 {term}"),
                 is_leader: server.is_leader(),
                 length: server.disk.log.length(),
+                commit_index: server.commit_index,
+                progress: progress(*p),
                 cell: Box::new(|index| cell(server, index)),
             }
         });
-        Some(logs::log_table_view(phrase!("term", "任期"), &logs.collect::<Vec<_>>(), language))
+        let words = [
+            phrase!("term", "任期"),
+            phrase!("log index", "日志索引"),
+            phrase!("commitIndex", "commitIndex"),
+        ];
+        Some(logs::log_table_view(words, &logs.collect::<Vec<_>>(), language))
     }
 
     fn progress_summary(

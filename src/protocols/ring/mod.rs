@@ -24,6 +24,7 @@ mod scenarios;
 mod tests;
 
 use crate::labels;
+use crate::roles;
 use bivalent_engine::check::{
     Monitor, Value, always_monitor, eventually_monitor, mutual_exclusion_violators,
 };
@@ -33,6 +34,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::ParameterGroup;
+use bivalent_wire::RoleView;
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, or_dash};
 use bivalent_wire::{phrase, say};
@@ -180,6 +182,17 @@ impl ProtocolText for Ring {
             decided: leader,
             ..ProcessSummary::default()
         }
+    }
+
+    fn role(
+        &self,
+        process: &RingProcess,
+        _: ProcessId,
+        _: u32,
+        language: Language,
+    ) -> Option<RoleView> {
+        let leader = process.leader?;
+        Some(roles::leader_or_not(leader == process.config.number, roles::LEADER, language))
     }
 
     fn kind_of(&self, message: &Message) -> usize {

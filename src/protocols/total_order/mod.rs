@@ -309,9 +309,9 @@ impl ProtocolText for TotalOrder {
         };
         let holder = |(p, it): &(ProcessId, &Replica)| ReplicaView {
             process: p.0,
-            part: String::new(),
-            leads: false,
             room: (0, length(it).max(last) as u32),
+            commit_index: it.log.len() as u32,
+            ..ReplicaView::default()
         };
         let stages = [phrase!("waiting", "等待"), phrase!("executed", "已执行")];
         Some(ReplicatedLogView {
@@ -322,6 +322,8 @@ impl ProtocolText for TotalOrder {
             focus: (last > 0).then_some(last as u32),
             parts: false,
             number: String::new(),
+            index_title: say!(language, "order", "顺序"),
+            commit_title: say!(language, "last executed", "已执行到"),
         })
     }
 

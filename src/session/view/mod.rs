@@ -5,6 +5,7 @@ mod byzantine;
 pub mod describe;
 pub(crate) mod matrix;
 mod parameters;
+mod roles;
 mod side_by_side;
 
 use super::run::{OpenRun, PreviousState};
@@ -115,7 +116,7 @@ impl OpenRun {
             per_unit: engine.network().per_unit.0,
             kinds: message_kinds(machine, language),
             values: names.iter().map(|name| name.say(language).to_owned()).collect(),
-            ledger: self.protocol().replicated_log(engine, language),
+            ledger: roles::replicated_log(self.protocol(), engine, language),
             timed: engine.is_timed(),
             ..RunView::default()
         }
@@ -161,9 +162,11 @@ impl OpenRun {
         let slot = engine.configuration().state_of(p);
         let index = engine.position(p);
         let clock = engine.clock(p);
+        let log = self.tree.current_run().log();
         let timers = slot.timers.iter().map(|pending| TimerView {
             id: format!("{}-{}", p.0, pending.nth),
             title: self.protocol().timer_title(pending.timer).say(language).to_owned(),
+            set: log.step_record(log.step_of_effect(pending.origin)).map_or(0, |step| step.time.0),
             due: pending.due.0,
         });
         let options = slot.choices.first().copied().unwrap_or_default();
@@ -172,6 +175,7 @@ impl OpenRun {
             name: p.to_string(),
             status: slot.status,
             status_title: slot.status.title().say(language).to_owned(),
+            role: roles::role(self.protocol(), engine, p, language),
             x: index.x,
             y: index.y,
             clock: clock.reading(engine.now()).0,
@@ -212,6 +216,7 @@ impl OpenRun {
                 title: title.say(language).to_owned(),
                 text: self.protocol().describe_message(&envelope.message, language),
                 mark: self.protocol().proposed_value(&envelope.message).map(|v| v.0),
+                label: self.protocol().message_label(&envelope.message, language),
                 sent: flight.sent.0,
                 due: flight.due.0,
                 held: flight.held,

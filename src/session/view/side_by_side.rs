@@ -2,7 +2,7 @@
 
 use crate::OpenRun;
 use crate::{built_in_link, built_in_link_at};
-use bivalent_engine::run::{BuiltInScenario, Protocol, ProtocolText, TimeMachine};
+use bivalent_engine::run::{BuiltInScenario, Protocol, TimeMachine};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
@@ -51,7 +51,7 @@ fn scenes_of(
         Some(SceneView {
             about: about.say(language).to_owned(),
             link: built_in_link_at(run, *step),
-            ledger: protocol.replicated_log(machine.engine(), language)?,
+            ledger: super::roles::replicated_log(&protocol, machine.engine(), language)?,
         })
     };
     let end = [(run.scenario.at, run.about)];

@@ -1,0 +1,45 @@
+//! The roles of processes, as their status modifies them.
+
+use bivalent_engine::run::ProtocolText;
+use bivalent_engine::sim::{GlobalState, ProcessId};
+use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_wire::words::Language;
+use bivalent_wire::{ReplicatedLogView, RoleKind, RoleView, say};
+
+/// Returns the role of `p`. A crashed server loses its role and keeps its term.
+pub(super) fn role(
+    protocol: &AnyProtocol,
+    all: &dyn GlobalState<AnyProcess>,
+    p: ProcessId,
+    language: Language,
+) -> Option<RoleView> {
+    let state = all.state_of(p);
+    let mut role = protocol.role(state.process, p, all.processes(), language)?;
+    if state.status.is_down() {
+        role.title = say!(language, "crashed", "已崩溃");
+        if role.kind != RoleKind::Client {
+            role.kind = RoleKind::Follower;
+        }
+    }
+    Some(role)
+}
+
+/// Returns the replicated log, with the role and status of each replica.
+pub(super) fn replicated_log(
+    protocol: &AnyProtocol,
+    all: &dyn GlobalState<AnyProcess>,
+    language: Language,
+) -> Option<ReplicatedLogView> {
+    let mut log = protocol.replicated_log(all, language)?;
+    for replica in &mut log.holders {
+        let p = ProcessId(replica.process);
+        replica.status = all.state_of(p).status;
+        replica.byzantine = all.state_of(p).is_byzantine;
+        replica.role = role(protocol, all, p, language);
+        if let Some(role) = replica.role.as_ref().filter(|_| replica.status.is_down()) {
+            replica.leads = false;
+            replica.part.clone_from(&role.title);
+        }
+    }
+    Some(log)
+}
