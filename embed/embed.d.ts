@@ -771,8 +771,13 @@ export interface Faults {
 
 /** A labelled value of a process's state. */
 export interface Field {
-  /** The label. */
+  /**
+   * The name by which scripts find the field. It depends on the language, but not on the
+   * version.
+   */
   name: string;
+  /** The label to display. */
+  title: string;
   /** The current value. */
   value: string;
   /** The proposed value that the field holds, if any, which determines its colour and shape. */

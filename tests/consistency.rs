@@ -85,7 +85,10 @@ fn check_answers(folder: &Path) {
         let message = record.explain(&judged, Language::English);
         assert!(message.contains(assumed), "{name}: {message}");
         let reason = why.split(';').next().filter(|why| why.starts_with("client "));
-        assert!(reason.is_none_or(|reason| message.contains(reason)), "{name}: {message}");
+        // The external data set has an earlier wording.
+        let reason =
+            reason.map(|reason| reason.replace("which nobody wrote", "which no client wrote"));
+        assert!(reason.is_none_or(|reason| message.contains(&reason)), "{name}: {message}");
         if options.is_empty() {
             let Answer::Lab(view) =
                 imported.unwrap_or_else(|error| panic!("{name}: {error}")).look(Language::English)

@@ -142,7 +142,7 @@ fn value_of_a_failed_write_is_never_the_initial_value() {
     for (operations, expected) in [
         (&["fail write 7", "ok read 7"][..], "client 1 read 7, whose write had failed."),
         (&["fail cas [1 7]", "ok read 7"], "client 1 read 7, whose write had failed."),
-        (&["ok read 7", "fail write 7"], "client 0 read 7, which nobody wrote."),
+        (&["ok read 7", "fail write 7"], "client 0 read 7, which no client wrote."),
         (&["fail write 7", "ok cas [7 8]"], "client 1's compare-and-set found 7, whose write"),
         (&["fail append \"x\"", "ok append \"y\"", "ok get \"xy\""], "whose write had failed"),
         (&["fail append \"x\"", "fail append \"y\"", "ok get \"xy\""], "whose write had failed"),
@@ -183,7 +183,11 @@ fn absent_key_has_no_initial_value() {
         for failed in ["read [:a nil]", "cas [:a [1 2]]"] {
             let failed = format!("fail {failed} {error}");
             let why = why(&history(&[&failed, "ok read [:b 4]", "ok read [:a 0]"]));
-            assert_eq!(why == "client 2 read 0, which nobody wrote.", is_absent, "{failed}: {why}");
+            assert_eq!(
+                why == "client 2 read 0, which no client wrote.",
+                is_absent,
+                "{failed}: {why}"
+            );
         }
     }
 }

@@ -107,6 +107,14 @@ fn vote_and_append_rejections_are_explained() {
 }
 
 #[test]
+fn accepted_append_names_its_entries() {
+    let link = "raft?n=3&schedule=async&logs=11/11/11&do=fire.0-1;next.0-1;next.1-1;next.0-4&at=4";
+    let description = view(link).happened;
+    let expected = "p2 accepts AppendEntries from p0 (term 2, entries 3–4, prevLogTerm 1)";
+    assert!(description.starts_with(expected), "{description}");
+}
+
+#[test]
 fn leader_shows_next_index_and_match_index() {
     let view = view("raft?n=3&schedule=async&do=fire.0-1;next.0-1;next.1-1;next.0-3;next.1-2&at=5");
     let field = |p: usize, name: &str| {

@@ -29,13 +29,10 @@ const EXEMPT_PATHS: &[&str] = &[
     "tests",
     // Search synonyms.
     "gallery/topics.rs",
-    // An exercise's text is part of its link, which has been handed out.
-    "course/exercises/",
 ];
 
-/// Link syntax, a variable in a code sample, and an answer that recorded data sets expect.
-const EXEMPT_TEXTS: &[&str] =
-    &["traitors.100", "traitors <=", "patience: setting", "which nobody wrote"];
+/// Link and condition syntax, and a variable in a code sample.
+const EXEMPT_TEXTS: &[&str] = &["traitors.100", "traitors <=", "traitors =", "patience: setting"];
 
 /// Returns the text without `code`, {placeholders} and words that are joined like link syntax.
 fn prose(text: &str) -> String {

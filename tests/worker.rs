@@ -111,6 +111,15 @@ fn until_stops_at_a_decision_violation_message_or_field_change() {
     let changed = changed.processes[1].stable.iter().find(|one| one.name == field);
     assert!(met && changed.is_some_and(|one| one.changed));
 
+    // A field whose title differs from its name is found by either.
+    for field in ["committed to", "commitIndex"] {
+        view(&mut worker, Command::Open { link: "#v1/raft?n=3&at=0".to_owned() });
+        let wanted = StopCondition::Field { process: 1, field: field.to_owned(), value: None };
+        let (committed, met) = until(&mut worker, wanted, 1000);
+        let found = committed.processes[1].state.iter().find(|it| it.name == "committed to");
+        assert!(met && found.is_some_and(|it| it.changed && it.title == "commitIndex"), "{field}");
+    }
+
     let gallery = bivalent::session::gallery(Language::English);
     let broken = gallery.protocols[0].scenarios.iter().find(|scenario| {
         scenario.expect.iter().any(|expected| expected.verdict.name() == "violated")

@@ -157,7 +157,7 @@ fn property_row(property: &PropertyStatus, language: Language) -> Vec<String> {
 
 fn process_row(process: &ProcessView, language: Language) -> Vec<String> {
     let ProcessView { name, status_title, glance, decided, .. } = process;
-    let value = |StateField { name, value, .. }: &StateField| format!("{name} {value}");
+    let value = |StateField { title, value, .. }: &StateField| format!("{title} {value}");
     let decided = decided.map(|value| say!(language, "decided {value}", "已决定 {value}"));
     let glance = glance.iter().map(value).chain(decided);
     [name.clone(), status_title.clone()].into_iter().chain(glance).collect()

@@ -374,7 +374,7 @@ impl RecordedHistory {
             ),
             false => say!(
                 language,
-                "{observation}, which nobody wrote.",
+                "{observation}, which no client wrote.",
                 "{observation}，但没有客户端写入过它。"
             ),
         }

@@ -2,7 +2,7 @@
 
 use crate::OpenRun;
 use bivalent_engine::check::VerdictStatus;
-use bivalent_engine::run::{LoggedEffect, ProcessSummary, ProtocolText};
+use bivalent_engine::run::{LoggedEffect, ProcessSummary, ProtocolText, StateEntry};
 use bivalent_engine::sim::{Configuration, Event, ProcessId};
 use bivalent_protocols::AnyProcess;
 use bivalent_wire::StopCondition;
@@ -51,7 +51,10 @@ impl OpenRun {
             let ProcessSummary { highlights, state, stable, .. } =
                 self.protocol().process_summary(&slot.process, &slot.stable, n, language);
             let mut all = highlights.into_iter().chain(state).chain(stable);
-            all.find(|entry| entry.name.say(language) == field).map(|entry| entry.value)
+            let is_field = |entry: &StateEntry| {
+                [entry.name, entry.title].iter().any(|label| label.say(language) == field)
+            };
+            all.find(is_field).map(|entry| entry.value)
         };
         let before = read(&earlier.configuration);
         let now = read(now);

@@ -1,5 +1,6 @@
 //! The list of exercises. It is generated at build time and fetched by the page on demand.
 
+use crate::Question;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -12,9 +13,12 @@ impl ExerciseList {
         self.topics.iter().flat_map(|topic| &topic.exercises)
     }
 
-    /// Finds an exercise by its URL, or by the URL of its earlier version.
+    /// Finds an exercise by its URL, in any wording and edition.
     pub fn with_link(&self, link: &str) -> Option<&ExerciseView> {
-        self.all().find(|it| it.link == link || it.previous_link.as_deref() == Some(link))
+        let identity = |link: &str| Question::of_link(link).ok()??.identity(link);
+        let wanted = identity(link)?;
+        let is_same = |link: &String| identity(link).as_ref() == Some(&wanted);
+        self.all().find(|it| is_same(&it.link) || it.previous_link.as_ref().is_some_and(is_same))
     }
 
     /// Finds an exercise by its name in URLs.
@@ -43,6 +47,6 @@ pub struct ExerciseView {
     pub is_task: bool,
     /// The URL that opens the exercise.
     pub link: String,
-    /// The URL of the exercise's earlier version, if it was revised.
+    /// The URL of the exercise's first edition, under which browsers may have stored progress.
     pub previous_link: Option<String>,
 }

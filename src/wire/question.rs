@@ -353,6 +353,24 @@ impl Question {
         question.in_link(solution.as_ref().map_or(link, |solution| &solution.start))
     }
 
+    /// Returns the link of this question at `start`, without the texts that do not affect grading.
+    /// It stays the same if the question is reworded or translated.
+    pub fn identity(mut self, start: &str) -> Option<String> {
+        "-".clone_into(&mut self.text);
+        match &mut self.asks {
+            QuestionKind::Task(task) => task.hint = None,
+            QuestionKind::Answers(AnswerKey { options, is_typed, .. }) => {
+                for option in options {
+                    option.reveal.clear();
+                    if !*is_typed {
+                        "-".clone_into(&mut option.text);
+                    }
+                }
+            }
+        }
+        self.in_link(start)
+    }
+
     fn read(text: &str) -> Option<Self> {
         if text.len() > MAX_LENGTH {
             return None;

@@ -471,8 +471,11 @@ pub struct ForgeableField {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Field"))]
 pub struct StateField {
-    /// The label.
+    /// The name by which scripts find the field. It depends on the language, but not on the
+    /// version.
     pub name: String,
+    /// The label to display.
+    pub title: String,
     /// The current value.
     pub value: String,
     /// The proposed value that the field holds, if any, which determines its colour and shape.

@@ -9,7 +9,7 @@ import { command } from "./command.mjs";
 import { phone } from "./story.mjs";
 import { chromium } from "./support.mjs";
 
-const EXERCISES = ["The number of a receipt", "Always zero", "One late message"];
+const EXERCISES = ["The timestamp of a receive event", "Always zero", "One late message"];
 
 /** Ticks exercises and gives the link of their sheet. */
 async function composed(teacher) {
@@ -26,7 +26,7 @@ async function solved(student, name) {
   await question.getByPlaceholder("Your answer").fill("4");
   await question.getByRole("button", { name: "Check" }).click();
   await question.getByRole("button", { name: "Next exercise" }).click();
-  await question.getByRole("button", { name: "Nobody wanted 0" }).click();
+  await question.getByRole("button", { name: "No process proposed 0" }).click();
   await question.getByRole("button", { name: "Next exercise" }).click();
   await student.locator('[data-message="0-2"] [role=button]').click();
   await student.locator(".menu").getByRole("button", { name: "Hold", exact: true }).click();

@@ -18,7 +18,7 @@ test("beside a violation it is told from which step on it could hardly be avoide
   const { open } = await chromium(t);
   const page = await open("#v1/attempts?name=all-but-one&n=3&rule=all-but-one&values=odd-one-out&do=delay.0-2.300&at=9", { panels: "" });
   await page.getByRole("button", { name: "agreement" }).click();
-  await page.getByRole("button", { name: "Could it still have been avoided?" }).click();
+  await page.getByRole("button", { name: "Was the violation avoidable?" }).click();
   await page.getByText(/^From (step \d+ on|the very beginning), most other runs violate agreement/).waitFor();
   const bars = await page.locator(".hindsight rect").evaluateAll((all) => all.map((bar) => Number(bar.getAttribute("height"))));
   assert.equal(bars.at(-1), 100, "once it has happened every other run has it too");

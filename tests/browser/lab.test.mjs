@@ -116,7 +116,7 @@ test("a recorded history opens by dropping its file, with queues as well", async
   await drop(page, recorded);
   await says(page, "no,no");
   await page.getByRole("heading", { name: "A history from a file" }).waitFor();
-  await page.getByLabel("Clients share").selectOption("lock");
+  await page.getByLabel("Shared object").selectOption("lock");
   await until(async () => (await page.getByRole("button", { name: "Add an unlock" }).count()) === 1, "a lock");
 });
 

@@ -235,7 +235,7 @@ test("One-Hop's event reaches everybody along its slices and units, and its time
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/one-hop?nodes=100&seed=4");
   await tab(page, "Actions").click();
-  await panel(page).getByRole("button", { name: "Let time pass" }).click();
+  await panel(page).getByRole("button", { name: "Advance time" }).click();
   await settled(page);
   await until(async () => (await panel(page).locator(".series").count()) >= 2, "the charts");
 });
@@ -293,7 +293,7 @@ test("long work shows how far it is and can be broken off, and the page stays", 
   await panel(page).getByRole("button", { name: "Look up", exact: true }).click();
   await stopped;
   await settled(page);
-  await tab(page, "Measures").click();
+  await tab(page, "Metrics").click();
   await panel(page).locator(".chart").first().waitFor();
   // The address is written a moment after what it says.
   const done = /lookups\.(?!200000\b)\d+/;

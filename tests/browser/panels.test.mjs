@@ -233,7 +233,7 @@ test("the same run without the crash, beside it", async (t) => {
   await page.keyboard.press("Shift+ArrowRight");
   await stepIs(page, 21);
   await page.keyboard.press("b");
-  await page.getByRole("button", { name: "The same run without this" }).click();
+  await page.getByRole("button", { name: "Replay without this intervention" }).click();
   const compared = page.locator(".compared");
   await says(compared, /Up to step 10 they are identical/);
   await says(compared, /step 11[\s\S]*p1 crashes\./);

@@ -88,7 +88,7 @@ test("whether a program is right is tried out, and a run that breaks it can be w
   const { open } = await chromium(t);
   const page = await open("#v1/own");
   const tried = page.locator(".trials");
-  const ask = () => tried.getByRole("button", { name: "Is it right?" }).click();
+  const ask = () => tried.getByRole("button", { name: "Check the program" }).click();
   await type(page, TWO_LEADERS);
   await until(() => verdict(page, "never two leaders"), "the promise is judged");
   await ask();
@@ -96,7 +96,7 @@ test("whether a program is right is tried out, and a run that breaks it can be w
   await type(page, ONE_AFTER_THE_OTHER);
   await until(() => verdict(page, "never two waiting"), "another promise is judged");
   await ask();
-  await tried.getByRole("button", { name: "Watch it" }).click({ timeout: 60_000 });
+  await tried.getByRole("button", { name: "Replay it" }).click({ timeout: 60_000 });
   await until(async () => (await page.locator("body").innerText()).includes("never_two_waiting` was violated"), "the run");
 });
 
@@ -106,7 +106,7 @@ test("a search that is stopped gets no tick, and a property that returns nothing
   await type(page, "x = 0\n\ndef on_add():\n    x += 1\n\ndef never_negative(processes):\n    any(p.x < 0 for p in processes)\n");
   await page.locator("#program-mistakes", { hasText: "`never_negative` returns nothing" }).waitFor();
   const tried = page.locator(".trials");
-  await tried.getByRole("button", { name: "Is it right?" }).click();
+  await tried.getByRole("button", { name: "Check the program" }).click();
   await tried.getByText(/[1-9][\d,]* states/).waitFor();
   await tried.getByRole("button", { name: "Stop" }).click();
   await tried.locator("li", { hasText: "this is not a proof" }).locator(".verdict-unknown").waitFor();
@@ -153,7 +153,7 @@ def never_forgotten(processes):
   await student.locator(".cm-content").waitFor();
   await type(student, right);
   await until(async () => !(await student.evaluate(() => globalThis.bivalent.link())).includes(task.slice(url.length, -200)), "the program to run");
-  await student.getByRole("button", { name: "Is it right?" }).click();
+  await student.getByRole("button", { name: "Check the program" }).click();
   await student.locator(".question .met").waitFor();
   const handed = await student.locator(".question .link-field").inputValue();
   assert.match(command("mark", file("answers.txt", `${handed}\n`), "--task", task), /solved/);

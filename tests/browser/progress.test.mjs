@@ -36,7 +36,7 @@ async function answerTwo(page) {
   await page.getByPlaceholder("Your answer").fill("4");
   await button(page, "Check").click();
   await button(page, "Next exercise").click();
-  await button(page, "Nobody wanted 0").click();
+  await button(page, "No process proposed 0").click();
   await done(page, "2 of 3");
 }
 
@@ -164,7 +164,7 @@ test("full storage is reported, and work stays while the page is open", async (t
   await page.getByText("Your program is not being saved").waitFor();
   await append(page, "# mine");
   await button(page, "Exercise 2").click();
-  await button(page, "Nobody wanted 0").click();
+  await button(page, "No process proposed 0").click();
   await button(page, "Exercise 1").click();
   await has(page, "# mine");
   await done(page, "1 of 2");

@@ -26,9 +26,9 @@ test("a teacher makes a question, and a student sees nothing of what follows bef
   await ask(teacher);
   await teacher.getByLabel("Question", { exact: true }).fill("Who decides <b>first</b>?");
   for (const [i, text] of ["p0", "p1", "nobody"].entries()) await teacher.getByLabel(`Answer ${i + 1}`, { exact: true }).fill(text);
-  await teacher.getByLabel("Remark on answer 1").fill("p0 is <i>late</i>.");
+  await teacher.getByLabel("Feedback on answer 1").fill("p0 is <i>late</i>.");
   assert.equal(await teacher.locator(".ask-form .link-field").count(), 0, "no answer is marked yet");
-  await teacher.getByLabel("Answer 2 is right").click();
+  await teacher.getByLabel("Answer 2 is correct").click();
   const link = await teacher.locator(".ask-form .link-field").inputValue();
   assert.doesNotMatch(link, /nobody|decides/);
 
@@ -76,7 +76,7 @@ test("a task that its author has solved is solved, signed and handed in", async 
   assert.equal(await teacher.getByLabel("termination: violated").count(), 0, "what can never be is not on offer");
   assert.ok(await teacher.getByLabel("agreement: violated").isChecked(), "what was brought about");
   await teacher.getByLabel("only delays, pauses and reordering").click();
-  await teacher.getByLabel("Solutions are signed").click();
+  await teacher.getByLabel("Solutions include a name").click();
   const link = await teacher.locator(".ask-form .link-field").inputValue();
 
   const student = await open(link.slice(url.length), { viewport: phone, touch: true });

@@ -15,6 +15,6 @@ test("figure 8 stands under Raft and Multi-Paxos side by side on a small phone, 
   const [left, right] = await Promise.all([raft, paxos].map((side) => side.locator("table").boundingBox()));
   assert.ok(left.y === right.y && left.x + left.width <= right.x && right.x + right.width <= 360, JSON.stringify([left, right]));
   await accessible(page);
-  await paxos.getByRole("button", { name: "Go on from here" }).click();
+  await paxos.getByRole("button", { name: "Continue from here" }).click();
   await until(async () => /^#v1\/multi-paxos.*at=49/.test(await page.evaluate(() => location.hash)), "the other run");
 });

@@ -1,6 +1,7 @@
 //! `figures`: reproduces figures from the papers and prints measured and published values side by
 //! side.
 
+mod json_names;
 mod plot;
 
 use super::overlay::run_with_progress;
@@ -134,14 +135,14 @@ fn as_json(figure: &PaperFigure, table: &ResultTable) -> Value {
     let row = |row: &ResultRow| {
         json!({
             "at": row.at,
-            "name": figure.x_axis.category(row.at).map(|name| name.en),
+            "name": figure.x_axis.category(row.at).map(json_names::json_name),
             "cells": row.cells.iter().map(cell).collect::<Vec<_>>(),
         })
     };
     json!({
         "figure": figure.name,
         "source": figure.source,
-        "columns": table.columns.iter().map(|name| name.en).collect::<Vec<_>>(),
+        "columns": table.columns.iter().copied().map(json_names::json_name).collect::<Vec<_>>(),
         "rows": table.rows.iter().map(row).collect::<Vec<_>>(),
     })
 }

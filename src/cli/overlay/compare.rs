@@ -79,12 +79,14 @@ const MEASURES: [(Phrase, Measure); 9] = [
     (phrase!("hops", "跳数"), |one| format_fixed_point(one.found.hops.mean(), 3)),
     (phrase!("stretch", "伸展"), |one| format_fixed_point(one.found.stretch(), 3)),
     (phrase!("messages", "消息"), |one| format_fixed_point(one.found.messages.mean(), 3)),
-    (phrase!("state", "状态"), |one| format_fixed_point(one.state.mean(), 3)),
+    (phrase!("table entries", "表项数"), |one| format_fixed_point(one.state.mean(), 3)),
     (phrase!("hit a failed node, %", "遇失效节点（%）"), |one| {
         percent(one.found.delayed, one)
     }),
     (phrase!("failed, %", "失败（%）"), |one| percent(one.found.failed, one)),
-    (phrase!("upkeep, B/s", "维护（字节/秒）"), |one| format_fixed_point(one.upkeep, 3)),
+    (phrase!("maintenance, B/s", "维护（字节/秒）"), |one| {
+        format_fixed_point(one.upkeep, 3)
+    }),
     (phrase!("lookups, B/s", "查找（字节/秒）"), |one| format_fixed_point(one.lookups, 3)),
 ];
 

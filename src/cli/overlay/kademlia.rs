@@ -54,7 +54,7 @@ fn run_static(arguments: &Arguments, language: Language) -> CommandResult {
     );
     measurements.add_thousandths(
         "mean_questions",
-        phrase!("mean questions", "平均询问数"),
+        phrase!("mean queries", "平均询问数"),
         questions.mean(),
     );
     result.add_cost_measurements(&mut measurements, &forest);
@@ -84,12 +84,12 @@ fn run_with_churn(arguments: &Arguments, session: Time, language: Language) -> C
     );
     measurements.add_thousandths(
         "mean_questions",
-        phrase!("mean questions", "平均询问数"),
+        phrase!("mean queries", "平均询问数"),
         counts.questions.mean(),
     );
     measurements.add(
         "evicted_silent",
-        phrase!("silent contacts dropped", "剔除的无响应联系人"),
+        phrase!("unresponsive contacts dropped", "剔除的无响应联系人"),
         counts.evicted_silent,
     );
     measurements.report(

@@ -111,21 +111,21 @@ fn measure(system: &OneHop, span: Time, events: u32) -> Measurements {
     let mut measurements = Measurements::default();
     measurements.add("nodes", phrase!("nodes up", "在线节点"), system.live());
     measurements.add("slices", phrase!("slices", "切片"), settings.slices);
-    measurements.add("units", phrase!("units in each", "每切片单元数"), settings.units);
+    measurements.add("units", phrase!("units per slice", "每切片单元数"), settings.units);
     measurements.add_thousandths(
         "events_per_second",
-        phrase!("events a second", "每秒事件数"),
+        phrase!("events per second", "每秒事件数"),
         rate,
     );
     measurements.add_thousandths(
         "seconds_to_hear",
-        phrase!("mean time to hear, s", "平均获知时间（秒）"),
+        phrase!("mean dissemination time, s", "平均传播时间（秒）"),
         spread.mean_delay().0 / 1000,
     );
     measurements.add("lookups", phrase!("lookups", "查找"), lookups.asked);
     measurements.add(
         "percent_first_try_failed",
-        phrase!("first try failed, %", "首次失败（%）"),
+        phrase!("first attempt failed, %", "首次失败（%）"),
         format_fixed_point(lookups.failed_in_a_million(), 4),
     );
     let predicted = u128::from(rate) * u128::from(spread.mean_delay().0);
@@ -139,12 +139,16 @@ fn measure(system: &OneHop, span: Time, events: u32) -> Measurements {
         phrase!("lookups of 0, 1, 2, ... hops", "0、1、2……跳的查找数"),
         lookups.hops.to_vec(),
     );
-    measurements.add("abandoned", phrase!("lookups given up", "放弃的查找"), lookups.abandoned);
-    measurements.add("heard_twice", phrase!("events heard twice", "重复获知的事件"), spread.twice);
-    measurements.add("lost", phrase!("events lost on the way", "途中丢失的事件"), spread.lost);
+    measurements.add("abandoned", phrase!("lookups abandoned", "放弃的查找"), lookups.abandoned);
+    measurements.add(
+        "heard_twice",
+        phrase!("events received twice", "重复获知的事件"),
+        spread.twice,
+    );
+    measurements.add("lost", phrase!("events lost", "途中丢失的事件"), spread.lost);
     measurements.add(
         "leaders_lost",
-        phrase!("slice leaders that died", "失效的切片领导者"),
+        phrase!("slice leaders that failed", "失效的切片领导者"),
         spread.leaders_lost,
     );
     for role in Role::ALL {
@@ -163,12 +167,12 @@ fn measure(system: &OneHop, span: Time, events: u32) -> Measurements {
     );
     measurements.add(
         "bytes_per_node",
-        phrase!("bytes a node", "每节点字节数"),
+        phrase!("bytes per node", "每节点字节数"),
         system.table_bytes() / u64::from(system.live().max(1)),
     );
     measurements.add(
         "table_entries",
-        phrase!("entries if each node kept its own", "若各节点自存的表项数"),
+        phrase!("entries without table sharing", "若各节点自存的表项数"),
         system.table_entries(),
     );
     measurements

@@ -172,13 +172,13 @@ fn add_costs(measurements: &mut Measurements, pastry: &Pastry) {
     let nodes = u64::from(pastry.joined().len()).max(1);
     measurements.add(
         "bytes_per_node",
-        phrase!("bytes a node", "每节点字节数"),
+        phrase!("bytes per node", "每节点字节数"),
         pastry.bytes() / nodes,
     );
     if pastry.join_requests() > 0 {
         measurements.add(
             "requests_per_join",
-            phrase!("requests for a join", "每次加入的请求数"),
+            phrase!("requests per join", "每次加入的请求数"),
             pastry.join_requests() / nodes,
         );
     }
@@ -204,7 +204,7 @@ fn look_up(
         let each = pastry.repairs().all() * 1000 / u64::from(failed);
         measurements.add_thousandths(
             "requests_per_failure",
-            phrase!("requests that repaired, for each of these", "每个失效节点的修复请求数"),
+            phrase!("repair requests per failed node", "每个失效节点的修复请求数"),
             each,
         );
     }
@@ -265,7 +265,7 @@ fn run_with_churn(
     let spent = (up * u128::from(arguments.time.0)).max(1);
     measurements.add_thousandths(
         "upkeep_bytes",
-        phrase!("joins and upkeep, bytes a second and node", "加入与维护开销（每节点每秒字节数）"),
+        phrase!("joins and maintenance, B/s per node", "加入与维护开销（每节点每秒字节数）"),
         (u128::from(bytes) * 1_000_000_000 / spent) as u64,
     );
     life.outcome().clone()
@@ -278,7 +278,7 @@ fn add_lookup_statistics(measurements: &mut Measurements, pastry: &Pastry, found
         phrase!("average hops", "平均跳数"),
         found.hops.mean(),
     );
-    measurements.add("max_hops", phrase!("most hops", "最大跳数"), found.hops.max());
+    measurements.add("max_hops", phrase!("maximum hops", "最大跳数"), found.hops.max());
     measurements.add(
         "hops",
         phrase!("lookups by hops from 0", "按跳数（从 0 起）的查找数"),
@@ -286,16 +286,16 @@ fn add_lookup_statistics(measurements: &mut Measurements, pastry: &Pastry, found
     );
     measurements.add_thousandths(
         "stretch",
-        phrase!("distance travelled over the direct one", "路由距离与直线距离之比"),
+        phrase!("stretch (route distance / direct distance)", "路由距离与直线距离之比"),
         found.stretch(),
     );
     for (key, name, count) in [
-        ("rare", phrase!("hops by the rare case", "罕见情形的跳数"), found.rare),
-        ("timeouts", phrase!("time-outs", "超时"), found.timeouts),
+        ("rare", phrase!("hops routed by the rare case", "罕见情形的跳数"), found.rare),
+        ("timeouts", phrase!("timeouts", "超时"), found.timeouts),
         ("right", phrase!("delivered at the closest node", "到达最近节点"), found.right),
         ("wrong", phrase!("delivered elsewhere", "到达其他节点"), found.wrong),
         ("dropped", phrase!("dropped by malicious nodes", "被恶意节点丢弃"), found.dropped),
-        ("lost", phrase!("gone in circles", "在环路中丢失"), found.lost),
+        ("lost", phrase!("routing loops", "路由环路"), found.lost),
     ] {
         measurements.add(key, name, count);
     }
@@ -303,13 +303,9 @@ fn add_lookup_statistics(measurements: &mut Measurements, pastry: &Pastry, found
         let id = |node| pastry.population().id(node);
         measurements.add(
             "witness",
-            phrase!("the first of these", "其中第一个"),
+            phrase!("first misrouted lookup", "其中第一个"),
             format!("{source}: {key} -> {at} ({}), {closer} ({})", id(at), id(closer)),
         );
     }
-    measurements.add(
-        "events",
-        phrase!("messages and time-outs", "消息与超时事件"),
-        pastry.events(),
-    );
+    measurements.add("events", phrase!("messages and timeouts", "消息与超时事件"), pastry.events());
 }

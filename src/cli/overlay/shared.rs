@@ -108,12 +108,12 @@ impl SharedArguments {
         let rate = |bytes: u64| ratio(u128::from(bytes) * 1_000_000, spent, 1000);
         measurements.add_thousandths(
             "upkeep_bytes",
-            phrase!("upkeep, bytes a second and node", "维护开销（每节点每秒字节数）"),
+            phrase!("maintenance, B/s per node", "维护开销（每节点每秒字节数）"),
             rate(upkeep),
         );
         measurements.add_thousandths(
             "lookup_bytes",
-            phrase!("lookups, bytes a second and node", "查找开销（每节点每秒字节数）"),
+            phrase!("lookups, B/s per node", "查找开销（每节点每秒字节数）"),
             rate(lookups),
         );
         (measurements, took)
@@ -130,7 +130,7 @@ impl StaticNetworkResult {
     pub fn node_counts(&self) -> Measurements {
         let mut measurements = Measurements::default();
         measurements.add("nodes", phrase!("nodes", "节点"), self.nodes);
-        measurements.add("dead", phrase!("of these dead", "其中失效"), self.dead);
+        measurements.add("dead", phrase!("failed nodes", "失效节点"), self.dead);
         measurements
     }
 
@@ -145,13 +145,13 @@ impl StaticNetworkResult {
         measurements.add("failed", phrase!("lookups failed", "失败的查找"), self.lookups.failed);
         measurements.add(
             "state",
-            phrase!("nodes that a node knows", "节点所知的节点数"),
+            phrase!("routing entries per node", "每个节点的路由表项"),
             overlay.state(0),
         );
         let bytes = overlay.bytes();
         measurements.add("table_bytes", phrase!("bytes for all tables", "全部表的字节数"), bytes);
         let each = bytes / u64::from(self.nodes.max(1));
-        measurements.add("bytes_per_node", phrase!("bytes a node", "每节点字节数"), each);
+        measurements.add("bytes_per_node", phrase!("bytes per node", "每节点字节数"), each);
     }
 
     /// Formats the time taken to build the tables and to run the lookups.

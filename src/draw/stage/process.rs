@@ -219,7 +219,7 @@ fn badge_size(radius: f64) -> f64 {
 
 fn aria_label(view: &RunView, process: &ProcessView, language: Language) -> String {
     let mut parts = vec![process.name.clone(), process.status_title.clone()];
-    parts.extend(process.glance.iter().map(|field| format!("{} {}", field.name, field.value)));
+    parts.extend(process.glance.iter().map(|field| format!("{} {}", field.title, field.value)));
     parts.extend(process.gathering.as_ref().map(|gathering| {
         describe_quorum_progress(language, &gathering.title, gathering.have.len(), gathering.need)
     }));
@@ -307,6 +307,7 @@ fn lines(
     let short = || BYZANTINE_LABEL.say(language).to_owned();
     let plain = |value: String| StateField {
         name: String::new(),
+        title: String::new(),
         value,
         mark: None,
         changed: false,
@@ -376,7 +377,7 @@ fn line_width(field: &StateField) -> f64 {
     let badge = if field.mark.is_some() { 18.0 } else { 0.0 };
     // Changed values are bold, and therefore wider.
     let letters = if field.changed { 1.1 } else { 1.0 };
-    (text_width(&field.name, FONT_SIZE) + text_width(&field.value, FONT_SIZE)) * letters
+    (text_width(&field.title, FONT_SIZE) + text_width(&field.value, FONT_SIZE)) * letters
         + 4.0
         + badge
 }
@@ -450,12 +451,12 @@ fn label_element(scene: &StageScene<'_>, process: &ProcessView, at: Point) -> Op
         if let Some(anchor) = anchor {
             text = text.with_attribute("text-anchor", anchor);
         }
-        let text = if field.name.is_empty() {
+        let text = if field.title.is_empty() {
             text.with_text(&field.value)
         } else {
             let value = format!("\u{a0}{}", field.value);
             text.with_children([
-                SvgElement::new("tspan", "quiet").with_text(&field.name),
+                SvgElement::new("tspan", "quiet").with_text(&field.title),
                 SvgElement::new("tspan", "").with_text(value),
             ])
         };
@@ -486,13 +487,13 @@ fn shortened(mut field: StateField, available: f64) -> StateField {
     }
     // Truncate the name first, because the value is more informative.
     for is_name in [true, false] {
-        let text = if is_name { field.name.clone() } else { field.value.clone() };
+        let text = if is_name { field.title.clone() } else { field.value.clone() };
         let mut letters = text.chars().count();
         while line_width(&field) > available + 2.0 && letters > MIN_CHARS {
             letters -= 1;
             let short: String = text.chars().take(letters).collect();
             let short = format!("{}…", short.trim_end());
-            *(if is_name { &mut field.name } else { &mut field.value }) = short;
+            *(if is_name { &mut field.title } else { &mut field.value }) = short;
         }
     }
     field
@@ -576,10 +577,17 @@ mod tests {
             let name = name.to_owned();
             let value = value.to_owned();
             let field = shortened(
-                StateField { name, value, mark: Some(2), changed: false, was: None },
+                StateField {
+                    title: name.clone(),
+                    name,
+                    value,
+                    mark: Some(2),
+                    changed: false,
+                    was: None,
+                },
                 available,
             );
-            format!("{} {}", field.name, field.value)
+            format!("{} {}", field.title, field.value)
         };
         assert_eq!(line("accepted", "1.2: 2", 200.0), "accepted 1.2: 2");
         assert_eq!(line("accepted", "1.2: 2", 100.0), "acc… 1.2: 2");

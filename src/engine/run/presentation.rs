@@ -13,7 +13,10 @@ use bivalent_wire::{
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StateEntry {
+    /// The name by which scripts refer to the entry. It must not change.
     pub name: Phrase,
+    /// The label that is displayed.
+    pub title: Phrase,
     /// The current value.
     pub value: String,
     /// The proposed value that the entry contains, which determines its colour and shape.
@@ -21,9 +24,14 @@ pub struct StateEntry {
 }
 
 impl StateEntry {
-    /// Creates an entry without a proposed value.
-    pub fn new(name: Phrase, value: impl ToString) -> Self {
-        Self { name, value: value.to_string(), proposed_value: None }
+    /// Creates an entry without a proposed value, named after its title.
+    pub fn new(title: Phrase, value: impl ToString) -> Self {
+        Self { name: title, title, value: value.to_string(), proposed_value: None }
+    }
+
+    /// Sets a name that differs from the title.
+    pub fn with_name(self, name: Phrase) -> Self {
+        Self { name, ..self }
     }
 
     /// Sets the proposed value that the entry shows.
@@ -240,6 +248,12 @@ pub trait ProtocolText: Protocol {
     /// True if an output marks a step that earlier versions of this implementation took
     /// differently, so that old scenario URLs may replay differently.
     fn marks_correction(&self, _output: &<Self::Process as Process>::Output) -> bool {
+        false
+    }
+
+    /// True if the receiver of this message accepts it, unless it reports that it ignores or
+    /// rejects it.
+    fn is_accepted_by_default(&self, _message: &<Self::Process as Process>::Message) -> bool {
         false
     }
 

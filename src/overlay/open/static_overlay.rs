@@ -270,8 +270,8 @@ impl<T: StaticTables> Overlay for StaticOverlay<T> {
 
     fn roles(&self, node: Node) -> Vec<Phrase> {
         vec![match self.up.contains(node) {
-            true => phrase!("answers", "在线"),
-            false => phrase!("does not answer", "没有响应"),
+            true => phrase!("up", "在线"),
+            false => phrase!("unresponsive", "没有响应"),
         }]
     }
 

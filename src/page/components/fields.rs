@@ -34,7 +34,7 @@ pub fn Fields(props: &FieldsProps) -> Html {
 fn row(field: &StateField, language: Language) -> Html {
     html! {
         <div class={classes!("field", field.changed.then_some("changed"))}>
-            <dt>{ &field.name }</dt>
+            <dt>{ &field.title }</dt>
             <dd>
                 if let Some(was) = &field.was {
                     <span class="hidden">{ BEFORE.say(language) }</span>

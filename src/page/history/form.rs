@@ -11,14 +11,14 @@ use bivalent_wire::{
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-const SHARE: Phrase = phrase!("Clients share", "客户端共享");
+const SHARE: Phrase = phrase!("Shared object", "客户端共享");
 const REGISTER: Phrase = phrase!("a register", "寄存器");
 const QUEUE: Phrase = phrase!("a queue", "队列");
 const LOCK: Phrase = phrase!("a lock", "锁");
 const REMOVE: Phrase = phrase!("Remove", "删除");
 const CLIENT: Phrase = phrase!("Client", "客户端");
-const DOES: Phrase = phrase!("does", "操作");
-const OBJECT: Phrase = phrase!("to", "对象");
+const DOES: Phrase = phrase!("operation", "操作");
+const OBJECT: Phrase = phrase!("object", "对象");
 const EXPECTED: Phrase = phrase!("expects", "期望");
 const VALUE: Phrase = phrase!("value", "值");
 const FROM: Phrase = phrase!("from", "开始");
@@ -33,7 +33,7 @@ pub fn short_operation_label(op_kind: OperationKind) -> Phrase {
         OperationKind::Append => phrase!("append", "追加"),
         OperationKind::Add => phrase!("add", "加"),
         OperationKind::Swap => phrase!("set", "改"),
-        OperationKind::Miss => phrase!("refused", "未改"),
+        OperationKind::Miss => phrase!("failed", "未改"),
         OperationKind::Enqueue => phrase!("enq", "入队"),
         OperationKind::Dequeue => phrase!("deq", "出队"),
         OperationKind::Acquire => phrase!("lock", "加锁"),
@@ -45,7 +45,7 @@ pub fn short_operation_label(op_kind: OperationKind) -> Phrase {
 fn full_label(op_kind: OperationKind) -> Phrase {
     match op_kind {
         OperationKind::Swap => phrase!("compare-and-set, successful", "比较并交换（CAS），成功"),
-        OperationKind::Miss => phrase!("compare-and-set, refused", "比较并交换（CAS），被拒绝"),
+        OperationKind::Miss => phrase!("compare-and-set, failed", "比较并交换（CAS），被拒绝"),
         OperationKind::Enqueue => phrase!("enqueue", "入队"),
         OperationKind::Dequeue => phrase!("dequeue", "出队"),
         other => short_operation_label(other),

@@ -40,7 +40,7 @@ const SLIDER_ACTIONS: [SliderAction; 4] = [
             "This many of every thousand live nodes fail at once, chosen at random. No node is notified.",
             "每一千个存活节点中随机有这么多个同时失效，不会通知任何节点。"
         ),
-        button: phrase!("Let them fail", "使其失效"),
+        button: phrase!("Fail nodes", "使其失效"),
         range: (1, 900, 1, 100),
         unit: phrase!("‰", "‰"),
     },
@@ -62,14 +62,13 @@ const SLIDER_ACTIONS: [SliderAction; 4] = [
             "Virtual time passes: nodes join and leave (churn), maintain their tables and look up keys. Their session length is in Settings.",
             "让虚拟时间流逝：节点不断加入和离开，维护各自的表，同时查找键。在线时长可以在“设置”中修改。"
         ),
-        button: phrase!("Let time pass", "让时间流逝"),
+        button: phrase!("Advance time", "让时间流逝"),
         range: (10, 3_600, 10, 300),
         unit: phrase!("s", "秒"),
     },
 ];
 
-const REPAIR: Phrase =
-    phrase!("Have every node check its neighbours once", "让每个节点检查一次邻居");
+const REPAIR: Phrase = phrase!("Make every node probe its neighbours", "让每个节点检查一次邻居");
 const REVIVE: Phrase = phrase!("Restart all nodes", "重启所有节点");
 
 #[derive(PartialEq, Properties)]

@@ -13,7 +13,7 @@ use yew::prelude::*;
 /// The maximum number of intervals between sampled steps. Longer runs are sampled evenly.
 const MAX_INTERVALS: u32 = 40;
 
-const ASK: Phrase = phrase!("Could it still have been avoided?", "当时还能避免吗？");
+const ASK: Phrase = phrase!("Was the violation avoidable?", "当时还能避免吗？");
 const ABOUT: Phrase = phrase!(
     "From each of these steps, 50 other runs of up to 300 steps are simulated, with events in a different order and no further interventions.",
     "从图中每一步起另外运行 50 次，每次至多 300 步：事件按别的顺序发生，且不再有干预。"

@@ -154,7 +154,7 @@ impl InspectorSections<'_> {
     }
 
     fn process_row(&self, process: &ProcessView) -> Html {
-        let glance = process.glance.iter().map(|field| format!("{} {}", field.name, field.value));
+        let glance = process.glance.iter().map(|field| format!("{} {}", field.title, field.value));
         let glance = glance.collect::<Vec<_>>().join(&say!(self.language(), ", ", "，"));
         html! {
             <li key={process.id}>

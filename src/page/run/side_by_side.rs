@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub const COMPARISON_TITLE: Phrase =
     phrase!("The same scenario, side by side", "同一场景，并排对照");
 const SCENES: Phrase = phrase!("Scenes", "各幕");
-const OPEN: Phrase = phrase!("Go on from here", "从这里继续");
+const OPEN: Phrase = phrase!("Continue from here", "从这里继续");
 
 /// Shows the replicated logs of two protocols side by side for the current scenario.
 #[component]

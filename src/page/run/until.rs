@@ -157,14 +157,14 @@ fn process_select(language: Language, view: &RunView, process_id: &UseStateHandl
     }
 }
 
-/// Returns the distinct names of a process's state fields.
+/// Returns the distinct titles of a process's state fields.
 fn labels(view: &RunView, process_id: u32) -> Vec<String> {
     let mut labels: Vec<String> = Vec::new();
     if let Some(process) = view.process(process_id) {
         let fields = process.state.iter().chain(&process.stable).chain(&process.glance);
         for field in fields {
-            if !labels.contains(&field.name) {
-                labels.push(field.name.clone());
+            if !labels.contains(&field.title) {
+                labels.push(field.title.clone());
             }
         }
     }

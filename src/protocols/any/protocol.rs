@@ -194,6 +194,10 @@ macro_rules! define_any_protocol {
                 match output { $(AnyOutput::$Protocol(it) => $module::$Protocol.marks_correction(it),)* }
             }
 
+            fn is_accepted_by_default(&self, message: &AnyMessage) -> bool {
+                match message { $(AnyMessage::$Protocol(it) => $module::$Protocol.is_accepted_by_default(it),)* }
+            }
+
             fn describe_reason(&self, reason: &AnyReason, language: Language) -> String {
                 match reason { $(AnyReason::$Protocol(it) => $module::$Protocol.describe_reason(it, language),)* }
             }

@@ -227,13 +227,15 @@ fn accepted_entry(disk: &Disk) -> StateEntry {
 }
 
 fn preference_entry(disk: &Disk) -> StateEntry {
-    StateEntry::new(phrase!("now wants", "现在想要"), or_dash(disk.accepted))
+    StateEntry::new(phrase!("prefers", "偏好"), or_dash(disk.accepted))
+        .with_name(phrase!("now wants", "现在想要"))
         .with_proposed_value(disk.accepted)
 }
 
 fn received_entry(disk: &Disk) -> StateEntry {
     let all = disk.received.iter().map(|(p, value)| format!("{p}: {value}"));
-    StateEntry::new(phrase!("heard", "已听到"), all.collect::<Vec<_>>().join(", "))
+    StateEntry::new(phrase!("received", "已收到"), all.collect::<Vec<_>>().join(", "))
+        .with_name(phrase!("heard", "已听到"))
 }
 
 fn votes_entry(disk: &Disk, language: Language) -> StateEntry {

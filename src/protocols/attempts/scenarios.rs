@@ -154,7 +154,7 @@ fn blocked() -> Vec<BuiltInScenario> {
         ),
         one(
             "after-you",
-            phrase!("After you: a livelock", "您先请：活锁（livelock）"),
+            phrase!("A livelock", "活锁"),
             phrase!(
                 "Each process adopts the other's value at the same time, again and again. No process crashes and every message arrives, but the run never terminates.",
                 "两个进程总是同时改用对方的值，一遍又一遍。没有进程崩溃，每条消息都送达，却永远没有结果。",

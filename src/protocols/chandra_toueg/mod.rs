@@ -167,7 +167,8 @@ fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
             .with_proposed_value(state.proposed),
         StateEntry::new(phrase!("round", "轮次"), state.round),
         estimate_entry(state),
-        StateEntry::new(phrase!("taken over", "采纳自"), or_dash(since)),
+        StateEntry::new(phrase!("estimate origin", "估计值来源"), or_dash(since))
+            .with_name(phrase!("taken over", "采纳自")),
         StateEntry::new(phrase!("decided", "已决定"), or_dash(state.decided))
             .with_proposed_value(state.decided),
     ]
@@ -187,7 +188,7 @@ fn quorum_progress(state: &Disk, n: u32, language: Language) -> Option<QuorumPro
             (phrase!("estimates", "估计值"), state.estimate_senders(), None)
         }
         RoundState::AwaitingAcks { acks, .. } => {
-            (phrase!("followers", "采纳者"), acks, state.estimate.map(|estimate| estimate.value))
+            (phrase!("acks", "确认"), acks, state.estimate.map(|estimate| estimate.value))
         }
     };
     Some(run::quorum_progress(title, have.iter(), majority(n), mark, language))
@@ -209,10 +210,10 @@ impl ProtocolText for ChandraToueg {
         let leads = coordinator(memory.round, n);
         state.insert(2, StateEntry::new(phrase!("coordinator", "协调者"), leads));
         state.extend(suspects.clone());
-        state.push(StateEntry::new(
-            phrase!("wrong suspicions", "误会次数"),
-            member.false_suspicions,
-        ));
+        state.push(
+            StateEntry::new(phrase!("false suspicions", "误判次数"), member.false_suspicions)
+                .with_name(phrase!("wrong suspicions", "误会次数")),
+        );
         let round = StateEntry::new(phrase!("round", "轮次"), memory.round);
         ProcessSummary {
             highlights: [round, estimate_entry(memory)].into_iter().chain(suspects).collect(),

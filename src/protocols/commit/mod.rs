@@ -184,7 +184,7 @@ fn describe_stage(record: &LogRecord, language: Language) -> String {
     };
     let stage = stage.say(language);
     match record.is_heuristic {
-        true => say!(language, "{stage} by hand", "{stage}（人工）"),
+        true => say!(language, "{stage} manually", "{stage}（人工）"),
         false => stage.to_owned(),
     }
 }

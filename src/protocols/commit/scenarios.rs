@@ -114,7 +114,7 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "late-log",
-            phrase!("Sent before it is logged", "先通知，后写日志"),
+            phrase!("Commit sent before it is logged", "先通知，后写日志"),
             phrase!(
                 "p0 tells all to commit and crashes. It restarts with an empty log, so it aborts.",
                 "p0 通知所有进程提交后崩溃。重启时它的日志是空的，于是中止。",

@@ -179,8 +179,8 @@ fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
 /// Returns the coordinator's progress towards a quorum of acceptable-value lists or of acks.
 fn quorum_progress(state: &Disk, n: u32, language: Language) -> Option<QuorumProgress> {
     let (title, need) = match round_kind(state.round) {
-        RoundKind::List => (phrase!("lists", "清单"), n - max_faults(n)),
-        RoundKind::Ack => (phrase!("confirmations", "确认"), max_faults(n) + 1),
+        RoundKind::List => (phrase!("acceptable sets", "可接受集合"), n - max_faults(n)),
+        RoundKind::Ack => (phrase!("acks", "确认"), max_faults(n) + 1),
         RoundKind::Lock | RoundKind::Release => return None,
     };
     let have = state.received.keys().copied();

@@ -126,7 +126,7 @@ fn list_or_count(all: ProcessSet, language: Language) -> String {
 fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
     let report = |(p, Report { value, heard }): (&ProcessId, &Report)| {
         let heard = list_or_count(*heard, language);
-        say!(language, "{p}: {value}, heard of: {heard}", "{p}：{value}，听到过：{heard}")
+        say!(language, "{p}: {value}, predecessors: {heard}", "{p}：{value}，前驱：{heard}")
     };
     let report = match state.reports.len() {
         0 => None,
@@ -139,7 +139,8 @@ fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
         StateEntry::new(phrase!("proposes", "提出"), or_dash(state.proposed))
             .with_proposed_value(state.proposed),
         heard_entry(state, language),
-        StateEntry::new(phrase!("was told", "得知"), or_dash(report)),
+        StateEntry::new(phrase!("reports", "收到的报告"), or_dash(report))
+            .with_name(phrase!("was told", "得知")),
         StateEntry::new(phrase!("decided", "已决定"), or_dash(state.decided))
             .with_proposed_value(state.decided),
     ]
@@ -147,7 +148,8 @@ fn state_entries(state: &Disk, language: Language) -> Vec<StateEntry> {
 
 fn heard_entry(state: &Disk, language: Language) -> StateEntry {
     let who = (!state.heard.is_empty()).then(|| list_or_count(state.heard, language));
-    StateEntry::new(phrase!("heard of", "听到过"), or_dash(who))
+    StateEntry::new(phrase!("heard from", "前驱"), or_dash(who))
+        .with_name(phrase!("heard of", "听到过"))
 }
 
 impl ProtocolText for InitiallyDead {

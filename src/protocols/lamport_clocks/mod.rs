@@ -174,7 +174,11 @@ impl ProtocolText for LamportClocks {
     fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {
         match input {
             Input::Event => {
-                say!(language, "{p} is asked for an internal event", "要求 {p} 执行一个内部事件")
+                say!(
+                    language,
+                    "{p} is asked to perform an internal event",
+                    "要求 {p} 执行一个内部事件"
+                )
             }
             Input::Send(to) => {
                 say!(language, "{p} is asked to send to {to}", "要求 {p} 向 {to} 发送消息")
@@ -184,8 +188,8 @@ impl ProtocolText for LamportClocks {
 
     fn describe_choice(&self, p: ProcessId, option: u32, language: Language) -> String {
         match ProcessId(option) {
-            me if me == p => say!(language, "{p} picks itself", "{p} 选中了自己"),
-            other => say!(language, "{p} picks {other}", "{p} 选中了 {other}"),
+            me if me == p => say!(language, "{p} chooses an internal event", "{p} 选择内部事件"),
+            other => say!(language, "{p} chooses to send to {other}", "{p} 选择发给 {other}"),
         }
     }
 

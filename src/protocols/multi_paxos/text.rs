@@ -25,10 +25,10 @@ fn describe_role(server: &Server, language: Language) -> String {
     match server.role {
         Role::Follower => say!(language, "follower", "跟随者"),
         Role::Preparing { ballot, .. } => {
-            say!(language, "prepares ballot {ballot}", "准备轮次 {ballot}")
+            say!(language, "phase 1 of ballot {ballot}", "准备轮次 {ballot}")
         }
         Role::Leading { ballot, .. } => {
-            say!(language, "leads ballot {ballot}", "领导轮次 {ballot}")
+            say!(language, "leader of ballot {ballot}", "领导轮次 {ballot}")
         }
     }
 }
@@ -44,7 +44,8 @@ fn disk_fields(disk: &Disk) -> Vec<StateEntry> {
             phrase!("promised", "已承诺"),
             or_dash((disk.promised > 0).then_some(disk.promised)),
         ),
-        StateEntry::new(phrase!("ballots in the log", "日志中的轮次"), ballots(&disk.log)),
+        StateEntry::new(phrase!("log (ballots)", "日志（轮次）"), ballots(&disk.log))
+            .with_name(phrase!("ballots in the log", "日志中的轮次")),
     ]
 }
 
@@ -175,7 +176,8 @@ impl ProtocolText for MultiPaxos {
         };
         let standing = StateEntry::new(phrase!("ballot", "轮次"), standing);
         let log = StateEntry::new(phrase!("log", "日志"), ballots(&server.disk.log));
-        let applied = StateEntry::new(phrase!("applied to", "已执行到"), server.applied);
+        let applied = StateEntry::new(phrase!("last applied", "已应用到"), server.applied)
+            .with_name(phrase!("applied to", "已执行到"));
         let mut state = vec![now, applied.clone()];
         state
             .push(StateEntry::new(phrase!("known leader", "已知的领导者"), or_dash(server.leader)));

@@ -17,8 +17,8 @@ const READ: Phrase = phrase!(
     "改动程序的任何一行，运行也随之改变。"
 );
 const MISSING: Phrase = phrase!(
-    "One idea is missing here. Add it, and click “Is it right?” below the program.",
-    "这里缺了一个关键思路。把它补上，再点击程序下方的“写对了吗？”。"
+    "This program is incomplete. Complete it, and click “Check the program” below the program.",
+    "这个程序还不完整。请补全，然后点击程序下方的“检查程序”。"
 );
 
 /// Returns the scenario with the default program.
@@ -113,8 +113,8 @@ fn build() -> Vec<BuiltInScenario> {
     });
     let title = phrase!("An empty program", "空白程序");
     let about = phrase!(
-        "Write what each process does. “How to write one” below the program is the full reference.",
-        "写下每个进程做什么。程序下方的“怎样写程序”列出了全部用法。"
+        "Write the event handlers of a process. See “Language reference” below the program.",
+        "写出进程的事件处理函数。参见程序下方的“语言参考”。"
     );
     let empty = built_in(title, EMPTY, "empty".to_owned(), about, FINISH);
     let counts = EXAMPLES.iter().find(|example| example.name == "snapshot");

@@ -220,11 +220,13 @@ fn format_vote(vote: Option<Vote>) -> String {
 
 fn disk_entries(disk: &Disk) -> Vec<StateEntry> {
     vec![
-        StateEntry::new(phrase!("last tried", "最近使用的轮次"), disk.last_tried),
+        StateEntry::new(phrase!("last ballot", "最近使用的轮次"), disk.last_tried)
+            .with_name(phrase!("last tried", "最近使用的轮次")),
         StateEntry::new(phrase!("promised", "已承诺"), or_dash(disk.promised)),
         StateEntry::new(phrase!("accepted", "已接受"), format_vote(disk.accepted))
             .with_proposed_value(disk.accepted.map(|vote| vote.value)),
-        StateEntry::new(phrase!("outcome", "结果"), or_dash(disk.outcome))
+        StateEntry::new(phrase!("chosen", "已选定"), or_dash(disk.outcome))
+            .with_name(phrase!("outcome", "结果"))
             .with_proposed_value(disk.outcome),
     ]
 }
@@ -268,7 +270,8 @@ fn proposer_entry(process: &PaxosProcess) -> Option<StateEntry> {
         ProposerState::Idle => {
             let wanted = process.own_value.filter(|_| process.disk.outcome.is_none())?;
             Some(
-                StateEntry::new(phrase!("wants", "想提出"), wanted)
+                StateEntry::new(phrase!("own value", "自己的值"), wanted)
+                    .with_name(phrase!("wants", "想提出"))
                     .with_proposed_value(Some(wanted)),
             )
         }
@@ -302,7 +305,8 @@ impl ProtocolText for Paxos {
     ) -> ProcessSummary {
         let mut state = disk_entries(&process.disk);
         state.push(
-            StateEntry::new(phrase!("wants", "希望的值"), or_dash(process.own_value))
+            StateEntry::new(phrase!("own value", "自己的值"), or_dash(process.own_value))
+                .with_name(phrase!("wants", "希望的值"))
                 .with_proposed_value(process.own_value),
         );
         state.push(StateEntry::new(
@@ -310,7 +314,10 @@ impl ProtocolText for Paxos {
             describe_ballot(&process.proposer, language),
         ));
         if let Some(leader) = process.leader {
-            state.push(StateEntry::new(phrase!("distinguished", "主提案者"), leader));
+            state.push(
+                StateEntry::new(phrase!("distinguished proposer", "主提案者"), leader)
+                    .with_name(phrase!("distinguished", "主提案者")),
+            );
         }
         let promised = process.disk.promised;
         let mut highlights: Vec<StateEntry> = proposer_entry(process).into_iter().collect();

@@ -105,9 +105,10 @@ fn current_entry(replica_state: &ReplicaState, language: Language) -> StateEntry
     let stage = stage.map_or("", |stage| stage.say(language));
     let what = request_label(replica_state, digest);
     StateEntry::new(
-        phrase!("number", "序号"),
+        phrase!("seq", "序号"),
         say!(language, "{sequence}: {what} {stage}", "{sequence}：{what} {stage}"),
     )
+    .with_name(phrase!("number", "序号"))
     .with_proposed_value(display_value(digest))
 }
 
@@ -115,7 +116,7 @@ fn current_entry(replica_state: &ReplicaState, language: Language) -> StateEntry
 fn describe_view(&ReplicaState { view, active, .. }: &ReplicaState, language: Language) -> String {
     match active {
         true => view.to_string(),
-        false => say!(language, "{view}, asked for", "{view}，已要求"),
+        false => say!(language, "{view}, view change", "{view}，更换中"),
     }
 }
 
@@ -124,7 +125,7 @@ fn role(replica: &Replica, language: Language) -> String {
     let (view, primary) = (replica_state.view, replica.config.primary(replica_state.view));
     match replica_state.active {
         true => say!(language, "{view}, primary {primary}", "{view}，主节点 {primary}"),
-        false => say!(language, "asks for {view} ({primary})", "要求 {view}（{primary}）"),
+        false => say!(language, "changing to {view} ({primary})", "正在更换到 {view}（{primary}）"),
     }
 }
 
@@ -151,11 +152,15 @@ fn replica_summary(replica: &Replica, language: Language) -> ProcessSummary {
         StateEntry::new(phrase!("state digest", "状态摘要"), Digest::of_state(state)),
         StateEntry::new(phrase!("water marks", "水位"), format!("{low} – {high}")),
         StateEntry::new(phrase!("log", "日志"), describe_log(replica_state, language)),
-        StateEntry::new(phrase!("waiting", "等待执行"), waiting),
+        StateEntry::new(phrase!("pending requests", "待执行的请求"), waiting)
+            .with_name(phrase!("waiting", "等待执行")),
         StateEntry::new(phrase!("checkpoints", "检查点"), held.join("; ")),
     ];
     if !asked.is_empty() {
-        entries.push(StateEntry::new(phrase!("asked for views", "要求的视图"), asked.join("; ")));
+        entries.push(
+            StateEntry::new(phrase!("VIEW-CHANGEs", "收到的视图更换"), asked.join("; "))
+                .with_name(phrase!("asked for views", "要求的视图")),
+        );
     }
     ProcessSummary {
         highlights: vec![
@@ -193,7 +198,9 @@ fn client_summary(client: &Client, language: Language) -> ProcessSummary {
     });
     let request = pending.and_then(|pending| display_value(Digest::of_request(&pending.request)));
     let highlights = vec![
-        StateEntry::new(phrase!("asks", "请求"), asks).with_proposed_value(request),
+        StateEntry::new(phrase!("request", "请求"), asks)
+            .with_name(phrase!("asks", "请求"))
+            .with_proposed_value(request),
         StateEntry::new(phrase!("result", "结果"), result),
     ];
     let mut state = highlights.clone();

@@ -164,13 +164,19 @@ impl ProtocolText for PhysicalClocks {
         _: u32,
         language: Language,
     ) -> ProcessSummary {
-        let entry =
-            |by: i64| vec![StateEntry::new(phrase!("set by (ms)", "拨动（毫秒）"), signed(by))];
+        let entry = |by: i64| {
+            vec![
+                StateEntry::new(phrase!("adjustment (ms)", "校正量（毫秒）"), signed(by))
+                    .with_name(phrase!("set by (ms)", "拨动（毫秒）")),
+            ]
+        };
         // The summary shows whole milliseconds, which fit on a phone.
         let sign = if it.correction < 0 { "-" } else { "+" };
         let by = it.correction.unsigned_abs() / 1000;
         let by = say!(language, "{sign}{by} ms", "{sign}{by} 毫秒");
-        let highlights = vec![StateEntry::new(phrase!("set", "拨动"), by)];
+        let highlights = vec![
+            StateEntry::new(phrase!("adjusted", "校正"), by).with_name(phrase!("set", "拨动")),
+        ];
         let state = entry(it.correction);
         ProcessSummary { highlights, state, stable: entry(*stable), ..ProcessSummary::default() }
     }

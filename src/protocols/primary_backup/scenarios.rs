@@ -31,7 +31,7 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "own-write",
-            phrase!("Where is my write?", "我写的内容去哪了？"),
+            phrase!("A write that its client misses", "读不到自己的写入"),
             phrase!(
                 "p1 writes a, and the primary acknowledges it. Then p1 reads its local replica and misses its own write.",
                 "p1 写入了 a，主副本也已确认。随后 p1 读自己的副本，却找不到刚写的内容。",

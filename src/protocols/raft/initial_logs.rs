@@ -11,8 +11,8 @@ use std::collections::BTreeMap;
 
 pub const INITIAL_LOGS_SYNTAX: TextSyntax = TextSyntax {
     expected: phrase!(
-        "the terms of each server's entries, such as 1112/113 (from term 10 on with dots: 9.10.10); terms never decrease, and two logs that share a term must match up to its first entry",
-        "每个服务器各条目的任期，如 1112/113（任期到 10 以后用点隔开：9.10.10）；任期不会变小，两份日志都有的任期，其第一个条目及之前必须相同"
+        "the terms of each server's entries, such as 1 1 2 / 1 3 or 112/13; terms never decrease, and two logs that share a term must match up to its first entry",
+        "每个服务器各条目的任期，如 1 1 2 / 1 3 或 112/13；任期不会变小，两份日志都有的任期，其第一个条目及之前必须相同"
     ),
     parse,
     program: None,

@@ -234,8 +234,8 @@ pub const INITIAL_LOGS: Parameter = Parameter::new_text(
     "logs",
     phrase!("initial logs", "初始日志"),
     phrase!(
-        "The terms of the initial entries of p0, p1, ... For example, 1112/113 gives p0 four entries and p1 three.",
-        "p0、p1……开始时各条目的任期。1112/113 表示 p0 有四个条目，p1 有三个。"
+        "The terms of the initial entries of p0, p1, ... For example, 1 1 2 / 1 3 gives p0 three entries and p1 two.",
+        "p0、p1……开始时各条目的任期。1 1 2 / 1 3 表示 p0 有三个条目，p1 有两个。"
     ),
     initial_logs::INITIAL_LOGS_SYNTAX,
 )

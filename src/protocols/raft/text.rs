@@ -20,7 +20,7 @@ use crate::service;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{self, ProcessSummary, ProtocolSettings, ProtocolText, StateEntry};
 use bivalent_engine::sim::{GlobalState, ProcessId};
-use bivalent_wire::words::{Language, Phrase, concat_spaced, join_or_dash, list, or_dash};
+use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
 use bivalent_wire::{
     MessageLabel, ReplicatedLogView, RoleKind, RoleView, SummaryLineView, SummaryView,
 };
@@ -36,7 +36,7 @@ fn terms(log: &log::Log) -> String {
 fn describe_role(server: &Server, language: Language) -> String {
     match server.role {
         Role::Follower => say!(language, "follower", "跟随者"),
-        Role::PreCandidate { .. } => say!(language, "asks for support", "预投票"),
+        Role::PreCandidate { .. } => say!(language, "pre-candidate", "预投票"),
         Role::Candidate { .. } => say!(language, "candidate", "候选人"),
         Role::Leader { .. } => say!(language, "leader", "领导者"),
     }
@@ -44,9 +44,12 @@ fn describe_role(server: &Server, language: Language) -> String {
 
 fn disk_fields(disk: &Disk) -> Vec<StateEntry> {
     vec![
-        StateEntry::new(phrase!("term", "任期"), disk.current_term),
-        StateEntry::new(phrase!("voted for", "投给"), or_dash(disk.voted_for)),
-        StateEntry::new(phrase!("terms in the log", "日志中的任期"), terms(&disk.log)),
+        StateEntry::new(phrase!("currentTerm", "任期 currentTerm"), disk.current_term)
+            .with_name(phrase!("term", "任期")),
+        StateEntry::new(phrase!("votedFor", "投给 votedFor"), or_dash(disk.voted_for))
+            .with_name(phrase!("voted for", "投给")),
+        StateEntry::new(phrase!("log (terms)", "日志（任期）"), terms(&disk.log))
+            .with_name(phrase!("terms in the log", "日志中的任期")),
     ]
 }
 
@@ -72,6 +75,44 @@ fn describe_position(LogPosition { term, index }: LogPosition, language: Languag
     match index {
         0 => say!(language, "index 0", "索引 0"),
         _ => say!(language, "entry {index} of term {term}", "任期 {term} 的条目 {index}"),
+    }
+}
+
+/// Describes the arguments of an AppendEntries message.
+fn describe_append(
+    term: u32,
+    prev_log: LogPosition,
+    entries: &[Entry],
+    language: Language,
+) -> String {
+    let LogPosition { term: prev_term, index: prev_index } = prev_log;
+    let first = prev_index + 1;
+    let text = match entries {
+        [] => say!(
+            language,
+            "term {term}, prevLogIndex {prev_index}",
+            "任期 {term}，前一索引 {prev_index}"
+        ),
+        [only] => {
+            let what = describe_entry(*only, language);
+            say!(
+                language,
+                "term {term}, entry {first}: {what}",
+                "任期 {term}，条目 {first}：{what}"
+            )
+        }
+        _ => {
+            let last = prev_index + entries.len() as u32;
+            say!(
+                language,
+                "term {term}, entries {first}–{last}",
+                "任期 {term}，条目 {first}–{last}"
+            )
+        }
+    };
+    match prev_index {
+        0 => text,
+        _ => say!(language, "{text}, prevLogTerm {prev_term}", "{text}，前一任期 {prev_term}"),
     }
 }
 
@@ -173,7 +214,8 @@ impl ProtocolText for Raft {
         };
         let standing = StateEntry::new(phrase!("term", "任期"), standing);
         let log = StateEntry::new(phrase!("log", "日志"), terms(&server.disk.log));
-        let commit = StateEntry::new(phrase!("committed to", "已提交到"), server.commit_index);
+        let commit = StateEntry::new(phrase!("commitIndex", "提交索引"), server.commit_index)
+            .with_name(phrase!("committed to", "已提交到"));
         let mut state = vec![now, commit.clone()];
         state
             .push(StateEntry::new(phrase!("known leader", "已知的领导者"), or_dash(server.leader)));
@@ -285,7 +327,11 @@ impl ProtocolText for Raft {
             Message::RequestVote { last_log, .. }
             | Message::RequestTransferVote { last_log, .. } => {
                 let last_log = describe_position(*last_log, language);
-                say!(language, "term {term}, log up to {last_log}", "任期 {term}，日志到{last_log}")
+                say!(
+                    language,
+                    "term {term}, log ends at {last_log}",
+                    "任期 {term}，日志到{last_log}"
+                )
             }
             Message::RequestVoteReply { granted: true, .. } => {
                 say!(language, "granted, term {term}", "同意，任期 {term}")
@@ -294,35 +340,7 @@ impl ProtocolText for Raft {
                 say!(language, "denied, term {term}", "拒绝，任期 {term}")
             }
             Message::AppendEntries { prev_log, entries, .. } => {
-                let after = describe_position(*prev_log, language);
-                match entries.len() {
-                    0 => {
-                        say!(
-                            language,
-                            "term {term}, after {after}",
-                            "任期 {term}，接在{after} 之后"
-                        )
-                    }
-                    1 if entries[0].content == EntryPayload::NoOp => say!(
-                        language,
-                        "term {term}, a no-op after {after}",
-                        "任期 {term}，把空操作接在{after} 之后"
-                    ),
-                    1 => {
-                        let what = describe_entry(entries[0], language);
-                        let put = concat_spaced(&concat_spaced("把", &what), "接在");
-                        say!(
-                            language,
-                            "term {term}, {what} after {after}",
-                            "任期 {term}，{put}{after} 之后"
-                        )
-                    }
-                    count => say!(
-                        language,
-                        "term {term}, {count} entries after {after}",
-                        "任期 {term}，把 {count} 个条目接在{after} 之后"
-                    ),
-                }
+                describe_append(term, *prev_log, entries, language)
             }
             Message::AppendEntriesReply { result: AppendResult::Success(index), .. } => {
                 say!(
@@ -338,7 +356,7 @@ impl ProtocolText for Raft {
                 let last_log = describe_position(*last_log, language);
                 say!(
                     language,
-                    "for term {term}, log up to {last_log}",
+                    "for term {term}, log ends at {last_log}",
                     "针对任期 {term}，日志到{last_log}"
                 )
             }
@@ -492,6 +510,10 @@ impl ProtocolText for Raft {
     ) -> Option<SummaryView> {
         let questions = [who_could_win(all, language), what_could_be_lost(all, language)];
         Some(logs::analysis_view(questions, language))
+    }
+
+    fn is_accepted_by_default(&self, message: &Message) -> bool {
+        matches!(message, Message::AppendEntries { .. })
     }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {

@@ -212,7 +212,8 @@ impl ProtocolText for Register {
             false => {
                 let value = replicas[0].value();
                 vec![
-                    StateEntry::new(phrase!("copy", "副本"), value)
+                    StateEntry::new(phrase!("value", "值"), value)
+                        .with_name(phrase!("copy", "副本"))
                         .with_proposed_value(colour_value(value)),
                 ]
             }
@@ -220,7 +221,8 @@ impl ProtocolText for Register {
         let numbered = |replicas: &Disk| {
             let count = if member.config.has_keys { replicas.len() } else { 1 };
             let numbers: Vec<String> = replicas[..count].iter().copied().map(format_tag).collect();
-            StateEntry::new(phrase!("number", "编号"), numbers.join(" "))
+            StateEntry::new(phrase!("timestamp", "时间戳"), numbers.join(" "))
+                .with_name(phrase!("number", "编号"))
         };
         let does = member.operation.iter().map(|operation| {
             StateEntry::new(phrase!("operation", "操作"), describe_operation(operation, language))
@@ -229,8 +231,8 @@ impl ProtocolText for Register {
         let quorum =
             member.operation.map(|PendingOperation { phase, replied, version, writes, .. }| {
                 let (title, mark) = match phase {
-                    Phase::Query => (phrase!("answers", "应答"), writes),
-                    Phase::Update => (phrase!("copies", "副本"), colour_value(version.value())),
+                    Phase::Query => (phrase!("replies", "应答"), writes),
+                    Phase::Update => (phrase!("acks", "确认"), colour_value(version.value())),
                 };
                 run::quorum_progress(title, replied.iter(), member.majority(), mark, language)
             });

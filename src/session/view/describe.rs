@@ -143,7 +143,26 @@ fn describe_trigger(
                 _ => None,
             });
             let from = id.from;
+            let is_refusal = |done: &LoggedEffect<AnyProcess>| {
+                matches!(
+                    done,
+                    LoggedEffect::Ignored(..)
+                        | LoggedEffect::Rejected(..)
+                        | LoggedEffect::CrashedMidStep(_)
+                )
+            };
+            let is_accepted = log.protocol().is_accepted_by_default(sent.message)
+                && !log.effects(view.step).iter().any(is_refusal);
+            let text = log.protocol().describe_message(sent.message, language);
             let description = match &lost {
+                None if is_accepted => {
+                    let title = log.protocol().kind(sent.message).1.say(language);
+                    say!(
+                        language,
+                        "{to} accepts {title} from {from} ({text})",
+                        "{to} 接受 {from} 的“{title}”（{text}）"
+                    )
+                }
                 None if from == *to => {
                     say!(language, "{to} receives its own {named}", "{to} 收到自己的“{named}”")
                 }
@@ -164,7 +183,7 @@ fn describe_trigger(
                 from: from.0,
                 to: to.0,
                 kind: log.protocol().kind(sent.message).0.to_owned(),
-                text: log.protocol().describe_message(sent.message, language),
+                text,
                 mark: log.protocol().proposed_value(sent.message).map(|v| v.0),
                 sent_step: sent.step,
                 lost,

@@ -438,6 +438,7 @@ fn fields(
             changed,
             was: old.flatten().filter(|_| changed),
             name: entry.name.say(language).to_owned(),
+            title: entry.title.say(language).to_owned(),
             value: entry.value,
             mark: entry.proposed_value.map(|v| v.0),
         }

@@ -88,7 +88,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "10,000 nodes, a fraction of which fail at once; the others run stabilization; a key whose node failed is lost",
             "1 万个节点中一部分同时失效；其余节点运行稳定化协议；所在节点失效的键即丢失"
         ),
-        x_axis: XAxis::Linear(phrase!("failed, of 1000", "每 1000 个中失效的个数")),
+        x_axis: XAxis::Linear(phrase!("failed nodes per 1000", "每 1000 个中失效的个数")),
         start: |size, seed| MeasurementSeries::start(FAILED, figure_11(size, seed)),
     },
     PaperFigure {
@@ -112,7 +112,7 @@ const SPREAD: &[Phrase] = &[
 const MAX_LOAD: &[Phrase] = &[
     phrase!("99th percentile", "第 99 百分位"),
     phrase!("maximum", "最大值"),
-    phrase!("nodes without keys, of 1", "无键节点的比例"),
+    phrase!("share of nodes without keys", "无键节点的比例"),
 ];
 const DISTRIBUTION: &[Phrase] = &[phrase!("share of lookups", "查找的比例")];
 const FAILED: &[Phrase] = &[phrase!("share of lookups failed", "失败查找的比例")];

@@ -43,7 +43,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
         title: phrase!("Four overlays, by session length", "四种覆盖网络与节点在线时长"),
         source: SOURCE,
         setup: phrase!(
-            "As the previous figure, for shorter and longer sessions; upkeep is maintenance traffic in bytes per node per second",
+            "As the previous figure, for shorter and longer sessions; maintenance traffic is in bytes per node per second",
             "同上图，会话时长各异；维护开销为每节点每秒字节数"
         ),
         x_axis: XAxis::Logarithmic(phrase!("mean session in minutes", "平均会话时长（分钟）")),
@@ -59,23 +59,23 @@ const OVERLAYS: &[Phrase] = &[
 ];
 const MEASURES: [Phrase; 8] = [
     phrase!("hops", "跳数"),
-    phrase!("way over the direct one", "路程与直线之比"),
-    phrase!("nodes that a node knows", "每节点所知节点数"),
-    phrase!("messages a lookup", "每次查找的消息数"),
-    phrase!("share that met a dead node", "遇到失效节点的比例"),
+    phrase!("stretch", "路程与直线之比"),
+    phrase!("routing entries per node", "每个节点的路由表项"),
+    phrase!("messages per lookup", "每次查找的消息数"),
+    phrase!("share that hit a failed node", "遇到失效节点的比例"),
     phrase!("share of lookups failed", "失败查找的比例"),
-    phrase!("upkeep, bytes a second and node", "维护（每节点每秒字节数）"),
-    phrase!("lookups, bytes a second and node", "查找（每节点每秒字节数）"),
+    phrase!("maintenance, B/s per node", "维护（每节点每秒字节数）"),
+    phrase!("lookups, B/s per node", "查找（每节点每秒字节数）"),
 ];
 const CHURN: &[Phrase] = &[
     phrase!("Pastry, failed", "Pastry，失败"),
     phrase!("One-Hop, failed", "One-Hop，失败"),
     phrase!("Chord, failed", "Chord，失败"),
     phrase!("Kademlia, failed", "Kademlia，失败"),
-    phrase!("Pastry, upkeep", "Pastry，维护"),
-    phrase!("One-Hop, upkeep", "One-Hop，维护"),
-    phrase!("Chord, upkeep", "Chord，维护"),
-    phrase!("Kademlia, upkeep", "Kademlia，维护"),
+    phrase!("Pastry, maintenance", "Pastry，维护"),
+    phrase!("One-Hop, maintenance", "One-Hop，维护"),
+    phrase!("Chord, maintenance", "Chord，维护"),
+    phrase!("Kademlia, maintenance", "Kademlia，维护"),
 ];
 
 /// One comparison of the overlay networks, and the function that turns its results into table rows.

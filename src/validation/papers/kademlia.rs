@@ -52,7 +52,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "Sessions last an hour on average, k = 8; a node that leaves loses its values. Values are republished after an hour without an update, as in the paper, or never. One of the 8 original replicas survives with probability 1 - (1 - e^-t)^8; joining nodes receive the values they are responsible for, so more survive. All 8 leave within an hour with probability (1 - 1/e)^8 = 2.5 %; with the paper's 20, 0.01 %",
             "节点平均在线一小时，k = 8；持有者离开时其值随之丢失。按论文，一小时无更新即重新发布；或从不重新发布。最初 8 个持有者仍有一个在线的概率为 1 - (1 - e^-t)^8；新来的节点会接收应由它保存的值，故实际所余更多。8 个在一小时内全部离开的概率为 (1 - 1/e)^8 = 2.5%；取论文的 20 个则为 0.01%"
         ),
-        x_axis: XAxis::Linear(phrase!("hours since it was published", "发布后的小时数")),
+        x_axis: XAxis::Linear(phrase!("hours since publication", "发布后的小时数")),
         start: |size, seed| MeasurementSeries::start(VALUES, values(size, seed)),
     },
     PaperFigure {
@@ -77,7 +77,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "The same nodes, some of them failed, without sequential neighbours. At 30 % the notes report about 90 % for the tree, about 20 % for XOR and hybrid, below 7 % for ring and hypercube. The ranking is reproduced, the values are not: with a fraction q of nodes failed, a hypercube must fail on 1 - (1 - q^2)(1 - q^3)... = 12 % of paths, and does",
             "同样的节点，部分失效，没有顺序邻居表。在 30% 处，笔记称树约 90%，异或与混合约 20%，环与超立方体低于 7%。次序可重现，数值不能：失效比例为 q 的超立方体的失败率必为 1 - (1 - q²)(1 - q³)… = 12%，实测亦然"
         ),
-        x_axis: XAxis::Linear(phrase!("percent dead", "失效百分比")),
+        x_axis: XAxis::Linear(phrase!("failed nodes, %", "失效百分比")),
         start: |size, seed| MeasurementSeries::start(GEOMETRY_NAMES, geometry_failures(size, seed)),
     },
 ];
@@ -86,16 +86,16 @@ const DEPTH: &[Phrase] = &[
     phrase!("mean depth", "平均深度"),
     phrase!("99th percentile", "第 99 百分位"),
     phrase!("bound", "上界"),
-    phrase!("mean questions", "平均询问数"),
+    phrase!("mean queries", "平均询问数"),
 ];
 const CHURN: &[Phrase] = &[
     phrase!("share of lookups failed", "失败查找的比例"),
     phrase!("mean depth", "平均深度"),
-    phrase!("mean questions", "平均询问数"),
+    phrase!("mean queries", "平均询问数"),
 ];
 const VALUES: &[Phrase] = &[
-    phrase!("share found, published again", "找到的比例（重新发布）"),
-    phrase!("share found, never again", "找到的比例（不再发布）"),
+    phrase!("share found, with republishing", "找到的比例（重新发布）"),
+    phrase!("share found, without republishing", "找到的比例（不再发布）"),
 ];
 const HOP_COLUMNS: &[Phrase] = &[
     phrase!("mean", "均值"),

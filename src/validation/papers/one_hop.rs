@@ -63,14 +63,14 @@ pub(super) const FIGURES: &[PaperFigure] = &[
 ];
 
 const EVENTS: &[Phrase] = &[
-    phrase!("events a second", "每秒事件数"),
-    phrase!("mean time to hear, s", "平均获知时间（秒）"),
-    phrase!("bytes a node", "每节点字节数"),
-    phrase!("steps of the simulator, a node and hour", "模拟器步数（每节点每小时）"),
+    phrase!("events per second", "每秒事件数"),
+    phrase!("mean dissemination time, s", "平均传播时间（秒）"),
+    phrase!("bytes per node", "每节点字节数"),
+    phrase!("simulator steps per node and hour", "模拟器步数（每节点每小时）"),
 ];
 const FAILURES: &[Phrase] = &[
-    phrase!("mean time to hear, s", "平均获知时间（秒）"),
-    phrase!("percent failed at first", "首次失败百分比"),
+    phrase!("mean dissemination time, s", "平均传播时间（秒）"),
+    phrase!("first attempt failed, %", "首次失败百分比"),
     phrase!("r t / N, percent", "r t / N（百分比）"),
 ];
 const ROLES: &[Phrase] = &[
@@ -81,9 +81,9 @@ const ROLES: &[Phrase] = &[
 const BANDWIDTH: &[Phrase] =
     &[phrase!("sent", "发送"), phrase!("formula", "公式"), phrase!("received", "接收")];
 const TWO_HOPS: &[Phrase] = &[
-    phrase!("entries a node", "每节点表项数"),
+    phrase!("entries per node", "每节点表项数"),
     phrase!("bytes sent by an ordinary node", "普通节点每秒发送字节数"),
-    phrase!("percent failed at first", "首次失败百分比"),
+    phrase!("first attempt failed, %", "首次失败百分比"),
     phrase!("hops", "跳数"),
 ];
 

@@ -65,7 +65,7 @@ const SERVERS: &[Phrase] = &[
     phrase!("f", "f"),
 ];
 const ELECTED: &[Phrase] =
-    &[phrase!("votes, of 7", "得票（共 7 票）"), phrase!("refusals", "拒绝次数")];
+    &[phrase!("votes, of 7", "得票（共 7 票）"), phrase!("rejections", "拒绝次数")];
 const MESSAGES: &[Phrase] = &[phrase!("election", "选举"), phrase!("command", "命令")];
 const LEADERLESS: &[Phrase] = &[
     phrase!("median, ms", "中位数（毫秒）"),

@@ -75,12 +75,12 @@ impl Termination {
             }
             (1, _) => say!(
                 language,
-                "{who} has decided. Crashed permanently, and so excused: {excused}.",
+                "{who} has decided. Crashed permanently, and so exempt: {excused}.",
                 "{who} 已做出决定。已永久停止、不必决定的：{excused}。",
             ),
             _ => say!(
                 language,
-                "{who} have decided. Crashed permanently, and so excused: {excused}.",
+                "{who} have decided. Crashed permanently, and so exempt: {excused}.",
                 "{who} 已做出决定。已永久停止、不必决定的：{excused}。",
             ),
         }

@@ -174,7 +174,7 @@ impl Overlay for OneHopOverlay {
     fn roles(&self, node: Node) -> Vec<Phrase> {
         vec![match self.up.contains(node) {
             true => view::role_words(tables::role(&self.system, node)),
-            false => phrase!("does not answer", "没有响应"),
+            false => phrase!("unresponsive", "没有响应"),
         }]
     }
 

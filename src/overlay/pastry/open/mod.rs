@@ -241,11 +241,11 @@ impl Overlay for PastryOverlay {
 
     fn roles(&self, node: Node) -> Vec<Phrase> {
         let state = match (self.pastry.up().contains(node), self.pastry.joined().contains(node)) {
-            (false, _) => phrase!("does not answer", "没有响应"),
+            (false, _) => phrase!("unresponsive", "没有响应"),
             (true, false) => phrase!("joining", "正在加入"),
             (true, true) => phrase!("joined", "已加入"),
         };
-        let drops = phrase!("drops what it should forward", "丢弃应转发的消息");
+        let drops = phrase!("malicious: drops messages", "丢弃应转发的消息");
         let drops = self.pastry.droppers().contains(node).then_some(drops);
         [state].into_iter().chain(drops).collect()
     }

@@ -25,7 +25,7 @@ const TEXT_PLACEHOLDER: Phrase = phrase!("Which value will p2 decide?", "p2 会�
 const TITLE: Phrase = phrase!("Answers: mark the correct ones", "答案：标出所有正确的");
 const TYPED: Phrase = phrase!("The answer is typed, not chosen", "答案由读者输入，而不是选择");
 const REMARK: Phrase = phrase!("feedback for readers who choose it", "选择此答案后显示的反馈");
-const MORE: Phrase = phrase!("One more answer", "再加一个答案");
+const MORE: Phrase = phrase!("Add an answer", "再加一个答案");
 const UNTIL: Phrase = phrase!("Then play the run to step", "然后运行播放到第几步");
 const END: Phrase = phrase!("its end", "结束");
 const LOOKUPS: Phrase = phrase!("Then make 2,000 lookups", "然后进行 2000 次查找");
@@ -38,7 +38,7 @@ const INCOMPLETE: Phrase = phrase!(
 const INITIAL_ANSWERS: usize = 4;
 
 fn right(language: Language, number: usize) -> String {
-    say!(language, "Answer {number} is right", "答案 {number} 正确")
+    say!(language, "Answer {number} is correct", "答案 {number} 正确")
 }
 
 fn answer(language: Language, number: usize) -> String {
@@ -46,7 +46,7 @@ fn answer(language: Language, number: usize) -> String {
 }
 
 fn remark(language: Language, number: usize) -> String {
-    say!(language, "Remark on answer {number}", "对答案 {number} 的说明")
+    say!(language, "Feedback on answer {number}", "对答案 {number} 的说明")
 }
 
 /// The current content of the form.

@@ -13,8 +13,8 @@ use yew::prelude::*;
 pub const TASK_LABEL: Phrase = phrase!("Task", "任务");
 pub const HINT_LABEL: Phrase = phrase!("Hint", "提示");
 pub const OPTIONAL_PLACEHOLDER: Phrase = phrase!("optional", "可以留空");
-const SIGNED: Phrase = phrase!("Solutions are signed", "解答需要署名");
-const SIGNED_WITH: Phrase = phrase!("Solvers sign with", "解题者用什么署名");
+const SIGNED: Phrase = phrase!("Solutions include a name", "解答需要署名");
+const SIGNED_WITH: Phrase = phrase!("Label of the name field", "姓名栏的标签");
 const SIGNED_DEFAULT: Phrase = phrase!("Your student number", "你的学号");
 
 /// The textarea for the text of the question or task.

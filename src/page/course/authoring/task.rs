@@ -31,10 +31,10 @@ const TASK_PLACEHOLDER: Phrase =
     phrase!("Make two processes decide different values.", "让两个进程决定不同的值。");
 const DONE_WHEN: Phrase =
     phrase!("The task is solved when all of these hold", "以下各项全部成立时，任务完成");
-const BEGINS: Phrase = phrase!("It begins", "任务开始于");
-const ALLOWED: Phrase = phrase!("What is allowed", "允许的手段");
+const BEGINS: Phrase = phrase!("Starting point", "起点");
+const ALLOWED: Phrase = phrase!("Allowed interventions", "允许的手段");
 const TIMING: Phrase = phrase!("only delays, pauses and reordering", "只允许推迟、暂停和改变顺序");
-const SETUP: Phrase = phrase!("other settings", "改动设置");
+const SETUP: Phrase = phrase!("changing the settings", "改动设置");
 const SEARCH: Phrase = phrase!("the search", "使用搜索");
 const ALREADY_MET: Phrase = phrase!(
     "Every ticked goal already holds at the start, so there is nothing to solve. Tick an outcome that you caused.",

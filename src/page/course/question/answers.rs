@@ -17,10 +17,10 @@ const ANSWER_FIRST: Phrase = phrase!(
     "The run continues once you answer. Until then you can inspect everything in it.",
     "回答之后，运行才会继续。在此之前，你可以随意查看它的现状。"
 );
-const ALL: Phrase = phrase!("Choose all that are right.", "选出所有正确的答案。");
+const ALL: Phrase = phrase!("Select all correct answers.", "选出所有正确的答案。");
 const CHECK: Phrase = phrase!("Check", "检查");
 const ANSWER: Phrase = phrase!("Your answer", "你的答案");
-const WATCH: Phrase = phrase!("Play on and see why", "继续播放，看看为什么");
+const WATCH: Phrase = phrase!("Play the run to see why", "继续播放，看看为什么");
 const RIGHT: Phrase = phrase!("Correct. ", "正确。");
 const WRONG: Phrase = phrase!("Not quite. ", "不太对。");
 
@@ -126,7 +126,7 @@ fn feedback(page: &PageContext, answers: &AnswerKey, chosen: &[usize], typed: &s
                 </span>
             </p>
             if !is_right {
-                <p>{ say!(language, "Right: {texts}. {why}", "正确答案：{texts}。{why}") }</p>
+                <p>{ say!(language, "Correct answer: {texts}. {why}", "正确答案：{texts}。{why}") }</p>
             }
         </div>
     }

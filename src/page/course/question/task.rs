@@ -14,9 +14,10 @@ const UNDO: Phrase = phrase!("Undo", "撤销");
 const GOAL: Phrase = phrase!("Goal", "目标");
 const PROGRAM_GOAL: Phrase = phrase!("In a normal run", "在普通的运行中");
 const RULES: Phrase = phrase!("Rules", "规则");
-const NO_SEARCH: Phrase = phrase!("The search is off.", "搜索功能已关闭。");
+const NO_SEARCH: Phrase =
+    phrase!("“Find a counterexample” is disabled in this task.", "本题不能使用“寻找反例”。");
 const EDIT: Phrase =
-    phrase!("Edit the program, then click “Is it right?”", "修改程序，然后点击“写对了吗？”。");
+    phrase!("Edit the program, then click “Check the program”.", "修改程序，然后点击“检查程序”。");
 
 #[derive(PartialEq, Properties)]
 pub struct TaskSectionProps {

@@ -22,11 +22,11 @@ const NARROW_ROW_HEIGHT: f64 = 104.0;
 /// The margin on each side of the tree, in pixels.
 const MARGIN: f64 = 10.0;
 
-const WITHOUT: Phrase = phrase!("The same run without this", "同一次运行，但不做这件事");
+const WITHOUT: Phrase = phrase!("Replay without this intervention", "同一次运行，但不做这件事");
 const COMPARE: Phrase = phrase!("compare", "比较");
 const CHOOSE_TWO: Phrase =
     phrase!("Choose two branches to compare them.", "选择两个分支进行比较。");
-const SHOWN: Phrase = phrase!("shown", "当前显示");
+const SHOWN: Phrase = phrase!("current", "当前显示");
 const ONLY_ONE: Phrase = phrase!(
     "There is only one branch so far. Go back to an earlier step and intervene there: the old continuation is kept, so that you can compare the two.",
     "目前只有一个分支。退回到较早的一步进行干预：原来的后续会保留下来，可以与新的后续比较。"

@@ -22,9 +22,9 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::prelude::*;
 
-const BEGIN: Phrase = phrase!("Is it right?", "写对了吗？");
+const BEGIN: Phrase = phrase!("Check the program", "检查程序");
 const STOP: Phrase = phrase!("Stop", "停止");
-const WATCH: Phrase = phrase!("Watch it", "看看怎么回事");
+const WATCH: Phrase = phrase!("Replay it", "看看怎么回事");
 const ORDINARY: Phrase = phrase!("A normal run", "一次普通的运行");
 const SEARCH: Phrase = phrase!("The search", "搜索");
 const OTHERS: Phrase = phrase!("Other properties", "其他性质");

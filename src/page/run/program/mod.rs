@@ -19,12 +19,12 @@ use wasm_bindgen::JsValue;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-const TITLE: Phrase = phrase!("What every process does", "每个进程都这样做");
+const TITLE: Phrase = phrase!("Program of each process", "每个进程都这样做");
 
-const RUNS: Phrase = phrase!("It runs.", "程序在运行。");
+const RUNS: Phrase = phrase!("No errors.", "程序在运行。");
 const STALE_RUN: Phrase =
     phrase!("The run still shows the program from before this error.", "图中仍是出错之前的程序。");
-const MANUAL_TITLE: Phrase = phrase!("How to write one", "怎样写程序");
+const MANUAL_TITLE: Phrase = phrase!("Language reference", "语言参考");
 const RESET: Phrase = phrase!("Restore the original program", "恢复题目原来的程序");
 const UNDO_RESET: Phrase = phrase!("Back to my program", "回到我的程序");
 const UNSAVED: Phrase = phrase!(

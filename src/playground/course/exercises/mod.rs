@@ -182,13 +182,13 @@ const fn programming_task(
 
 const TOPICS: [(Phrase, &[Exercise]); 8] = [
     (phrase!("Time and order", "时间与顺序"), time::ALL),
-    (phrase!("Agreement, and why it is hard", "达成一致，以及为什么难"), agreement::ALL),
+    (phrase!("Consensus and atomic commit", "共识与原子提交"), agreement::ALL),
     (phrase!("Paxos", "Paxos"), paxos::ALL),
-    (phrase!("Traitors", "叛徒"), byzantine::ALL),
-    (phrase!("What readers may see", "读者可能看到什么"), stores::ALL),
-    (phrase!("Finding a key", "查找键"), keys::ALL),
-    (phrase!("Logs", "日志"), logs::ALL),
-    (phrase!("Programs to write", "自己写程序"), programs::ALL),
+    (phrase!("Byzantine faults", "拜占庭故障"), byzantine::ALL),
+    (phrase!("Consistency and replication", "一致性模型与复制"), stores::ALL),
+    (phrase!("Distributed hash tables", "分布式哈希表"), keys::ALL),
+    (phrase!("Replicated logs", "复制日志"), logs::ALL),
+    (phrase!("Programming exercises", "编程练习"), programs::ALL),
 ];
 
 /// All exercises, by topic.
@@ -211,7 +211,7 @@ fn exercise_view(exercise: &Exercise, language: Language) -> ExerciseView {
         text: text.say(language).to_owned(),
         minutes: *minutes,
         is_task: matches!(exercise.kind, ExerciseKind::Task { .. } | ExerciseKind::Program { .. }),
-        previous_link: versions::previous_link(exercise, &opens, language),
+        previous_link: versions::first_edition_link(name, language).map(str::to_owned),
         link: link.unwrap_or(opens),
     }
 }

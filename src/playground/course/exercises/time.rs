@@ -7,10 +7,10 @@ pub const ALL: &[Exercise] = &[
     Exercise {
         name: "receipt-number",
         minutes: 5,
-        title: phrase!("The number of a receipt", "接收事件的编号"),
+        title: phrase!("The timestamp of a receive event", "接收事件的时间戳"),
         text: phrase!(
-            "p2 has had two events of its own. Now a message of p1 arrives that carries the number 3. Which number does its receipt get?",
-            "p2 自己已有两个事件。现在 p1 的一条消息到达，带着编号 3。这次接收得到哪个编号？"
+            "p2 has had two internal events. Now it receives a message from p1 with Lamport timestamp 3. Which timestamp does the receive event get?",
+            "p2 已有两个内部事件。现在它收到 p1 的一条消息，Lamport 时间戳是 3。这个接收事件的时间戳是多少？"
         ),
         start: "#v1/lamport?n=3&pattern=quiet&do=ask.0.send.1;next.0-1;ask.1.send.2;ask.2.event;ask.2.event;next.1-1&at=5",
         kind: typed_quiz(
@@ -20,27 +20,30 @@ pub const ALL: &[Exercise] = &[
                 right(
                     phrase!("4", "4"),
                     phrase!(
-                        "It is greater than p2's own 2 and than the 3 of the message.",
-                        "它大于 p2 自己的 2，也大于消息带来的 3。"
+                        "It is one more than the maximum of p2's clock, 2, and the message's timestamp, 3.",
+                        "取 p2 的时钟 2 和消息的时间戳 3 中的较大者，再加一。"
                     ),
                 ),
                 wrong(
                     phrase!("3", "3"),
                     phrase!(
-                        "A receipt is an event too: it takes a greater number than the message.",
-                        "接收也是一个事件：它的编号要大于消息的编号。"
+                        "A receive is an event too: its timestamp is greater than the message's.",
+                        "接收也是一个事件：它的时间戳要大于消息的时间戳。"
                     ),
                 ),
                 wrong(
                     phrase!("5", "5"),
                     phrase!(
-                        "The two numbers are not added: the greater one counts.",
-                        "两个编号不相加，而是取较大的那个。"
+                        "The clock takes the maximum of the two, not their sum.",
+                        "时钟取两者的最大值，而不是两者之和。"
                     ),
                 ),
                 wrong(
                     phrase!("2", "2"),
-                    phrase!("To receive is an event as well.", "接收也是一个事件。"),
+                    phrase!(
+                        "A receive is an event too, so the clock advances.",
+                        "接收也是一个事件，所以时钟要前进。"
+                    ),
                 ),
             ],
         ),
@@ -48,18 +51,18 @@ pub const ALL: &[Exercise] = &[
     Exercise {
         name: "number-five",
         minutes: 5,
-        title: phrase!("One event, number five", "第一个事件，编号却是 5"),
+        title: phrase!("A first event with timestamp 5", "第一个事件的时间戳是 5"),
         text: phrase!(
-            "Bring it about that p2's very first event has the number 5.",
-            "让 p2 的第一个事件的编号就是 5。"
+            "Make p2's first event get Lamport timestamp 5.",
+            "让 p2 的第一个事件的 Lamport 时间戳是 5。"
         ),
         start: "#v1/lamport?n=3&pattern=quiet",
         kind: task(
             "clock(p2) = 5 and past(p2 of p2) = 0",
             ANY_INTERVENTION,
             phrase!(
-                "Only a receipt jumps. Somebody must have sent with the number 4.",
-                "只有接收会让编号跳过去。得有人发出编号为 4 的消息。"
+                "A clock jumps only on a receive. Another process must send a message with timestamp 4.",
+                "时钟只在接收时跳跃。需要另一个进程发出时间戳为 4 的消息。"
             ),
             "#v1/lamport?n=3&pattern=quiet&do=ask.0.event;ask.0.event;ask.0.event;ask.0.send.2;next.0-1&at=5",
         ),
@@ -67,10 +70,10 @@ pub const ALL: &[Exercise] = &[
     Exercise {
         name: "lazy-clock",
         minutes: 15,
-        title: phrase!("A clock that only messages move", "只有消息才能拨动的时钟"),
+        title: phrase!("A clock that ticks only on receive", "只在接收时前进的时钟"),
         text: phrase!(
-            "To save work, a clock changes only when a message arrives: it jumps above the message's number. Event a happened before event b. What is certain now?",
-            "为了省事，时钟只在消息到达时才改变：跳到比消息编号更大的数。事件 a 先于事件 b 发生。现在能确定什么？"
+            "This logical clock changes only when a message arrives: it jumps above the message's timestamp. Event a happened before event b. What is guaranteed?",
+            "这个逻辑时钟只在消息到达时改变：跳到比消息的时间戳更大的值。事件 a 先于事件 b 发生。能保证什么？"
         ),
         start: "#v1/lamport?n=3&pattern=quiet&bug=no-tick&do=ask.0.event;ask.0.send.1;next.0-1;ask.1.event&at=0",
         kind: quiz(
@@ -78,24 +81,24 @@ pub const ALL: &[Exercise] = &[
             "clock-condition is violated and inversions = 0 and ties >= 2",
             &[
                 wrong(
-                    phrase!("a has the smaller number", "a 的编号更小"),
+                    phrase!("a has the smaller timestamp", "a 的时间戳更小"),
                     phrase!(
-                        "Two events of one process may share a number now.",
-                        "现在同一进程的两个事件可能编号相同。"
+                        "Two events of one process may now have the same timestamp.",
+                        "现在同一进程的两个事件可能时间戳相同。"
                     ),
                 ),
                 right(
-                    phrase!("a has no greater number", "a 的编号不会更大"),
+                    phrase!("a's timestamp is at most b's", "a 的时间戳不大于 b 的"),
                     phrase!(
-                        "Along a process the number never falls, along a message it grows.",
-                        "沿着进程，编号不会变小；沿着消息，编号会变大。"
+                        "Timestamps never decrease within a process, and increase along a message.",
+                        "时间戳在进程内不会变小，沿着消息则会变大。"
                     ),
                 ),
                 wrong(
                     phrase!("nothing at all", "什么也不能确定"),
                     phrase!(
-                        "Messages still order their sender and their receiver.",
-                        "消息仍然决定了发送者和接收者的先后。"
+                        "A send still gets a smaller timestamp than its receive.",
+                        "发送事件的时间戳仍然小于对应的接收事件。"
                     ),
                 ),
                 wrong(
@@ -111,18 +114,18 @@ pub const ALL: &[Exercise] = &[
     Exercise {
         name: "run-behind-numbers",
         minutes: 15,
-        title: phrase!("The run behind the numbers", "编号背后的运行"),
+        title: phrase!("Reconstruct a run from its timestamps", "由时间戳还原运行"),
         text: phrase!(
-            "A run had two messages, and both arrived. p0's events have the numbers 1 2, those of p1 1 3 4, and p2's only one has 5. Make this run.",
-            "一次运行有两条消息，都已到达。p0 的事件编号是 1 2，p1 的是 1 3 4，p2 唯一的事件编号是 5。请做出这次运行。"
+            "A run had two messages, and both arrived. The Lamport timestamps are 1 2 at p0, 1 3 4 at p1, and 5 at p2. Build this run.",
+            "一次运行有两条消息，都已到达。p0 各事件的 Lamport 时间戳是 1 2，p1 的是 1 3 4，p2 的是 5。请构造这次运行。"
         ),
         start: "#v1/lamport?n=3&pattern=quiet",
         kind: task(
             "clock(p0) = 2 and clock(p1) = 4 and clock(p2) = 5 and past(p0 of p1) = 2 and past(p1 of p1) = 2 and past(p2 of p2) = 0 and delivered(message) = 2",
             ANY_INTERVENTION,
             phrase!(
-                "A number that skips one belongs to a receipt. Who has sent with the number just below it?",
-                "跳过一个数的编号属于接收。是谁发出了编号恰好小 1 的消息？"
+                "A timestamp that skips a value belongs to a receive event. Which event has the timestamp just below it?",
+                "跳过一个数的时间戳属于接收事件。哪个事件的时间戳恰好比它小 1？"
             ),
             "#v1/lamport?n=3&pattern=quiet&do=ask.1.event;ask.0.event;ask.0.send.1;next.0-1;ask.1.send.2;next.1-1&at=6",
         ),
@@ -130,10 +133,10 @@ pub const ALL: &[Exercise] = &[
     Exercise {
         name: "four-before-eight",
         minutes: 15,
-        title: phrase!("Four before eight", "4 在 8 之前吗"),
+        title: phrase!("Do timestamps imply happened-before?", "时间戳小就是先发生吗？"),
         text: phrase!(
-            "One event has the number 4, an event of another process has 8. Did the first happen before the second?",
-            "一个事件的编号是 4，另一个进程的某个事件编号是 8。前者先于后者发生吗？"
+            "One event has Lamport timestamp 4, and an event of another process has 8. Did the first happen before the second?",
+            "一个事件的 Lamport 时间戳是 4，另一个进程的某个事件是 8。前者先于后者发生吗？"
         ),
         start: "#v1/lamport?n=4&pattern=quiet&do=ask.0.send.1;ask.0.send.2;ask.0.send.3;next.0-1;ask.1.send.3;ask.1.send.2;next.0-2;next.1-2;ask.2.send.3;ask.2.send.0;ask.2.send.1;next.0-3;next.1-1;next.2-1;next.2-2;ask.0.send.1;next.0-4;next.2-3&at=0",
         kind: quiz(
@@ -143,22 +146,22 @@ pub const ALL: &[Exercise] = &[
                 wrong(
                     phrase!("Yes: 4 is less than 8", "是：4 小于 8"),
                     phrase!(
-                        "That reads the clock condition backwards.",
-                        "这是把时钟条件倒过来读了。"
+                        "That is the converse of the clock condition, which does not hold.",
+                        "这是时钟条件的逆命题，它并不成立。"
                     ),
                 ),
                 wrong(
-                    phrase!("No: they are of different processes", "不是：它们属于不同的进程"),
+                    phrase!("No: they belong to different processes", "不是：它们属于不同的进程"),
                     phrase!(
                         "A chain of messages may lead from one to the other.",
                         "可能有一串消息从前者通到后者。"
                     ),
                 ),
                 right(
-                    phrase!("The numbers cannot tell", "从编号看不出来"),
+                    phrase!("The timestamps cannot tell", "从时间戳看不出来"),
                     phrase!(
-                        "A chain of messages may link them or not. Vector clocks would tell.",
-                        "两者之间可能有一串消息，也可能没有。向量时钟才能看出来。"
+                        "They may be causally related or concurrent. Vector clocks would tell.",
+                        "两者可能有因果关系，也可能是并发的。向量时钟才能区分。"
                     ),
                 ),
             ],
@@ -167,10 +170,10 @@ pub const ALL: &[Exercise] = &[
     Exercise {
         name: "overtaking-acknowledgement",
         minutes: 15,
-        title: phrase!("May acknowledgements overtake?", "确认可以超过请求吗？"),
+        title: phrase!("Mutual exclusion without FIFO links", "没有 FIFO 链路的互斥"),
         text: phrase!(
-            "Two processes share a resource by Lamport's rules, but here a message may overtake an earlier one. What is the worst that can happen?",
-            "两个进程按 Lamport 的规则共用一个资源，但这里后发的消息可能先到。最坏会怎样？"
+            "Two processes run Lamport's mutual exclusion algorithm, but the links are not FIFO: a message may overtake an earlier one. What is the worst that can happen?",
+            "两个进程运行 Lamport 互斥算法，但链路不是 FIFO 的：后发的消息可能先到。最坏会怎样？"
         ),
         start: "#v1/mutex?n=2&turns=0&bug=overtaking&do=ask.0.request;ask.1.request;next.1-1;next.0-2&at=0",
         kind: quiz(
@@ -178,16 +181,16 @@ pub const ALL: &[Exercise] = &[
             "exclusion is violated",
             &[
                 wrong(
-                    phrase!("Somebody waits for ever", "有进程会永远等下去"),
+                    phrase!("A process waits forever", "有进程会永远等下去"),
                     phrase!(
-                        "Late messages still arrive. Only lost ones would keep somebody waiting.",
+                        "Late messages still arrive. Only a lost one would block a process.",
                         "晚到的消息终究会到。只有丢失的消息才会让进程一直等。"
                     ),
                 ),
                 wrong(
                     phrase!(
-                        "They use it one after the other, in the wrong order",
-                        "会先后使用，但次序错了"
+                        "They enter the critical section in the wrong order",
+                        "它们进入临界区的次序错了"
                     ),
                     phrase!(
                         "It can be worse: nothing makes the second wait for the first.",
@@ -195,18 +198,21 @@ pub const ALL: &[Exercise] = &[
                     ),
                 ),
                 right(
-                    phrase!("Both use it at once", "两个进程同时使用它"),
+                    phrase!("Both are in the critical section at once", "两个进程同时进入临界区"),
                     phrase!(
-                        "p0's acknowledgement overtakes its own earlier request, so p1 believes that nothing earlier is coming.",
+                        "p0's acknowledgement overtakes its earlier request, so p1 concludes that no earlier request exists.",
                         "p0 的确认超过了它自己更早的请求，于是 p1 以为不会再有更早的请求。"
                     ),
                 ),
                 wrong(
                     phrase!(
-                        "Nothing: the numbers put everything in order",
-                        "不会怎样：编号会排好一切"
+                        "Nothing: the timestamps order all requests",
+                        "不会怎样：时间戳会给所有请求排序"
                     ),
-                    phrase!("Numbers order only what has arrived.", "编号只能给已到达的消息排序。"),
+                    phrase!(
+                        "Timestamps order only the requests that have arrived.",
+                        "时间戳只能给已到达的请求排序。"
+                    ),
                 ),
             ],
         ),
@@ -214,10 +220,10 @@ pub const ALL: &[Exercise] = &[
     Exercise {
         name: "money-from-nowhere",
         minutes: 15,
-        title: phrase!("Money from nowhere", "凭空多出来的钱"),
+        title: phrase!("A snapshot without FIFO links", "没有 FIFO 链路的快照"),
         text: phrase!(
-            "p0 has 10 coins, p1 has none. p0 records its 10 for a snapshot and sends a marker to p1; then it sends 3 coins. The coins overtake the marker. How many coins does the snapshot count?",
-            "p0 有 10 枚硬币，p1 没有。p0 为快照记下自己的 10 枚，向 p1 发出标记，然后又发出 3 枚硬币。硬币超过了标记。快照一共数出多少枚？"
+            "p0 has 10 coins, p1 has none. p0 starts a Chandy-Lamport snapshot: it records its 10 and sends p1 a marker. Then it sends 3 coins, which overtake the marker. How many coins does the snapshot count?",
+            "p0 有 10 枚硬币，p1 没有。p0 发起 Chandy-Lamport 快照：记录自己的 10 枚，向 p1 发出标记。然后它又发出 3 枚硬币，硬币超过了标记。快照一共数出多少枚？"
         ),
         start: "#v1/own?n=2&code=bZG9boMwFIV3P8VpuhA1RUTdKjF06Zipe2SFi7CKf2RDI96-F2MHkMKA7Pvz3XOuX-EqdDLgXOFmlQknuDOMNVTiC8FIFzo7cGo0Q8DQkca9Uz3hA9ITRtOQx11OpdDcM6GeQaqFJtQ1KlAfCJWI_dRw-sJlouEfn78lZ4VoqIU11zysOH4K8Lf2RHSMBTJNYVmGZ6EHLf0v-cPxgXByKqKLhFg0vdeLtSeEGD-clvzKiddiLiWfk1vi25bIbrNUFXh1Q_QIaZp4mb0uvVtTD0IeuXhJM9OwPfmyA-0WFqNpqT9-TDs19Ef-qlVIkMJ5e6MQKJvxNIzeQPZ94crY3loPB2WwlkYjYdRcksU8q3qZX178Aw&do=ask.0.snapshot;ask.0.pay.3;next.0-2;next.0-1&at=0",
         kind: quiz(
@@ -226,16 +232,13 @@ pub const ALL: &[Exercise] = &[
             &[
                 wrong(
                     phrase!("10", "10"),
-                    phrase!(
-                        "That relies on links that keep the order.",
-                        "只有链路保持先后顺序时才是这样。"
-                    ),
+                    phrase!("That requires FIFO links.", "只有链路是 FIFO 的才会这样。"),
                 ),
                 right(
                     phrase!("13", "13"),
                     phrase!(
-                        "p1 records 3 coins that p0 has counted as its own.",
-                        "p1 记下了 3 枚，而 p0 已把它们算作自己的。"
+                        "p1 records 3 coins that p0 has already recorded.",
+                        "p1 记录了 3 枚硬币，而 p0 已经记录过它们。"
                     ),
                 ),
                 wrong(
@@ -246,8 +249,8 @@ pub const ALL: &[Exercise] = &[
                     ),
                 ),
                 wrong(
-                    phrase!("It never ends", "快照不会完成"),
-                    phrase!("It ends, and its sum is wrong.", "它会完成，只是总数错了。"),
+                    phrase!("The snapshot never terminates", "快照不会完成"),
+                    phrase!("It terminates, but its total is wrong.", "它会完成，只是总数错了。"),
                 ),
             ],
         ),

@@ -1,87 +1,22 @@
-//! Recognises built-in exercises in links: in either language, and in the versions published earlier.
+//! Recognises built-in exercises in links: in either language, and in any wording.
 //!
-//! A link contains its whole question, so editing an exercise changes its link. Sheets that were handed out before
-//! still have the old one.
+//! A link contains its whole question, so editing an exercise changes its link. Links are therefore
+//! compared by [`Question::identity`], which ignores the wording.
 
-use super::{Exercise, exercises, question};
-use bivalent_wire::phrase;
-use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ExerciseList, Question, QuestionKind, Worksheet};
+use super::exercises;
+use bivalent_wire::words::Language;
+use bivalent_wire::{ExerciseList, Question, Worksheet};
 use std::sync::LazyLock;
 
-/// Earlier versions of tasks: (name, text, condition). `None` means unchanged.
-const PREVIOUS: [(&str, Option<Phrase>, Option<&str>); 8] = [
-    (
-        "run-behind-numbers",
-        None,
-        Some(
-            "clock(p0) = 2 and clock(p1) = 4 and clock(p2) = 5 and past(p2 of p2) = 0 and delivered(message) = 2 and step = 6",
-        ),
-    ),
-    (
-        "one-late-message",
-        Some(phrase!(
-            "Each process waits for two of three values, its own included, and takes the most frequent. Get two different decisions. Nobody may crash, and you may do one thing only.",
-            "每个进程等到三个值中的两个（包括自己的），取出现最多的。让它们做出两个不同的决定。不许崩溃，而且你只能做一件事。"
-        )),
-        Some("agreement is violated and down = 0"),
-    ),
-    (
-        "new-coordinator",
-        Some(phrase!(
-            "Somebody proposes: if the coordinator is gone, let a survivor take over. Make a run after which the survivor p2 could only guess, while the others have already decided.",
-            "有人提议：协调者没了，就让幸存者接手。做出一次运行，使幸存的 p2 只能靠猜，而其他进程已经做出决定。"
-        )),
-        None,
-    ),
-    ("one-disk", None, Some("agreement is violated and down = 0")),
-    (
-        "four-neighbours",
-        Some(phrase!(
-            "Pastry: each node knows the four closest on either side. Let as few nodes as possible fail, so that a lookup ends at the wrong node.",
-            "Pastry：每个节点认识两侧各四个最近的节点。让尽量少的节点失效，使一次查找到达错误的节点。"
-        )),
-        None,
-    ),
-    (
-        "all-have-to-agree",
-        Some(phrase!(
-            "A transaction is committed (1) only if everybody votes for it, and aborted (0) otherwise. This program is too hasty. Correct it.",
-            "只有全体赞成，事务才能提交（1），否则中止（0）。这个程序太着急了，请改正。"
-        )),
-        None,
-    ),
-    (
-        "one-leader-a-term",
-        Some(phrase!(
-            "Raft's election: in each term there may be one leader at most, whoever crashes and comes back. This program breaks that. Correct it.",
-            "Raft 的选举：无论谁崩溃后恢复，每个任期最多只能有一个领导者。这个程序做不到，请改正。"
-        )),
-        None,
-    ),
-    (
-        "write-the-acceptor",
-        Some(phrase!(
-            "Paxos: once a majority has accepted a value, no other one may be chosen. This program accepts everything. Write what is missing.",
-            "Paxos：多数进程接受了一个值以后，就不能再选定别的值。这个程序什么都接受，请补上缺少的部分。"
-        )),
-        None,
-    ),
-];
+/// The exercises as first published, one per line: name, English link, Chinese link. Never edit it:
+/// browsers stored progress under hashes of these links, and three of them have other conditions.
+const FIRST_EDITION: &str = include_str!("first_edition.tsv");
 
-/// Returns the link of the earlier version of an exercise that begins at `start`, if it has one.
-pub(super) fn previous_link(
-    exercise: &Exercise,
-    start: &str,
-    language: Language,
-) -> Option<String> {
-    let (_, text, condition) = PREVIOUS.iter().find(|(name, ..)| *name == exercise.name)?;
-    let mut question =
-        question(&Exercise { text: text.unwrap_or(exercise.text), ..*exercise }, language);
-    if let (QuestionKind::Task(task), Some(condition)) = (&mut question.asks, condition) {
-        (*condition).clone_into(&mut task.condition);
-    }
-    question.in_link(start)
+/// Returns the link of an exercise in the first edition, if it was part of it.
+pub(super) fn first_edition_link(name: &str, language: Language) -> Option<&'static str> {
+    let links =
+        FIRST_EDITION.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix('\t'))?;
+    links.split('\t').nth(usize::from(language == Language::Chinese))
 }
 
 /// All exercises in English and in Chinese.
@@ -109,9 +44,9 @@ mod tests {
     use super::*;
     use crate::Document;
     use crate::task::attempt;
-    use bivalent_wire::without_question;
+    use bivalent_wire::{QuestionKind, without_question};
 
-    /// *One disk is enough* as it was first published.
+    /// `one-disk` as it was first published.
     const OLD_ONE_DISK: &str = "#v1/paxos?n=3&proposers=1&learn=off&do=1:split.2&at=11&ask=IXAwIGFuZCBwMSBoYXZlIGRlY2lkZWQgMTsgcDIgd2FzIGN1dCBvZmYuIEdldCBhIGRlY2lzaW9uIGZvciAyIGFmdGVyIGFsbC4gVGhlIGFsZ29yaXRobSBpcyByaWdodCwgYnV0IGEgcHJvY2VzcyBtYXkgbG9zZSBpdHMgZGlzay4KYWdyZWVtZW50IGlzIHZpb2xhdGVkIGFuZCBkb3duID0gMAolQSBjcmFzaCBhbG9uZSBoYXJtcyBub3RoaW5nLCBhcyBsb25nIGFzIHRoZSBkaXNrIGlzIHJlYWQgYWdhaW4uIFdoaWNoIHByb2Nlc3MgaXMgaW4gYm90aCBtYWpvcml0aWVzPwoK";
 
     #[test]
@@ -128,6 +63,30 @@ mod tests {
         assert_eq!(names, ["write-the-acceptor", "one-disk"]);
         assert_eq!(name(&OLD_ONE_DISK.replace("n=3", "n=5")), None);
         assert_eq!(sheet_of_address("?exercise=one-disk,unknown", Language::English), None);
+    }
+
+    #[test]
+    fn each_exercise_is_recognised_in_every_edition_and_wording() {
+        let name = |question: Question, link: &str| name_of(&question, without_question(link));
+        let mut count = 0;
+        for exercise in ALL.iter().flat_map(|all| &all.topics).flat_map(|it| &it.exercises) {
+            for link in [&exercise.link].into_iter().chain(&exercise.previous_link) {
+                let mut question = Question::of_link(link).ok().flatten().expect("a question");
+                question.text.push('!');
+                assert_eq!(name(question.clone(), link), Some(&*exercise.name));
+                // A link that is graded differently is not the exercise.
+                match &mut question.asks {
+                    QuestionKind::Task(task) => task.condition = "step >= 0".to_owned(),
+                    QuestionKind::Answers(key) if key.is_typed => key.options[0].text.push('0'),
+                    QuestionKind::Answers(key) => {
+                        key.options.iter_mut().for_each(|it| it.right = true)
+                    }
+                }
+                assert_eq!(name(question, link), None, "{}", exercise.name);
+                count += 1;
+            }
+        }
+        assert!(count >= 4 * FIRST_EDITION.lines().count());
     }
 
     fn solves(name: &str, interventions: &str) -> bool {

@@ -82,9 +82,9 @@ fn log2(count: u32) -> u64 {
 }
 
 const COSTS: [Phrase; 5] = [
-    phrase!("bytes a node", "每节点字节数"),
-    phrase!("routing table entries a node", "每节点路由表项数"),
-    phrase!("rows a node", "每节点行数"),
-    phrase!("hops of a lookup", "每次查找的跳数"),
-    phrase!("bytes a node over log2 N", "每节点字节数除以 log2 N"),
+    phrase!("bytes per node", "每节点字节数"),
+    phrase!("routing table entries per node", "每节点路由表项数"),
+    phrase!("rows per node", "每节点行数"),
+    phrase!("hops per lookup", "每次查找的跳数"),
+    phrase!("bytes per node / log2 N", "每节点字节数除以 log2 N"),
 ];

@@ -176,8 +176,8 @@ const COUNTED: &[Phrase] = &[
     phrase!("routing tables", "路由表"),
     phrase!("neighbourhoods", "邻居集"),
     phrase!("all of these", "以上全部"),
-    phrase!("all but checks of who is there", "除存活探测以外的全部"),
-    phrase!("leaf sets and entries, to the first answer", "叶集与路由表项，至首个答复"),
+    phrase!("all except liveness probes", "除存活探测以外的全部"),
+    phrase!("leaf sets and entries, up to the first reply", "叶集与路由表项，至首个答复"),
     phrase!("the same, once all entries were used", "同上，表项全部用过之后"),
 ];
 
@@ -207,7 +207,7 @@ fn repair(results: &[TaskResult]) -> ResultTable {
         ResultRow { at: kind as u64, cells: vec![result_cell(each, paper, tolerance)] }
     };
     ResultTable {
-        columns: vec![phrase!("requests for each failed node", "每个失效节点的请求数")],
+        columns: vec![phrase!("requests per failed node", "每个失效节点的请求数")],
         rows: (0..COUNTED.len()).map(row).collect(),
         notes: vec![phrase!(
             "The paper reports 57 on average but does not say what it counts. A full repair sends far more requests: a node keeps asking until it finds a replacement or has no node left to ask (often no replacement exists), and probes each candidate. The closest match counts leaf set and entry requests up to the first reply, once all entries have been used: a failed node appears in 16 leaf sets and about 42 routing tables, 58 in total.",

@@ -36,7 +36,7 @@ pub(super) const FIGURES: &[PaperFigure] = &[
             "10,000 nodes built by joins, b = 3, |L| = 8, |M| = 16; the fraction of lookups, by how many replicas are nearer than the first one reached.",
             "10,000 个通过加入构成的节点，b = 3，|L| = 8，|M| = 16；按比所遇副本更近的副本数统计的查找比例。",
         ),
-        x_axis: XAxis::Linear(phrase!("nearer copies", "更近的副本数")),
+        x_axis: XAxis::Linear(phrase!("nearer replicas", "更近的副本数")),
         start: figure_8,
     },
 ];
