@@ -14,6 +14,7 @@ mod drawing;
 mod explore;
 mod exports;
 mod failure_models;
+mod figures;
 mod history_files;
 mod hostile;
 mod lessons;

@@ -43,6 +43,14 @@ pub fn render_history_svg(view: &HistoryView, figure: FigureOptions, language: L
     })
 }
 
+/// Draws `shown`, which is a part of the history `whole`, at the scale of the whole.
+pub fn history_shapes(whole: &HistoryView, shown: &HistoryView, size: Point) -> Vec<Shape> {
+    let most = |of: fn(&OperationView) -> u32| whole.operations.iter().map(of).fold(1, u32::max);
+    let (clients, objects) = (most(|it| it.client + 1), most(|it| it.of + 1));
+    let latest = most(|it| it.end.unwrap_or(it.start));
+    HistoryLayout { size, clients, objects, latest }.shapes(shown)
+}
+
 struct HistoryLayout {
     size: Point,
     clients: u32,
@@ -52,7 +60,7 @@ struct HistoryLayout {
 
 impl HistoryLayout {
     fn is_small(&self) -> bool {
-        self.size.0 < FULL_WIDTH
+        self.size.0 <= THUMBNAIL_SIZE.0
     }
 
     fn left(&self) -> f64 {
@@ -78,7 +86,7 @@ impl HistoryLayout {
                 shapes.push(text(
                     ShapeRole::Name,
                     (12.0, y + 4.0),
-                    format!("c{client}"),
+                    view.clients.get(client as usize).cloned().unwrap_or(format!("c{client}")),
                     TextAnchor::Start,
                 ));
             }

@@ -18,6 +18,7 @@ mod history;
 mod hit;
 pub mod labels;
 mod layout;
+mod markup;
 mod outline;
 mod ring;
 mod shape;
@@ -33,14 +34,16 @@ pub use delivery::{DeliveryObstacle, MovableDelivery};
 pub use diagram::{DiagramHighlights, DragPreview, draw_diagram};
 pub use event_cache::{CausalCone, CausalRelation, EventCache, STEPS_PER_CHUNK};
 pub use figure::render_run_svg;
-pub use history::render_history_svg;
+pub use history::{history_shapes, render_history_svg};
 pub use hit::{DiagramHit, NavigationDirection, find_neighbour_event, hit_test};
 pub use layout::{CutReordering, DiagramInput, DiagramLayout, LayoutCache};
+pub use markup::shapes_element;
 pub use outline::{placeholder_svg, visible_range};
-pub use ring::ring_svg;
+pub use ring::{ring_shapes, ring_svg};
 pub use shape::{Point, Primitive, Shape, TextAnchor, value_shape};
 pub use stage::{Selection, StageMotion, describe_link_quality};
 pub use style::{
     PALETTE, PaletteColour, ShapeRole, ShapeStyle, ShapeTone, VALUE_COLOUR_COUNT, VALUE_COLOURS,
     shape_style,
 };
+pub use wrap::{max_text_width, wrap_text};

@@ -36,6 +36,11 @@ pub fn ring_svg(
     })
 }
 
+/// Draws an overlay network's identifier ring at any size.
+pub fn ring_shapes(view: &OverlayView, outline: &NodePositionsView, size: Point) -> Vec<Shape> {
+    RingLayout { view, outline, size }.shapes()
+}
+
 struct RingLayout<'a> {
     view: &'a OverlayView,
     outline: &'a NodePositionsView,

@@ -56,7 +56,7 @@ fn put(text: &mut String, what: std::fmt::Arguments<'_>) {
 }
 
 /// Appends a shape to SVG path data. Text is written separately.
-fn append_to_path(form: &Primitive, path: &mut String) {
+pub(super) fn append_to_path(form: &Primitive, path: &mut String) {
     match form {
         Primitive::Line(from, to) => {
             put(path, format_args!("M{}L{}", point(*from), point(*to)));

@@ -8,6 +8,7 @@ use super::{
 use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::{Kind, OverlayLink, OverlaySession};
 use bivalent_wire::Answer;
+use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
 use bivalent_wire::overlay::OverlayAnswer;
 use bivalent_wire::phrase;
@@ -106,6 +107,15 @@ impl Document {
     /// Returns a message that names the parameter and its allowed values. The document is then
     /// unchanged.
     pub fn set(&mut self, parameter: &str, value: &str, language: Language) -> Result<(), String> {
+        if parameter == Figure::PARAMETER {
+            let figure = Figure::parse(value).map_err(|error| error.explain(language))?;
+            match self {
+                Self::Run(run) => run.set_figure(figure),
+                Self::Overlay(overlay) => overlay.set_figure(figure),
+                Self::Lab(editor) => editor.set_figure(figure),
+            }
+            return Ok(());
+        }
         match self {
             Self::Run(run) => run.set(parameter, value).map_err(|error| error.explain(language)),
             Self::Overlay(overlay) => {

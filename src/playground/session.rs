@@ -8,6 +8,7 @@ use bivalent_engine::sim::Action;
 use bivalent_modelcheck::explore::{Reductions, SearchStrategy};
 use bivalent_modelcheck::{Driver, ExhaustiveSearch, flp};
 use bivalent_session::{Link, LoadError, OpenRun};
+use bivalent_wire::figure::Figure;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
     BranchComparison, DiagnosticView, EventBatch, EventView, ExplorationStatus, FaultBudget,
@@ -188,6 +189,20 @@ impl Session {
     /// If there is no branch with this id.
     pub fn branch(&mut self, id: u32) -> Result<(), RunError> {
         self.run.switch_to_branch(id)
+    }
+
+    /// Sets the figure. Its captions replace the notes.
+    pub(crate) fn set_figure(&mut self, figure: Figure) {
+        self.run.set_figure(figure);
+    }
+
+    /// Calls `look` while the processes have their default names.
+    pub(crate) fn without_names<T>(&mut self, look: impl FnOnce(&mut Self) -> T) -> T {
+        let figure = self.run.figure();
+        self.set_figure(Figure { names: Vec::new(), ..figure.clone() });
+        let seen = look(self);
+        self.set_figure(figure);
+        seen
     }
 
     /// Sets the user's note on the current step. An empty text removes the note.

@@ -58,7 +58,10 @@ impl Worker {
     ) -> Option<LogUpdate> {
         let (language, now) = self.log_identity()?;
         let changed = match before {
-            Some((old_language, before)) if old_language == language => {
+            Some((old_language, before))
+                if old_language == language
+                    && before.scenario.figure.names == now.scenario.figure.names =>
+            {
                 before.scenario.parts_from(&now.scenario)
             }
             _ => Some(0),
@@ -184,6 +187,12 @@ impl Worker {
                 self.query(|run| Answer::Drawing(session_svg(run, how, language)))
             }
             Command::Export { format, figure } => self.export(format, figure),
+            Command::Figure { shade } => {
+                let link = self.opened()?.link(LinkEncoding::Readable);
+                let film = crate::export::Film::record(&link, language);
+                let film = film.map_err(|error| error.explain(language))?;
+                Ok(Answer::Figure(Box::new(film.files(shade))))
+            }
 
             Command::Overlay(command) => self.query_overlay(command),
         }

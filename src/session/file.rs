@@ -235,10 +235,13 @@ fn read(text: &str) -> Result<Link, RunFileError> {
 fn to_scenario_json(link: &Link) -> ScenarioJson {
     let scenario = &link.scenario;
     let changed = scenario.changed();
+    let figure = scenario.figure.fields();
+    let figure = figure.iter().filter_map(|field| field.split_once('='));
+    let parameters = changed.iter().map(|(name, value)| (*name, value.as_str())).chain(figure);
     let note = |(step, text): (&u32, &String)| StepNote { step: *step, text: text.clone() };
     ScenarioJson {
         protocol: scenario.protocol.to_owned(),
-        parameters: changed.iter().map(|(k, v)| ((*k).to_owned(), v.to_string())).collect(),
+        parameters: parameters.map(|(name, value)| (name.to_owned(), value.to_owned())).collect(),
         name: scenario.name.clone(),
         r#do: scenario.interventions.iter().map(ToString::to_string).collect(),
         at: scenario.at,

@@ -10,6 +10,7 @@
 //!           / "at=" step                       ; the step to open at
 //!           / "d=" hex4 *( "." hex4 )          ; check digests
 //!           / "notes=" note *( ";" note )
+//!           / "fig-" word "=" value          ; the figure, see `bivalent_wire::figure`
 //! intervention = [ step ":" ] verb *( "." argument )  ; 12:crash.0, in step order; the default
 //!                                                     ; step follows the previous intervention
 //! short     = steps since the previous one, a letter for the verb, arguments  ; 3c0: an intervention
@@ -28,6 +29,7 @@ use bivalent_engine::run::{
 };
 use bivalent_history::lab;
 use bivalent_protocols::{AnyProtocol, own};
+use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::{self, FragmentError, LinkEncoding, LinkFragment};
 use bivalent_wire::overlay::OVERLAY_NAMES;
 use bivalent_wire::words::{Language, clip};
@@ -181,6 +183,7 @@ impl Link {
         let mut fields: Vec<String> =
             self.scenario.changed().iter().map(|(name, value)| format!("{name}={value}")).collect();
         fields.extend(name.iter().map(|name| format!("name={name}")));
+        fields.extend(self.scenario.figure.fields());
         if !interventions.is_empty() {
             let before =
                 [0].into_iter().chain(interventions.iter().map(|intervention| intervention.step));
@@ -284,6 +287,9 @@ pub(super) fn set_field(
                 let text = percent_decode_str(text).decode_utf8().map_err(|_| NOTE_SYNTAX_ERROR)?;
                 link.scenario.notes.insert(parse_step("notes", at)?, truncate_note(&text));
             }
+        }
+        _ if Figure::has_field(key) => {
+            link.scenario.figure.set(key, value).map_err(FragmentError::from)?;
         }
         _ => link.scenario.set(key, value)?,
     }

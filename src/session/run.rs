@@ -5,14 +5,16 @@ use super::link::{self, Link, MAX_NOTES};
 use super::saved::SavedTree;
 use super::script::Script;
 use super::view::matrix::count_messages;
+use super::view::names;
 use super::{LoadError, describe};
 use bivalent_engine::check::{PropertyVerdict, VerdictStatus};
 use bivalent_engine::run::{Intervention, MAX_STEPS, Protocol, RunError, RunTree, Scenario};
 use bivalent_engine::sim::{Action, Configuration, MessageId};
 use bivalent_protocols::{AnyProcess, AnyProtocol, own};
+use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::pack;
 use bivalent_wire::words::Language;
-use bivalent_wire::{EventBatch, EventView, MessageMatrix, OperationView, StopCondition};
+use bivalent_wire::{EventBatch, EventView, MessageMatrix, OperationView, StepNote, StopCondition};
 
 /// The maximum number of events in one response.
 const MAX_EVENTS: u32 = 5000;
@@ -274,19 +276,35 @@ impl OpenRun {
         Ok(())
     }
 
+    /// Sets the figure. Its captions replace the notes.
+    pub fn set_figure(&mut self, figure: Figure) {
+        self.tree.set_figure(figure);
+    }
+
+    /// Returns the figure, with the notes as its captions.
+    pub fn figure(&self) -> Figure {
+        let Scenario { figure, notes, .. } = self.scenario();
+        let captions =
+            notes.iter().map(|(step, text)| StepNote { step: *step, text: text.clone() });
+        Figure { captions: captions.collect(), ..figure.clone() }
+    }
+
     /// Returns the events of steps `from..to` that have been simulated, at most 5,000.
     pub fn events(&self, from: u32, to: u32, language: Language) -> EventBatch {
         let log = self.tree.current_run().log();
         let to = to.min(from.saturating_add(MAX_EVENTS));
-        let events: Vec<EventView> =
+        let mut events: Vec<EventView> =
             (from..to).map_while(|step| describe::event_view(log, step, language)).collect();
+        events.iter_mut().for_each(|event| names::in_event(&self.scenario().figure, event));
         EventBatch { branch: self.tree.current_branch().id, from, events }
     }
 
     /// Returns each property's name and verdict at the current step.
     pub fn verdicts(&self, language: Language) -> Vec<(&'static str, PropertyVerdict)> {
         let machine = self.tree.current_run();
-        machine.verdict_timelines().map(|(name, _)| name).zip(machine.verdicts(language)).collect()
+        let mut verdicts = machine.verdicts(language);
+        verdicts.iter_mut().for_each(|it| names::in_text(&self.scenario().figure, &mut it.why));
+        machine.verdict_timelines().map(|(name, _)| name).zip(verdicts).collect()
     }
 
     /// Returns the clients' operations up to the current step, with steps as timestamps. Empty if

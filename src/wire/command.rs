@@ -192,6 +192,11 @@ pub enum Command {
         /// The drawing options, if the file contains a diagram.
         figure: FigureOptions,
     },
+    /// Records the figure in the link of the open session, and returns the files to publish.
+    Figure {
+        /// The colours of the still picture.
+        shade: ColourTheme,
+    },
     /// Opens a [`ExportFormat::Json`] export or a scenario URL, replacing the open session.
     Import { text: String },
     /// Returns the protocols and their scenarios.
@@ -321,6 +326,7 @@ impl Command {
                 | Self::Draw { .. }
                 | Self::Link { .. }
                 | Self::Export { .. }
+                | Self::Figure { .. }
                 | Self::List
                 | Self::Look
         )

@@ -12,6 +12,7 @@
 //! untrusted input: its size is limited, it is never evaluated, and parsing never panics.
 
 use super::question::{unescaped, without_question};
+use crate::figure::FigureError;
 use crate::phrase;
 use crate::words::{LocalizedError, Phrase, clip};
 use base64ct::{Base64UrlUnpadded, Encoding};
@@ -70,6 +71,8 @@ pub enum FragmentError {
     CutOff,
     #[error("`name`: expected letters, digits and hyphens, at most {MAX_NAME}")]
     Name,
+    #[error(transparent)]
+    Figure(#[from] FigureError),
 }
 
 impl LinkFragment {
@@ -245,6 +248,7 @@ impl LocalizedError for FragmentError {
                 "此链接的版本是 `{version}`，而本页面读取 v1：请重新加载页面，或在生成它的地方打开"
             ),
             Self::Damaged => "压缩的链接已损坏：它在途中被截断或改动".to_owned(),
+            Self::Figure(error) => error.chinese(),
             Self::CutOff => "末尾缺失，可能被聊天软件截断了".to_owned(),
             Self::Name => format!("`name` 只能由字母、数字和连字符组成，最多 {MAX_NAME} 个字符"),
         }

@@ -9,6 +9,7 @@ mod curve;
 mod exercise;
 mod explore;
 mod failures;
+pub mod figure;
 pub mod fragment;
 mod history;
 mod hybrid;

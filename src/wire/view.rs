@@ -78,6 +78,8 @@ pub enum Answer {
     Link(String),
     /// The run as a file.
     File(ExportedFile),
+    /// The reply to `figure`.
+    Figure(Box<super::figure::FigureFiles>),
     /// The result of each evaluated condition.
     Judged(Vec<ConditionResult>),
     /// The result of grading a task.
@@ -722,7 +724,7 @@ pub struct CounterpartRun {
 }
 
 /// A user's note attached to a step.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Note"))]
 pub struct StepNote {
     /// The step that the note is attached to.

@@ -6,6 +6,7 @@ use crate::sim::{
     PARTS_PER_THOUSAND, ProcessId, Schedule, Time,
 };
 use bivalent_wire::ShownClocks;
+use bivalent_wire::figure::Figure;
 use bivalent_wire::intervention::{self, Intervention};
 use bivalent_wire::words::clip;
 use std::collections::BTreeMap;
@@ -46,6 +47,8 @@ pub struct Scenario {
     pub notes: BTreeMap<u32, String>,
     /// The clocks whose timestamps are shown at events.
     pub clocks: ShownClocks,
+    /// The presentation of the run in an article. It does not affect the run.
+    pub figure: Figure,
     /// The step at which the run is opened.
     pub at: u32,
 }
@@ -112,6 +115,7 @@ impl Scenario {
             interventions: Vec::new(),
             notes: BTreeMap::new(),
             clocks: ShownClocks::default(),
+            figure: Figure::default(),
             at: 0,
         }
     }
@@ -195,6 +199,7 @@ impl Scenario {
             interventions: Vec::new(),
             notes: BTreeMap::new(),
             clocks: ShownClocks::default(),
+            figure: Figure::default(),
             at: 0,
             ..scenario.clone()
         };

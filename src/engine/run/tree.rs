@@ -6,6 +6,7 @@ use super::scenario::{MAX_INTERVENTIONS, Scenario, ScenarioError};
 use super::time_machine::{MAX_STEPS, TimeMachine};
 use crate::sim::{Action, Event, InterventionRefusal, MessageId, Process, ProcessId};
 use bivalent_wire::ShownClocks;
+use bivalent_wire::figure::Figure;
 use bivalent_wire::intervention::{Intervention, InterventionError};
 use std::fmt;
 
@@ -644,6 +645,18 @@ impl<P: Protocol> RunTree<P> {
             self.machine = machine;
         }
         self.machine.seek(step);
+    }
+
+    /// Sets the figure of every branch. Its captions replace the notes of the current branch.
+    pub fn set_figure(&mut self, mut figure: Figure) {
+        let captions = std::mem::take(&mut figure.captions);
+        for branch in &mut self.branches {
+            branch.scenario.figure = figure.clone();
+            if branch.id == self.current {
+                branch.scenario.notes.clear();
+                branch.scenario.notes.extend(captions.iter().map(|it| (it.step, it.text.clone())));
+            }
+        }
     }
 
     /// Sets the note at the current step. An empty text removes it.

@@ -22,6 +22,7 @@ pub use crate::{RecordedHistory, is_history};
 pub use gallery::gallery;
 
 use crate::{HistoryError, read};
+use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::{
     FragmentError, LinkEncoding, LinkFragment, PARTIAL_LINK_WARNING, shareable_link, write,
 };
@@ -57,6 +58,8 @@ pub struct HistoryEditor {
     salvage_error: Option<HistoryEditorError>,
     /// The imported file, as long as the history has not been edited.
     imported: Option<ImportedHistory>,
+    /// The presentation of the history in an article.
+    figure: Figure,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -217,6 +220,7 @@ impl HistoryEditor {
         let mut operations = None;
         let mut initial = DEFAULT_INITIAL;
         let mut order = Vec::new();
+        let mut figure = Figure::default();
         for (key, value) in fragment.fields() {
             match key {
                 "name" => name = Some(bivalent_wire::fragment::scenario_name(value)?),
@@ -229,12 +233,16 @@ impl HistoryEditor {
                         .ok_or_else(|| HistoryEditorError::Operation(clip(value)))?;
                 }
                 "order" => order = parse_indices(value)?,
+                _ if Figure::has_field(key) => {
+                    figure.set(key, value).map_err(FragmentError::from)?
+                }
                 _ => {}
             }
         }
         let named = name.as_deref().and_then(find_built_in);
         let Some(operations) = operations else {
-            return Ok(Self::of(named.unwrap_or(&gallery::BUILT_IN_HISTORIES[0]).to_drawn()));
+            let history = named.unwrap_or(&gallery::BUILT_IN_HISTORIES[0]).to_drawn();
+            return Ok(Self { figure, ..Self::of(history) });
         };
         if let Some(index) = order.iter().find(|index| **index as usize >= operations.len()) {
             return Err(HistoryEditorError::Place(*index as usize));
@@ -244,7 +252,8 @@ impl HistoryEditor {
             named.operations() == operations && initial == DEFAULT_INITIAL
         };
         let name = named.filter(is_unchanged).map(|it| it.name.to_owned());
-        Ok(Self::of(DrawnHistory { name, operations, initial, order }.validated()?))
+        let history = DrawnHistory { name, operations, initial, order }.validated()?;
+        Ok(Self { figure, ..Self::of(history) })
     }
 
     /// Opens a possibly malformed URL fragment, keeping the operations that can be parsed.
@@ -286,7 +295,12 @@ impl HistoryEditor {
             redo_stack: Vec::new(),
             salvage_error: None,
             imported: None,
+            figure: Figure::default(),
         }
+    }
+
+    pub fn set_figure(&mut self, figure: Figure) {
+        self.figure = figure;
     }
 
     /// Applies an edit such as `add.1.w5.10-25`. The module's documentation gives the grammar.
@@ -368,8 +382,11 @@ impl HistoryEditor {
         let order: Vec<String> = order.iter().map(u32::to_string).collect();
         let order = (!order.is_empty()).then(|| format!("order={}", order.join("-")));
         let operations = Some(format!("ops={}", operations.join(";")));
-        let fields: Vec<String> =
-            [name, operations, initial, order].into_iter().flatten().collect();
+        let fields: Vec<String> = [name, operations, initial, order]
+            .into_iter()
+            .flatten()
+            .chain(self.figure.fields())
+            .collect();
         write(form, NAME, &fields)
     }
 
@@ -402,7 +419,7 @@ impl HistoryEditor {
                 may_return: self.current.linearizable_results(index),
                 ..operation.clone()
             });
-        HistoryView {
+        let mut view = HistoryView {
             title,
             about,
             scenario: self.current.name.clone(),
@@ -422,6 +439,22 @@ impl HistoryEditor {
             },
             can_undo: !self.undo_stack.is_empty(),
             can_redo: !self.redo_stack.is_empty(),
+        };
+        self.name_clients(&mut view);
+        view
+    }
+
+    /// Gives the clients the names that the figure's author chose.
+    fn name_clients(&self, view: &mut HistoryView) {
+        if self.figure.names.is_empty() {
+            return;
+        }
+        let name = |client| self.figure.name(client).map_or(client.to_string(), str::to_owned);
+        view.clients = (0..self.figure.names.len()).map(name).collect();
+        let told = view.operations.iter_mut().map(|operation| &mut operation.told);
+        let reasons = view.lanes.iter_mut().chain(&mut view.weaker).map(|it| &mut it.why);
+        for text in told.chain(reasons).chain([&mut view.about]) {
+            ["client ", "Client ", "客户端 "].iter().for_each(|it| self.figure.rename(it, text));
         }
     }
 

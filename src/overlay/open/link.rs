@@ -11,6 +11,7 @@
 use crate::open::act::{Act, BadAct};
 use crate::open::parameters::{self, Kind, NODES};
 use bivalent_engine::run::{DEFAULT_SEED, ProtocolSettings, SettingError};
+use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::{self, FragmentError, LinkEncoding, LinkFragment};
 use bivalent_wire::words::clip;
 
@@ -27,6 +28,8 @@ pub struct OverlayLink {
     pub seed: u64,
     pub settings: ProtocolSettings,
     pub acts: Vec<Act>,
+    /// The presentation of the overlay in an article.
+    pub figure: Figure,
 }
 
 /// Why the link of an overlay cannot be read. Each says what is wrong and what is expected.
@@ -74,7 +77,14 @@ impl OverlayLink {
     /// An overlay with its usual parameters, to which nothing was done.
     pub fn plain(kind: Kind) -> Self {
         let settings = ProtocolSettings::new(parameters::of(kind));
-        Self { kind, name: None, seed: DEFAULT_SEED, settings, acts: Vec::new() }
+        Self {
+            kind,
+            name: None,
+            seed: DEFAULT_SEED,
+            settings,
+            acts: Vec::new(),
+            figure: Figure::default(),
+        }
     }
 
     /// Reads a link: a whole URL or its fragment.
@@ -136,6 +146,9 @@ impl OverlayLink {
                     return Err(OverlayError::TooMuch);
                 }
                 self.acts = acts.map(Act::read).collect::<Result<_, _>>()?;
+            }
+            _ if Figure::has_field(key) => {
+                self.figure.set(key, value).map_err(FragmentError::from)?
             }
             _ => self.set_own(key, value)?,
         }
@@ -211,6 +224,7 @@ impl OverlayLink {
             fields.push(format!("seed={}", self.seed));
         }
         fields.extend(self.name.iter().map(|name| format!("name={name}")));
+        fields.extend(self.figure.fields());
         if !self.acts.is_empty() {
             let acts: Vec<String> = self.acts.iter().map(Act::to_string).collect();
             fields.push(format!("do={}", acts.join(";")));

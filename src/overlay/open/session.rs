@@ -305,6 +305,10 @@ impl OverlaySession {
         NodePositionsView { ids: ids.collect(), xs, ys }
     }
 
+    pub fn set_figure(&mut self, figure: bivalent_wire::figure::Figure) {
+        self.link.figure = figure;
+    }
+
     pub fn link(&self) -> &OverlayLink {
         &self.link
     }

@@ -250,6 +250,7 @@ impl SessionHandle {
             | Answer::Kept(_)
             | Answer::Drawing(_)
             | Answer::File(_)
+            | Answer::Figure(_)
             | Answer::Link(_)
             | Answer::Judged(_)
             | Answer::Attempted(_)

@@ -15,6 +15,9 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+/// The topmost layer of a drawing, whose parts move.
+pub const MOVING_LAYER: usize = 3;
+
 /// An SVG element: its tag, its attribute names and values in alternation, its text, and the
 /// indices of its children.
 pub type SvgNode = (&'static str, Vec<String>, String, Vec<usize>);
@@ -24,10 +27,10 @@ pub type SvgNode = (&'static str, Vec<String>, String, Vec<usize>);
 pub struct StageDelta {
     /// The redrawn parts: layer, name and SVG node index (`None` if the part was removed). The
     /// layers are network links, processes, message paths and messages.
-    parts: Vec<(usize, String, Option<usize>)>,
+    pub parts: Vec<(usize, String, Option<usize>)>,
     /// The messages that move before the next step or have moved: id, and start and end coordinates
     /// in tenths of a unit.
-    moves: Vec<(String, [i64; 4])>,
+    pub moves: Vec<(String, [i64; 4])>,
 }
 
 /// The drawing of the network at one step, with its highlights.
@@ -60,9 +63,13 @@ impl StageRecorder {
     /// Creates a recorder whose canvas starts phone-sized and grows with the number of `processes`.
     pub fn new(processes: usize, language: Language) -> Self {
         let processes = processes as u32;
+        Self::with_size((350 + 22 * processes, 380 + 16 * processes), language)
+    }
+
+    pub fn with_size(size: (u32, u32), language: Language) -> Self {
         Self {
             language,
-            size: (350 + 22 * processes, 380 + 16 * processes),
+            size,
             nodes: BTreeMap::new(),
             parts: BTreeMap::new(),
             positions: BTreeMap::new(),
@@ -147,7 +154,7 @@ impl StageRecorder {
             now.insert((2, name), self.intern(track));
         }
         for (name, element) in self.tokens(&scene) {
-            now.insert((3, name), self.intern(element));
+            now.insert((MOVING_LAYER, name), self.intern(element));
         }
         let before = std::mem::replace(&mut self.parts, now);
         let gone = before.keys().filter(|part| !self.parts.contains_key(part));
@@ -176,7 +183,7 @@ impl StageRecorder {
     }
 
     /// Interns an element and returns its index.
-    fn intern(&mut self, element: SvgElement) -> usize {
+    pub fn intern(&mut self, element: SvgElement) -> usize {
         let SvgElement { name, attributes, text, children, .. } = element;
         let is_kept = |(name, _): &(&str, String)| {
             !(matches!(*name, "role" | "tabindex")

@@ -9,12 +9,14 @@
 //! else together, so the caller passes it in: the CLI links it, and the page fetches it when a PNG
 //! is first requested.
 
+mod figure;
 mod film;
 mod picture;
 mod player;
 mod sequence;
 mod text;
 
+pub use figure::{FigureFrame, Film, FilmError};
 pub use picture::{link_svg, session_svg};
 
 use crate::{OpenError, Session, json};
@@ -79,12 +81,16 @@ pub enum ExportError {
     /// An overlay network has more nodes than an image can show.
     #[error("an image shows at most {MAX_NODES} nodes, and there are {0}")]
     TooManyNodes(u32),
+    /// The figure in the link does not fit its run.
+    #[error(transparent)]
+    Figure(#[from] FilmError),
 }
 
 impl LocalizedError for ExportError {
     fn chinese(&self) -> String {
         match self {
             Self::Open(error) => error.chinese(),
+            Self::Figure(error) => error.chinese(),
             Self::NoRaster => {
                 "未能取得绘制 PNG 的程序：请检查网络连接后重新选择，或改用 SVG".to_owned()
             }

@@ -1,74 +1,22 @@
 // Plays the run that is written into this page.  Nothing is fetched, and no text becomes markup.
 "use strict";
 (() => {
-  /** The layer of the messages, which move. */
-  const MESSAGES = 3;
   const run = JSON.parse(document.getElementById("run").textContent);
-  const { frames, nodes, words } = run;
+  const { frames, nodes, size, words } = run;
   const last = frames.length - 1;
-  const SVG = "http://www.w3.org/2000/svg";
   const still = matchMedia("(prefers-reduced-motion: reduce)");
-
-  function make(name, attributes = {}, children = [], space) {
-    const element = space ? document.createElementNS(space, name) : document.createElement(name);
-    for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, value);
-    element.append(...children);
-    return element;
-  }
-
-  /** A node of the drawing, with all that is in it. */
-  function draw(place) {
-    const [name, attributes, text, children] = nodes[place];
-    const element = document.createElementNS(SVG, name);
-    for (let i = 0; i < attributes.length; i += 2) element.setAttribute(attributes[i], attributes[i + 1]);
-    element.append(text, ...children.map(draw));
-    return element;
-  }
+  const make = (name, attributes = {}, children = []) => fill(document.createElement(name), attributes, children);
 
   // What each step looks like: frames say what changes.
   const looks = [];
-  for (const { stage, lanes } of frames) {
-    const before = looks.at(-1) ?? { parts: new Map(), ways: new Map(), lanes: [] };
-    const look = { parts: new Map(before.parts), ways: new Map(), lanes: [...before.lanes] };
-    // Who moved in the step before stands where that way ended.
-    for (const [name, [, , x, y]] of before.ways) look.ways.set(name, [x, y, x, y]);
-    for (const [layer, name, node] of stage.parts) {
-      const part = `${layer} ${name}`;
-      if (node === null) look.parts.delete(part);
-      else look.parts.set(part, { layer, name, node });
-      if (node === null && layer === MESSAGES) look.ways.delete(name);
-    }
-    for (const [name, way] of stage.moves) look.ways.set(name, way);
+  for (const { lanes } of frames) {
+    const look = { lanes: [...(looks.at(-1)?.lanes ?? [])] };
     for (const [lane, ...verdict] of lanes) look.lanes[lane] = verdict;
     looks.push(look);
   }
 
-  // The stage: the links, the processes, the ways of messages, the messages.
-  const layers = Array.from({ length: MESSAGES + 1 }, () => make("g", {}, [], SVG));
-  const [width, height] = run.size;
-  const view = { id: "stage", class: "stage-drawing", role: "img", "aria-label": words.stage, viewBox: `0 0 ${width} ${height}` };
-  const stage = make("svg", view, layers, SVG);
-  const drawn = new Map();
-
-  function showStage({ parts, ways }, part) {
-    for (const [key, { node, element }] of drawn) {
-      if (parts.get(key)?.node === node) continue;
-      element.remove();
-      drawn.delete(key);
-    }
-    for (const [key, { layer, name, node }] of parts) {
-      let shown = drawn.get(key);
-      if (!shown) {
-        shown = { node, element: draw(node) };
-        drawn.set(key, shown);
-        layers[layer].append(shown.element);
-      }
-      if (layer !== MESSAGES) continue;
-      const [x, y, toX, toY] = ways.get(name);
-      const at = [x + (toX - x) * part, y + (toY - y) * part].map((tenths) => (tenths / 10).toFixed(1));
-      shown.element.setAttribute("transform", `translate(${at.join(" ")})`);
-    }
-  }
+  const drawing = createStage({ size, class: "stage-drawing", nodes, deltas: frames.map((frame) => frame.stage) });
+  const stage = fill(drawing.element, { id: "stage", role: "img", "aria-label": words.stage });
 
   // The controls.
   const button = (label) => make("button", { type: "button" }, [label]);
@@ -99,7 +47,7 @@
   function show() {
     const whole = Math.floor(at);
     const look = looks[whole];
-    showStage(look, at - whole);
+    drawing.show(whole, at - whole);
     if (whole !== told) tell(whole, look);
   }
 

@@ -23,8 +23,10 @@ use std::collections::BTreeMap;
 /// The maximum number of steps in the player. The latest ones are kept.
 const MAX_STEPS: u32 = 3000;
 
+pub const FILM_SCRIPT: &str = include_str!("film.js");
+pub const SCENE_STYLES: &str = include_str!("scene.css");
 const SCRIPT: &str = include_str!("player.js");
-const STYLESHEET: &str = concat!(include_str!("scene.css"), include_str!("player.css"));
+const STYLES: &str = include_str!("player.css");
 
 /// The colours needed besides those of the diagram: (name, light theme, dark theme).
 const EXTRA_COLOURS: [(&str, &str, &str); 3] = [
@@ -96,8 +98,9 @@ fn page(
     let rules: String = view.broken_rules.iter().map(bug_html).collect();
     let code = language_tag(language);
     let scheme = scheme(theme);
-    let sheet = format!("{}{STYLESHEET}", colours(theme));
-    let script_hash = csp_hash(SCRIPT);
+    let sheet = format!("{}{SCENE_STYLES}{STYLES}", colours(theme));
+    let script = format!("{FILM_SCRIPT}{SCRIPT}");
+    let script_hash = csp_hash(&script);
     let sheet_hash = csp_hash(&sheet);
     let word =
         |name| LABELS.iter().find(|(it, _)| *it == name).map_or("", |(_, it)| it.say(language));
@@ -128,7 +131,7 @@ fn page(
          <section id=\"events\"><h2>{events}</h2><ol class=\"scroll\" tabindex=\"0\" \
          aria-label=\"{events}\">\n{list}</ol></section>\n</main>\n\
          <footer><p>{made}</p></footer>\n\
-         <script type=\"application/json\" id=\"run\">{json}</script>\n<script>{SCRIPT}</script>\n\
+         <script type=\"application/json\" id=\"run\">{json}</script>\n<script>{script}</script>\n\
          </body>\n</html>\n"
     )
 }
@@ -208,7 +211,7 @@ fn changed_verdicts(
 }
 
 /// Returns the CSS custom properties for a theme.
-fn colours(theme: ColourTheme) -> String {
+pub fn colours(theme: ColourTheme) -> String {
     let inks = PALETTE.iter().map(|(ink, name, ..)| (*name, PaletteColour::hex(*ink, theme)));
     let more = EXTRA_COLOURS
         .iter()
@@ -227,17 +230,17 @@ fn scheme(theme: ColourTheme) -> &'static str {
     if theme == ColourTheme::Light { "light" } else { "dark" }
 }
 
-fn language_tag(language: Language) -> &'static str {
+pub fn language_tag(language: Language) -> &'static str {
     if language == Language::Chinese { "zh-Hans" } else { "en" }
 }
 
 /// Returns the hash by which a content security policy allows an inline script or stylesheet.
-fn csp_hash(text: &str) -> String {
+pub fn csp_hash(text: &str) -> String {
     format!("sha256-{}", Base64::encode_string(&Sha256::digest(text.as_bytes())))
 }
 
 /// Escapes text for HTML, so that untrusted text is never interpreted as markup.
-fn escape(text: &str) -> String {
+pub fn escape(text: &str) -> String {
     let line = single_line(text);
     line.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }

@@ -4,6 +4,7 @@ mod branches;
 mod byzantine;
 pub mod describe;
 pub(crate) mod matrix;
+pub(crate) mod names;
 mod parameters;
 mod roles;
 mod side_by_side;
@@ -46,7 +47,7 @@ impl OpenRun {
         let happened = describe::event_view(machine.log(), machine.step(), language);
         let acted = happened.as_ref().and_then(|event| event.process).map(ProcessId);
         let note = |(step, text): (&u32, &String)| StepNote { step: *step, text: text.clone() };
-        RunView {
+        let mut view = RunView {
             protocol: self.protocol().info().name.to_owned(),
             lesson: self.protocol().info().lesson.map(str::to_owned),
             title,
@@ -91,7 +92,9 @@ impl OpenRun {
             account: self.protocol().progress_summary(engine, language),
             curve: machine.state().monitors().iter().find_map(|it| it.time_series(language)),
             ..stage
-        }
+        };
+        names::in_explanations(&self.scenario().figure, &mut view);
+        view
     }
 
     /// Returns the part of [`Self::view`] that is needed to draw the network. Its cost does not
@@ -100,8 +103,8 @@ impl OpenRun {
         let processes = self.processes(language);
         let machine = self.tree.current_run();
         let engine = machine.engine();
-        let names = self.protocol().value_names();
-        RunView {
+        let values = self.protocol().value_names();
+        let mut view = RunView {
             step: machine.step(),
             now: engine.now().0,
             coming: machine.preview_next().map(coming),
@@ -115,11 +118,13 @@ impl OpenRun {
             base: engine.network().base.0,
             per_unit: engine.network().per_unit.0,
             kinds: message_kinds(machine, language),
-            values: names.iter().map(|name| name.say(language).to_owned()).collect(),
+            values: values.iter().map(|name| name.say(language).to_owned()).collect(),
             ledger: roles::replicated_log(self.protocol(), engine, language),
             timed: engine.is_timed(),
             ..RunView::default()
-        }
+        };
+        names::in_network(&self.scenario().figure, &mut view);
+        view
     }
 
     /// Returns the process summaries of the previous step, to show what changed.

@@ -371,9 +371,11 @@ impl ConditionFacts {
     /// Takes a snapshot of a run at its current step, for evaluating conditions.
     pub fn of(session: &mut Session) -> Self {
         let language = Language::English;
-        let view = session.view(language);
-        let events = recent_events(session, u32::MAX, language);
-        Self(Subject::Run(Box::new(RunFacts { view, events })))
+        session.without_names(|session| {
+            let view = session.view(language);
+            let events = recent_events(session, u32::MAX, language);
+            Self(Subject::Run(Box::new(RunFacts { view, events })))
+        })
     }
 
     /// Takes a snapshot of an overlay network, for evaluating conditions.

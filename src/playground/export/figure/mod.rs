@@ -1,0 +1,182 @@
+//! Records a figure step by step, so that it can be shown without the engine.
+//!
+//! `record` replays the link, `pictures` draws each view, `still` renders one frame as a standalone
+//! SVG, and `page` writes the web page that plays all frames.
+
+mod cascade;
+mod page;
+mod pictures;
+mod record;
+mod still;
+
+use super::ExportError;
+use super::film::{StageDelta, SvgNode};
+use bivalent_wire::figure::{CaptionPause, FigureFiles, FigureView, LOOP_PAUSE_MS};
+use bivalent_wire::words::{Language, LocalizedError};
+use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, FileContent, VerdictStatus};
+use serde::Serialize;
+
+/// The maximum number of steps in a figure.
+const MAX_STEPS: u32 = 1000;
+/// The widths for which the picture is laid out: an article's column, and a phone.
+const WIDTHS: [u32; 2] = [700, 360];
+
+/// A recorded figure.
+pub struct Film {
+    /// The name of the figure's files, without extension.
+    pub name: String,
+    pub title: String,
+    /// The alternative text of the poster.
+    pub description: String,
+    pub looping: bool,
+    /// The index of the frame that stands for the whole figure.
+    pub poster: usize,
+    language: Language,
+    /// The titles of the injected bugs.
+    bugs: Vec<String>,
+    /// The step of the first frame.
+    first: u32,
+    /// True if the frames are steps of a run, as opposed to hops or operations.
+    is_run: bool,
+    pause: CaptionPause,
+    /// The captions, each with the index of its first frame.
+    captions: Vec<(usize, String)>,
+    moments: Vec<Moment>,
+    /// The picture for each of [`WIDTHS`].
+    layouts: [Layout; 2],
+}
+
+/// One frame of a figure.
+pub struct FigureFrame {
+    pub step: u32,
+    /// A standalone SVG without CSS: title, picture, caption, progress and verdicts.
+    pub svg: String,
+    pub caption: String,
+    /// The time to show the frame, in milliseconds, including any pause.
+    pub duration: u32,
+}
+
+/// The texts and timing of a frame.
+#[derive(Default, Serialize)]
+struct Moment {
+    /// The virtual time, in microseconds.
+    time: u64,
+    /// The playback time until the next frame, in milliseconds.
+    duration: u32,
+    /// The description of the step.
+    text: String,
+    verdicts: Vec<(VerdictStatus, String)>,
+}
+
+/// The picture of all frames at one width.
+#[derive(Serialize)]
+struct Layout {
+    size: (u32, u32),
+    /// The CSS class of the drawing.
+    class: &'static str,
+    nodes: Vec<SvgNode>,
+    deltas: Vec<StageDelta>,
+}
+
+/// The reason why a link's figure cannot be recorded.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum FilmError {
+    #[error("the view `{}` is not available here: choose another view", .0.name())]
+    View(FigureView),
+    #[error("the figure starts at step {from} but ends at step {to}: choose an earlier first step")]
+    Order { from: u32, to: u32 },
+    #[error("a figure has at most {MAX_STEPS} steps, not {0}: choose a shorter range")]
+    Length(u32),
+    #[error("there is no property `{name}`; there are: {known}")]
+    Property { name: String, known: String },
+    #[error("this overlay network takes too long to simulate: choose fewer nodes or actions")]
+    Work,
+}
+
+impl LocalizedError for FilmError {
+    fn chinese(&self) -> String {
+        match self {
+            Self::View(view) => format!("这里没有视图 `{}`：请选择其他视图", view.name()),
+            Self::Order { from, to } => {
+                format!("插图从第 {from} 步开始，却在第 {to} 步结束：请选择更早的起始步")
+            }
+            Self::Length(steps) => {
+                format!("插图最多 {MAX_STEPS} 步，而这里有 {steps} 步：请缩短范围")
+            }
+            Self::Property { name, known } => format!("没有性质 `{name}`；可用的有：{known}"),
+            Self::Work => "模拟这个覆盖网络耗时过长：请减少节点或操作".to_owned(),
+        }
+    }
+}
+
+impl Film {
+    /// Records the figure that a link describes: of a run, an overlay network or a history.
+    ///
+    /// # Errors
+    /// Returns an error if the link cannot be opened, or its figure does not fit the run.
+    pub fn record(link: &str, language: Language) -> Result<Self, ExportError> {
+        record::record(link, language)
+    }
+
+    /// Returns the number of frames, which is at least one.
+    pub fn frame_count(&self) -> usize {
+        self.moments.len()
+    }
+
+    /// Returns the width and height of every frame, in pixels.
+    pub fn size(&self) -> (u32, u32) {
+        (WIDTHS[0], still::height(self))
+    }
+
+    /// Renders a frame. An index beyond the end gives the last frame.
+    pub fn frame(&self, index: usize, theme: ColourTheme) -> FigureFrame {
+        let last = self.frame_count() - 1;
+        let index = index.min(last);
+        let caption = self.captions.iter().find(|(start, _)| *start == index);
+        let pause = caption.map_or(0, |(_, text)| self.pause.duration(text));
+        let least = if index == last { LOOP_PAUSE_MS } else { 0 };
+        FigureFrame {
+            step: self.first + index as u32,
+            svg: still::render(self, index, theme),
+            caption: self.caption_at(index).1.to_owned(),
+            duration: (self.moments[index].duration + pause).max(least),
+        }
+    }
+
+    /// Returns the picture that is shown in print, in feeds and until the player has loaded.
+    pub fn poster_file(&self, theme: ColourTheme) -> ExportedFile {
+        self.file(ExportFormat::Svg, still::render(self, self.poster, theme))
+    }
+
+    /// Returns the self-contained web page that plays the figure.
+    pub fn player_file(&self) -> ExportedFile {
+        self.file(ExportFormat::Html, page::render(self))
+    }
+
+    /// Returns everything that the share dialog offers.
+    pub fn files(&self, theme: ColourTheme) -> FigureFiles {
+        let step = |index: usize| self.first + index as u32;
+        FigureFiles {
+            poster: self.poster_file(theme),
+            player: self.player_file(),
+            description: self.description.clone(),
+            size: self.size(),
+            steps: (self.first, step(self.poster), step(self.frame_count() - 1)),
+        }
+    }
+
+    fn file(&self, format: ExportFormat, text: String) -> ExportedFile {
+        ExportedFile {
+            name: format!("{}.{}", self.name, format.extension()),
+            media: format.media().to_owned(),
+            content: FileContent::Text(text),
+            remark: None,
+        }
+    }
+
+    /// Returns the number and text of the latest caption or, before the first, the step's own text.
+    fn caption_at(&self, index: usize) -> (Option<usize>, &str) {
+        let number = self.captions.iter().rposition(|(start, _)| *start <= index);
+        (number, number.map_or(&self.moments[index].text, |number| &self.captions[number].1))
+    }
+}

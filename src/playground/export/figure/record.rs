@@ -1,0 +1,361 @@
+//! Replays a link and records the frames of its figure.
+
+use super::super::{ExportError, MAX_NODES, single_line};
+use super::pictures::{self, Canvas};
+use super::{Film, FilmError, Layout, MAX_STEPS, Moment, WIDTHS};
+use crate::{Document, Session, recent_events};
+use bivalent_draw::{history_shapes, ring_shapes, shapes_element};
+use bivalent_overlay::open::OverlaySession;
+use bivalent_wire::figure::{Figure, FigureView};
+use bivalent_wire::overlay::{OverlayView, RouteView};
+use bivalent_wire::words::{Language, clip, concat_spaced};
+use bivalent_wire::{
+    HistoryView, NextStep, PropertyStatus, SeededBug, StepNote, VerdictStatus, say,
+};
+use sha2::{Digest, Sha256};
+
+/// The length of a figure whose link names no end and whose run has none.
+const DEFAULT_STEPS: u32 = 200;
+/// The time for which a hop or an operation is shown, in milliseconds.
+const SLOW_FRAME_MS: u32 = 2000;
+/// The number of frames that show how a membership event spreads.
+const WAVE_FRAMES: u64 = 12;
+/// An overlay network may be advanced this often, by `OVERLAY_BATCH` steps each time.
+const MAX_OVERLAY_BATCHES: u32 = 200;
+const OVERLAY_BATCH: u64 = 100_000;
+
+/// The part of a film that depends on the kind of document.
+struct Recording {
+    /// The identifier of the protocol or overlay network.
+    subject: String,
+    title: String,
+    bugs: Vec<SeededBug>,
+    view: FigureView,
+    first: u32,
+    captions: Vec<StepNote>,
+    moments: Vec<Moment>,
+    layouts: [Layout; 2],
+}
+
+pub fn record(link: &str, language: Language) -> Result<Film, ExportError> {
+    let figure = Figure::of_link(link);
+    let mut document = Document::open(link)?;
+    // The same figure gets the same file name, however its link is written.
+    let digest = Sha256::new()
+        .chain_update(document.link(bivalent_wire::fragment::LinkEncoding::Readable))
+        .chain_update([language as u8])
+        .finalize();
+    let is_run = matches!(document, Document::Run(_));
+    let recording = match &mut document {
+        Document::Run(session) => record_run(session, &figure, language)?,
+        Document::Overlay(overlay) => record_overlay(overlay, &figure, language)?,
+        Document::Lab(editor) => record_history(&editor.view(language), &figure, language)?,
+    };
+    let Recording { subject, title, bugs, view, first, captions, moments, layouts } = recording;
+    let last = moments.len() - 1;
+    let index = |step: u32| step.checked_sub(first).map(|index| index as usize);
+    let caption = |note: &StepNote| {
+        Some((index(note.step).filter(|index| *index <= last)?, single_line(&note.text)))
+    };
+    let mut film = Film {
+        name: format!("{subject}-{:02x}{:02x}{:02x}", digest[0], digest[1], digest[2]),
+        title: single_line(&title),
+        description: String::new(),
+        looping: figure.looping,
+        poster: figure.poster.map_or(last, |step| index(step).unwrap_or(0).min(last)),
+        language,
+        bugs: bugs.into_iter().map(|bug| bug.title).collect(),
+        first,
+        is_run,
+        pause: figure.pause,
+        captions: captions.iter().filter_map(caption).collect(),
+        moments,
+        layouts,
+    };
+    film.description = describe(&film, view);
+    Ok(film)
+}
+
+/// Describes the poster in sentences.
+fn describe(film: &Film, view: FigureView) -> String {
+    let language = film.language;
+    let title = film.title.trim_end_matches(['.', '。']);
+    let view = view.title().say(language);
+    let verdicts = film.moments[film.poster].verdicts.iter().map(|(status, text)| {
+        // The picture marks these two verdicts on a named property by an icon alone.
+        let verdict = status.title().say(language);
+        let is_named = !text.starts_with(|c: char| c.is_ascii_digit());
+        match is_named && matches!(status, VerdictStatus::Holds | VerdictStatus::Pending) {
+            true => say!(language, "{text}: {verdict}", "{text}：{verdict}"),
+            false => text.clone(),
+        }
+    });
+    let parts = [say!(language, "{view}: {title}", "{view}：{title}")].into_iter();
+    let parts = parts.chain(film.bugs.clone()).chain([film.caption_at(film.poster).1.to_owned()]);
+    let sentence = |text: String| match text.ends_with(['.', '?', '!', '。', '？', '！']) {
+        true => text,
+        false => say!(language, "{text}.", "{text}。"),
+    };
+    let sentences = parts.chain(verdicts).filter(|text| !text.is_empty()).map(sentence);
+    sentences.collect::<Vec<_>>().join(language.gap())
+}
+
+/// Returns the figure's first and last step, given the last step that it can show.
+fn range(figure: &Figure, end: u32) -> Result<(u32, u32), FilmError> {
+    let to = figure.to.map_or(end, |to| to.min(end));
+    let from = figure.from.unwrap_or(to.saturating_sub(MAX_STEPS));
+    match to.checked_sub(from) {
+        None => Err(FilmError::Order { from, to }),
+        Some(steps) if steps > MAX_STEPS => Err(FilmError::Length(steps)),
+        Some(_) => Ok((from, to)),
+    }
+}
+
+/// Checks that the properties which the figure names exist.
+fn check_properties(figure: &Figure, properties: &[PropertyStatus]) -> Result<(), FilmError> {
+    let known: Vec<&str> = properties.iter().map(|property| property.name.as_str()).collect();
+    match figure.properties.iter().flatten().find(|name| !known.contains(&name.as_str())) {
+        Some(name) => Err(FilmError::Property { name: clip(name), known: known.join(", ") }),
+        None => Ok(()),
+    }
+}
+
+/// Returns the last step of a figure that names none.
+fn default_end(session: &mut Session, figure: &Figure, language: Language) -> u32 {
+    let scenario = session.link().scenario;
+    let noted = scenario.notes.keys().copied().chain(figure.poster).max().unwrap_or(0);
+    let from = figure.from.unwrap_or(0);
+    if scenario.at > from {
+        return scenario.at.max(noted);
+    }
+    let scripted = scenario.interventions.last().map_or(0, |last| last.step);
+    let end = match session.view(language).script.length {
+        length if length > from => length,
+        _ => from.max(scripted) + DEFAULT_STEPS,
+    };
+    end.max(noted)
+}
+
+fn record_run(
+    session: &mut Session,
+    figure: &Figure,
+    language: Language,
+) -> Result<Recording, FilmError> {
+    let end = figure.to.unwrap_or_else(|| default_end(session, figure, language));
+    session.seek(end);
+    let (first, last) = range(figure, session.at())?;
+    let mut whole = session.view(language);
+    check_properties(figure, &whole.lanes)?;
+    let view = figure.view.unwrap_or_else(|| FigureView::default_for(&whole));
+    if !view.is_available(&whole) {
+        return Err(FilmError::View(view));
+    }
+    let height = pictures::height(view, &whole);
+    let mut canvases = WIDTHS.map(|width| Canvas::new((width, height), language));
+    if view == FigureView::Diagram {
+        // Earlier events are the tails of arrows that end in the figure.
+        let events = recent_events(session, 2 * MAX_STEPS, language);
+        whole.steps = whole.step;
+        canvases.iter_mut().for_each(|canvas| canvas.diagram(&whole, &events, first));
+    }
+    let mut moments = Vec::new();
+    session.seek(first);
+    for step in first..=last {
+        session.step(u32::from(step > first));
+        let network = session.network_view(language);
+        let event = session.events(step, step + 1, language).events.pop().unwrap_or_default();
+        moments.push(Moment {
+            time: network.now,
+            duration: network.coming.as_ref().map_or(0, NextStep::duration),
+            text: single_line(&event.text),
+            verdicts: figure.summarize(&verdicts(session, &whole.lanes, language), language),
+        });
+        pictures::draw_step(&mut canvases, view, session, &network, event.process, language);
+    }
+    Ok(Recording {
+        captions: Figure::captions_of(&whole),
+        subject: whole.protocol,
+        title: whole.title,
+        bugs: whole.broken_rules,
+        view,
+        first,
+        moments,
+        layouts: canvases.map(|canvas| canvas.finish(view)),
+    })
+}
+
+/// Returns the verdicts at the current step on the properties of `known`.
+fn verdicts(
+    session: &Session,
+    known: &[PropertyStatus],
+    language: Language,
+) -> Vec<PropertyStatus> {
+    let mut properties = Vec::new();
+    for (name, verdict) in session.verdicts(language) {
+        let known = known.iter().find(|property| property.name == name);
+        properties
+            .extend(known.map(|known| property(name, &known.title, verdict.status, language)));
+    }
+    properties
+}
+
+fn property(name: &str, title: &str, verdict: VerdictStatus, language: Language) -> PropertyStatus {
+    PropertyStatus {
+        name: name.to_owned(),
+        title: title.to_owned(),
+        verdict,
+        verdict_title: verdict.title_on(name).say(language).to_owned(),
+        ..PropertyStatus::default()
+    }
+}
+
+/// Records a history. Step `k` shows the `k` operations that start first. The verdicts are about
+/// the whole history, so only the last step has them.
+fn record_history(
+    whole: &HistoryView,
+    figure: &Figure,
+    language: Language,
+) -> Result<Recording, FilmError> {
+    if let Some(view) = figure.view.filter(|view| *view != FigureView::History) {
+        return Err(FilmError::View(view));
+    }
+    let all = whole.lanes.iter().chain(&whole.weaker);
+    let mut properties: Vec<PropertyStatus> =
+        all.map(|it| property(&it.name, &it.title, it.status, language)).collect();
+    check_properties(figure, &properties)?;
+    if figure.properties.is_none() {
+        properties.truncate(whole.lanes.len());
+    }
+    let count = whole.operations.len() as u32;
+    let (first, last) = range(figure, count)?;
+    let height = pictures::history_height(whole);
+    let mut canvases = WIDTHS.map(|width| Canvas::new((width, height), language));
+    let mut operations = whole.operations.clone();
+    operations.sort_by_key(|operation| operation.start);
+    let mut moments = Vec::new();
+    for step in first..=last {
+        let operations = operations[..step as usize].to_vec();
+        let text = operations.last().map_or(&whole.about, |operation| &operation.told);
+        let mut moment =
+            Moment { duration: SLOW_FRAME_MS, text: text.clone(), ..Moment::default() };
+        let mut shown = HistoryView { operations, lanes: Vec::new(), ..whole.clone() };
+        if step == count {
+            shown = whole.clone();
+            moment.verdicts = figure.summarize(&properties, language);
+            let mut all = whole.lanes.iter().filter(|verdict| figure.shows(&verdict.name));
+            if let Some(violated) = all.find(|verdict| verdict.status == VerdictStatus::Violated) {
+                moment.text.clone_from(&violated.why);
+            }
+        }
+        moments.push(moment);
+        for canvas in &mut canvases {
+            canvas.still(shapes_element(&history_shapes(whole, &shown, canvas.size())));
+        }
+    }
+    Ok(Recording {
+        subject: "history".to_owned(),
+        title: whole.title.clone(),
+        bugs: Vec::new(),
+        view: FigureView::History,
+        first,
+        captions: figure.captions.clone(),
+        moments,
+        layouts: canvases.map(|canvas| canvas.finish(FigureView::History)),
+    })
+}
+
+fn record_overlay(
+    overlay: &mut OverlaySession,
+    figure: &Figure,
+    language: Language,
+) -> Result<Recording, ExportError> {
+    if let Some(view) = figure.view.filter(|view| *view != FigureView::Route) {
+        return Err(FilmError::View(view).into());
+    }
+    if overlay.link().nodes() > MAX_NODES {
+        return Err(ExportError::TooManyNodes(overlay.link().nodes()));
+    }
+    (0..MAX_OVERLAY_BATCHES).for_each(|_| overlay.advance(OVERLAY_BATCH));
+    if !overlay.is_idle() {
+        return Err(FilmError::Work.into());
+    }
+    let whole = overlay.view(language);
+    let outline = overlay.outline();
+    let properties: Vec<PropertyStatus> =
+        whole.lanes.iter().map(|it| property(&it.name, &it.title, it.status, language)).collect();
+    check_properties(figure, &properties)?;
+    let steps = match &whole.route {
+        Some(route) => route_steps(&whole, route, language),
+        None => wave_steps(&whole, language),
+    };
+    let end = steps.len() as u32 - 1;
+    let (first, last) = range(figure, end)?;
+    let mut canvases = WIDTHS.map(|width| Canvas::new((width, width.min(440)), language));
+    let mut moments = Vec::new();
+    for (step, (shown, text, duration)) in (0..=last).zip(steps).skip(first as usize) {
+        let verdicts = figure.summarize(if step == end { &properties } else { &[] }, language);
+        moments.push(Moment { duration, text, verdicts, ..Moment::default() });
+        for canvas in &mut canvases {
+            canvas.still(shapes_element(&ring_shapes(&shown, &outline, canvas.size())));
+        }
+    }
+    Ok(Recording {
+        subject: whole.name,
+        title: whole.title,
+        bugs: whole.broken_rules,
+        view: FigureView::Route,
+        first,
+        captions: figure.captions.clone(),
+        moments,
+        layouts: canvases.map(|canvas| canvas.finish(FigureView::Route)),
+    })
+}
+
+/// Returns the picture, text and duration of a lookup's start, of each hop, and of its outcome.
+fn route_steps(
+    whole: &OverlayView,
+    route: &RouteView,
+    language: Language,
+) -> Vec<(OverlayView, String, u32)> {
+    let (from, key) = (route.from, route.key.get(..8).unwrap_or(&route.key));
+    let more = if key.len() < route.key.len() { "…" } else { "" };
+    let start = say!(
+        language,
+        "Node #{from} looks up the key {key}{more}",
+        "节点 #{from} 查找键 {key}{more}"
+    );
+    let mut steps = Vec::new();
+    for count in 0..=route.hops.len() {
+        let hops = route.hops[..count].to_vec();
+        let end = hops.last().map_or(route.from, |hop| hop.to);
+        let text = hops.last().map_or_else(
+            || start.clone(),
+            |hop| concat_spaced(&say!(language, "Hop {count}: ", "第 {count} 跳："), &hop.why),
+        );
+        let route = Some(RouteView { hops, end, right: true, ..route.clone() });
+        steps.push((OverlayView { route, ..whole.clone() }, text, SLOW_FRAME_MS));
+    }
+    steps.push((whole.clone(), route.outcome.clone(), SLOW_FRAME_MS));
+    steps
+}
+
+/// Returns the picture, text and duration at equal intervals while a membership event spreads.
+fn wave_steps(whole: &OverlayView, language: Language) -> Vec<(OverlayView, String, u32)> {
+    let Some(start) = whole.wave.iter().map(|message| message.sent).min() else {
+        return vec![(whole.clone(), whole.about.clone(), SLOW_FRAME_MS)];
+    };
+    let end = whole.wave.iter().map(|message| message.arrived).max().unwrap_or(start);
+    let step = |frame: u64| {
+        let elapsed = end.saturating_sub(start) * frame / WAVE_FRAMES;
+        let mut shown = whole.clone();
+        shown.wave.retain(|message| message.arrived <= start + elapsed);
+        let (ms, count) = (elapsed / 1000, shown.wave.len());
+        let text = say!(
+            language,
+            "After {ms} ms. Messages delivered about the event: {count}.",
+            "{ms} 毫秒后，已有 {count} 条关于该事件的消息送达。"
+        );
+        (shown, text, SLOW_FRAME_MS / 3)
+    };
+    (0..=WAVE_FRAMES).map(step).collect()
+}

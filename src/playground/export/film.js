@@ -1,0 +1,94 @@
+// @ts-check
+// Draws the frames that film.rs recorded. Both players start with this script.
+"use strict";
+
+/**
+ * @typedef {[string, string[], string, number[]]} SvgNode
+ * @typedef {{ parts: [number, string, number | null][], moves: [string, number[]][] }} Delta
+ * @typedef {{ size: [number, number], class: string, nodes: SvgNode[], deltas: Delta[] }} Layout
+ */
+
+/**
+ * Gives an element attributes and children.
+ * @template {Element} E
+ * @param {E} element
+ * @param {Record<string, string>} attributes
+ * @param {(Node | string)[]} [children]
+ */
+function fill(element, attributes, children = []) {
+  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
+  element.append(...children);
+  return element;
+}
+
+/** @type {(name: string, attributes: Record<string, string>, children?: (Node | string)[]) => SVGElement} */
+const svgElement = (name, attributes, children) =>
+  fill(document.createElementNS("http://www.w3.org/2000/svg", name), attributes, children);
+
+/**
+ * Creates a drawing. `show(frame, fraction)` draws a frame, with its moving parts at a fraction of
+ * their way.
+ * @param {Layout} layout
+ */
+// oxlint-disable-next-line no-unused-vars
+function createStage({ size: [width, height], class: classes, nodes, deltas }) {
+  const MOVING_LAYER = 3;
+  const layers = Array.from({ length: MOVING_LAYER + 1 }, () => svgElement("g", {}));
+  // The inner element clips what scrolls out of the drawing.
+  const clip = svgElement("svg", { width: `${width}`, height: `${height}` }, layers);
+  const element = svgElement("svg", { class: classes, width: `${width}`, viewBox: `0 0 ${width} ${height}` }, [clip]);
+
+  /** @type {(node: number) => SVGElement} */
+  function draw(node) {
+    const [name, attributes, text, children] = nodes[node];
+    const drawn = svgElement(name, {}, [text, ...children.map(draw)]);
+    for (let i = 0; i < attributes.length; i += 2) drawn.setAttribute(attributes[i], attributes[i + 1]);
+    return drawn;
+  }
+
+  /** @type {Map<string, { layer: number, name: string, node: number }>} */
+  const parts = new Map();
+  /** @type {Map<string, { frame: number, way: number[] }>} */
+  const moves = new Map();
+  /** @type {Map<string, { node: number, drawn: SVGElement }>} */
+  const shown = new Map();
+  let applied = -1;
+
+  /** @param {number} frame */
+  function applyDeltas(frame) {
+    if (frame < applied) {
+      parts.clear();
+      applied = -1;
+    }
+    while (applied < frame) {
+      const delta = deltas[++applied];
+      for (const [layer, name, node] of delta.parts) {
+        if (node === null) parts.delete(`${layer} ${name}`);
+        else parts.set(`${layer} ${name}`, { layer, name, node });
+      }
+      for (const [name, way] of delta.moves) moves.set(name, { frame: applied, way });
+    }
+  }
+
+  /** @type {(frame: number, fraction: number) => void} */
+  function show(frame, fraction) {
+    applyDeltas(frame);
+    for (const [key, { node, drawn }] of shown) {
+      if (parts.get(key)?.node === node) continue;
+      drawn.remove();
+      shown.delete(key);
+    }
+    for (const [key, { layer, name, node }] of parts) {
+      const drawn = shown.get(key)?.drawn ?? layers[layer].appendChild(draw(node));
+      shown.set(key, { node, drawn });
+      const move = layer === MOVING_LAYER && moves.get(name);
+      if (!move) continue;
+      const [x, y, toX, toY] = move.way;
+      const done = move.frame === frame ? fraction : 1;
+      const at = [x + (toX - x) * done, y + (toY - y) * done].map((tenths) => (tenths / 10).toFixed(1));
+      drawn.setAttribute("transform", `translate(${at.join(" ")})`);
+    }
+  }
+
+  return { element, show };
+}

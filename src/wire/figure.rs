@@ -1,0 +1,425 @@
+//! A figure: the fields of a link that say how to present it in an article.
+//!
+//! ```text
+//! field = "fig-view=" view                   ; stage, diagram, logs, game, history, route, code
+//!       / "fig-names=" name *( "," name )    ; percent-encoded; an empty name keeps the default
+//!       / "fig-from=" step / "fig-to=" step / "fig-poster=" step
+//!       / "fig-loop=" ( "0" / "1" )
+//!       / "fig-pause=" ( seconds / "wait" )  ; at each caption
+//!       / "fig-show=" [ property *( "," property ) ]
+//!       / "notes=" step ":" text *( ";" step ":" text )  ; the captions, percent-encoded
+//! ```
+//!
+//! None of these fields affects the run or its digests.
+
+use crate::fragment::LinkFragment;
+use crate::words::{Language, LocalizedError, Phrase, clip};
+use crate::{ExportedFile, PropertyStatus, RunView, StepNote, VerdictStatus, phrase, say};
+use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+use serde::{Deserialize, Serialize};
+
+/// The maximum length of a process's name, in characters.
+pub const MAX_NAME_CHARS: usize = 12;
+/// The maximum length of a caption, in characters.
+pub const MAX_CAPTION_CHARS: usize = 500;
+/// The maximum number of names, of captions and of properties.
+pub const MAX_ENTRIES: usize = 100;
+const MAX_PAUSE_SECONDS: u32 = 60;
+const MAX_STEP: u32 = 200_000;
+/// The time for which a looping figure shows its last step, in milliseconds.
+pub const LOOP_PAUSE_MS: u32 = 2000;
+const CAPTIONS: &str = "notes";
+
+/// The picture that a figure shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum FigureView {
+    Stage,
+    Diagram,
+    Logs,
+    /// The stage with the FLP game.
+    Game,
+    History,
+    /// The latest lookup or membership event of an overlay network.
+    Route,
+    Code,
+}
+
+impl FigureView {
+    pub const ALL: [Self; 7] = [
+        Self::Stage,
+        Self::Diagram,
+        Self::Logs,
+        Self::Game,
+        Self::History,
+        Self::Route,
+        Self::Code,
+    ];
+
+    /// Returns the view's name in links.
+    pub fn name(self) -> &'static str {
+        ["stage", "diagram", "logs", "game", "history", "route", "code"][self as usize]
+    }
+
+    pub fn title(self) -> Phrase {
+        match self {
+            Self::Stage => phrase!("Network", "网络"),
+            Self::Diagram => phrase!("Diagram", "时空图"),
+            Self::Logs => phrase!("Logs", "日志"),
+            Self::Game => phrase!("FLP game", "FLP 游戏"),
+            Self::History => phrase!("History", "操作历史"),
+            Self::Route => phrase!("Route", "路由"),
+            Self::Code => phrase!("Code", "代码"),
+        }
+    }
+
+    /// True if a run has this view.
+    pub fn is_available(self, run: &RunView) -> bool {
+        match self {
+            Self::Stage | Self::Diagram => true,
+            Self::Logs => run.ledger.is_some(),
+            Self::Game => run.scenario.as_deref() == Some("undecided"),
+            Self::History => run.lanes.iter().any(|property| property.history.is_some()),
+            Self::Route => false,
+            Self::Code => run.program.is_some(),
+        }
+    }
+
+    /// Returns the view of a figure whose author chose none.
+    pub fn default_for(run: &RunView) -> Self {
+        match run.protocol.as_str() {
+            _ if Self::Game.is_available(run) => Self::Game,
+            "raft" => Self::Logs,
+            "lamport" | "diagram" | "pbft" | "mutex" | "total-order" => Self::Diagram,
+            _ => Self::Stage,
+        }
+    }
+}
+
+/// The pause of playback at each caption.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum CaptionPause {
+    /// Long enough to read the caption.
+    #[default]
+    Reading,
+    Seconds(u32),
+    /// Until the reader continues.
+    Wait,
+}
+
+impl CaptionPause {
+    /// Returns the length of the pause in milliseconds. For `Wait`, which a GIF cannot do, it is
+    /// the reading time.
+    pub fn duration(self, caption: &str) -> u32 {
+        match self {
+            Self::Seconds(seconds) => seconds * 1000,
+            // A Chinese character has three bytes, and takes about three times as long as a letter.
+            Self::Reading | Self::Wait => (800 + 45 * caption.len() as u32).min(15_000),
+        }
+    }
+}
+
+/// The presentation of a run, an overlay network or a history. Every part is optional.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Figure {
+    pub view: Option<FigureView>,
+    /// The names of the processes, or of a history's clients, by number.
+    pub names: Vec<String>,
+    pub from: Option<u32>,
+    pub to: Option<u32>,
+    /// The step that the still picture shows.
+    pub poster: Option<u32>,
+    pub looping: bool,
+    pub pause: CaptionPause,
+    /// The identifiers of the properties to show; `None` for all.
+    pub properties: Option<Vec<String>>,
+    /// The captions, in the order of their steps. An open run keeps them as its notes instead.
+    pub captions: Vec<StepNote>,
+}
+
+/// An invalid field of a figure.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("`{field}` must be {}, not `{text}`", .expected.en)]
+pub struct FigureError {
+    field: String,
+    text: String,
+    expected: &'static Phrase,
+}
+
+impl LocalizedError for FigureError {
+    fn chinese(&self) -> String {
+        format!("`{}` 必须是{}，而不是 `{}`", self.field, self.expected.zh, self.text)
+    }
+}
+
+const A_VIEW: Phrase = phrase!(
+    "stage, diagram, logs, game, history, route or code",
+    "以下之一：stage、diagram、logs、game、history、route、code"
+);
+const A_STEP: Phrase = phrase!("a step from 0 to 200000", "不超过 200000 的步数");
+const A_FLAG: Phrase = phrase!("0 or 1", "数字 0 或 1");
+const A_PAUSE: Phrase = phrase!("0 to 60 seconds, or wait", "不超过 60 的秒数或 wait");
+const NAMES: Phrase = phrase!(
+    "at most 100 names of at most 12 characters, separated by commas",
+    "用逗号分隔的名字（最多 100 个，每个最多 12 个字符）"
+);
+const PROPERTIES: Phrase = phrase!(
+    "at most 100 properties separated by commas, such as agreement,validity",
+    "用逗号分隔的性质（最多 100 个），例如 agreement,validity"
+);
+const SOME_CAPTIONS: Phrase = phrase!(
+    "at most 100 captions STEP:TEXT of at most 500 characters, separated by semicolons",
+    "用分号分隔的说明文字“步数:文字”（最多 100 条，每条最多 500 个字符）"
+);
+const A_FIELD: Phrase = phrase!(
+    "view, names, from, to, poster, loop, pause or show",
+    "以下之一：view、names、from、to、poster、loop、pause、show"
+);
+
+impl Figure {
+    /// The parameter of the `set` command that replaces the figure. Its value is [`Self::fields`],
+    /// joined by `&`.
+    pub const PARAMETER: &'static str = "figure-fields";
+
+    /// True if `key` is a field of a figure.
+    pub fn has_field(key: &str) -> bool {
+        key.starts_with("fig-") || key == CAPTIONS
+    }
+
+    /// Returns the figure of a link, skipping invalid fields. Opening the link reports them.
+    pub fn of_link(link: &str) -> Self {
+        let mut figure = Self::default();
+        if let Some(fragment) = LinkFragment::mend(link) {
+            for (key, value) in fragment.fields().filter(|(key, _)| Self::has_field(key)) {
+                figure.set(key, value).ok();
+            }
+        }
+        figure
+    }
+
+    /// Parses the value of [`Self::PARAMETER`].
+    ///
+    /// # Errors
+    /// Returns the first invalid field.
+    pub fn parse(fields: &str) -> Result<Self, FigureError> {
+        let mut figure = Self::default();
+        for field in fields.split('&').filter(|field| !field.is_empty()) {
+            let (key, value) = field.split_once('=').unwrap_or((field, ""));
+            figure.set(key, value)?;
+        }
+        Ok(figure)
+    }
+
+    /// Sets a field from its text in a link.
+    ///
+    /// # Errors
+    /// Returns an error that says what the field accepts. The figure is then unchanged.
+    pub fn set(&mut self, key: &str, text: &str) -> Result<(), FigureError> {
+        let invalid = |expected| FigureError { field: clip(key), text: clip(text), expected };
+        let step = || parse_number(text, MAX_STEP).map(Some).ok_or_else(|| invalid(&A_STEP));
+        match key {
+            "fig-view" => {
+                let view = FigureView::ALL.into_iter().find(|view| view.name() == text);
+                self.view = Some(view.ok_or_else(|| invalid(&A_VIEW))?);
+            }
+            "fig-names" => {
+                self.names = parse_list(text, MAX_NAME_CHARS).ok_or_else(|| invalid(&NAMES))?;
+            }
+            "fig-from" => self.from = step()?,
+            "fig-to" => self.to = step()?,
+            "fig-poster" => self.poster = step()?,
+            "fig-loop" => {
+                self.looping = parse_number(text, 1).ok_or_else(|| invalid(&A_FLAG))? == 1;
+            }
+            "fig-pause" if text == "wait" => self.pause = CaptionPause::Wait,
+            "fig-pause" => {
+                let seconds = parse_number(text, MAX_PAUSE_SECONDS);
+                self.pause = CaptionPause::Seconds(seconds.ok_or_else(|| invalid(&A_PAUSE))?);
+            }
+            "fig-show" => {
+                self.properties = Some(parse_list(text, 100).ok_or_else(|| invalid(&PROPERTIES))?);
+            }
+            CAPTIONS => {
+                self.captions = parse_captions(text).ok_or_else(|| invalid(&SOME_CAPTIONS))?;
+            }
+            _ => {
+                let text = clip(key.trim_start_matches("fig-"));
+                return Err(FigureError { field: "fig-…".to_owned(), text, expected: &A_FIELD });
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the figure as `key=value` fields of a link. The default figure has none.
+    pub fn fields(&self) -> Vec<String> {
+        let list =
+            |items: &[String]| items.iter().map(|item| encode(item)).collect::<Vec<_>>().join(",");
+        let number = |step: Option<u32>| step.map(|step| step.to_string());
+        let pause = match self.pause {
+            CaptionPause::Reading => None,
+            CaptionPause::Seconds(seconds) => Some(seconds.to_string()),
+            CaptionPause::Wait => Some("wait".to_owned()),
+        };
+        let caption = |note: &StepNote| format!("{}:{}", note.step, encode(&note.text));
+        let captions: Vec<String> = self.captions.iter().map(caption).collect();
+        let named = self.names.iter().rposition(|name| !name.is_empty());
+        let values = [
+            ("fig-view", self.view.map(|view| view.name().to_owned())),
+            ("fig-names", named.map(|last| list(&self.names[..=last]))),
+            ("fig-from", number(self.from)),
+            ("fig-to", number(self.to)),
+            ("fig-poster", number(self.poster)),
+            ("fig-pause", pause),
+            ("fig-show", self.properties.as_deref().map(list)),
+            ("fig-loop", self.looping.then(|| "1".to_owned())),
+            (CAPTIONS, (!captions.is_empty()).then(|| captions.join(";"))),
+        ];
+        values
+            .iter()
+            .filter_map(|(key, value)| Some(format!("{key}={}", value.as_ref()?)))
+            .collect()
+    }
+
+    /// Sets the caption at a step. An empty text removes it.
+    pub fn set_caption(&mut self, step: u32, text: &str) {
+        set_caption(&mut self.captions, step, text);
+    }
+
+    /// True if the figure shows the property with this identifier.
+    pub fn shows(&self, property: &str) -> bool {
+        self.properties.as_ref().is_none_or(|shown| shown.iter().any(|name| name == property))
+    }
+
+    /// Returns the author's name for a process or client.
+    pub fn name(&self, number: usize) -> Option<&str> {
+        self.names.get(number).map(String::as_str).filter(|name| !name.is_empty())
+    }
+
+    /// Replaces each word that consists of `prefix` and a number, such as `p0`, by the author's
+    /// name for that number.
+    pub fn rename(&self, prefix: &str, text: &mut String) {
+        let is_word = |c: char| c.is_ascii_alphanumeric() || c == '_';
+        let mut renamed = String::new();
+        let mut copied = 0;
+        for (start, _) in text.match_indices(prefix) {
+            let rest = &text[start + prefix.len()..];
+            let word = &rest[..rest.find(|c| !is_word(c)).unwrap_or(rest.len())];
+            let name = word.parse().ok().and_then(|number| self.name(number));
+            if let Some(name) = name.filter(|_| !text[..start].ends_with(is_word)) {
+                renamed += &text[copied..start];
+                renamed += name;
+                copied = start + prefix.len() + word.len();
+            }
+        }
+        text.replace_range(..copied, &renamed);
+    }
+
+    /// Returns the captions of a run: its notes or, if it has none, the stops of its script.
+    pub fn captions_of(run: &RunView) -> Vec<StepNote> {
+        if !run.notes.is_empty() {
+            return run.notes.clone();
+        }
+        let stops = run.script.stops.iter().filter(|stop| !stop.caption.is_empty());
+        stops.map(|stop| StepNote { step: stop.step, text: stop.caption.clone() }).collect()
+    }
+
+    /// Summarizes the shown properties for one line: all by name if they are few, or else the
+    /// first violated one by name and the others counted.
+    pub fn summarize(
+        &self,
+        properties: &[PropertyStatus],
+        language: Language,
+    ) -> Vec<(VerdictStatus, String)> {
+        let shown = || properties.iter().filter(|property| self.shows(&property.name));
+        let named = |property: &PropertyStatus| {
+            let PropertyStatus { title, verdict, verdict_title, .. } = property;
+            let text = match verdict {
+                VerdictStatus::Holds | VerdictStatus::Pending => title.clone(),
+                _ => say!(language, "{title}: {verdict_title}", "{title}：{verdict_title}"),
+            };
+            (*verdict, text)
+        };
+        if shown().count() <= if self.properties.is_some() { 3 } else { 2 } {
+            return shown().map(named).collect();
+        }
+        let mut line = Vec::new();
+        for status in [VerdictStatus::Violated, VerdictStatus::Impossible] {
+            let mut failed = shown().filter(|property| property.verdict == status).map(named);
+            line.extend(failed.next().map(|(_, text)| match failed.count() {
+                0 => (status, text),
+                more => (status, format!("{text} (+{more})")),
+            }));
+        }
+        for status in [VerdictStatus::Holds, VerdictStatus::Pending, VerdictStatus::Unknown] {
+            let count = shown().filter(|property| property.verdict == status).count();
+            let verdict = status.title().say(language);
+            line.extend((count > 0).then(|| match (status, count) {
+                (VerdictStatus::Holds, 2..) => {
+                    (status, say!(language, "{count} hold", "{count} 项{verdict}"))
+                }
+                _ => (status, say!(language, "{count} {verdict}", "{count} 项{verdict}")),
+            }));
+        }
+        line
+    }
+}
+
+/// The files that an author publishes for a figure.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct FigureFiles {
+    /// The still picture, as SVG.
+    pub poster: ExportedFile,
+    /// The web page that plays the figure without the engine.
+    pub player: ExportedFile,
+    /// The alternative text of the picture.
+    pub description: String,
+    /// The width and height of the picture, in pixels.
+    pub size: (u32, u32),
+    /// The first step, the step of the picture, and the last step.
+    pub steps: (u32, u32, u32),
+}
+
+fn encode(text: &str) -> String {
+    utf8_percent_encode(text, NON_ALPHANUMERIC).to_string()
+}
+
+/// Decodes one line of at most `most` characters.
+fn decode(text: &str, most: usize) -> Option<String> {
+    let text = percent_decode_str(text).decode_utf8().ok()?;
+    (text.chars().count() <= most).then(|| text.replace(char::is_control, " ").trim().to_owned())
+}
+
+fn parse_number(text: &str, most: u32) -> Option<u32> {
+    text.parse().ok().filter(|number| *number <= most)
+}
+
+fn parse_list(text: &str, most_chars: usize) -> Option<Vec<String>> {
+    let mut items = Vec::new();
+    for item in text.split_terminator(',') {
+        items.push(decode(item, most_chars).filter(|_| items.len() < MAX_ENTRIES)?);
+    }
+    Some(items)
+}
+
+fn parse_captions(text: &str) -> Option<Vec<StepNote>> {
+    let mut captions = Vec::new();
+    for (index, caption) in text.split(';').filter(|caption| !caption.is_empty()).enumerate() {
+        let (step, text) = caption.split_once(':').filter(|_| index < MAX_ENTRIES)?;
+        set_caption(
+            &mut captions,
+            parse_number(step, MAX_STEP)?,
+            &decode(text, MAX_CAPTION_CHARS)?,
+        );
+    }
+    Some(captions)
+}
+
+fn set_caption(captions: &mut Vec<StepNote>, step: u32, text: &str) {
+    captions.retain(|caption| caption.step != step);
+    if !text.is_empty() {
+        let index = captions.iter().take_while(|caption| caption.step < step).count();
+        captions.insert(index, StepNote { step, text: text.to_owned() });
+    }
+}
