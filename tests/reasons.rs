@@ -90,7 +90,7 @@ fn impossible_termination_names_its_witness_steps() {
     let verdict = assert_reason(
         replicas,
         "termination",
-        ("p1 and p2 crashed permanently", "p1 和 p2 已永久停止"),
+        ("p1 and p2 crashed permanently", "p1 和 p2 已永久崩溃"),
         &[],
     );
     assert_eq!((verdict.status, verdict.witness), (VerdictStatus::Impossible, vec![1, 2]));
@@ -144,7 +144,7 @@ fn blocked_store_names_the_responsible_crashes() {
     let verdict = assert_reason(
         copies,
         "termination",
-        ("p0 and p1 crashed permanently", "p0 和 p1 已永久停止"),
+        ("p0 and p1 crashed permanently", "p0 和 p1 已永久崩溃"),
         &[],
     );
     assert_eq!((verdict.status, verdict.witness), (VerdictStatus::Impossible, vec![1, 2]));
@@ -400,7 +400,7 @@ fn property_that_needs_every_process_is_impossible_after_a_permanent_crash() {
     for (protocol, property) in [("physical-clocks", "together"), ("commit", "assumptions")] {
         let link = format!("#v1/{protocol}?n=3&do=crash.1&at=4");
         assert_eq!(verdicts(&link, property)[0].status, VerdictStatus::Pending);
-        let why = ("p1 crashed permanently", "p1 已永久停止");
+        let why = ("p1 crashed permanently", "p1 已永久崩溃");
         assert_eq!(
             assert_reason(&format!("{link}&crashes=stop"), property, why, &[]).status,
             VerdictStatus::Impossible

@@ -79,7 +79,7 @@ impl ProgressTracker {
         let line = say!(
             self.language,
             "{runs} runs, {refuted} refuted",
-            "{runs} 次运行，{refuted} 次被驳倒"
+            "{runs} 次运行，{refuted} 次发现错误结论"
         );
         if is_hidden { print_notice(&line) } else { self.bar.set_message(line) }
     }
@@ -171,7 +171,7 @@ fn format_refutations(runs: u64, found: &[SeededRefutation], language: Language)
         all.sort_by_key(|(seed, it)| (it.scenario.interventions.len(), it.scenario.at, *seed));
         let count = all.len();
         output +=
-            &say!(language, "{claim}: refuted {count} times\n", "{claim}：被驳倒 {count} 次\n");
+            &say!(language, "{claim}: refuted {count} times\n", "{claim}：{count} 次被证伪\n");
         for (seed, one) in all.into_iter().take(MAX_PRINTED) {
             let what = &one.description;
             let link = link(one);
@@ -184,12 +184,12 @@ fn format_refutations(runs: u64, found: &[SeededRefutation], language: Language)
     }
     match found.is_empty() {
         true if runs == 1 => {
-            say!(language, "Nothing was refuted in this run.\n", "此次运行中没有任何说法被驳倒。\n")
+            say!(language, "Nothing was refuted in this run.\n", "此次运行中没有结论被证伪。\n")
         }
         true => say!(
             language,
             "Nothing was refuted in {runs} runs.\n",
-            "在 {runs} 次运行中没有任何说法被驳倒。\n",
+            "在 {runs} 次运行中没有结论被证伪。\n",
         ),
         false => output,
     }

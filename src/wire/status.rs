@@ -109,7 +109,7 @@ impl ProcessStatus {
             Self::Up => phrase!("up", "正常"),
             Self::Paused => phrase!("paused", "已暂停"),
             Self::Crashed => phrase!("crashed", "已崩溃"),
-            Self::Stopped => phrase!("crashed permanently", "已永久停止"),
+            Self::Stopped => phrase!("crashed permanently", "已永久崩溃"),
         }
     }
 }

@@ -77,7 +77,7 @@ fn percent(part: u64, summary: &Summary) -> String {
 const MEASURES: [(Phrase, Measure); 9] = [
     (phrase!("overlay", "覆盖网络"), |one| one.name.to_owned()),
     (phrase!("hops", "跳数"), |one| format_fixed_point(one.found.hops.mean(), 3)),
-    (phrase!("stretch", "伸展"), |one| format_fixed_point(one.found.stretch(), 3)),
+    (phrase!("stretch", "伸展度"), |one| format_fixed_point(one.found.stretch(), 3)),
     (phrase!("messages", "消息"), |one| format_fixed_point(one.found.messages.mean(), 3)),
     (phrase!("table entries", "表项数"), |one| format_fixed_point(one.state.mean(), 3)),
     (phrase!("hit a failed node, %", "遇失效节点（%）"), |one| {

@@ -38,7 +38,7 @@ fn run_static(arguments: &Arguments, language: Language) -> CommandResult {
     let questions = &result.lookups.messages;
     measurements.add_thousandths(
         "mean_depth",
-        phrase!("mean depth of referrals", "平均引荐深度"),
+        phrase!("mean lookup depth", "平均查找深度"),
         hops.mean(),
     );
     measurements.add("depth_p99", phrase!("99th percentile", "第 99 百分位"), hops.percentile(99));
@@ -79,7 +79,7 @@ fn run_with_churn(arguments: &Arguments, session: Time, language: Language) -> C
     );
     measurements.add_thousandths(
         "mean_depth",
-        phrase!("mean depth of referrals", "平均引荐深度"),
+        phrase!("mean lookup depth", "平均查找深度"),
         counts.hops.mean(),
     );
     measurements.add_thousandths(

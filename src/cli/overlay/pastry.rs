@@ -303,7 +303,7 @@ fn add_lookup_statistics(measurements: &mut Measurements, pastry: &Pastry, found
         let id = |node| pastry.population().id(node);
         measurements.add(
             "witness",
-            phrase!("first misrouted lookup", "其中第一个"),
+            phrase!("first misrouted lookup", "第一次路由错误的查找"),
             format!("{source}: {key} -> {at} ({}), {closer} ({})", id(at), id(closer)),
         );
     }

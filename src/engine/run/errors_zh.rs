@@ -22,7 +22,7 @@ impl LocalizedError for InterventionRefusal {
             InterventionRefusal::Down(p) => format!("{p} 已崩溃"),
             InterventionRefusal::NotDown(p) => format!("{p} 没有崩溃"),
             InterventionRefusal::PermanentlyDown(p) => {
-                format!("{p} 已永久停止：在崩溃-停止模型中进程不会重启")
+                format!("{p} 已永久崩溃：在崩溃-停止模型中进程不会重启")
             }
             InterventionRefusal::Paused(p) => format!("{p} 已暂停"),
             InterventionRefusal::NotPaused(p) => format!("{p} 没有暂停"),

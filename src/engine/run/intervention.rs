@@ -67,10 +67,10 @@ pub fn describe_action<P: ProtocolText>(
         ),
         Action::Recover(p, None) => say!(language, "{p} restarts", "{p} 重启"),
         Action::Recover(p, Some(RecoveredState::Stable)) => {
-            say!(language, "{p} restarts with its disk", "{p} 重启，磁盘数据还在")
+            say!(language, "{p} restarts with its disk", "{p} 重启，磁盘数据保留")
         }
         Action::Recover(p, Some(RecoveredState::Nothing)) => {
-            say!(language, "{p} restarts with an empty disk", "{p} 重启，数据全丢")
+            say!(language, "{p} restarts with an empty disk", "{p} 重启，磁盘数据丢失")
         }
         Action::Pause(p) => say!(language, "{p} is paused", "{p} 暂停"),
         Action::Resume(p) => say!(language, "{p} resumes", "{p} 继续运行"),

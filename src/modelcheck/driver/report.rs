@@ -211,7 +211,7 @@ impl Driver<'_> {
             Liveness::Holds { .. } => say!(
                 language,
                 " If every message arrives, no run gets stuck either, even if that many processes crash permanently.",
-                "只要所有消息都能到达，即使有不超过上述数量的进程永久停止，运行也不会卡住。",
+                "只要所有消息都能到达，即使有不超过上述数量的进程永久崩溃，运行也不会卡住。",
             ),
         }
     }

@@ -89,7 +89,7 @@ fn describe_store_result(status: GameStatus, stages: u32, language: Language) ->
         GameStatus::Bivalent => say!(
             language,
             "No client has a response after {stages} stages, though no process crashed and every message was delivered in turn.",
-            "经过 {stages} 个阶段，仍然没有客户端得到返回值；其间没有进程崩溃，每条消息也都按时到达。"
+            "经过 {stages} 个阶段，仍然没有客户端得到返回值；其间没有进程崩溃，每条消息也都依次送达。"
         ),
         GameStatus::Blocked(p) => say!(
             language,
@@ -114,7 +114,7 @@ fn describe_consensus_result(status: GameStatus, stages: u32, language: Language
         GameStatus::Bivalent => say!(
             language,
             "No process has decided after {stages} stages, though none crashed and every message was delivered in turn. Both values are still possible.",
-            "经过 {stages} 个阶段，仍然没有进程做出决定；其间没有进程崩溃，每条消息也都按时到达。两个值都仍有可能。"
+            "经过 {stages} 个阶段，仍然没有进程做出决定；其间没有进程崩溃，每条消息也都依次送达。两个值都仍有可能。"
         ),
         GameStatus::Blocked(p) => say!(
             language,

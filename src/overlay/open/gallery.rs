@@ -27,7 +27,7 @@ struct BuiltIn {
 
 const FINDING: Phrase = phrase!("Key lookup", "查找键");
 const BREAKING: Phrase = phrase!("When delivery fails", "何时无法送达");
-const LIVING: Phrase = phrase!("Churn and attacks", "节点进出与恶意节点");
+const LIVING: Phrase = phrase!("Churn and attacks", "节点抖动与恶意节点");
 const TELLING: Phrase = phrase!("Event dissemination", "事件传播");
 const MISTAKES: Phrase = phrase!("Injected bugs", "注入的缺陷");
 
@@ -95,7 +95,7 @@ const BUILT_IN: [BuiltIn; 21] = [
     BuiltIn {
         kind: Kind::Pastry,
         name: "churn",
-        title: phrase!("Churn", "节点进出"),
+        title: phrase!("Churn", "节点抖动（churn）"),
         about: phrase!(
             "Nodes are up for ten minutes on average. Keep-alives and lazy repair maintain the tables while lookups continue.",
             "节点平均在线十分钟；查找不停，保活与惰性修复同时修补各个表。"
@@ -131,7 +131,7 @@ const BUILT_IN: [BuiltIn; 21] = [
     BuiltIn {
         kind: Kind::Pastry,
         name: "careless-rare-case",
-        title: phrase!("Loops in the rare case", "罕见情形不看距离"),
+        title: phrase!("Loops in the rare case", "罕见情形导致路由环路"),
         about: phrase!(
             "Bug: if the routing table has no entry, any node that matches as many digits is chosen, and some lookups loop.",
             "缺陷：路由表缺少表项时，任选一个匹配位数相同的节点，部分查找会陷入环路。"
@@ -143,7 +143,7 @@ const BUILT_IN: [BuiltIn; 21] = [
     BuiltIn {
         kind: Kind::OneHop,
         name: "an-event",
-        title: phrase!("A failure event", "一次失效的传播"),
+        title: phrase!("A failure event", "一次失效事件的传播"),
         about: phrase!(
             "A node fails. The node that detects it notifies the slice leader, leaders exchange the event, and keep-alives spread it through every unit.",
             "一个节点失效：检测到的节点通知切片领导者，领导者之间交换事件，再由保活消息传遍每个单元。"

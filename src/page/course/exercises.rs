@@ -25,8 +25,8 @@ const LOAD_FAILED: Phrase = phrase!(
     "The exercises could not be loaded. Check the connection and try again.",
     "无法加载练习。请检查网络连接后重试。"
 );
-const YOUR_SHEET: Phrase = phrase!("Your sheet", "你的练习");
-const NAME: Phrase = phrase!("Title of the sheet", "练习的标题");
+const YOUR_SHEET: Phrase = phrase!("Your sheet", "你的练习卷");
+const NAME: Phrase = phrase!("Title of the sheet", "练习卷的标题");
 const NAME_PLACEHOLDER: Phrase = phrase!("Week 3", "第三周");
 const ON_PAPER: Phrase = phrase!("On paper", "打印");
 const MOVE_UP: Phrase = phrase!("Move up", "上移");
@@ -84,7 +84,7 @@ fn scroll_to_draft_button(language: Language, count: usize) -> Html {
     html! {
         <p class="to-sheet">
             <button type="button" class="deed primary" {onclick}>
-                { say!(language, "Your sheet: {count}", "你的练习：{count} 题") }
+                { say!(language, "Your sheet: {count}", "你的练习卷：{count} 题") }
             </button>
         </p>
     }
@@ -113,7 +113,7 @@ fn exercise(
         let link = link.clone();
         onchange.reform(move |_: Event| composed.clone().toggle_task(&link))
     };
-    let label = say!(language, "Put on your sheet: {title}", "加入你的练习：{title}");
+    let label = say!(language, "Put on your sheet: {title}", "加入练习卷：{title}");
     html! {
         <li key={name.clone()}>
             <label class="choice">
@@ -231,7 +231,7 @@ fn toggle_label(language: Language, is_on: bool, count: usize) -> String {
             "On your sheet of {count}, which is at {lessons}, {exercises}. Take it off",
             "已加入你的练习（共 {count} 题，在“{lessons}”的“{exercises}”里）。移除"
         ),
-        false => say!(language, "Put it on an exercise sheet", "加入一份练习"),
+        false => say!(language, "Put it on an exercise sheet", "加入练习卷"),
     }
 }
 

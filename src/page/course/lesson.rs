@@ -32,13 +32,13 @@ const OPEN_IN_PLAYGROUND: Phrase = phrase!("Open in the playground", "离开课�
 const AGAIN: Phrase = phrase!("Restart this part", "重新开始这一节");
 const BACK: Phrase = phrase!("Back", "上一节");
 const NEXT: Phrase = phrase!("Next", "下一节");
-const PREDICT: Phrase = phrase!("What do you expect?", "猜一猜");
+const PREDICT: Phrase = phrase!("What do you predict?", "预测一下");
 const RIGHT: Phrase = phrase!("Correct. ", "正确。");
 const WRONG: Phrase = phrase!("Not quite. ", "不对。");
-const RUN: Phrase = phrase!("Play the run", "运行");
-const IN_CONTROL: Phrase = phrase!("Try it yourself", "由你操控");
+const RUN: Phrase = phrase!("Play the run", "播放运行");
+const IN_CONTROL: Phrase = phrase!("Try it yourself", "自己试试");
 const HINT: Phrase = phrase!("Hint", "提示");
-const SHOW: Phrase = phrase!("Show a solution", "看一种做法");
+const SHOW: Phrase = phrase!("Show a solution", "查看参考解法");
 const TO_END: Phrase = phrase!("Skip to the end of the run", "直接看运行的结尾");
 const PROGRESS: Phrase = phrase!("Parts of the lesson", "课程进度");
 

@@ -11,7 +11,7 @@ use bivalent_wire::{
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-const SHARE: Phrase = phrase!("Shared object", "客户端共享");
+const SHARE: Phrase = phrase!("Shared object", "共享对象");
 const REGISTER: Phrase = phrase!("a register", "寄存器");
 const QUEUE: Phrase = phrase!("a queue", "队列");
 const LOCK: Phrase = phrase!("a lock", "锁");
@@ -33,7 +33,7 @@ pub fn short_operation_label(op_kind: OperationKind) -> Phrase {
         OperationKind::Append => phrase!("append", "追加"),
         OperationKind::Add => phrase!("add", "加"),
         OperationKind::Swap => phrase!("set", "改"),
-        OperationKind::Miss => phrase!("failed", "未改"),
+        OperationKind::Miss => phrase!("failed", "失败"),
         OperationKind::Enqueue => phrase!("enq", "入队"),
         OperationKind::Dequeue => phrase!("deq", "出队"),
         OperationKind::Acquire => phrase!("lock", "加锁"),
@@ -45,7 +45,7 @@ pub fn short_operation_label(op_kind: OperationKind) -> Phrase {
 fn full_label(op_kind: OperationKind) -> Phrase {
     match op_kind {
         OperationKind::Swap => phrase!("compare-and-set, successful", "比较并交换（CAS），成功"),
-        OperationKind::Miss => phrase!("compare-and-set, failed", "比较并交换（CAS），被拒绝"),
+        OperationKind::Miss => phrase!("compare-and-set, failed", "比较并交换（CAS），失败"),
         OperationKind::Enqueue => phrase!("enqueue", "入队"),
         OperationKind::Dequeue => phrase!("dequeue", "出队"),
         other => short_operation_label(other),

@@ -62,7 +62,7 @@ const SLIDER_ACTIONS: [SliderAction; 4] = [
             "Virtual time passes: nodes join and leave (churn), maintain their tables and look up keys. Their session length is in Settings.",
             "让虚拟时间流逝：节点不断加入和离开，维护各自的表，同时查找键。在线时长可以在“设置”中修改。"
         ),
-        button: phrase!("Advance time", "让时间流逝"),
+        button: phrase!("Advance time", "推进时间"),
         range: (10, 3_600, 10, 300),
         unit: phrase!("s", "秒"),
     },

@@ -59,7 +59,7 @@ const PICK_KEY_HINT: Phrase =
     phrase!("Choose a point on the ring as the key.", "点一下环上的某处，作为要查找的键。");
 const RING: Phrase = phrase!("Ring", "环");
 const PLANE: Phrase = phrase!("Plane", "平面");
-const PICTURES: Phrase = phrase!("View", "显示哪幅图");
+const PICTURES: Phrase = phrase!("View", "视图");
 const SHOW: Phrase = phrase!("Show the witness", "显示证据");
 const LOADING: Phrase = phrase!("Opening the overlay", "正在打开覆盖网络");
 

@@ -10,7 +10,7 @@ pub const TAB_TITLES: [Phrase; 5] = [
     phrase!("Route", "路由"),
     phrase!("Node", "节点"),
     phrase!("Actions", "操作"),
-    phrase!("Metrics", "测量"),
+    phrase!("Metrics", "指标"),
     phrase!("Compare", "比较"),
 ];
 /// Indices into `TAB_TITLES`.

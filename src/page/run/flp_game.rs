@@ -31,9 +31,9 @@ const CHOOSE_SLOW_PROCESS: Phrase = phrase!("Which process is slow?", "让哪个
 const NOBODY: Phrase = phrase!("none", "都不慢");
 const AGAIN: Phrase = phrase!("Start again", "从头再来");
 const UNDO: Phrase = phrase!("Undo the last choice", "撤回上一次选择");
-const COMPUTER: Phrase = phrase!("Let the computer play", "让计算机来玩");
+const COMPUTER: Phrase = phrase!("Let the computer play", "自动演示");
 const HINT: Phrase = phrase!("Hint", "提示");
-const STOP: Phrase = phrase!("Stop the computer", "让计算机停下");
+const STOP: Phrase = phrase!("Stop the computer", "停止演示");
 const OTHER: Phrase = phrase!("Is another value still possible?", "还可能决定别的值吗？");
 const CHALLENGE: Phrase =
     phrase!("Challenge a friend to last longer:", "向别人发起挑战，看谁拖得更久：");

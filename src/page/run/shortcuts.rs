@@ -10,8 +10,8 @@ use bivalent_wire::{ProcessStatus, RunView};
 /// help dialog.
 pub const NETWORK_VIEW_SHORTCUTS: &[(Phrase, Phrase)] = &[
     (phrase!("C", "C"), phrase!("crash the process", "使进程崩溃")),
-    (phrase!("R", "R"), phrase!("recover it with its disk", "重启进程（磁盘数据还在）")),
-    (phrase!("F", "F"), phrase!("recover it with an empty disk", "重启进程（数据全丢）")),
+    (phrase!("R", "R"), phrase!("recover it with its disk", "重启进程（磁盘数据保留）")),
+    (phrase!("F", "F"), phrase!("recover it with an empty disk", "重启进程（磁盘数据丢失）")),
     (phrase!("P", "P"), phrase!("pause or resume it", "暂停或继续进程")),
     (phrase!("I", "I"), phrase!("isolate it from all others", "将进程与其他进程隔离")),
     (phrase!("T", "T"), phrase!("fire its next timer", "触发它的下一个定时器")),

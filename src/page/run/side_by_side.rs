@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 pub const COMPARISON_TITLE: Phrase =
     phrase!("The same scenario, side by side", "同一场景，并排对照");
-const SCENES: Phrase = phrase!("Scenes", "各幕");
+const SCENES: Phrase = phrase!("Scenes", "场景");
 const OPEN: Phrase = phrase!("Continue from here", "从这里继续");
 
 /// Shows the replicated logs of two protocols side by side for the current scenario.
@@ -35,7 +35,7 @@ pub fn ProtocolComparison() -> Html {
         }
     });
     let count = variants.first().map_or(0, |variant| variant.scenes.len());
-    let word = |nth| AttrValue::from(say!(language, "Scene {nth}", "第 {nth} 幕"));
+    let word = |nth| AttrValue::from(say!(language, "Scene {nth}", "场景 {nth}"));
     let words: Vec<AttrValue> = (1..=count).map(word).collect();
     let onopen = {
         let open = open.setter();

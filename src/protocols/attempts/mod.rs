@@ -70,7 +70,7 @@ use process::{ABORT, COMMIT, Config, NaiveProcess, PickRule, Strategy};
 pub struct Attempts;
 
 const RULES: [EnumOption<Strategy>; 11] = [
-    (Strategy::Appointed, "appointed", phrase!("p0 decides for all", "由 p0 替大家决定")),
+    (Strategy::Appointed, "appointed", phrase!("p0 decides for all", "由 p0 统一决定")),
     (Strategy::Own, "own", phrase!("each decides its own value", "各自决定自己的值")),
     (Strategy::Constant, "constant", phrase!("all decide 0", "一律决定 0")),
     (Strategy::First, "first", phrase!("the first value received", "决定最先收到的值")),

@@ -206,7 +206,7 @@ fn disagreeing() -> Vec<BuiltInScenario> {
     vec![
         one(
             "own",
-            phrase!("Each decides on its own", "各执己见"),
+            phrase!("Each decides on its own", "各自决定"),
             phrase!(
                 "Each process decides its own proposal, without waiting for the others.",
                 "每个进程都决定自己提出的值，不等其他进程。",

@@ -348,7 +348,7 @@ impl Consensus for NaiveProcess {
                 let why = say!(
                     language,
                     "only {APPOINTED} may choose, it crashed permanently, and no decision is in flight to this process",
-                    "只有 {APPOINTED} 可以选择，它已永久停止，也没有发往该进程的在途决定",
+                    "只有 {APPOINTED} 可以选择，它已永久崩溃，也没有发往该进程的在途决定",
                 );
                 (why, ProcessSet::from_iter([APPOINTED]))
             }

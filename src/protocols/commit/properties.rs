@@ -324,7 +324,7 @@ impl Monitor<CommitProcess> for Assumptions {
                 say!(
                     language,
                     "{gone} crashed permanently. {guarantee}.",
-                    "{gone} 已永久停止。{guarantee}。"
+                    "{gone} 已永久崩溃。{guarantee}。"
                 )
             }
             (_, true, true) => say!(

@@ -8,7 +8,7 @@ use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 
-const VOTES: Phrase = phrase!("All or nothing", "要么全部，要么全不");
+const VOTES: Phrase = phrase!("All or nothing", "原子提交");
 const SILENCE: Phrase = phrase!("The coordinator crashes", "协调者崩溃");
 
 fn scenario(set: &[(&str, &str)], interventions: &str, at: u32) -> Scenario {

@@ -91,7 +91,7 @@ impl Consensus for CommitProcess {
         let why = say!(
             language,
             "it logs the outcome only after all have acknowledged it, and {who} crashed permanently",
-            "它要等所有进程都确认之后才把结果写入日志，而 {who} 已永久停止"
+            "它要等所有进程都确认之后才把结果写入日志，而 {who} 已永久崩溃"
         );
         ProgressObstacle::from_crashes(why, gone)
     }

@@ -108,7 +108,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     inputs: &[],
     kinds: &[
         ("acceptable", phrase!("acceptable", "可接受")),
-        ("lock", phrase!("lock", "请锁定")),
+        ("lock", phrase!("lock", "锁定请求")),
         ("locked", phrase!("ack", "确认")),
         ("locks", phrase!("locks", "锁定情况")),
         ("decided", phrase!("decided", "已决定")),

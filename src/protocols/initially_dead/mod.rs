@@ -162,7 +162,7 @@ impl ProtocolText for InitiallyDead {
     ) -> ProcessSummary {
         let state = &member.state;
         let is_first = state.decided.is_none() && state.heard.len() + 1 < majority(n);
-        let title = phrase!("alive", "活着的");
+        let title = phrase!("alive", "存活进程");
         ProcessSummary {
             highlights: vec![
                 StateEntry::new(phrase!("proposes", "提出"), or_dash(state.proposed))

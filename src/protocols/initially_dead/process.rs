@@ -367,7 +367,7 @@ impl Consensus for InitiallyDeadProcess {
         let why = say!(
             language,
             "the decision depends on the predecessors of {who}, which no process can report now: {who} crashed permanently",
-            "决定取决于 {who} 的前驱名单，而已没有进程能提供它：{who} 已永久停止"
+            "决定取决于 {who} 的前驱名单，而已没有进程能提供它：{who} 已永久崩溃"
         );
         ProgressObstacle::from_crashes(why, lost)
     }

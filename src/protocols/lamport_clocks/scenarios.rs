@@ -42,7 +42,7 @@ pub fn all() -> Vec<BuiltInScenario> {
         ),
         one(
             "by-hand",
-            phrase!("An empty diagram", "一张白纸"),
+            phrase!("An empty diagram", "空白时空图"),
             phrase!(
                 "Drag one process to another to send a message. Click one for an internal event.",
                 "把一个进程拖到另一个进程上，就能发送消息；点击一个进程，可以让它发生内部事件。",

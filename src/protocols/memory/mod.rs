@@ -238,7 +238,7 @@ impl ProtocolText for BitFlips {
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
             Reason::SameBalance => say!(language, "it has the same balance", "它的余额与此相同"),
-            Reason::Outdated => say!(language, "it has a newer balance", "它的余额更新"),
+            Reason::Outdated => say!(language, "it has a newer balance", "它的余额较新"),
             Reason::NotFirst(first) => {
                 say!(language, "only {first} takes deposits", "只有 {first} 接受存款")
             }

@@ -195,7 +195,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
     let mut all = vec![
         one(
             "promise-amnesia",
-            phrase!("A forgotten promise", "忘掉的承诺"),
+            phrase!("A forgotten promise", "承诺未持久化"),
             phrase!(
                 "p1 promises ballot 3, restarts, and accepts an entry from ballot 1. Then it accepts a different one from ballot 3.",
                 "p1 承诺了轮次 3，重启之后却接受轮次 1 的条目，然后又接受轮次 3 的另一个条目。",
@@ -207,7 +207,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "vote-amnesia",
-            phrase!("A forgotten vote", "忘掉的一票"),
+            phrase!("A forgotten vote", "投票未持久化"),
             phrase!(
                 "p0's entry is chosen with p1's vote, which p1 loses in a crash. So p2 never learns of the entry.",
                 "p0 的条目靠 p1 的一票选定，p1 却在崩溃时丢失了这一票，于是 p2 无从得知该条目。",

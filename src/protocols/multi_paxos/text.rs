@@ -25,10 +25,10 @@ fn describe_role(server: &Server, language: Language) -> String {
     match server.role {
         Role::Follower => say!(language, "follower", "跟随者"),
         Role::Preparing { ballot, .. } => {
-            say!(language, "phase 1 of ballot {ballot}", "准备轮次 {ballot}")
+            say!(language, "phase 1 of ballot {ballot}", "轮次 {ballot} 的第一阶段")
         }
         Role::Leading { ballot, .. } => {
-            say!(language, "leader of ballot {ballot}", "领导轮次 {ballot}")
+            say!(language, "leader of ballot {ballot}", "轮次 {ballot} 的领导者")
         }
     }
 }

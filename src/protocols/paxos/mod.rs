@@ -350,7 +350,7 @@ impl ProtocolText for Paxos {
         };
         let title = match kind == RoleKind::Follower && proposer_entry(process).is_none() {
             true => phrase!("acceptor", "接受者"),
-            false => phrase!("proposer", "提议者"),
+            false => phrase!("proposer", "提案者"),
         };
         Some(RoleView::new(kind, title, language))
     }

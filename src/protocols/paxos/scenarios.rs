@@ -184,7 +184,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
     vec![
         one(
             "promise-amnesia",
-            phrase!("A forgotten promise", "忘掉的承诺"),
+            phrase!("A forgotten promise", "承诺未持久化"),
             phrase!(
                 "An acceptor restarts and forgets its promise, so an old ballot succeeds.",
                 "接受者重启后忘记了承诺，于是旧的一轮得以通过。",
@@ -196,7 +196,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "vote-amnesia",
-            phrase!("A forgotten vote", "忘掉的一票"),
+            phrase!("A forgotten vote", "投票未持久化"),
             phrase!(
                 "An acceptor restarts and forgets its vote, so the next proposer believes it may propose any value.",
                 "接受者重启后忘记了自己投过的票，后来的提案者就以为可以自由选择。",

@@ -116,7 +116,7 @@ fn current_entry(replica_state: &ReplicaState, language: Language) -> StateEntry
 fn describe_view(&ReplicaState { view, active, .. }: &ReplicaState, language: Language) -> String {
     match active {
         true => view.to_string(),
-        false => say!(language, "{view}, view change", "{view}，更换中"),
+        false => say!(language, "{view}, view change", "{view}，切换中"),
     }
 }
 
@@ -125,7 +125,7 @@ fn role(replica: &Replica, language: Language) -> String {
     let (view, primary) = (replica_state.view, replica.config.primary(replica_state.view));
     match replica_state.active {
         true => say!(language, "{view}, primary {primary}", "{view}，主节点 {primary}"),
-        false => say!(language, "changing to {view} ({primary})", "正在更换到 {view}（{primary}）"),
+        false => say!(language, "changing to {view} ({primary})", "正在切换到 {view}（{primary}）"),
     }
 }
 
@@ -158,7 +158,7 @@ fn replica_summary(replica: &Replica, language: Language) -> ProcessSummary {
     ];
     if !asked.is_empty() {
         entries.push(
-            StateEntry::new(phrase!("VIEW-CHANGEs", "收到的视图更换"), asked.join("; "))
+            StateEntry::new(phrase!("VIEW-CHANGEs", "收到的视图切换"), asked.join("; "))
                 .with_name(phrase!("asked for views", "要求的视图")),
         );
     }
@@ -242,8 +242,8 @@ pub const MESSAGE_KINDS: &[(&str, Phrase)] = &[
     ("checkpoint", phrase!("checkpoint", "检查点")),
     ("view-change", phrase!("view-change", "视图切换")),
     ("new-view", phrase!("new-view", "新视图")),
-    ("status", phrase!("status", "进度")),
-    ("fetch", phrase!("fetch", "索取")),
+    ("status", phrase!("status", "状态")),
+    ("fetch", phrase!("fetch", "获取")),
     ("body", phrase!("fetched request", "补发的请求")),
     ("state", phrase!("fetched state", "补发的状态")),
 ];

@@ -109,7 +109,7 @@ impl Monitor<PbftProcess> for Totality {
             VerdictStatus::Holds => say!(
                 language,
                 "Every correct replica that has not crashed permanently has executed all requests up to sequence number {most}.",
-                "未永久停止的正确副本都已执行到序号 {most}。"
+                "未永久崩溃的正确副本都已执行到序号 {most}。"
             ),
             VerdictStatus::Impossible => {
                 let stuck = late.iter().filter(|p| !can_execute_up_to(all, *p, most));
@@ -124,7 +124,7 @@ impl Monitor<PbftProcess> for Totality {
                 say!(
                     language,
                     "Sequence number {most} was executed, but {stuck} can never execute it: {gone} crashed permanently, and a quorum is {quorum} of {replicas} replicas.",
-                    "序号 {most} 已执行，但 {stuck} 永远执行不到：{gone} 已永久停止，而法定人数是 {replicas} 个副本中的 {quorum} 个。"
+                    "序号 {most} 已执行，但 {stuck} 永远执行不到：{gone} 已永久崩溃，而法定人数是 {replicas} 个副本中的 {quorum} 个。"
                 )
             }
             _ => match lag_reasons(all, late, language) {

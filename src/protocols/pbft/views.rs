@@ -132,7 +132,7 @@ fn replica_header(
         _ if is_down(configuration, process) => say!(language, "down", "已崩溃"),
         (true, true) => say!(language, "view {view}, primary", "视图 {view}，主节点"),
         (true, false) => say!(language, "view {view}", "视图 {view}"),
-        (false, _) => say!(language, "changing to view {view}", "正在更换到视图 {view}"),
+        (false, _) => say!(language, "changing to view {view}", "正在切换到视图 {view}"),
     };
     ReplicaView {
         process: process.0,

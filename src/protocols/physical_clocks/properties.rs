@@ -245,7 +245,7 @@ impl Monitor<Node> for BoundedSkew {
             say!(
                 language,
                 "The clock skew is {apart} ms. The bound needs every process, and {gone} crashed permanently.",
-                "各时钟现在最多相差 {apart} 毫秒。这个上界要求所有进程都在运行，而 {gone} 已永久停止。",
+                "各时钟现在最多相差 {apart} 毫秒。这个上界要求所有进程都在运行，而 {gone} 已永久崩溃。",
             )
         } else if self.assumptions_hold(all) && self.has_bug {
             let from = self.since + Time(self.parameters.convergence_time());

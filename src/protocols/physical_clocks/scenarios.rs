@@ -18,7 +18,7 @@ pub fn all() -> Vec<BuiltInScenario> {
     vec![
         one(
             "together",
-            phrase!("Inaccurate, but synchronized", "都不准，却保持同步"),
+            phrase!("Inaccurate, but synchronized", "不准确，但保持同步"),
             phrase!(
                 "p0 is 300 ms ahead. Its time propagates from neighbour to neighbour, and the clocks then stay synchronized.",
                 "p0 快 300 毫秒。它的时间逐个传下去，此后各时钟保持同步。",

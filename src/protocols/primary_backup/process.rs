@@ -309,7 +309,7 @@ impl SharedRegister for PrimaryBackupProcess {
             let why = say!(
                 language,
                 "the primary {PRIMARY} crashed permanently, and there is no failover here",
-                "主副本 {PRIMARY} 已永久停止，而这里没有故障转移",
+                "主副本 {PRIMARY} 已永久崩溃，而这里没有故障转移",
             );
             return ProgressObstacle::from_crashes(why, primary);
         }
@@ -317,7 +317,7 @@ impl SharedRegister for PrimaryBackupProcess {
         let why = say!(
             language,
             "a write waits for every backup, and {who} crashed permanently",
-            "写入要等每个备份，而 {who} 已永久停止",
+            "写入要等每个备份，而 {who} 已永久崩溃",
         );
         ProgressObstacle::from_crashes(why, gone)
     }

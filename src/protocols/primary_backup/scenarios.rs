@@ -64,7 +64,7 @@ pub fn all() -> Vec<BuiltInScenario> {
             phrase!("One crash stops all writes", "一次崩溃，全部写入停止"),
             phrase!(
                 "A backup has crashed permanently, and the write waits for it forever.",
-                "一个备份永久停止了，写入会永远等它。",
+                "一个备份永久崩溃了，写入会永远等它。",
             ),
             WRITE_POLICY,
             scenario(

@@ -95,7 +95,7 @@ fn extensions() -> Vec<BuiltInScenario> {
         without(
             one(
                 "too-loyal",
-                phrase!("Sticking to a leader without a quorum", "粘住失去多数派的领导者"),
+                phrase!("Sticking to a leader without a quorum", "失去多数派的领导者不退位"),
                 phrase!(
                     "Leader p3 reaches only p0, which ignores all other servers. With CheckQuorum, the leader steps down.",
                     "领导者 p3 只连通 p0，而 p0 不理会其他服务器。启用 CheckQuorum 后，领导者会退位。",
@@ -663,7 +663,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "forget-vote",
-            phrase!("A forgotten vote", "忘掉的一票"),
+            phrase!("A forgotten vote", "投票未持久化"),
             phrase!(
                 "p1 votes for p0, restarts, and votes for p2 in the same term.",
                 "p1 投给 p0，重启之后在同一任期又投给 p2。",
@@ -674,7 +674,7 @@ fn seeded_bugs() -> Vec<BuiltInScenario> {
         ),
         one(
             "forget-term",
-            phrase!("A forgotten term", "忘掉的任期"),
+            phrase!("A forgotten term", "任期未持久化"),
             phrase!(
                 "After a restart, p1 follows the deposed leader again and overwrites a committed entry.",
                 "p1 重启后又跟随旧的领导者，覆盖了一个已提交的条目。",

@@ -357,14 +357,14 @@ impl SharedRegister for AbdProcess {
             let why = say!(
                 language,
                 "the only replica was at {who}, which crashed permanently",
-                "唯一的副本在 {who}，而它已永久停止",
+                "唯一的副本在 {who}，而它已永久崩溃",
             );
             return ProgressObstacle::from_crashes(why, gone);
         }
         let why = say!(
             language,
             "a quorum is {need} of {copies} replicas, and {who} crashed permanently: {left} left",
-            "读写需要 {copies} 个副本中的 {need} 个，而 {who} 已永久停止：只剩下 {left} 个",
+            "读写需要 {copies} 个副本中的 {need} 个，而 {who} 已永久崩溃：只剩下 {left} 个",
         );
         ProgressObstacle::from_crashes(why, gone)
     }

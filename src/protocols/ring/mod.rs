@@ -171,7 +171,7 @@ impl ProtocolText for Ring {
     ) -> ProcessSummary {
         let leader = member.leader.map(Value);
         let known = vec![
-            StateEntry::new(phrase!("ID", "标识"), member.config.number)
+            StateEntry::new(phrase!("ID", "编号"), member.config.number)
                 .with_name(phrase!("number", "编号"))
                 .with_proposed_value(Some(Value(member.config.number))),
             StateEntry::new(phrase!("leader", "领导者"), or_dash(leader))

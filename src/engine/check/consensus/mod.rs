@@ -276,12 +276,12 @@ pub fn explain_too_few_survivors<P: Process>(
         1 => say!(
             language,
             "a decision needs {need} of {n} processes, and only one is left ({who} crashed permanently)",
-            "做出决定需要 {n} 个进程中的 {need} 个，而只剩下 1 个（{who} 已永久停止）",
+            "做出决定需要 {n} 个进程中的 {need} 个，而只剩下 1 个（{who} 已永久崩溃）",
         ),
         left => say!(
             language,
             "a decision needs {need} of {n} processes, and only {left} are left ({who} crashed permanently)",
-            "做出决定需要 {n} 个进程中的 {need} 个，而只剩下 {left} 个（{who} 已永久停止）",
+            "做出决定需要 {n} 个进程中的 {need} 个，而只剩下 {left} 个（{who} 已永久崩溃）",
         ),
     };
     ProgressObstacle::from_crashes(why, gone)

@@ -67,7 +67,7 @@ impl Termination {
             (0, _) => say!(
                 language,
                 "Every process crashed permanently, so none has to decide.",
-                "所有进程都已永久停止，因此没有进程必须做出决定。",
+                "所有进程都已永久崩溃，因此没有进程必须做出决定。",
             ),
             (1, 0) => say!(language, "{who} has decided.", "{who} 已做出决定。"),
             (_, 0) => {
@@ -76,12 +76,12 @@ impl Termination {
             (1, _) => say!(
                 language,
                 "{who} has decided. Crashed permanently, and so exempt: {excused}.",
-                "{who} 已做出决定。已永久停止、不必决定的：{excused}。",
+                "{who} 已做出决定。已永久崩溃、不必决定的：{excused}。",
             ),
             _ => say!(
                 language,
                 "{who} have decided. Crashed permanently, and so exempt: {excused}.",
-                "{who} 已做出决定。已永久停止、不必决定的：{excused}。",
+                "{who} 已做出决定。已永久崩溃、不必决定的：{excused}。",
             ),
         }
     }

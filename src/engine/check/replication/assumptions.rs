@@ -254,7 +254,7 @@ impl<P: Replication> Monitor<P> for AssumptionMonitor {
         );
         for (set, title) in [
             (faulty.untrusted.without(byzantine), phrase!("with disk loss", "丢失磁盘数据")),
-            (faulty.stopped, phrase!("crashed permanently", "永久停止")),
+            (faulty.stopped, phrase!("crashed permanently", "永久崩溃")),
             (faulty.unavailable, phrase!("down or paused", "崩溃或暂停")),
             (faulty.isolated, phrase!("not reachable in time", "无法按时联系")),
         ] {

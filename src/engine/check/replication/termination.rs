@@ -46,16 +46,16 @@ impl RequestTermination {
         let gone: Vec<(&ProcessId, &u32)> = self.stopped.iter().filter(of_replica).collect();
         let who = list(language, gone.iter().map(|(p, _)| p));
         let why = match replicas - gone.len() as u32 {
-            0 => say!(language, "Every replica crashed permanently.", "所有副本都已永久停止。",),
+            0 => say!(language, "Every replica crashed permanently.", "所有副本都已永久崩溃。",),
             1 => say!(
                 language,
                 "{who} crashed permanently: {quorum} of {replicas} replicas are needed, and only one is left.",
-                "{who} 已永久停止：需要 {replicas} 个副本中的 {quorum} 个，而只剩下 1 个。",
+                "{who} 已永久崩溃：需要 {replicas} 个副本中的 {quorum} 个，而只剩下 1 个。",
             ),
             left => say!(
                 language,
                 "{who} crashed permanently: {quorum} of {replicas} replicas are needed, and only {left} are left.",
-                "{who} 已永久停止：需要 {replicas} 个副本中的 {quorum} 个，而只剩下 {left} 个。",
+                "{who} 已永久崩溃：需要 {replicas} 个副本中的 {quorum} 个，而只剩下 {left} 个。",
             ),
         };
         (why, gone.into_iter().map(|(_, step)| *step).collect())

@@ -218,7 +218,7 @@ const KINDS: [Phrase; 18] = [
     phrase!("table requests", "请求整张表"),
     phrase!("tables", "整张表"),
     phrase!("join announcements", "新节点的通告"),
-    phrase!("join acknowledgements", "欢迎"),
+    phrase!("join acknowledgements", "加入确认"),
     phrase!("leaf set requests", "请求叶集"),
     phrase!("leaf sets", "叶集"),
     phrase!("entry requests", "请求表项"),

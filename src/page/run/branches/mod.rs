@@ -22,7 +22,7 @@ const NARROW_ROW_HEIGHT: f64 = 104.0;
 /// The margin on each side of the tree, in pixels.
 const MARGIN: f64 = 10.0;
 
-const WITHOUT: Phrase = phrase!("Replay without this intervention", "同一次运行，但不做这件事");
+const WITHOUT: Phrase = phrase!("Replay without this intervention", "去掉这次干预后重放");
 const COMPARE: Phrase = phrase!("compare", "比较");
 const CHOOSE_TWO: Phrase =
     phrase!("Choose two branches to compare them.", "选择两个分支进行比较。");

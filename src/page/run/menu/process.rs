@@ -14,8 +14,8 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 const CRASH: Phrase = phrase!("Crash", "崩溃");
-const RECOVER: Phrase = phrase!("Recover with its disk", "重启（磁盘数据还在）");
-const RECOVER_NOTHING: Phrase = phrase!("Recover with an empty disk", "重启（数据全丢）");
+const RECOVER: Phrase = phrase!("Recover with its disk", "重启（磁盘数据保留）");
+const RECOVER_NOTHING: Phrase = phrase!("Recover with an empty disk", "重启（磁盘数据丢失）");
 const PAUSE: Phrase = phrase!("Pause", "暂停");
 const RESUME: Phrase = phrase!("Resume", "继续");
 const ISOLATE: Phrase = phrase!("Isolate from all others", "与其他进程隔离");

@@ -24,7 +24,7 @@ use yew::prelude::*;
 
 const BEGIN: Phrase = phrase!("Check the program", "检查程序");
 const STOP: Phrase = phrase!("Stop", "停止");
-const WATCH: Phrase = phrase!("Replay it", "看看怎么回事");
+const WATCH: Phrase = phrase!("Replay it", "重放");
 const ORDINARY: Phrase = phrase!("A normal run", "一次普通的运行");
 const SEARCH: Phrase = phrase!("The search", "搜索");
 const OTHERS: Phrase = phrase!("Other properties", "其他性质");

@@ -19,9 +19,9 @@ use wasm_bindgen::JsValue;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-const TITLE: Phrase = phrase!("Program of each process", "每个进程都这样做");
+const TITLE: Phrase = phrase!("Program of each process", "每个进程的程序");
 
-const RUNS: Phrase = phrase!("No errors.", "程序在运行。");
+const RUNS: Phrase = phrase!("No errors.", "没有错误。");
 const STALE_RUN: Phrase =
     phrase!("The run still shows the program from before this error.", "图中仍是出错之前的程序。");
 const MANUAL_TITLE: Phrase = phrase!("Language reference", "语言参考");

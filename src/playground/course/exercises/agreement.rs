@@ -40,7 +40,7 @@ pub const ALL: &[Exercise] = &[
                     phrase!("Nothing", "没有问题"),
                     phrase!(
                         "Agreement and termination are not enough: otherwise consensus would need no messages.",
-                        "只有一致性和终止性还不够，否则共识根本不需要消息。"
+                        "只有一致性和可终止性还不够，否则共识根本不需要消息。"
                     ),
                 ),
             ],
@@ -210,7 +210,7 @@ pub const ALL: &[Exercise] = &[
                     phrase!("Paxos gives up agreement", "Paxos 放弃了一致性"),
                     phrase!(
                         "Paxos keeps agreement, and gives up guaranteed termination.",
-                        "Paxos 保证一致性，放弃的是终止性的保证。"
+                        "Paxos 保证一致性，放弃的是对可终止性的保证。"
                     ),
                 ),
             ],

@@ -63,7 +63,7 @@ pub const ALL: &[Exercise] = &[
             ANY_INTERVENTION,
             phrase!(
                 "A backup cannot propose two different requests. Which replica can equivocate?",
-                "备份副本无法提议两个不同的请求。哪个副本可以？"
+                "备份节点无法提议两个不同的请求。哪个副本可以？"
             ),
             "#v1/pbft?n=5&clients=2&f=1&quorum=live&do=turn.0.equivocate&at=10",
         ),
@@ -85,12 +85,12 @@ pub const ALL: &[Exercise] = &[
                     phrase!("In view 0", "视图 0"),
                     phrase!(
                         "Without a pre-prepare from the primary, the backups execute nothing.",
-                        "没有主节点的预准备消息，备份副本不会执行请求。"
+                        "没有主节点的预准备消息，备份节点不会执行请求。"
                     ),
                 ),
                 wrong(
                     phrase!("In view 1", "视图 1"),
-                    phrase!("One view change is not always enough.", "一次视图更换不一定够。"),
+                    phrase!("One view change is not always enough.", "一次视图切换不一定够。"),
                 ),
                 right(
                     phrase!("In view 2", "视图 2"),

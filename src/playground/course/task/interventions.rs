@@ -35,7 +35,7 @@ const KINDS: [(&[&str], Phrase); 11] = [
     (&["drop", "mute", "deafen", "link"], phrase!("losses", "丢失")),
     (&["cut", "split", "heal", "join"], phrase!("partitions", "分区")),
     (&["dup", "replay"], phrase!("duplicates", "重复")),
-    (&["turn", "forge", "traitors"], phrase!("lies", "说谎")),
+    (&["turn", "forge", "traitors"], phrase!("lies", "拜占庭行为")),
     (&["ask"], phrase!("requests", "请求")),
     (&["route", "hand", "pass", "lookups", "live"], phrase!("lookups", "查找")),
     (&["choose"], phrase!("coins", "硬币")),
