@@ -81,18 +81,7 @@ fn WorksheetNav(props: &WorksheetNavProps) -> Html {
             </button>
         }
     };
-<<<<<<< Updated upstream
     let next = working.next_unsolved_task().filter(|next| *next != working.task_index);
-=======
-    // A link that was handed in contains only the solved tasks.
-    let status = match working.submitted_by.as_deref() {
-        None => say!(language, "{done} of {count} done", "已完成 {done} / {count}"),
-        Some("") => say!(language, "Solutions handed in: {done}", "已提交的解答：{done}"),
-        Some(by) => {
-            say!(language, "Solutions handed in by {by}: {done}", "{by} 提交的解答：{done}")
-        }
-    };
->>>>>>> Stashed changes
     html! {
         <div class="worksheet">
             <strong>{ &working.worksheet.title }</strong>
