@@ -47,6 +47,7 @@ mod search_cross_check;
 mod snapshots;
 mod sources;
 mod stage;
+mod story;
 mod sweep;
 mod time_machine;
 mod variants;

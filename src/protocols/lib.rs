@@ -8,6 +8,7 @@
 pub mod access;
 mod any;
 pub mod attempts;
+mod ballot_causes;
 pub mod ben_or;
 mod blocks;
 pub mod broadcast;
@@ -43,13 +44,14 @@ pub mod total_order;
 
 use any::{
     BufferedProcess, Downcast, ErasedMonitor, Inline, PROTOCOL_MISMATCH, TypedState,
-    define_any_process, define_any_protocol, erased_enum,
+    define_any_process, define_any_protocol, downcast_trace, erased_enum,
 };
 use bivalent_engine::check::{Monitor, Value};
 use bivalent_engine::run::{
     BuiltInScenario, InputError, InputSpec, MessageComplexity, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, Scenario,
 };
+use bivalent_engine::run::{Captions, Cause, Trace};
 use bivalent_engine::sim::{
     Context, Effect, Effects, ForgeError, GlobalState, LocalClock, MessageField, Process,
     ProcessId, ProcessSet,

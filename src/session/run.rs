@@ -49,8 +49,9 @@ impl OpenRun {
         let checks: Vec<(u32, u16)> = link.checked_steps().collect();
         let target = link.scenario.at;
         let undo_steps = undoable_steps(&protocol, &link.scenario);
-        let script = Script::new(&protocol, &link.scenario);
         let tree = RunTree::with_undo_history(protocol, link.scenario, checks, &undo_steps)?;
+        let opened = tree.current_branch();
+        let script = Script::new(&protocol, &opened.scenario, Some(opened.id));
         Ok(Self { tree, target, previous: None, damage, script })
     }
 
@@ -61,7 +62,7 @@ impl OpenRun {
         tree.current_run_mut().seek(step);
         let target = tree.current_branch().scenario.at;
         let first = tree.branches().first().unwrap_or(tree.current_branch());
-        let script = Script::new(&protocol, &first.scenario);
+        let script = Script::new(&protocol, &first.scenario, None);
         Ok(Self { tree, target, previous: None, damage: None, script })
     }
 

@@ -17,6 +17,8 @@ pub struct ScriptView {
     /// If an injected bug needs a restart and the failure model forbids restarts: the value of the
     /// parameter `crashes` that allows them.
     pub allow_restarts: Option<String>,
+    /// True if the user has changed the run since it was opened from a link.
+    pub is_changed: bool,
 }
 
 impl ScriptView {

@@ -5,6 +5,7 @@
 //! snapshots, verdicts and branches are derived from it and can be discarded. This module is
 //! independent of the page.
 
+mod cause;
 mod changes;
 mod errors_zh;
 mod fault_injection;
@@ -23,6 +24,7 @@ pub use bivalent_wire::intervention::{
     Intervention, InterventionError, action_verb_list, format_actions, letter_for_verb,
     verb_for_letter,
 };
+pub use cause::{Cause, KeyStep, Restarts, Trace, Transfer};
 pub use changes::{describe_changed_parameters, title_with_changes};
 pub use fault_injection::random_faults;
 pub use intervention::{describe_action, describe_crashes, describe_schedule};
@@ -34,7 +36,9 @@ pub use parameter::{
 pub use presentation::{
     MessageComplexity, MessageCount, ProcessSummary, ProtocolText, StateEntry, quorum_progress,
 };
-pub use protocol::{BuiltInScenario, InputError, InputSpec, Milestone, Protocol, ProtocolInfo};
+pub use protocol::{
+    BuiltInScenario, Captions, InputError, InputSpec, Milestone, Protocol, ProtocolInfo,
+};
 pub use scenario::{MAX_INTERVENTIONS, MAX_PROCESSES, Scenario, ScenarioError};
 pub use time_machine::{
     DigestMismatch, MAX_STEPS, MonitoredProperty, RunState, StepPreview, TimeMachine,

@@ -1,8 +1,9 @@
 //! The presentation of a protocol: summaries of its processes, and texts for its messages and
 //! events.
 
+use super::cause::{Cause, Trace};
 use super::parameter::ProtocolSettings;
-use super::protocol::Protocol;
+use super::protocol::{Captions, Protocol};
 use crate::check::Value;
 use crate::sim::{GlobalState, Process, ProcessId};
 use bivalent_wire::say;
@@ -255,6 +256,25 @@ pub trait ProtocolText: Protocol {
     /// rejects it.
     fn is_accepted_by_default(&self, _message: &<Self::Process as Process>::Message) -> bool {
         false
+    }
+
+    /// Returns the captions of the protocol's main scenarios.
+    fn captions(&self) -> Captions {
+        &[]
+    }
+
+    /// Looks for the cause of a violation. `trace` collects the run up to it.
+    fn find_cause<'a>(
+        &self,
+        _trace: impl FnOnce() -> Trace<'a, Self::Process>,
+        _: Language,
+    ) -> Option<Cause> {
+        None
+    }
+
+    /// Returns the names of the injected bugs that have no effect unless a process restarts.
+    fn bugs_that_need_restarts(&self) -> &'static [&'static str] {
+        &[]
     }
 
     /// Describes why an event was ignored or a request rejected.

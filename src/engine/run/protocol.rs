@@ -194,6 +194,10 @@ pub enum InputError {
     Number(#[from] SettingError),
 }
 
+/// The captioned stops of built-in scenarios: for each scenario's name, a list of (step, title,
+/// caption).
+pub type Captions = &'static [(&'static str, &'static [(u32, Phrase, Phrase)])];
+
 /// A built-in scenario with its expected verdicts.
 #[derive(Clone, Debug)]
 pub struct BuiltInScenario {

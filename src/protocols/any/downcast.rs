@@ -2,6 +2,7 @@
 
 use crate::{AnyMessage, AnyOutput, AnyProcess, AnyStable, AnyTimer};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictClaim, VerdictStatus};
+use bivalent_engine::run::{Trace, Transfer};
 use bivalent_engine::sim::{
     Envelope, GlobalState, LocalState, MessageId, Process, ProcessId, ProcessSet, SimEnvironment,
 };
@@ -28,6 +29,31 @@ where
     let process = AnyProcess::process(process);
     let stable = AnyProcess::stable(stable);
     LocalState { process, stable, status, is_byzantine, behaviour }
+}
+
+/// Converts the record of a type-erased run to the types of process `P`.
+pub fn downcast_trace<'a, P: Process>(trace: Trace<'a, AnyProcess>) -> Trace<'a, P>
+where
+    AnyProcess: Downcast<P>,
+{
+    let transfer = |Transfer { step, from, to, message }: Transfer<'a, AnyMessage>| Transfer {
+        step,
+        from,
+        to,
+        message: AnyProcess::message(message),
+    };
+    let outputs = trace.outputs.iter().map(|&(step, p, it)| (step, p, AnyProcess::output(it)));
+    let states = trace.states.iter().map(|&(step, p, it)| (step, p, AnyProcess::process(it)));
+    Trace {
+        property: trace.property,
+        processes: trace.processes,
+        byzantine: trace.byzantine,
+        sent: trace.sent.into_iter().map(transfer).collect(),
+        received: trace.received.into_iter().map(transfer).collect(),
+        outputs: outputs.collect(),
+        states: states.collect(),
+        restarts: trace.restarts,
+    }
 }
 
 /// A typed view of a type-erased global state.

@@ -198,6 +198,18 @@ macro_rules! define_any_protocol {
                 match message { $(AnyMessage::$Protocol(it) => $module::$Protocol.is_accepted_by_default(it),)* }
             }
 
+            fn captions(&self) -> Captions {
+                match self { $(Self::$Protocol => $module::$Protocol.captions(),)* }
+            }
+
+            fn find_cause<'a>(&self, trace: impl FnOnce() -> Trace<'a, AnyProcess>, language: Language) -> Option<Cause> {
+                match self { $(Self::$Protocol => $module::$Protocol.find_cause(|| downcast_trace(trace()), language),)* }
+            }
+
+            fn bugs_that_need_restarts(&self) -> &'static [&'static str] {
+                match self { $(Self::$Protocol => $module::$Protocol.bugs_that_need_restarts(),)* }
+            }
+
             fn describe_reason(&self, reason: &AnyReason, language: Language) -> String {
                 match reason { $(AnyReason::$Protocol(it) => $module::$Protocol.describe_reason(it, language),)* }
             }

@@ -43,6 +43,7 @@
 //! All state is persistent, and messages are resent only on request, so every failure here is due
 //! to the algorithm's idea. The solution is [`paxos`](super::paxos).
 
+mod captions;
 pub mod messages;
 pub mod process;
 mod scenarios;
@@ -54,6 +55,7 @@ use crate::consensus_text::consensus_output_text;
 use crate::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
+use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, InputError, InputSpec, Parameter, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -355,5 +357,9 @@ impl ProtocolText for Attempts {
                 say!(language, "it has nothing to send", "它没有可发的消息")
             }
         }
+    }
+
+    fn captions(&self) -> Captions {
+        captions::CAPTIONS
     }
 }

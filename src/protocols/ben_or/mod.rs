@@ -22,6 +22,7 @@
 //! Each seeded bug omits one rule. `no-coin` is a deterministic protocol, to which the FLP theorem
 //! applies.
 
+mod captions;
 pub mod messages;
 pub mod process;
 mod scenarios;
@@ -33,6 +34,7 @@ use crate::labels;
 use crate::proposals::{self, ALTERNATING_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
+use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Milestone, Parameter, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -263,5 +265,9 @@ impl ProtocolText for BenOr {
                 "它还没有进入第 {round} 轮的那个阶段"
             ),
         }
+    }
+
+    fn captions(&self) -> Captions {
+        captions::CAPTIONS
     }
 }

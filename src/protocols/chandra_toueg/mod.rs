@@ -23,6 +23,7 @@
 //! The paper assumes reliable links. Here unanswered messages are retransmitted, and a process that
 //! has missed a round skips ahead to the round of the others.
 
+mod captions;
 pub mod messages;
 pub mod process;
 mod scenarios;
@@ -35,6 +36,7 @@ use crate::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::reasons;
 use crate::roles;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
+use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -299,5 +301,9 @@ impl ProtocolText for ChandraToueg {
                 say!(language, "it cannot suspect {p} now", "它现在不能怀疑 {p}")
             }
         }
+    }
+
+    fn captions(&self) -> Captions {
+        captions::CAPTIONS
     }
 }

@@ -19,6 +19,8 @@
 //! Lindsay, R. Obermarck, *Transaction Management in the R\* Distributed Database Management
 //! System*, 1986), so an abort needs no acknowledgement.
 
+mod captions;
+mod causes;
 pub mod messages;
 pub mod process;
 mod properties;
@@ -33,6 +35,7 @@ use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
+use bivalent_engine::run::{Captions, Cause, Trace};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
@@ -375,5 +378,21 @@ impl ProtocolText for TwoPhaseCommit {
                 )
             }
         }
+    }
+
+    fn captions(&self) -> Captions {
+        captions::CAPTIONS
+    }
+
+    fn find_cause<'a>(
+        &self,
+        trace: impl FnOnce() -> Trace<'a, Self::Process>,
+        language: Language,
+    ) -> Option<Cause> {
+        causes::find(&trace(), language)
+    }
+
+    fn bugs_that_need_restarts(&self) -> &'static [&'static str] {
+        causes::NEED_RESTARTS
     }
 }

@@ -18,6 +18,7 @@
 //! that hears of a later round skips to it, and a process that has decided replies to further
 //! messages with its decision.
 
+mod captions;
 mod deadline;
 pub mod messages;
 pub mod process;
@@ -32,6 +33,7 @@ use crate::proposals::{
 use crate::reasons;
 use crate::roles;
 use bivalent_engine::check::{Ballot, ConsensusEvent, Monitor, Value, consensus_monitors};
+use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Milestone, Parameter, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -285,5 +287,9 @@ impl ProtocolText for Dls {
             Reason::AlreadyReceived(p) => reasons::describe_already_received(*p, language),
             Reason::AlreadyDecided(value) => reasons::describe_already_decided(*value, language),
         }
+    }
+
+    fn captions(&self) -> Captions {
+        captions::CAPTIONS
     }
 }

@@ -16,6 +16,7 @@
 //!
 //! Because links can lose messages here, a process that times out requests retransmissions.
 
+mod captions;
 pub mod messages;
 pub mod process;
 mod scenarios;
@@ -27,6 +28,7 @@ use crate::labels;
 use crate::proposals::{self, ALTERNATING_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
+use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Milestone, Parameter, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -216,5 +218,9 @@ impl ProtocolText for InitiallyDead {
             }
             Reason::AlreadyDecided(value) => reasons::describe_already_decided(*value, language),
         }
+    }
+
+    fn captions(&self) -> Captions {
+        captions::CAPTIONS
     }
 }

@@ -19,6 +19,7 @@
 //! There are two seeded bugs: `no-jump` sets the clock to at least Tm instead of above it, and
 //! `no-tick` omits IR1. The monitor computes its own vector clocks and detects both.
 
+mod captions;
 pub mod messages;
 pub mod process;
 mod scenarios;
@@ -28,6 +29,7 @@ mod tests;
 use crate::events::{self, INPUTS, Input};
 use crate::labels;
 use bivalent_engine::check::{ClockCondition, LogicalClock, Monitor};
+use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, Milestone, Parameter, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -236,5 +238,9 @@ impl ProtocolText for LamportClocks {
                 say!(language, "there is no {to}", "不存在 {to}")
             }
         }
+    }
+
+    fn captions(&self) -> Captions {
+        captions::CAPTIONS
     }
 }

@@ -18,6 +18,7 @@
 //! The seeded bug `no-parity` omits the code's overall parity bit. Two flipped bits then look like
 //! a single different one and are miscorrected, so a detectable error becomes a silent one.
 
+mod captions;
 pub mod messages;
 pub mod process;
 mod scenarios;
@@ -26,6 +27,7 @@ mod tests;
 pub mod word;
 
 use bivalent_engine::check::{BalanceEvent, Monitor, Value, dependability_monitors};
+use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -247,5 +249,9 @@ impl ProtocolText for BitFlips {
                 say!(language, "its memory has only {bits} bits", "它的内存只有 {bits} 位")
             }
         }
+    }
+
+    fn captions(&self) -> Captions {
+        captions::CAPTIONS
     }
 }

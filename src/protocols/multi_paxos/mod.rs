@@ -19,6 +19,8 @@
 //!
 //! A server persists its state before it sends a reply that depends on it.
 
+mod captions;
+mod causes;
 mod durability;
 mod initial_logs;
 pub mod messages;

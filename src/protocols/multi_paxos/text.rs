@@ -13,6 +13,7 @@ use crate::roles;
 use crate::service;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{self, ProcessSummary, ProtocolSettings, ProtocolText, StateEntry};
+use bivalent_engine::run::{Captions, Cause, Trace};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::{Language, Phrase, concat_spaced, list, or_dash};
 use bivalent_wire::{MessageLabel, ReplicatedLogView, RoleView, SummaryLineView, SummaryView};
@@ -441,5 +442,21 @@ impl ProtocolText for MultiPaxos {
             Reason::Client(why) => why.describe(language),
             Reason::NotLeader(leader) => service::describe_not_leader(*leader, language),
         }
+    }
+
+    fn captions(&self) -> Captions {
+        super::captions::CAPTIONS
+    }
+
+    fn find_cause<'a>(
+        &self,
+        trace: impl FnOnce() -> Trace<'a, Self::Process>,
+        language: Language,
+    ) -> Option<Cause> {
+        super::causes::find(&trace(), language)
+    }
+
+    fn bugs_that_need_restarts(&self) -> &'static [&'static str] {
+        super::causes::NEED_RESTARTS
     }
 }

@@ -26,6 +26,7 @@
 //! `scheduler`, p0 grants requests in arrival order: the paper's example of how arrival order
 //! differs from happened-before.
 
+mod captions;
 pub mod messages;
 pub mod process;
 mod properties;
@@ -39,6 +40,7 @@ use bivalent_engine::check::{
     Monitor, always_monitor, batched_always_eventually_monitor, invariant_monitor,
     mutual_exclusion_violators,
 };
+use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, InputSpec, MessageComplexity, MessageCount, Parameter,
     ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry,
@@ -327,5 +329,9 @@ impl ProtocolText for MutualExclusion {
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         let busy = phrase!("it already holds or awaits the resource", "它已经在等待或使用资源");
         reason.describe(busy, language)
+    }
+
+    fn captions(&self) -> Captions {
+        captions::CAPTIONS
     }
 }

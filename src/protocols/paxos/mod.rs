@@ -38,6 +38,8 @@
 
 pub mod ballots;
 pub mod bugs;
+mod captions;
+mod causes;
 pub mod messages;
 pub mod process;
 mod scenarios;
@@ -51,6 +53,7 @@ use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
+use bivalent_engine::run::{Captions, Cause, Trace};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
 use bivalent_wire::{MessageLabel, ParameterGroup, QuorumProgress, RoleKind, RoleView};
@@ -461,5 +464,21 @@ impl ProtocolText for Paxos {
                 say!(language, "it is not the distinguished proposer", "它不是主提案者")
             }
         }
+    }
+
+    fn captions(&self) -> Captions {
+        captions::CAPTIONS
+    }
+
+    fn find_cause<'a>(
+        &self,
+        trace: impl FnOnce() -> Trace<'a, Self::Process>,
+        language: Language,
+    ) -> Option<Cause> {
+        causes::find(&trace(), language)
+    }
+
+    fn bugs_that_need_restarts(&self) -> &'static [&'static str] {
+        causes::NEED_RESTARTS
     }
 }

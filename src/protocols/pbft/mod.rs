@@ -74,6 +74,8 @@
 //! needed.
 
 pub mod byzantine;
+mod captions;
+mod causes;
 pub mod checkpoints;
 pub mod client;
 pub mod config;

@@ -13,6 +13,7 @@ use super::views::{self, PHASE_LABELS};
 use crate::roles;
 use bivalent_engine::check::{KEY_COUNT, KeyValueOperation, ReplicationEvent, RequestId, Value};
 use bivalent_engine::run::{self, MessageComplexity, ProcessSummary, ProtocolText, StateEntry};
+use bivalent_engine::run::{Captions, Cause, Trace};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
 use bivalent_wire::{QuorumProgress, ReplicatedLogView, RoleKind, RoleView, SummaryView};
@@ -589,6 +590,18 @@ impl ProtocolText for Pbft {
             Reason::UnexpectedReply => phrase!("it already has its result", "它已经得到结果"),
         };
         fixed.say(language).to_owned()
+    }
+
+    fn captions(&self) -> Captions {
+        super::captions::CAPTIONS
+    }
+
+    fn find_cause<'a>(
+        &self,
+        trace: impl FnOnce() -> Trace<'a, Self::Process>,
+        language: Language,
+    ) -> Option<Cause> {
+        super::causes::find(&trace(), language)
     }
 }
 

@@ -16,6 +16,7 @@
 //! every process has heard from every other, directly or indirectly. Here the processes form a line
 //! with the fastest clock at one end, which approaches the bound.
 
+mod captions;
 pub mod messages;
 pub mod process;
 mod properties;
@@ -25,6 +26,7 @@ mod tests;
 
 use crate::labels;
 use bivalent_engine::check::{Monitor, invariant_monitor};
+use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, Parameter, ProcessSummary, Protocol, ProtocolInfo,
     ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -213,5 +215,9 @@ impl ProtocolText for PhysicalClocks {
 
     fn describe_reason(&self, _: &NotBehind, language: Language) -> String {
         say!(language, "its clock is not behind", "它的时钟并不落后")
+    }
+
+    fn captions(&self) -> Captions {
+        captions::CAPTIONS
     }
 }

@@ -19,6 +19,7 @@
 //! would require agreement on the new primary, which is what [`paxos`](super::paxos) and
 //! [`pbft`](super::pbft) provide.
 
+mod captions;
 pub mod messages;
 pub mod process;
 mod scenarios;
@@ -30,6 +31,7 @@ use crate::labels;
 use crate::reasons;
 use crate::roles;
 use bivalent_engine::check::{Monitor, Value, register_monitors};
+use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, Milestone, Parameter, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -231,5 +233,9 @@ impl ProtocolText for PrimaryBackup {
                 say!(language, "its replica is at least as recent", "它的副本不比这个旧")
             }
         }
+    }
+
+    fn captions(&self) -> Captions {
+        captions::CAPTIONS
     }
 }

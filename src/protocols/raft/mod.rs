@@ -27,6 +27,8 @@
 //! Each seeded bug breaks one rule, and most have occurred in real systems. The monitors in
 //! [`properties`] detect those that violate safety.
 
+mod captions;
+mod causes;
 mod clients;
 mod durability;
 mod elections;

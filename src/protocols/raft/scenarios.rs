@@ -522,13 +522,13 @@ fn working() -> Vec<BuiltInScenario> {
             &[],
             one(
                 "leader-crashes",
-                phrase!("The leader crashes", "领导者崩溃了"),
+                phrase!("Leader crash", "领导者崩溃"),
                 phrase!(
-                    "There is no leader until an election timeout expires. Then the others elect a new one, and no committed entry is lost.",
-                    "选举超时之前没有领导者。随后其他服务器选出新的领导者，已提交的条目不会丢失。",
+                    "The followers time out and elect a new leader. No committed entry is lost.",
+                    "跟随者超时后选出新的领导者。已提交的条目不会丢失。",
                 ),
                 LEADERS,
-                scenario(&[stop], "60:crash.3", 130),
+                scenario(&[], "24:crash.3;71:recover.3", 79),
                 well(Holds),
             ),
         ),
@@ -581,7 +581,12 @@ fn working() -> Vec<BuiltInScenario> {
                     "任期 2 的条目已在五台服务器中的三台上。p0 没有提交它，这是对的：p4 仍能覆盖它，后来也确实如此。",
                 ),
                 LOGS,
-                scenario(&MANUAL, FIGURE_8, 79),
+                // A crash loses the server's messages in flight, which would otherwise pile up.
+                scenario(
+                    &[&MANUAL[..], &[("crashes", "stable.lost.lost.lost")]].concat(),
+                    FIGURE_8,
+                    79,
+                ),
                 well(Pending),
             ),
         ),

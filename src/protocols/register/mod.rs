@@ -29,6 +29,7 @@
 //! * `shared-number`: two writes can have the same version number, so replicas can diverge
 //!   permanently.
 
+mod captions;
 pub mod messages;
 pub mod process;
 mod scenarios;
@@ -39,6 +40,7 @@ use super::access::{self, INPUTS, Input, OptionalKey, Output, Workload, colour_v
 use crate::labels;
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, register_monitors};
+use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -287,5 +289,9 @@ impl ProtocolText for Register {
             Reason::Busy => reasons::describe_operation_in_progress(language),
             Reason::StaleReply => reasons::describe_stale_reply(language),
         }
+    }
+
+    fn captions(&self) -> Captions {
+        captions::CAPTIONS
     }
 }

@@ -17,6 +17,7 @@
 //! The paper assumes that no process fails and no message is lost. Here both can happen. The
 //! election then stalls until a process starts a new one.
 
+mod captions;
 pub mod messages;
 pub mod process;
 mod scenarios;
@@ -28,6 +29,7 @@ use crate::roles;
 use bivalent_engine::check::{
     Monitor, Value, always_monitor, eventually_monitor, mutual_exclusion_violators,
 };
+use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -247,5 +249,9 @@ impl ProtocolText for Ring {
                 say!(language, "the message has circled the ring", "这条消息已经绕环一周")
             }
         }
+    }
+
+    fn captions(&self) -> Captions {
+        captions::CAPTIONS
     }
 }

@@ -18,6 +18,7 @@
 //! be ordered first. The paper gives two remedies: the caller passes on the timestamp, or
 //! timestamps follow physical clocks that differ by less than the duration of a call.
 
+mod captions;
 pub mod messages;
 pub mod process;
 mod properties;
@@ -30,6 +31,7 @@ use crate::labels;
 use bivalent_engine::check::{
     Monitor, Value, batched_always_eventually_monitor, consistency_monitors, invariant_monitor,
 };
+use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, InputSpec, MessageComplexity, MessageCount, Parameter,
     ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry,
@@ -342,5 +344,9 @@ impl ProtocolText for TotalOrder {
         let busy =
             phrase!("its last command has not been executed yet", "它的上一条命令还没有执行");
         reason.describe(busy, language)
+    }
+
+    fn captions(&self) -> Captions {
+        captions::CAPTIONS
     }
 }

@@ -1,26 +1,161 @@
-//! The script of a run: the interventions that its scenario or link plans.
+//! The script of a run: its length, its faults, its stops, and the cause of its violation.
+//!
+//! Stops may lie ahead of the current step, so they come from a second replay of the branch.
 
-use bivalent_engine::run::{Protocol, Scenario};
-use bivalent_engine::sim::Action;
+mod stops;
+mod violation;
+
+use crate::OpenRun;
+use bivalent_engine::run::{Protocol, ProtocolText, Scenario, TimeMachine};
+use bivalent_engine::sim::{Action, CrashSemantics, Recovery};
 use bivalent_protocols::AnyProtocol;
+use bivalent_wire::words::Language;
+use bivalent_wire::{ScriptView, Stop, StopKind};
+use violation::Violation;
+
+/// The maximum number of steps that are replayed to find stops and causes.
+const MAX_REPLAYED_STEPS: u32 = 2000;
+
+/// The number of characters of a note that serve as its title.
+const NOTE_TITLE_CHARS: usize = 24;
 
 /// The planned part of a run, as opposed to the user's own interventions.
 pub(crate) struct Script {
     actions: Vec<Action>,
+    /// The built-in scenario that the run started from.
+    built_in: Option<Scenario>,
+    /// The step up to which the scenario or link plans the run; 0 if it does not.
+    length: u32,
+    /// The branch that was opened from a link, until the page is reloaded.
+    opened_branch: Option<u32>,
+    /// The last result, with its branch, language and known violation.
+    cached: Option<((u32, Language, Option<Violation>), ScriptView)>,
 }
 
 impl Script {
     /// Collects the interventions of the built-in scenario, and those of `opened` that come after
     /// the step at which it was opened.
-    pub(crate) fn new(protocol: &AnyProtocol, opened: &Scenario) -> Self {
+    pub(crate) fn new(protocol: &AnyProtocol, opened: &Scenario, branch: Option<u32>) -> Self {
         let find = |name: &str| protocol.scenarios().into_iter().find(|one| one.name == name);
         let built_in = opened.name.as_deref().and_then(find);
-        let built_in = built_in.iter().flat_map(|one| &one.scenario.interventions);
+        // A title that is a full sentence invites the user to act, so playback must not pause.
+        let scripted = built_in.as_ref().filter(|one| !one.title.en.ends_with('.'));
+        let length = scripted.map_or(0, |one| one.scenario.at);
+        let built_in = built_in.map(|one| one.scenario);
+        let original = built_in.as_ref().map_or(&[][..], |one| &one.interventions);
+        let added = opened.interventions.iter().rfind(|one| !original.contains(one));
+        let length = added.map_or(length, |last| length.max(last.step).max(opened.at));
         let later = opened.interventions.iter().filter(|one| one.step > opened.at);
-        Self { actions: built_in.chain(later).map(|one| one.action.clone()).collect() }
+        let actions = original.iter().chain(later).map(|one| one.action.clone()).collect();
+        Self { actions, built_in, length, opened_branch: branch, cached: None }
     }
 
     pub(crate) fn contains(&self, action: &Action) -> bool {
         self.actions.contains(action)
+    }
+}
+
+impl OpenRun {
+    /// Returns the script of the current branch.
+    pub(crate) fn script_view(&mut self, language: Language) -> ScriptView {
+        let branch = self.tree.current_branch().id;
+        let known = Violation::find(self.tree.current_run(), self.last_own_step());
+        let key = (branch, language, known);
+        let cached = self.script.cached.take().filter(|(cached, _)| *cached == key);
+        let mut view = cached.map_or_else(|| self.plan(known, language), |(_, view)| view);
+        self.script.cached = Some((key, view.clone()));
+        for (&step, text) in &self.scenario().notes {
+            let mut title: String = text.chars().take(NOTE_TITLE_CHARS).collect();
+            if title.len() < text.len() {
+                title.push('…');
+            }
+            let caption = text.clone();
+            let note = Stop { step, kind: StopKind::Note, process: None, title, caption };
+            view.stops.retain(|stop| stop.step != step);
+            stops::insert(&mut view.stops, note);
+            view.length = view.length.max(step);
+        }
+        view.is_changed = self.tree.can_undo() && self.script.opened_branch != Some(branch);
+        view
+    }
+
+    /// Returns the step of the last intervention, unless it is scripted.
+    fn last_own_step(&self) -> Option<u32> {
+        let last = self.scenario().interventions.last()?;
+        let is_scripted = self.script.contains(&last.action)
+            && self.scenario().interventions.iter().all(|one| self.script.contains(&one.action));
+        (!is_scripted).then_some(last.step)
+    }
+
+    fn plan(&self, known: Option<Violation>, language: Language) -> ScriptView {
+        let scenario = self.scenario();
+        let scripted = scenario.interventions.iter().rfind(|it| self.script.contains(&it.action));
+        let length = match self.script.length {
+            0 => 0,
+            length => length.max(scripted.map_or(0, |last| last.step)),
+        };
+        let mut view = ScriptView {
+            length,
+            faults: stops::faults(self.protocol(), scenario, language),
+            allow_restarts: self.allow_restarts(),
+            ..ScriptView::default()
+        };
+        let end = length.max(known.map_or(0, |violation| violation.step));
+        let is_replayed = (1..=MAX_REPLAYED_STEPS).contains(&end);
+        let machine = is_replayed.then(|| TimeMachine::new(*self.protocol(), scenario));
+        let Some(Ok(mut machine)) = machine else { return view };
+        view.length = length.min(machine.seek(end));
+        view.faults.retain(|fault| !stops::is_refused(&machine, fault.step));
+
+        let original = self.script.built_in.as_ref();
+        let changed_from = original.map_or(Some(0), |original| original.parts_from(scenario));
+        let name = scenario.name.as_deref();
+        let captions = self.protocol().captions().iter().find(|(of, _)| Some(*of) == name);
+        let captions = captions.map_or(&[][..], |(_, captions)| captions);
+        let is_captioned = changed_from.is_none() && !captions.is_empty();
+
+        let last_own = self.last_own_step();
+        let violation = Violation::find(&machine, last_own);
+        // A counterexample ends with its violation.
+        if let Some(step) = violation.map(|it| it.step).filter(|step| Some(*step) == last_own) {
+            view.length = step;
+        }
+        let mut key_steps = Vec::new();
+        if let Some(violation) = violation {
+            let (explained, steps) = violation.explain(&mut machine, language);
+            (view.violation, key_steps) = (Some(explained), steps);
+        }
+        let has_cause = view.violation.as_ref().is_some_and(|it| it.cause.is_some());
+
+        let mut all = Vec::new();
+        if is_captioned || !has_cause {
+            let checked =
+                captions.iter().filter(|(step, ..)| changed_from.is_none_or(|at| *step < at));
+            all.extend(checked.map(|(step, title, text)| Stop {
+                step: *step,
+                title: title.say(language).to_owned(),
+                caption: text.say(language).to_owned(),
+                ..Stop::default()
+            }));
+        }
+        if !is_captioned {
+            all.extend(key_steps);
+        }
+        if !is_captioned && !has_cause {
+            all.extend(stops::derive(&mut machine, &view, language));
+        }
+        for stop in all {
+            stops::insert(&mut view.stops, stops::complete(stop, &machine, language));
+        }
+        view
+    }
+
+    /// Returns crash semantics that allow restarts, if an injected bug has no effect without them.
+    fn allow_restarts(&self) -> Option<String> {
+        let Scenario { crashes, settings, .. } = self.scenario();
+        let bugs = self.protocol().bugs_that_need_restarts();
+        let is_needed = settings.bug_settings().iter().any(|(_, bug)| bugs.contains(&bug.as_str()));
+        (is_needed && crashes.recovery == Recovery::Never)
+            .then(|| CrashSemantics { recovery: Recovery::Stable, ..*crashes }.to_string())
     }
 }

@@ -41,6 +41,7 @@ impl OpenRun {
     /// Returns the view of the run at its current step.
     pub fn view(&mut self, language: Language) -> RunView {
         let stage = self.network_view(language);
+        let script = self.script_view(language);
         let (title, about) = self.title(language);
         let machine = self.tree.current_run();
         let engine = machine.engine();
@@ -91,6 +92,7 @@ impl OpenRun {
             tolerated: self.protocol().tolerated_faults(engine),
             account: self.protocol().progress_summary(engine, language),
             curve: machine.state().monitors().iter().find_map(|it| it.time_series(language)),
+            script,
             ..stage
         };
         names::in_explanations(&self.scenario().figure, &mut view);

@@ -1,0 +1,129 @@
+//! Lists the faults of a run, and derives stops from its faults and verdicts.
+
+use crate::describe;
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{Intervention, Protocol, Scenario, TimeMachine, describe_action};
+use bivalent_engine::sim::{Action, Event, HONEST_BEHAVIOUR};
+use bivalent_protocols::AnyProtocol;
+use bivalent_wire::property::ASSUMPTIONS;
+use bivalent_wire::words::Language;
+use bivalent_wire::{FaultKind, ScriptView, ScriptedFault, Stop, StopKind, say};
+
+/// The maximum number of faults that a view lists.
+const MAX_FAULTS: usize = 40;
+
+/// The maximum number of stops that are derived from faults.
+const MAX_FAULT_STOPS: usize = 6;
+
+/// The maximum number of stops that are derived from verdicts.
+const MAX_VERDICT_STOPS: usize = 4;
+
+fn fault_kind(action: &Action) -> Option<FaultKind> {
+    Some(match action {
+        Action::Crash(_) | Action::CrashDuring(..) | Action::Pause(_) => FaultKind::Crash,
+        Action::Recover(..) | Action::Resume(_) | Action::Heal(..) | Action::HealAll => {
+            FaultKind::Repair
+        }
+        Action::SetBehaviour(_, behaviour) if behaviour == HONEST_BEHAVIOUR => FaultKind::Repair,
+        Action::SetBehaviour(..) | Action::Forge(..) | Action::Replay(..) => FaultKind::Byzantine,
+        Action::Cut(..)
+        | Action::Partition(_)
+        | Action::Mute(_)
+        | Action::Deafen(_)
+        | Action::SetLink(..)
+        | Action::Slow(..)
+        | Action::Drop(_)
+        | Action::Duplicate(_)
+        | Action::Delay(..)
+        | Action::Hold(_) => FaultKind::Network,
+        _ => return None,
+    })
+}
+
+pub(super) fn faults(
+    protocol: &AnyProtocol,
+    scenario: &Scenario,
+    language: Language,
+) -> Vec<ScriptedFault> {
+    let fault = |Intervention { step, action }: &Intervention| {
+        let kind = fault_kind(action)?;
+        let action = action.clone().try_map_input(|input| protocol.parse_input(&input)).ok()?;
+        let named = |id| describe::message_text_from_id(id, language);
+        let title = describe_action(protocol, &action, &named, language);
+        Some(ScriptedFault { step: *step, kind, title })
+    };
+    scenario.interventions.iter().filter_map(fault).take(MAX_FAULTS).collect()
+}
+
+pub(super) fn is_refused(machine: &TimeMachine<AnyProtocol>, step: u32) -> bool {
+    machine.log().step_record(step).is_some_and(|it| matches!(it.event, Event::Refused(_)))
+}
+
+/// Returns stops for the final verdict of each property that changes it, and for the faults.
+pub(super) fn derive(
+    machine: &mut TimeMachine<AnyProtocol>,
+    script: &ScriptView,
+    language: Language,
+) -> Vec<Stop> {
+    let change = |(nth, (name, timeline)): (usize, (&str, &[(u32, VerdictStatus)]))| {
+        let &(step, status) = timeline.last()?;
+        let is_shown = name != ASSUMPTIONS && status != VerdictStatus::Pending;
+        (is_shown && (1..=script.length).contains(&step)).then_some((nth, step))
+    };
+    let changes: Vec<_> = machine.verdict_timelines().enumerate().filter_map(change).collect();
+    let mut stops = Vec::new();
+    for (nth, step) in changes.into_iter().take(MAX_VERDICT_STOPS) {
+        machine.seek(step);
+        let property = machine.properties(language).swap_remove(nth);
+        let name = property.title.say(language);
+        let status = property.verdict.status.title_on(property.name).say(language);
+        let title = say!(language, "{name}: {status}", "{name}：{status}");
+        let caption = property.verdict.why;
+        stops.push(Stop { step, kind: StopKind::Event, process: None, title, caption });
+    }
+    // Faults in consecutive steps, such as the cuts of one partition, share the stop of the last.
+    let groups = script.faults.chunk_by(|one, next| one.step + 1 == next.step);
+    let last = groups.filter_map(<[_]>::last).filter(|fault| fault.step <= script.length);
+    stops.extend(last.take(MAX_FAULT_STOPS).map(|fault| event(fault.step, fault.title.clone())));
+    stops
+}
+
+pub(super) fn event(step: u32, title: String) -> Stop {
+    Stop { step, kind: StopKind::Event, title, ..Stop::default() }
+}
+
+/// Adds the process of a stop's step, and the step's description if the stop has no other.
+pub(super) fn complete(
+    mut stop: Stop,
+    machine: &TimeMachine<AnyProtocol>,
+    language: Language,
+) -> Stop {
+    if let Some(event) = describe::event_view(machine.log(), stop.step, language) {
+        stop.process = event.process;
+        let sentence = event.text.trim_end_matches(['.', '。']);
+        if stop.title.is_empty() {
+            stop.title = sentence.to_owned();
+        } else if stop.caption.is_empty() && sentence != stop.title {
+            stop.caption = event.text;
+        }
+    }
+    stop.title = capitalize(&stop.title);
+    stop
+}
+
+/// Capitalizes a title, unless it starts with the name of a process.
+pub(super) fn capitalize(title: &str) -> String {
+    let mut title = title.to_owned();
+    let is_name = title.as_bytes().get(1).is_some_and(u8::is_ascii_digit);
+    if let Some(first) = title.get_mut(..1).filter(|_| !is_name) {
+        first.make_ascii_uppercase();
+    }
+    title
+}
+
+/// Inserts a stop in the order of steps, unless its step already has one.
+pub(super) fn insert(stops: &mut Vec<Stop>, stop: Stop) {
+    if let Err(index) = stops.binary_search_by_key(&stop.step, |other| other.step) {
+        stops.insert(index, stop);
+    }
+}

@@ -1,0 +1,134 @@
+//! Finds the violation of a run and asks the protocol for its cause.
+
+use super::stops;
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{
+    KeyStep, LoggedEffect, ProtocolText, Restarts, TimeMachine, Trace, Transfer,
+};
+use bivalent_engine::sim::{Action, Event, ProcessId};
+use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_wire::words::Language;
+use bivalent_wire::{Stop, StopKind, ViolationView, say};
+
+/// The maximum number of a verdict's witness steps that become stops.
+const MAX_WITNESS_STOPS: usize = 4;
+
+/// The step at which a property becomes violated.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct Violation {
+    pub(super) step: u32,
+    /// The index of the property.
+    property: usize,
+}
+
+impl Violation {
+    /// Returns the violation at step `preferred` if there is one, and otherwise the first.
+    pub(super) fn find(machine: &TimeMachine<AnyProtocol>, preferred: Option<u32>) -> Option<Self> {
+        let all =
+            machine.verdict_timelines().enumerate().filter_map(|(property, (_, timeline))| {
+                let (step, _) = timeline.iter().find(|(_, it)| *it == VerdictStatus::Violated)?;
+                Some(Self { step: *step, property })
+            });
+        all.min_by_key(|it| (Some(it.step) != preferred, it.step))
+    }
+
+    /// Describes the violation, and returns the steps that show it.
+    pub(super) fn explain(
+        self,
+        machine: &mut TimeMachine<AnyProtocol>,
+        language: Language,
+    ) -> (ViolationView, Vec<Stop>) {
+        let step = self.step;
+        let states = replay_states(machine, step);
+        let machine = &*machine;
+        let property = machine.properties(language).swap_remove(self.property);
+        let name = stops::capitalize(property.title.say(language));
+        let cause =
+            machine.protocol().find_cause(|| trace(machine, property.name, &states), language);
+        let mut shown: Vec<Stop> = match &cause {
+            Some(cause) => cause.steps.iter().map(key_step).collect(),
+            None => {
+                let earlier = property.verdict.witness.iter().filter(|at| (1..step).contains(*at));
+                earlier.take(MAX_WITNESS_STOPS).map(|at| stops::event(*at, String::new())).collect()
+            }
+        };
+        let title = say!(language, "{name} is violated", "违反{name}");
+        shown.push(Stop { caption: property.verdict.why.clone(), ..stops::event(step, title) });
+        let (cause, explanation) = match cause {
+            Some(cause) => (Some(cause.title), cause.explanation),
+            None => (None, property.verdict.why),
+        };
+        (ViolationView { step, property: name, cause, explanation }, shown)
+    }
+}
+
+fn key_step(KeyStep { step, title, is_cause }: &KeyStep) -> Stop {
+    let kind = if *is_cause { StopKind::Cause } else { StopKind::Event };
+    Stop { kind, ..stops::event(*step, title.clone()) }
+}
+
+/// Replays the run up to step `end`. Returns the initial state of every process, and its state
+/// after each of its steps.
+fn replay_states(
+    machine: &mut TimeMachine<AnyProtocol>,
+    end: u32,
+) -> Vec<(u32, ProcessId, AnyProcess)> {
+    let mut states = Vec::new();
+    for step in 0..=end {
+        machine.seek(step);
+        let all = machine.engine().configuration();
+        let acted = machine.log().step_record(step).and_then(|record| record.event.process());
+        let changed = all.process_ids().filter(|p| step == 0 || Some(*p) == acted);
+        states.extend(changed.map(|p| (step, p, all.state_of(p).process.clone())));
+    }
+    states
+}
+
+/// Collects the run up to its current step.
+fn trace<'a>(
+    machine: &'a TimeMachine<AnyProtocol>,
+    property: &'static str,
+    states: &'a [(u32, ProcessId, AnyProcess)],
+) -> Trace<'a, AnyProcess> {
+    let log = machine.log();
+    let all = machine.engine().configuration();
+    let mut trace = Trace {
+        property,
+        processes: all.process_count(),
+        byzantine: all.process_ids().filter(|p| all.state_of(*p).byzantine.is_some()).collect(),
+        sent: Vec::new(),
+        received: Vec::new(),
+        outputs: Vec::new(),
+        states: states.iter().map(|(step, p, state)| (*step, *p, state)).collect(),
+        restarts: Restarts::default(),
+    };
+    for step in 0..=machine.step() {
+        let event = log.step_record(step).map(|record| &record.event);
+        let mut delivered = match event {
+            Some(Event::Deliver { id, to, origin }) => Some((*id, *to, *origin)),
+            _ => None,
+        };
+        if let Some(Event::Intervention(action)) = event
+            && let Action::Recover(p, _) = **action
+        {
+            trace.restarts.0.push((step, p));
+        }
+        for effect in log.effects(step) {
+            match effect {
+                LoggedEffect::Sent { id, to, message, .. } if id.copy == 0 => {
+                    trace.sent.push(Transfer { step, from: id.from, to: *to, message });
+                }
+                LoggedEffect::Output(p, output) => trace.outputs.push((step, *p, output)),
+                LoggedEffect::Lost { id, .. } => delivered = delivered.filter(|it| it.0 != *id),
+                LoggedEffect::Ignored(..) => delivered = None,
+                _ => {}
+            }
+        }
+        if let Some((id, to, origin)) = delivered
+            && let Some(sent) = log.sent_message(origin)
+        {
+            trace.received.push(Transfer { step, from: id.from, to, message: sent.message });
+        }
+    }
+    trace
+}

@@ -1,0 +1,274 @@
+//! Tests the scripts of runs: captions, derived stops, kept faults and the causes of violations.
+
+use bivalent::session::{Condition, ConditionFacts, Session, gallery, open};
+use bivalent::wire::{ReplicatedLogView, RunView, ScenarioView, StopKind, VerdictStatus};
+use bivalent::words::Language::{Chinese, English};
+
+/// The claims of every caption, one line each: `protocol/scenario step: clause and clause`.
+const CLAIMS: &str = include_str!("captions.txt");
+
+/// Returns the built-in scenarios with their names, such as `raft/figure-8`.
+fn scenarios() -> Vec<(String, ScenarioView)> {
+    let protocols = gallery(English).protocols.into_iter();
+    let named = protocols.flat_map(|protocol| {
+        let name = protocol.name;
+        protocol.scenarios.into_iter().map(move |one| (format!("{name}/{}", one.name), one))
+    });
+    named.collect()
+}
+
+fn built_in(name: &str) -> Box<Session> {
+    let (_, scenario) = scenarios().into_iter().find(|(it, _)| it == name).expect(name);
+    open(&scenario.link).expect("a built-in link opens")
+}
+
+fn stops(view: &RunView) -> Vec<(u32, &str)> {
+    view.script.stops.iter().map(|stop| (stop.step, stop.title.as_str())).collect()
+}
+
+/// Evaluates a clause of the lessons' condition language, or one of these:
+/// `at p0`, `says TEXT`, `all hold`, `leader p0`, `terms p0 1 1 2`, `committed p0 2`.
+fn holds(clause: &str, session: &mut Session) -> bool {
+    if let Some(clause) = clause.strip_prefix("not ") {
+        return !holds(clause, session);
+    }
+    let view = session.view(English);
+    let words: Vec<&str> = clause.split(' ').collect();
+    let process = || words[1][1..].parse::<u32>().expect("a process");
+    let numbers = || words[2..].iter().map(|word| word.parse::<u32>().expect("a number"));
+    let log = || -> &ReplicatedLogView { view.ledger.as_ref().expect("a log") };
+    let cells = || log().rows.iter().map(|row| &row.cells[process() as usize]);
+    match words[0] {
+        "at" => {
+            session.events(view.step, view.step + 1, English).events[0].process == Some(process())
+        }
+        "says" => view.happened.contains(&clause["says ".len()..]),
+        "all" => view.lanes.iter().all(|lane| lane.verdict == VerdictStatus::Holds),
+        "leader" => log().holders[process() as usize].leads,
+        "terms" => cells().filter_map(|cell| cell.term).eq(numbers()),
+        "committed" => {
+            let committed = cells().filter(|cell| cell.stage as usize == log().stages.len());
+            numbers().eq([committed.count() as u32])
+        }
+        _ => {
+            let condition: Condition = clause.parse().unwrap_or_else(|error| panic!("{error}"));
+            condition.holds(&ConditionFacts::of(session))
+        }
+    }
+}
+
+#[test]
+fn every_caption_is_true_of_its_run() {
+    let mut claims: Vec<(&str, &str)> =
+        CLAIMS.lines().map(|line| line.split_once(": ").expect("a claim")).collect();
+    let mut wrong = Vec::new();
+    for (name, scenario) in scenarios() {
+        let mut session = open(&scenario.link).expect("a built-in link opens");
+        let script = session.view(English).script;
+        assert!(script.stops.is_sorted_by(|a, b| a.step < b.step), "{name}");
+        for stop in script.stops.iter().filter(|stop| stop.kind == StopKind::Caption) {
+            let key = format!("{name} {}", stop.step);
+            let index = claims.iter().position(|(of, _)| *of == key);
+            let (_, claim) = claims.remove(index.unwrap_or_else(|| panic!("{key} is unchecked")));
+            assert!(stop.step <= script.length, "{key} is after the end");
+            session.seek(stop.step);
+            let failed = claim.split(" and ").filter(|clause| !holds(clause, &mut session));
+            wrong.extend(failed.map(|clause| format!("{key}: {clause}")));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert_eq!(claims, [], "these captions are never shown");
+}
+
+#[test]
+fn dragging_keeps_scripted_faults_and_withdraws_later_captions() {
+    let mut session = built_in("raft/leader-crashes");
+    session.seek(10);
+    session.intervene("move.0.480.120").expect("a process can be moved");
+    let view = session.view(English);
+    assert_eq!(stops(&view)[..3], [(7, "p3 wins term 1"), (24, "p3 crashes"), (71, "p3 restarts")]);
+    assert!(view.script.stops[1..].iter().all(|stop| stop.kind == StopKind::Event));
+    session.seek(79);
+    let mut reopened = open(&session.link().write()).expect("its link opens");
+    reopened.seek(79);
+    assert_eq!(reopened.digest(), session.digest());
+    session.undo();
+    assert_eq!(stops(&session.view(English))[1], (24, "The leader crashes"));
+}
+
+#[test]
+fn scripted_faults_move_aside_or_go_when_they_become_impossible() {
+    let faults_after = |step, act| {
+        let mut session = built_in("raft/leader-crashes");
+        session.seek(step);
+        session.intervene(act).expect("it is possible");
+        let view = session.view(English);
+        assert_eq!(view.warnings, [""; 0]);
+        view.script.faults.iter().map(|fault| fault.step).collect::<Vec<_>>()
+    };
+    assert_eq!(faults_after(23, "crash.0"), [24, 25, 71]);
+    assert_eq!(faults_after(10, "crash.3"), [11, 71]);
+}
+
+#[test]
+fn link_scripts_its_faults_and_notes_but_a_plain_run_has_no_script() {
+    assert_eq!(open("#v1/raft?at=60").expect("it opens").view(English).script, Default::default());
+    let mut session = open("#v1/paxos?n=3&crashes=stop&do=6:crash.0").expect("it opens");
+    session.seek(2);
+    session.note("Look here").expect("there is room");
+    session.intervene("crash.1").expect("it is possible");
+    let view = session.view(English);
+    assert_eq!(stops(&view)[..2], [(2, "Look here"), (3, "p1 crashes")]);
+    assert_eq!((view.script.length, view.script.faults.len()), (6, 2));
+}
+
+#[test]
+fn figure_8_keeps_few_messages_in_flight() {
+    let mut session = built_in("raft/figure-8");
+    let script = session.view(English).script;
+    assert_eq!((script.length, script.stops.len()), (79, 4));
+    for stop in script.stops {
+        session.seek(stop.step);
+        assert!(session.view(English).under_way <= 12, "step {}", stop.step);
+    }
+}
+
+/// Scenarios that violate a property, with the cause that must be found.
+const CAUSES: &[(&str, &str)] = &[
+    ("raft/forget-vote", "p1 voted twice in term 1"),
+    ("raft/vote-forgotten-on-heartbeat", "p1 voted twice in term 1"),
+    ("raft/same-name-new-disk", "p1 voted twice in term 1"),
+    ("raft/count-votes", "p0 counted p1's vote twice"),
+    ("raft/votes-survive", "p0 counted a vote from an earlier term"),
+    ("raft/count-old-terms", "p0 committed an entry from an earlier term"),
+    ("raft/forget-term", "p1 lost entry 1 after acknowledging it"),
+    ("raft/answer-before-disk", "p1 lost entry 1 after acknowledging it"),
+    ("raft/cut-always", "p1 lost entry 1 after acknowledging it"),
+    ("raft/snapshot-cuts-tail", "p1 lost entry 2 after acknowledging it"),
+    ("raft/longest-log-wins", "p2 voted for a candidate with a stale log"),
+    ("raft/vote-for-anybody", "p1 voted for a candidate with a stale log"),
+    ("raft/commit-unsent", "p0 applied an entry that no leader committed"),
+    ("raft/heartbeat-unchecked", "p0 committed entry 1 without a majority"),
+    ("raft/ack-whole-log", "p0 committed entry 1 without a majority"),
+    ("raft/match-from-now", "p0 committed entry 1 without a majority"),
+    ("raft/old-replies-count", "p0 committed entry 2 without a majority"),
+    ("raft/relabelled-entry", "p0 created an entry of term 2 without leading it"),
+    ("raft/members-too-soon", "p1 and p0 used disjoint quorums"),
+    ("raft/alone", "p0 and p1 used disjoint quorums"),
+    ("paxos/promise-amnesia", "p1 broke its promise"),
+    ("paxos/vote-amnesia", "p0 forgot the value it had accepted"),
+    ("paxos/late-persist", "p2 forgot the value it had accepted"),
+    ("paxos/wrong-pick", "p0 ignored the newest accepted value"),
+    ("paxos/count-by-value", "p0 decided a value that was not chosen"),
+    ("paxos/ballot-reuse", "p0 used ballot 1.0 twice"),
+    ("paxos/no-raise", "p0 went back to a lower ballot"),
+    ("paxos/count-twice", "p0 counted p2's vote twice"),
+    ("paxos/stale-replies", "p0 proposed without a quorum of promises"),
+    ("multi-paxos/promise-amnesia", "p1 broke its promise"),
+    ("multi-paxos/vote-amnesia", "p1 forgot the value it had accepted"),
+    ("multi-paxos/ballot-reuse", "p0 used ballot 1 twice"),
+    ("multi-paxos/wrong-pick", "p0 ignored the newest accepted value"),
+    ("multi-paxos/no-raise", "p1 went back to a lower ballot"),
+    ("multi-paxos/skip-prepare", "p0 proposed without a quorum of promises"),
+    ("multi-paxos/mark-unchecked", "p0 decided a value that was not chosen"),
+    ("multi-paxos/skip-gaps", "p2 skipped slot 1"),
+    ("commit/by-hand", "An operator decided for p1"),
+    ("commit/unlogged-vote", "p1 forgot its yes vote"),
+    ("commit/impatient", "p1 aborted after voting yes"),
+    ("commit/silence-is-yes", "p0 committed without p2's yes"),
+    ("commit/late-log", "p0 forgot that it had sent commit"),
+    ("pbft/three-replicas", "The primary p0 equivocated"),
+    ("pbft/six-replicas", "The primary p0 equivocated"),
+    ("pbft/too-many-traitors", "The primary p0 equivocated"),
+    ("pbft/quorum-off-by-one", "The primary p0 equivocated"),
+    ("pbft/unchecked-digest", "The primary p0 equivocated"),
+    ("pbft/commit-on-prepared", "A view change lost a committed request"),
+    ("pbft/not-highest-view", "A view change lost a committed request"),
+    ("pbft/drop-prepared", "A view change lost a committed request"),
+    ("pbft/no-recompute", "A view change lost a committed request"),
+    ("pbft/believe-claims", "A view change lost a committed request"),
+    ("pbft/stay-in-view", "A view change lost a committed request"),
+    ("pbft/first-reply", "p4 trusted a Byzantine reply"),
+    ("pbft/cheap-reads", "p5 trusted a Byzantine reply"),
+];
+
+#[test]
+fn prepared_counterexamples_have_their_causes() {
+    let mut wrong = Vec::new();
+    let mut found = 0;
+    for (name, scenario) in scenarios() {
+        let expected = CAUSES.iter().find(|(of, _)| *of == name).map(|(_, cause)| *cause);
+        let mut session = open(&scenario.link).expect("a built-in link opens");
+        let cause = session.view(English).script.violation.and_then(|it| it.cause);
+        found += usize::from(cause.is_some());
+        if cause.as_deref() != expected {
+            wrong.push(format!("{name}: {cause:?}, not {expected:?}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert_eq!(found, CAUSES.len());
+}
+
+#[test]
+fn key_steps_are_both_votes_the_restart_and_both_wins() {
+    let mut session = built_in("raft/forget-vote");
+    let view = session.view(English);
+    let expected = [
+        (2, "p1 votes for p0"),
+        (3, "p0 wins term 1"),
+        (5, "p1 restarts"),
+        (7, "p1 votes for p2"),
+        (8, "p2 also wins term 1"),
+    ];
+    assert_eq!(stops(&view), expected);
+    let blamed = view.script.stops.iter().filter(|stop| stop.kind == StopKind::Cause);
+    assert_eq!(
+        blamed.map(|stop| (stop.step, stop.process)).collect::<Vec<_>>(),
+        [(2, Some(1)), (7, Some(1))]
+    );
+    let violation = session.view(Chinese).script.violation.expect("a violation");
+    assert_eq!(violation.cause.as_deref(), Some("p1 在任期 1 投了两次票"));
+}
+
+#[test]
+fn violation_without_a_cause_is_explained_by_its_verdict() {
+    let mut session = built_in("raft/read-local");
+    let violation = session.view(English).script.violation.expect("a violation");
+    session.seek(violation.step);
+    let view = session.view(English);
+    let lane = view.lanes.iter().find(|lane| lane.name == "linearizable").expect("a lane");
+    assert_eq!((violation.cause, &violation.explanation), (None, &lane.why));
+    assert_eq!(stops(&view).last(), Some(&(21, "Linearizability is violated")));
+}
+
+#[test]
+fn shared_violation_is_not_the_readers_change() {
+    let link = "#v1/paxos?n=3&proposers=1&learn=off&do=split.2;12:crash.1;recover.1.nothing;split.0;heal.1-2;heal.2-1;ask.2.propose.2&at=26";
+    let mut session = open(link).expect("it opens");
+    session.seek(26);
+    let script = session.view(English).script;
+    assert!(!script.is_changed);
+    let cause = script.violation.and_then(|it| it.cause);
+    assert_eq!(cause.as_deref(), Some("p1 forgot the value it had accepted"));
+    session.intervene("crash.0").expect("it is possible");
+    assert!(session.view(English).script.is_changed);
+}
+
+#[test]
+fn crash_stop_rules_out_bugs_that_need_a_restart() {
+    let offer = |link: &str| open(link).expect("it opens").view(English).script.allow_restarts;
+    let allowed = offer("#v1/raft?crashes=stop&bug=forget-vote").expect("an offer");
+    assert_eq!(offer(&format!("#v1/raft?crashes={allowed}&bug=forget-vote")), None);
+    assert_eq!(offer("#v1/raft?crashes=stop&bug=count-votes"), None);
+    let mut ruled_out = 0;
+    for (name, scenario) in scenarios() {
+        let (protocol, _) = name.split_once('/').expect("a name");
+        for (parameter, bug) in &scenario.broken {
+            if offer(&format!("#v1/{protocol}?crashes=stop&{parameter}={bug}")).is_some() {
+                assert!(scenario.link.contains("recover"), "{name} shows without a restart");
+                ruled_out += 1;
+            }
+        }
+    }
+    assert_eq!(ruled_out, 4 + 4 + 3 + 2, "Raft, Paxos, Multi-Paxos and two-phase commit");
+}
