@@ -4,10 +4,11 @@
 
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
 import { build } from "esbuild";
 import { lower } from "./css.mjs";
+import { withoutCustomSections } from "./wasm.mjs";
 
 const folder = resolve(process.env.TRUNK_STAGING_DIR);
 const isRelease = process.env.TRUNK_PROFILE === "release";
@@ -51,12 +52,14 @@ async function program(name, source, define) {
   const left = readdirSync(folder);
   const find = (end) => join(folder, left.find((file) => new RegExp(`^${name}(-[0-9a-f]+)?${end}$`).test(file)));
   const [glue, linked] = [find("\\.js"), find("_bg\\.wasm")];
-  const bytes = statSync(linked).size;
-  const wasm = `${name}-${digest(readFileSync(linked)).digest("hex").slice(0, 8).toUpperCase()}.wasm`;
-  renameSync(linked, join(folder, wasm));
-  // What the page needs before it can show a run: its program and the engine.
-  const all = bytes + (define?.ENGINE?.bytes ?? 0);
-  const script = await bundle(name, source, { define: { ...define, PROGRAM: wasm, BYTES: all }, alias: { program: glue } });
+  const module = isRelease ? withoutCustomSections(readFileSync(linked)) : readFileSync(linked);
+  const bytes = module.length;
+  const stem = name.replace("_", "-");
+  const wasm = `${stem}-${digest(module).digest("hex").slice(0, 8).toUpperCase()}.wasm`;
+  writeFileSync(join(folder, wasm), module);
+  rmSync(linked);
+  const constants = { ...define, PROGRAM: wasm, PROGRAM_BYTES: bytes };
+  const script = await bundle(stem, source, { define: constants, alias: { program: glue } });
   rmSync(glue);
   return { script, wasm, bytes };
 }
@@ -70,7 +73,6 @@ function page(name, template, { script, wasm }) {
     '<script defer src="guard.js"></script>',
     `<script type="module" src="${script}" integrity="${integrity(script)}"></script>`,
     preload(wasm),
-    preload(engine.wasm),
   ];
   writeFileSync(join(folder, name), template.replace(/<link rel="stylesheet"[^>]*>/, head.join("")));
 }
@@ -91,11 +93,17 @@ writeFileSync(post, lower(post));
 await bundle("guard", "www/guard.js", { format: "iife", hashed: false });
 const raster = isRelease ? `./${(await program("raster", "www/raster.js")).script}` : "";
 const engine = await program("engine", "www/engine.js", { RASTER: raster });
+// Only release builds have small engines; see tools/engines.sh.
+const small = {};
+for (const file of readdirSync(folder).sort()) {
+  const name = /^engine_([a-z]+)_bg\.wasm$/.exec(file)?.[1];
+  if (name) small[name] = await program(`engine_${name}`, "www/engine.js", { RASTER: "" });
+}
 // Every change is a new version: what is kept offline of the old one must not be written over.
 const sources = execFileSync(process.execPath, ["tools/inputs.mjs", "sources"], { encoding: "utf8" });
 const version = sources.slice(0, 12);
 const editor = await bundle("editor", "www/editor.js");
-const start = { ENGINE: engine, EDITOR: `./${editor}`, PAGE_VERSION: version, DEVELOPMENT: !isRelease, PLAY: isPlay };
+const start = { ENGINE: engine, SMALL_PROGRAMS: small, EDITOR: `./${editor}`, PAGE_VERSION: version, DEVELOPMENT: !isRelease, PLAY: isPlay };
 page("embed.html", template, await program("frame", "www/boot.js", start));
 page("index.html", template, await program("page", "www/boot.js", start));
 
@@ -106,8 +114,8 @@ else writeFileSync(join(folder, "sw.js"), "skipWaiting(); registration.unregiste
 /** Writes the service worker, which keeps all that the page itself needs. */
 async function keepOffline() {
   // The PNG renderer and the editor are large and seldom needed, previews are for programs that follow links, and posts and
-  // embeds for other people's pages.
-  const others = /^(embed\.(js|html)|frame-.*|raster-.*|editor-.*|(previews|post)\/.*)$/;
+  // embeds for other people's pages. The full engine stands in for the small ones.
+  const others = /^(embed\.(js|html)|engine-[a-z]+-.*|frame-.*|raster-.*|editor-.*|(previews|post)\/.*)$/;
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll("\\", "/"))

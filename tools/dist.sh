@@ -17,7 +17,7 @@ else
     start=$SECONDS
     sources=$(node tools/inputs.mjs sources)
     say "Building the page."
-    compile_page page
+    compile_page page --examples
     quiet_trunk build --release
     node tools/inputs.mjs record "$sources"
     say "Built dist/ in $((SECONDS - start)) s."

@@ -10,6 +10,7 @@ import { extname, join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
+import { gzipSync } from "node:zlib";
 import { launch } from "./chromium.mjs";
 import { types } from "./serve.mjs";
 import { compress } from "./sizes.mjs";
@@ -22,6 +23,7 @@ const PIECE = 16 * 1024;
 export const KINDS = {
   "first visit": "",
   paxos: "#v1/paxos",
+  raft: "#v1/raft",
   lamport: "#v1/lamport",
   attempts: "#v1/attempts",
   pbft: "#v1/pbft",
@@ -39,14 +41,15 @@ async function packed(path) {
     const isPacked = extname(path) === ".png";
     // The build leaves most files compressed beside themselves.
     const body = isPacked ? bytes : await readFile(`${path}.br`).catch(() => compress(bytes));
-    compressed.set(path, isPacked ? { body } : { body, encoding: "br" });
+    const gzipBytes = isPacked ? bytes.length : gzipSync(bytes, { level: 9 }).length;
+    compressed.set(path, { body, gzipBytes, encoding: isPacked ? undefined : "br" });
   }
   return compressed.get(path);
 }
 
 /** Serves a folder as from far away; `isSlow` says whether that is felt. Counts what travels. */
 async function far(root, isSlow) {
-  const sent = new Map();
+  const [sent, gzipped] = [new Map(), new Map()];
   // One line for all connections: what is sent next begins when all before it has left.
   let free = 0;
   const server = createServer(async (request, response) => {
@@ -61,6 +64,7 @@ async function far(root, isSlow) {
       ...(file.encoding && { "Content-Encoding": file.encoding }),
     });
     sent.set(pathname, file.body.length);
+    gzipped.set(pathname, file.gzipBytes);
     for (let at = 0; at < file.body.length; at += PIECE) {
       const piece = file.body.subarray(at, at + PIECE);
       if (isSlow) {
@@ -73,25 +77,28 @@ async function far(root, isSlow) {
   });
   await new Promise((done) => server.listen(0, "127.0.0.1", done));
   const close = () => (server.closeAllConnections(), server.close());
-  return { url: `http://127.0.0.1:${server.address().port}/`, sent, close };
+  return { url: `http://127.0.0.1:${server.address().port}/`, sent, gzipped, close };
 }
 
 /** Does what a visitor wants to do first. */
 async function use(page, link) {
-  if (link.includes("pastry")) {
+  if (/#v1\/(pastry|one-hop|chord|kademlia)/.test(link)) {
+    if (link !== KINDS.pastry) return page.locator("canvas").first().waitFor();
     await page.getByRole("tab", { name: "Actions" }).click();
     return page.getByRole("button", { name: "Look up", exact: true }).first().click();
   }
   const process = page.locator('[data-process="0"]');
   const crash = page.locator(".menu").getByRole("button", { name: "Crash", exact: true });
   await process.locator("[role=button]").first().click();
+  // Not every protocol's processes can crash.
+  if (!Object.values(KINDS).includes(link)) return page.locator(".menu").waitFor();
   await crash.click();
   await process.and(page.locator(".status-crashed")).waitFor();
 }
 
 /** Opens a link in a new browser profile: the bytes that travel, and the milliseconds that pass, until it can be used. */
 export async function load(browser, root, link, isSlow = false) {
-  const { url, sent, close } = await far(root, isSlow);
+  const { url, sent, gzipped, close } = await far(root, isSlow);
   const context = await browser.newContext({ serviceWorkers: "block" });
   const page = await context.newPage();
   // The first visit waits while files are compressed, which a busy machine may take a minute for.
@@ -100,10 +107,10 @@ export async function load(browser, root, link, isSlow = false) {
   await page.goto(url + link, { waitUntil: "commit" });
   await use(page, link);
   const took = performance.now() - began;
-  const bytes = [...sent.values()].reduce((sum, size) => sum + size, 0);
+  const [bytes, gzipBytes] = [sent, gzipped].map((sizes) => [...sizes.values()].reduce((sum, size) => sum + size, 0));
   await context.close();
   close();
-  return { bytes, took, sent };
+  return { bytes, gzipBytes, took, sent };
 }
 
 const median = (numbers) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1];
@@ -118,7 +125,7 @@ async function main() {
   });
   const builds = [values.root, values.against].filter(Boolean);
   const browser = await launch();
-  console.log(`until it can be used: ${builds.map((build) => build.padStart(24)).join("")}`);
+  console.log(`until it can be used: ${builds.map((build) => build.padStart(30)).join("")}`);
   for (const [kind, link] of Object.entries(KINDS)) {
     const found = builds.map(() => []);
     // Turn and turn about, so that a busy moment hits all builds.
@@ -126,8 +133,8 @@ async function main() {
       for (const [place, build] of builds.entries()) found[place].push(await load(browser, build, link, true));
     }
     const cells = found.map((loads) => {
-      const [bytes, took] = [median(loads.map((load) => load.bytes)), median(loads.map((load) => load.took))];
-      return `${(bytes / 1000).toFixed(0).padStart(13)} kB ${(took / 1000).toFixed(2)} s`;
+      const thousands = (key, digits) => (median(loads.map((load) => load[key])) / 1000).toFixed(digits).padStart(5);
+      return `${thousands("bytes", 0)} kB (gzip ${thousands("gzipBytes", 0)}) ${thousands("took", 2)} s`;
     });
     console.log(kind.padEnd(22) + cells.join("  "));
   }

@@ -135,9 +135,10 @@ quiet_trunk() {
     TRUNK_SKIP_VERSION_CHECK=true CARGO_TERM_QUIET=true trunk --log=warn "$@"
 }
 
-# compile_page PROFILE: compiles the page's three programs in parallel. Trunk would compile them in turn.
+# compile_page PROFILE [--examples]: compiles the page's three programs in parallel, and with --examples also
+# the small engines. Trunk would compile them in turn.
 compile_page() {
-    cargo build --quiet --locked --package bivalent-web --target wasm32-unknown-unknown --profile "$1"
+    cargo build --quiet --locked --package bivalent-web --target wasm32-unknown-unknown --bins --profile "$@"
 }
 
 # Compiles the PNG renderer, which only release builds contain.

@@ -8,9 +8,11 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 [ -n "${BIVALENT_PLAY:-}" ] || bash tools/lessons.sh
 [ ! -d target/lessons ] || cp -r target/lessons "$TRUNK_STAGING_DIR/lessons"
 if [ "$TRUNK_PROFILE" = release ]; then
+    (bash tools/engines.sh && bash tools/raster.sh) &
+    programs=$!
     bash tools/previews.sh
-    bash tools/raster.sh
     node tools/licenses.mjs "$TRUNK_STAGING_DIR/licenses.txt"
+    wait "$programs"
 fi
 node tools/bundle.mjs
 [ "$TRUNK_PROFILE" != release ] || node tools/compressed.mjs "$TRUNK_STAGING_DIR"

@@ -54,7 +54,7 @@ tools() {
 }
 
 page_programs() {
-    compile_page page
+    compile_page page --examples
     compile_raster
     need_trunk
     need_wasm_bindgen

@@ -2,18 +2,19 @@
 // file with the glue of the program that it starts.
 
 import start from "program";
+import { smallEngineFor, UpgradingWorker } from "./engines.js";
 import { offer, tell } from "./script.js";
 import { announceMissingLessons, reloadOnChange } from "./play.js";
-import { counted } from "./progress.js";
+import { advanceFirstPaint, counted, showEngineNotice } from "./progress.js";
 import { isUpdateWaiting, keepForLater, letUpdateIn } from "./update.js";
 
 const address = (name) => new URL(name, import.meta.url);
 
-/** Downloads and compiles a program: while it comes, if the host gives its type and nothing beside it. */
-async function compile(name) {
+/** Downloads and compiles a program. Compiles during the download if the host sends the exact media type. */
+async function compile(name, report) {
   const file = await fetch(address(name));
   if (!file.ok) throw new Error(`${name}: ${file.status}`);
-  const response = counted(file, BYTES);
+  const response = counted(file, report);
   const isTyped = response.headers.get("Content-Type") === "application/wasm";
   return isTyped
     ? WebAssembly.compileStreaming(response)
@@ -30,22 +31,60 @@ async function needed(name, loading) {
   }
 }
 
-const engine = needed(ENGINE.wasm, compile(ENGINE.wasm));
+// The service worker has stored the full engine.
+const hasFullEngine = window === top && navigator.serviceWorker?.controller;
+const small = hasFullEngine ? undefined : SMALL_PROGRAMS[await smallEngineFor(location)];
+const firstEngine = small ?? ENGINE;
+const advance = (bytes) => advanceFirstPaint(bytes / (PROGRAM_BYTES + firstEngine.bytes));
+const firstModule = needed(firstEngine.wasm, compile(firstEngine.wasm, advance));
 let isEngineThere = false;
-engine.then(() => (isEngineThere = true));
+firstModule.then(() => (isEngineThere = true));
 
-/** Starts a worker with the engine. It keeps the requests that come before its program does. */
+/** Starts a worker with the first engine. It queues the requests that arrive before its program. */
 function startEngine() {
-  const worker = new Worker(address(ENGINE.script), { type: "module" });
+  const worker = new Worker(address(firstEngine.script), { type: "module" });
   const fail = (event) => {
     // The page hears only of an engine that ran.
     event.stopImmediatePropagation();
-    globalThis.bivalentGuard.fail(address(ENGINE.script), event.message);
+    globalThis.bivalentGuard.fail(address(firstEngine.script), event.message);
   };
   worker.addEventListener("error", fail);
   worker.addEventListener("message", () => worker.removeEventListener("error", fail), { once: true });
-  engine.then((module) => worker.postMessage(module));
-  return worker;
+  firstModule.then((module) => worker.postMessage(module));
+  return small ? new UpgradingWorker(worker, startFullEngine) : worker;
+}
+
+let fullModule = null;
+
+async function downloadFullEngine() {
+  const { bar, close } = showEngineNotice();
+  isEngineThere = false;
+  try {
+    return await compile(ENGINE.wasm, (bytes) => (bar.value += bytes / ENGINE.bytes));
+  } catch (error) {
+    fullModule = null;
+    throw error;
+  } finally {
+    isEngineThere = true;
+    close();
+  }
+}
+
+/** Starts a worker with the full engine, and resolves once its script has loaded. */
+async function startFullEngine() {
+  const worker = new Worker(address(ENGINE.script), { type: "module", name: "successor" });
+  const loaded = new Promise((resolve, reject) => {
+    worker.addEventListener("message", resolve, { once: true });
+    worker.addEventListener("error", reject, { once: true });
+  });
+  try {
+    const [module] = await Promise.all([(fullModule ??= downloadFullEngine()), loaded]);
+    worker.postMessage(module);
+    return worker;
+  } catch (error) {
+    worker.terminate();
+    throw error;
+  }
 }
 
 let first = startEngine();
@@ -79,4 +118,4 @@ if (PLAY) {
 }
 if (!DEVELOPMENT) addEventListener("bivalent-shown", keepForLater, { once: true });
 
-await needed(PROGRAM, compile(PROGRAM).then((module) => start({ module_or_path: module })));
+await needed(PROGRAM, compile(PROGRAM, advance).then((module) => start({ module_or_path: module })));

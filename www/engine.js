@@ -23,6 +23,8 @@ async function hear({ data }) {
 }
 
 addEventListener("message", hear);
+// The page keeps a small engine running until it knows that the script of its successor has loaded.
+if (name === "successor") postMessage("loaded");
 
 let raster = null;
 let tries = 0;

@@ -1,26 +1,42 @@
 // @ts-check
-// Shows how much of the programs has arrived, while the first picture stands for what is to come.
-
-let arrived = 0;
+// Shows the progress of downloading the programs.
 
 /**
- * Counts a file as it arrives; `all` is how many bytes there will be of all files that are counted.
- *
+ * Reports the size of each chunk of a response as it arrives.
  * @param {Response} response
- * @param {number} all
- * @returns {Response}
+ * @param {(bytes: number) => void} report
  */
-export function counted(response, all) {
-  // An embed has another picture. And who was here before has the files, and the browser what it compiled of
-  // them, which a copy would not find.
-  if (parent !== window || navigator.serviceWorker?.controller || !response.body) return response;
+export function counted(response, report) {
+  // A returning visitor has the files, and the browser's cache of compiled code would not recognize a copy.
+  if (navigator.serviceWorker?.controller || !response.body) return response;
   const counter = new TransformStream({
-    transform(piece, out) {
-      arrived += piece.length;
-      const bar = document.getElementById("loaded");
-      if (bar instanceof HTMLProgressElement) bar.value = arrived / all;
-      out.enqueue(piece);
+    transform(chunk, out) {
+      report(chunk.length);
+      out.enqueue(chunk);
     },
   });
   return new Response(response.body.pipeThrough(counter), { headers: response.headers });
+}
+
+/**
+ * Advances the progress bar of the first paint.
+ * @param {number} fraction
+ */
+export function advanceFirstPaint(fraction) {
+  const bar = document.getElementById("loaded");
+  if (bar instanceof HTMLProgressElement) bar.value += fraction;
+}
+
+/** Shows a notice with a progress bar while the full engine is downloaded. */
+export function showEngineNotice() {
+  const isChinese = document.documentElement.lang.startsWith("zh");
+  const text = isChinese ? "正在加载模拟器的其余部分" : "Loading the rest of the simulator";
+  const bar = Object.assign(document.createElement("progress"), { value: 0, ariaLabel: text });
+  const notice = Object.assign(document.createElement("p"), { className: "engine-loading", popover: "manual" });
+  notice.setAttribute("role", "status");
+  notice.append(text, bar);
+  document.body.append(notice);
+  // A popover also shows above a modal dialog.
+  notice.showPopover?.();
+  return { bar, close: () => notice.remove() };
 }

@@ -10,7 +10,7 @@ const PREFIX = "bivalent";
 const CACHE = `${PREFIX} ${version} ${registration.scope}`;
 
 addEventListener("install", (event) => event.waitUntil(install()));
-addEventListener("activate", (event) => event.waitUntil(removeOldVersions()));
+addEventListener("activate", (event) => event.waitUntil(activate()));
 
 addEventListener("message", ({ data }) => {
   if (data === "let in") skipWaiting();
@@ -34,7 +34,9 @@ async function oldVersions() {
   return names.filter((_, place) => ours[place]);
 }
 
-async function removeOldVersions() {
+async function activate() {
+  // The page of the first visit may still need the full engine, also without a network.
+  await clients.claim();
   await Promise.all((await oldVersions()).map((name) => caches.delete(name)));
 }
 

@@ -8,7 +8,9 @@ mod course;
 mod error;
 pub mod export;
 mod gallery;
+pub mod handover;
 mod opened;
+pub mod parts;
 mod session;
 pub mod worker;
 

@@ -5,12 +5,13 @@ use super::{
     ConditionFacts, Link, LinkError, OpenError, Session, first_link, import, open_at_link_step,
     restore, salvage,
 };
+use crate::parts::{FULL, OVERLAYS, Part, RUNS, protocols};
 use bivalent_history::lab::{self, HistoryEditor};
-use bivalent_overlay::open::{Kind, OverlayLink, OverlaySession};
+use bivalent_overlay::open::{OverlayLink, OverlaySession};
 use bivalent_wire::Answer;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
-use bivalent_wire::overlay::OverlayAnswer;
+use bivalent_wire::overlay::{OVERLAY_NAMES, OverlayAnswer};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 
@@ -34,15 +35,19 @@ impl Document {
     /// # Errors
     /// Returns an error that says what is wrong with the link and what was expected.
     pub fn open(link: &str) -> Result<Self, OpenError> {
-        let first = link.is_empty().then(first_link);
+        let has_default = protocols::attempts::PART.is_linked();
+        let first = if link.is_empty() && has_default { Some(first_link()) } else { None };
         let fragment =
             LinkFragment::read(first.as_deref().unwrap_or(link)).map_err(LinkError::from)?;
         if is_overlay(&fragment) {
+            check_linked(&OVERLAYS)?;
             return Ok(Self::overlay(OverlaySession::of(OverlayLink::of_fragment(&fragment)?)));
         }
         if fragment.name() == lab::NAME {
+            check_linked(&FULL)?;
             return Ok(Self::Lab(Box::new(HistoryEditor::of_fragment(&fragment)?)));
         }
+        check_linked(&RUNS)?;
         Ok(Self::Run(open_at_link_step(Link::of_fragment(&fragment)?)?))
     }
 
@@ -53,12 +58,17 @@ impl Document {
     pub fn mend(link: &str) -> Result<Self, OpenError> {
         match LinkFragment::mend(link) {
             Some(fragment) if is_overlay(&fragment) => {
+                check_linked(&OVERLAYS)?;
                 Ok(Self::overlay(OverlaySession::mend(link)?))
             }
             Some(fragment) if fragment.name() == lab::NAME => {
+                check_linked(&FULL)?;
                 Ok(Self::Lab(Box::new(HistoryEditor::mend(&fragment)?)))
             }
-            _ => Ok(Self::Run(salvage(link)?)),
+            _ => {
+                check_linked(&RUNS)?;
+                Ok(Self::Run(salvage(link)?))
+            }
         }
     }
 
@@ -67,7 +77,11 @@ impl Document {
     /// # Errors
     /// Returns an error if the text is malformed.
     pub fn restore(saved: &str) -> Result<Self, OpenError> {
-        if is_link(saved) { Self::open(saved) } else { Ok(Self::Run(restore(saved)?)) }
+        if is_link(saved) {
+            return Self::open(saved);
+        }
+        check_linked(&RUNS)?;
+        Ok(Self::Run(restore(saved)?))
     }
 
     /// Opens an exported run, a scenario link, or a recorded history of operations.
@@ -95,9 +109,13 @@ impl Document {
     /// Returns the reason if the action is not possible. The document is then unchanged.
     pub fn act(&mut self, act: &str, language: Language) -> Result<(), String> {
         match self {
-            Self::Run(run) => run.act(act).map_err(|error| error.explain(language)),
-            Self::Overlay(overlay) => overlay.act(act).map_err(|error| error.explain(language)),
-            Self::Lab(editor) => editor.act(act).map_err(|error| error.explain(language)),
+            Self::Run(run) => RUNS.require(run).act(act).map_err(|error| error.explain(language)),
+            Self::Overlay(overlay) => {
+                OVERLAYS.require(overlay).act(act).map_err(|error| error.explain(language))
+            }
+            Self::Lab(editor) => {
+                FULL.require(editor).act(act).map_err(|error| error.explain(language))
+            }
         }
     }
 
@@ -110,17 +128,20 @@ impl Document {
         if parameter == Figure::PARAMETER {
             let figure = Figure::parse(value).map_err(|error| error.explain(language))?;
             match self {
-                Self::Run(run) => run.set_figure(figure),
-                Self::Overlay(overlay) => overlay.set_figure(figure),
-                Self::Lab(editor) => editor.set_figure(figure),
+                Self::Run(run) => RUNS.require(run).set_figure(figure),
+                Self::Overlay(overlay) => OVERLAYS.require(overlay).set_figure(figure),
+                Self::Lab(editor) => FULL.require(editor).set_figure(figure),
             }
             return Ok(());
         }
         match self {
-            Self::Run(run) => run.set(parameter, value).map_err(|error| error.explain(language)),
-            Self::Overlay(overlay) => {
-                overlay.set(parameter, value).map_err(|error| error.explain(language))
+            Self::Run(run) => {
+                RUNS.require(run).set(parameter, value).map_err(|error| error.explain(language))
             }
+            Self::Overlay(overlay) => OVERLAYS
+                .require(overlay)
+                .set(parameter, value)
+                .map_err(|error| error.explain(language)),
             Self::Lab(_) => Err(NO_PARAMETERS.say(language).to_owned()),
         }
     }
@@ -128,18 +149,18 @@ impl Document {
     /// Undoes the user's last change to the document.
     pub fn undo(&mut self) {
         match self {
-            Self::Run(run) => run.undo(),
-            Self::Overlay(overlay) => overlay.undo(),
-            Self::Lab(editor) => editor.undo(),
+            Self::Run(run) => RUNS.require(run).undo(),
+            Self::Overlay(overlay) => OVERLAYS.require(overlay).undo(),
+            Self::Lab(editor) => FULL.require(editor).undo(),
         }
     }
 
     /// Reapplies the last change that was undone.
     pub fn redo(&mut self) {
         match self {
-            Self::Run(run) => run.redo(),
-            Self::Overlay(overlay) => overlay.redo(),
-            Self::Lab(editor) => editor.redo(),
+            Self::Run(run) => RUNS.require(run).redo(),
+            Self::Overlay(overlay) => OVERLAYS.require(overlay).redo(),
+            Self::Lab(editor) => FULL.require(editor).redo(),
         }
     }
 
@@ -147,9 +168,9 @@ impl Document {
     /// are no operations.
     pub fn history(&self) -> Option<lab::RecordedHistory> {
         let record = match self {
-            Self::Run(run) => lab::to_recorded_history(run.history()),
+            Self::Run(run) => lab::to_recorded_history(RUNS.require(run).history()),
             Self::Overlay(_) => return None,
-            Self::Lab(editor) => editor.record(),
+            Self::Lab(editor) => FULL.require(editor).record(),
         };
         Some(record).filter(|record| !record.is_empty())
     }
@@ -157,29 +178,29 @@ impl Document {
     /// Returns the data that the page needs to display the document.
     pub fn look(&mut self, language: Language) -> Answer {
         match self {
-            Self::Run(run) => Answer::View(Box::new(run.view(language))),
-            Self::Overlay(overlay) => {
-                Answer::Overlay(OverlayAnswer::View(Box::new(overlay.view(language))))
-            }
-            Self::Lab(editor) => Answer::Lab(Box::new(editor.view(language))),
+            Self::Run(run) => Answer::View(Box::new(RUNS.require(run).view(language))),
+            Self::Overlay(overlay) => Answer::Overlay(OverlayAnswer::View(Box::new(
+                OVERLAYS.require(overlay).view(language),
+            ))),
+            Self::Lab(editor) => Answer::Lab(Box::new(FULL.require(editor).view(language))),
         }
     }
 
     /// Returns the scenario link (URL fragment) that reopens the document in its current state.
     pub fn link(&self, form: LinkEncoding) -> String {
         match self {
-            Self::Run(run) => run.link().write_as(form),
-            Self::Overlay(overlay) => overlay.link().write_as(form),
-            Self::Lab(editor) => editor.link(form),
+            Self::Run(run) => RUNS.require(run).link().write_as(form),
+            Self::Overlay(overlay) => OVERLAYS.require(overlay).link().write_as(form),
+            Self::Lab(editor) => FULL.require(editor).link(form),
         }
     }
 
     /// Serializes the document for saving. For a run this includes all its branches.
     pub fn keep(&self) -> String {
         match self {
-            Self::Run(run) => run.keep(),
-            Self::Overlay(overlay) => overlay.link().write(),
-            Self::Lab(editor) => editor.link(LinkEncoding::Readable),
+            Self::Run(run) => RUNS.require(run).keep(),
+            Self::Overlay(overlay) => OVERLAYS.require(overlay).link().write(),
+            Self::Lab(editor) => FULL.require(editor).link(LinkEncoding::Readable),
         }
     }
 
@@ -187,9 +208,11 @@ impl Document {
     /// evaluated.
     pub fn facts(&mut self, language: Language) -> ConditionFacts {
         match self {
-            Self::Run(run) => ConditionFacts::of(run.as_mut()),
-            Self::Overlay(overlay) => ConditionFacts::of_overlay(overlay.view(language)),
-            Self::Lab(editor) => ConditionFacts::of_lanes(editor.statuses()),
+            Self::Run(run) => ConditionFacts::of(RUNS.require(run).as_mut()),
+            Self::Overlay(overlay) => {
+                ConditionFacts::of_overlay(OVERLAYS.require(overlay).view(language))
+            }
+            Self::Lab(editor) => ConditionFacts::of_lanes(FULL.require(editor).statuses()),
         }
     }
 
@@ -199,9 +222,19 @@ impl Document {
     /// Returns a message if an overlay network or an operation history is open instead.
     pub fn run(&mut self, language: Language) -> Result<&mut Session, String> {
         match self {
-            Self::Run(run) => Ok(run.as_mut()),
+            Self::Run(run) => Ok(RUNS.require(run).as_mut()),
             Self::Overlay(_) | Self::Lab(_) => Err(NO_RUN.say(language).to_owned()),
         }
+    }
+}
+
+/// Fails if this engine lacks `part`. A small engine then hands over to the full one, so the error is
+/// never shown.
+#[inline(always)]
+fn check_linked(part: &Part) -> Result<(), OpenError> {
+    match part.is_linked() {
+        true => Ok(()),
+        false => Err(LinkError::Protocol { name: String::new() }.into()),
     }
 }
 
@@ -214,5 +247,5 @@ fn is_link(text: &str) -> bool {
 }
 
 fn is_overlay(fragment: &LinkFragment) -> bool {
-    Kind::named(fragment.name()).is_some()
+    OVERLAY_NAMES.contains(&fragment.name())
 }

@@ -2,7 +2,8 @@
 //!
 //! To add a protocol, add a folder, a `mod` line and a line in the registry below. The gallery, URL
 //! parsing, parameter sweeps, determinism tests and the browser smoke test all iterate over this
-//! list. Code shared by several protocols is in the files next to the folders.
+//! list. For a fast first load, also add it to a small engine (`src/web/engines`, `www/engines.js`).
+//! Code shared by several protocols is in the files next to the folders.
 #![deny(clippy::float_arithmetic)]
 
 pub mod access;
@@ -28,6 +29,7 @@ pub mod multi_paxos;
 pub mod mutual_exclusion;
 pub mod ordering;
 pub mod own;
+mod part;
 pub mod paxos;
 pub mod pbft;
 pub mod physical_clocks;
@@ -58,6 +60,8 @@ use bivalent_engine::sim::{
 };
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ProgramView, ReplicatedLogView, SummaryView};
+pub use part::Part;
+use part::{define_parts, linked};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::fmt;
@@ -68,6 +72,7 @@ macro_rules! registry {
     ($($module:ident::$Protocol:ident $Message:ident $Stable:ident,)*) => {
         define_any_process! { $($module::$Protocol $Message $Stable,)* }
         define_any_protocol! { $($module::$Protocol,)* }
+        define_parts! { $($module,)* }
     };
 }
 
@@ -99,6 +104,6 @@ registry! {
 impl AnyProtocol {
     /// Looks up a protocol by the name used in scenario URLs, such as `raft`.
     pub fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.iter().copied().find(|one| one.info().name == name)
+        Self::linked().find(|one| one.info().name == name)
     }
 }

@@ -56,7 +56,7 @@ pub struct Link {
 /// Returns all names that a URL may open: the protocols, the overlay networks and the history
 /// editor.
 pub(super) fn known_names() -> Vec<&'static str> {
-    let protocols = AnyProtocol::ALL.iter().map(|one| one.info().name);
+    let protocols = AnyProtocol::linked().map(|one| one.info().name);
     protocols.chain(OVERLAY_NAMES).chain([lab::NAME]).collect()
 }
 

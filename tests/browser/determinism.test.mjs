@@ -1,9 +1,10 @@
-// The same scenario gives the same run in Chromium and in Firefox as natively, to the bit: the engine that
+// The same scenario gives the same run in Chromium and in Firefox as natively, to the bit: each engine that
 // visitors get is compared with the files that tests/determinism.rs writes.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { SMALL_ENGINES } from "../../www/engines.js";
 import { chromium, firefox, until } from "./support.mjs";
 
 const golden = (name) =>
@@ -15,11 +16,29 @@ for (const [name, browser] of Object.entries({ Chromium: chromium, Firefox: fire
     const { open } = await browser(t);
     const page = await open("");
     await until(() => page.evaluate(() => globalThis.bivalent?.view().catch(() => null)), "the first run");
+    // Only the full engine lists the gallery.
+    await page.evaluate(() => bivalent.command("list"));
     for (const [file, compute] of Object.entries({ determinism: runs, overlays, pictures })) {
       const expected = golden(file);
       const found = await page.evaluate(`(${compute})(${JSON.stringify(linksOf(expected))}, ${sum})`);
       assert.deepEqual(found, expected, `tests/${file}.golden`);
     }
+  });
+}
+
+for (const [engine, names] of Object.entries(SMALL_ENGINES)) {
+  test(`the small engine "${engine}" gives the same runs`, async (t) => {
+    const { open } = await chromium(t);
+    const programs = [];
+    const before = (page) => page.on("request", (it) => programs.push(...(it.url().match(/engine-.*\.wasm/) ?? [])));
+    const page = await open(`#v1/${names.at(-1)}`, { before });
+    await until(() => page.evaluate(() => globalThis.bivalent?.command("look").catch(() => null)), "the first run");
+    const [file, compute] = engine === "overlays" ? ["overlays", overlays] : ["determinism", runs];
+    const expected = golden(file).filter((line) => names.includes(/^#v1\/([\w-]+)/.exec(line)?.[1]));
+    assert.notEqual(expected.length, 0);
+    const found = await page.evaluate(`(${compute})(${JSON.stringify(linksOf(expected))}, ${sum})`);
+    assert.deepEqual(found, expected, `tests/${file}.golden`);
+    assert.deepEqual(programs.map((name) => name.split("-")[1]), [engine], "no other engine was loaded");
   });
 }
 

@@ -86,11 +86,11 @@ for (const [name, browser] of Object.entries({ Chromium: chromium, Firefox: fire
         const asking = kinds.filter(([kind]) => needed.get(kind).has(one.file));
         return asking.map(([kind, link]) => ({ ...one, kind, link }));
       }
-      // A part of them, with the kinds of links in turn: each of the page's own files with every other fault.
-      if (!/^(index|page|engine|guard|style)/.test(one.file)) return [];
+      // A sample: each file of the home page with every other fault, and the kinds of links in turn.
+      if (!/^(index|page|engine-paxos|guard|style)/.test(one.file)) return [];
       const isChosen = (files.indexOf(one.file) + faults.indexOf(one.fault)) % 2 === 0;
       if (name === "Firefox" ? one.fault !== "missing" : !isChosen) return [];
-      const [kind, link] = kinds[nth % kinds.length];
+      const [kind, link] = one.file.startsWith("engine") ? kinds[0] : kinds[nth % kinds.length];
       return [{ ...one, kind, link }];
     });
     for (const { file, fault, kind, link } of chosen) {
@@ -104,6 +104,17 @@ for (const [name, browser] of Object.entries({ Chromium: chromium, Firefox: fire
 
 const kept = (page) => page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
 const opened = (page) => until(async () => (await outcome(page)) === "open", "the run");
+
+test("a first visit opens another protocol after the network is lost", async (t) => {
+  const { open } = await chromium(t, { server: { revalidate: true } });
+  const page = await open("", { serviceWorkers: "allow" });
+  await opened(page);
+  await until(() => page.evaluate(() => Boolean(navigator.serviceWorker.controller)), "the service worker");
+  await page.context().setOffline(true);
+  const { view } = await page.evaluate(() => bivalent.command({ open: { link: "#v1/raft" } }));
+  assert.equal(view.protocol, "raft");
+  page.faults.length = 0;
+});
 
 test("who was here before finds every kind of run without a network, in a new tab and after F5", async (t) => {
   // A server that has files asked for anew is one whose cache time is over.

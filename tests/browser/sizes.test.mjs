@@ -1,26 +1,38 @@
-// How much is downloaded until a run can be used, for every kind of link. `node tools/loading.mjs` prints the
-// same with the time that it takes, and compares two builds.
+// Limits the download until a run can be used, for every built-in protocol. `node tools/loading.mjs` prints
+// sizes and times, and compares two builds.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { launch } from "../../tools/chromium.mjs";
 import { KINDS, load } from "../../tools/loading.mjs";
 import { dist } from "./support.mjs";
 
-/**
- * The most bytes, compressed: what it was on 26 December 2026 and a hundredth more. A feature that is worth its
- * size may raise them: write the new numbers here, and those in README.md and embed/README.md.
- */
-const MOST = { page: 1_912_000, embed: 1_654_000 };
+/** The limits in bytes, with Brotli. New features must fit within them. */
+const LIMITS = { paxosEmbed: 720_000, embed: 850_000, home: 1_000_000, page: 1_150_000 };
 
-test("no kind of link downloads more than is planned", async (t) => {
+function limitOf(link) {
+  if (link.startsWith("embed")) return link.includes("#v1/paxos") ? LIMITS.paxosEmbed : LIMITS.embed;
+  return link === "" ? LIMITS.home : LIMITS.page;
+}
+
+/** The golden files name every protocol and overlay. Users' own programs need the full engine. */
+const names = new Set(
+  ["determinism", "overlays"]
+    .flatMap((file) => readFileSync(new URL(`../${file}.golden`, import.meta.url), "utf8").match(/(?<=^#v1\/)[\w-]+/gm))
+    .filter((name) => name !== "own"),
+);
+
+test("no link downloads more than its limit", async (t) => {
   const browser = await launch();
   t.after(() => browser.close());
-  for (const [kind, link] of Object.entries(KINDS)) {
-    const { bytes, sent } = await load(browser, dist, link);
-    const most = link.startsWith("embed") ? MOST.embed : MOST.page;
-    const table = [...sent].map(([name, size]) => `${String(size).padStart(8)}  ${name}`);
-    t.diagnostic(`${kind}: ${bytes} bytes`);
-    assert.ok(bytes <= most, `${kind}: ${bytes} bytes of at most ${most}\n${table.join("\n")}`);
+  const links = [...names].flatMap((name) => [`#v1/${name}`, `embed.html?embed=1#v1/${name}`]);
+  for (const link of new Set([...Object.values(KINDS), ...links])) {
+    await t.test(link || "home page", async (t) => {
+      const { bytes, sent } = await load(browser, dist, link);
+      const table = [...sent].map(([name, size]) => `${String(size).padStart(8)}  ${name}`);
+      t.diagnostic(`${bytes} bytes`);
+      assert.ok(bytes <= limitOf(link), `${bytes} bytes of at most ${limitOf(link)}\n${table.join("\n")}`);
+    });
   }
 });

@@ -189,20 +189,11 @@ function watch(page, requested, served) {
 /** Has the worker's answers reach the page `late`, as on a slow machine. */
 export const slowly = (page) =>
   page.addInitScript(() => {
-    Object.assign(globalThis, { late: 0, unanswered: 0 });
+    globalThis.late = 0;
     const Real = Worker;
     globalThis.Worker = class extends Real {
-      postMessage(...message) {
-        globalThis.unanswered += 1;
-        super.postMessage(...message);
-      }
       set onmessage(hear) {
-        super.onmessage = (event) => {
-          setTimeout(() => {
-            globalThis.unanswered -= 1;
-            hear.call(this, event);
-          }, globalThis.late);
-        };
+        super.onmessage = (event) => setTimeout(() => hear.call(this, event), globalThis.late);
       }
     };
   });

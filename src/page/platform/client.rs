@@ -101,7 +101,8 @@ impl WorkerConnection {
         on_response: impl Fn(Response) + 'static,
         on_error: impl Fn(String) + Clone + 'static,
     ) -> Option<Self> {
-        let worker: Worker = browser::call_boot_script("engine", &[])?.dyn_into().ok()?;
+        // A small engine comes in a wrapper that has the same interface; see www/engines.js.
+        let worker: Worker = browser::call_boot_script("engine", &[])?.unchecked_into();
         let refuse = on_error.clone();
         let on_response =
             Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| match decode_response(

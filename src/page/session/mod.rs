@@ -181,7 +181,7 @@ impl SessionHandle {
             };
             let has_stopped = matches!(session.state().failure, Some(EngineFailure::Stopped(_)));
             if is_waiting && !has_stopped {
-                if now == response_count && could_answer {
+                if now == response_count && could_answer && browser::is_engine_loaded() {
                     session.dispatch(PageAction::Fail(EngineFailure::Unresponsive));
                 }
                 session.start_watchdog();

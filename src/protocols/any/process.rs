@@ -22,13 +22,13 @@ macro_rules! erased_enum {
 
         impl Hash for $Any {
             fn hash<H: Hasher>(&self, hasher: &mut H) {
-                match self { $(Self::$Protocol(it) => it.hash(hasher),)* }
+                match self { $(Self::$Protocol(it) => linked!($module, it).hash(hasher),)* }
             }
         }
 
         impl fmt::Debug for $Any {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                match self { $(Self::$Protocol(it) => it.fmt(f),)* }
+                match self { $(Self::$Protocol(it) => linked!($module, it).fmt(f),)* }
             }
         }
     };
@@ -54,7 +54,7 @@ macro_rules! define_any_process {
         impl Ord for AnyTimer {
             fn cmp(&self, other: &Self) -> Ordering {
                 match (self, other) {
-                    $((Self::$Protocol(a), Self::$Protocol(b)) => a.cmp(b),)*
+                    $((Self::$Protocol(a), Self::$Protocol(b)) => linked!($module, a).cmp(b),)*
                     _ => unreachable!("{PROTOCOL_MISMATCH}"),
                 }
             }
@@ -67,20 +67,26 @@ macro_rules! define_any_process {
         }
 
         /// A process of any protocol.
-        #[derive(Clone, PartialEq, Eq)]
+        #[derive(PartialEq, Eq)]
         pub enum AnyProcess {
             $($Protocol(Box<BufferedProcess<<$module::$Protocol as Protocol>::Process>>),)*
         }
 
+        impl Clone for AnyProcess {
+            fn clone(&self) -> Self {
+                match self { $(Self::$Protocol(it) => Self::$Protocol(linked!($module, it).clone()),)* }
+            }
+        }
+
         impl Hash for AnyProcess {
             fn hash<H: Hasher>(&self, hasher: &mut H) {
-                match self { $(Self::$Protocol(it) => it.hash(hasher),)* }
+                match self { $(Self::$Protocol(it) => linked!($module, it).hash(hasher),)* }
             }
         }
 
         impl fmt::Debug for AnyProcess {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                match self { $(Self::$Protocol(it) => it.fmt(f),)* }
+                match self { $(Self::$Protocol(it) => linked!($module, it).fmt(f),)* }
             }
         }
 
@@ -114,7 +120,7 @@ macro_rules! define_any_process {
                         &mut Effects<<$module::$Protocol as Protocol>::Process>,
                     ),
                 ) {
-                    stimulus(&mut self.process, &mut self.effects);
+                    stimulus(linked!($module, &mut self.process), &mut self.effects);
                     fx.append_mapped(&mut self.effects, |effect| match effect {
                         Effect::Send { to, message, forged } => {
                             Effect::Send { to, message: AnyMessage::$Protocol(message.into()), forged }
@@ -165,27 +171,27 @@ macro_rules! define_any_process {
 
             fn is_routine_timer(timer: AnyTimer) -> bool {
                 match timer {
-                    $(AnyTimer::$Protocol(it) => <$module::$Protocol as Protocol>::Process::is_routine_timer(it),)*
+                    $(AnyTimer::$Protocol(it) => <$module::$Protocol as Protocol>::Process::is_routine_timer(linked!($module, it)),)*
                 }
             }
 
             fn needs_timeout(&self, timer: AnyTimer) -> bool {
                 match (self, timer) {
-                    $((Self::$Protocol(it), AnyTimer::$Protocol(timer)) => it.process.needs_timeout(timer),)*
+                    $((Self::$Protocol(it), AnyTimer::$Protocol(timer)) => linked!($module, it).process.needs_timeout(timer),)*
                     _ => unreachable!("{PROTOCOL_MISMATCH}"),
                 }
             }
 
             fn size(&self) -> bivalent_engine::sim::StateSize {
-                match self { $(Self::$Protocol(it) => it.process.size(),)* }
+                match self { $(Self::$Protocol(it) => linked!($module, it).process.size(),)* }
             }
 
             fn is_client(&self) -> bool {
-                match self { $(Self::$Protocol(it) => it.process.is_client(),)* }
+                match self { $(Self::$Protocol(it) => linked!($module, it).process.is_client(),)* }
             }
 
             fn last_handler(&self) -> Option<u32> {
-                match self { $(Self::$Protocol(it) => it.process.last_handler(),)* }
+                match self { $(Self::$Protocol(it) => linked!($module, it).process.last_handler(),)* }
             }
 
             fn input(&mut self, cx: Context, input: &AnyInput, fx: &mut Effects<Self>) {
@@ -203,17 +209,17 @@ macro_rules! define_any_process {
 
             fn interrupted(&mut self, after: &Self) {
                 match (self, after) {
-                    $((Self::$Protocol(it), Self::$Protocol(after)) => it.process.interrupted(&after.process),)*
+                    $((Self::$Protocol(it), Self::$Protocol(after)) => linked!($module, it).process.interrupted(&after.process),)*
                     _ => unreachable!("{PROTOCOL_MISMATCH}"),
                 }
             }
 
             fn rebooted(&self) -> Self {
-                match self { $(Self::$Protocol(it) => Self::$Protocol(Box::new(it.process.rebooted().into())),)* }
+                match self { $(Self::$Protocol(it) => Self::$Protocol(Box::new(linked!($module, it).process.rebooted().into())),)* }
             }
 
             fn empty_storage(&self) -> AnyStable {
-                match self { $(Self::$Protocol(it) => AnyStable::$Protocol(it.process.empty_storage().into()),)* }
+                match self { $(Self::$Protocol(it) => AnyStable::$Protocol(linked!($module, it).process.empty_storage().into()),)* }
             }
 
             fn recover(&mut self, cx: Context, stable: &AnyStable, fx: &mut Effects<Self>) {
@@ -226,11 +232,11 @@ macro_rules! define_any_process {
             }
 
             fn behaviours(&self) -> &'static [&'static str] {
-                match self { $(Self::$Protocol(it) => it.process.behaviours(),)* }
+                match self { $(Self::$Protocol(it) => linked!($module, it).process.behaviours(),)* }
             }
 
             fn supports_behaviour(&self, conduct: u8) -> bool {
-                match self { $(Self::$Protocol(it) => it.process.supports_behaviour(conduct),)* }
+                match self { $(Self::$Protocol(it) => linked!($module, it).process.supports_behaviour(conduct),)* }
             }
 
             fn set_behaviour(&mut self, cx: Context, conduct: Option<u8>, accomplices: ProcessSet, fx: &mut Effects<Self>) {
@@ -242,7 +248,7 @@ macro_rules! define_any_process {
             fn forgeable_fields(sender: ProcessId, message: &AnyMessage) -> Vec<MessageField> {
                 match message {
                     $(AnyMessage::$Protocol(it) => {
-                        <$module::$Protocol as Protocol>::Process::forgeable_fields(sender, it)
+                        <$module::$Protocol as Protocol>::Process::forgeable_fields(sender, linked!($module, it))
                     })*
                 }
             }
@@ -250,7 +256,7 @@ macro_rules! define_any_process {
             fn forge(&self, cx: Context, message: &AnyMessage, field: &str, value: u32) -> Result<AnyMessage, ForgeError> {
                 match (self, message) {
                     $((Self::$Protocol(it), AnyMessage::$Protocol(message)) => {
-                        let forged = it.process.forge(cx, message, field, value)?;
+                        let forged = linked!($module, it).process.forge(cx, message, field, value)?;
                         Ok(AnyMessage::$Protocol(forged.into()))
                     })*
                     _ => unreachable!("{PROTOCOL_MISMATCH}"),

@@ -15,19 +15,19 @@ macro_rules! define_any_protocol {
             type Process = AnyProcess;
 
             fn info(&self) -> &ProtocolInfo {
-                match self { $(Self::$Protocol => &$module::ABOUT,)* }
+                match self { $(Self::$Protocol => linked!($module, &$module::ABOUT),)* }
             }
 
             fn process(&self, p: ProcessId, n: u32, settings: &ProtocolSettings) -> AnyProcess {
                 match self {
                     $(Self::$Protocol => {
-                        AnyProcess::$Protocol(Box::new($module::$Protocol.process(p, n, settings).into()))
+                        AnyProcess::$Protocol(Box::new(linked!($module, $module::$Protocol).process(p, n, settings).into()))
                     })*
                 }
             }
 
             fn inputs(&self, settings: &ProtocolSettings) -> &'static [InputSpec] {
-                match self { $(Self::$Protocol => $module::$Protocol.inputs(settings),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).inputs(settings),)* }
             }
 
             fn implied_settings(
@@ -35,44 +35,44 @@ macro_rules! define_any_protocol {
                 parameter: &str,
                 value: &str,
             ) -> &'static [(&'static str, &'static str)] {
-                match self { $(Self::$Protocol => $module::$Protocol.implied_settings(parameter, value),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).implied_settings(parameter, value),)* }
             }
 
             fn clocks(&self, n: u32, settings: &ProtocolSettings) -> BTreeMap<ProcessId, LocalClock> {
-                match self { $(Self::$Protocol => $module::$Protocol.clocks(n, settings),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).clocks(n, settings),)* }
             }
 
             fn logical_clock(&self, process: &AnyProcess) -> Option<u64> {
-                match process { $(AnyProcess::$Protocol(it) => $module::$Protocol.logical_clock(&it.process),)* }
+                match process { $(AnyProcess::$Protocol(it) => linked!($module, $module::$Protocol).logical_clock(&it.process),)* }
             }
 
             fn sends(&self, from: ProcessId, to: ProcessId, n: u32) -> bool {
-                match self { $(Self::$Protocol => $module::$Protocol.sends(from, to, n),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).sends(from, to, n),)* }
             }
 
             fn kinds(&self, settings: &ProtocolSettings) -> &'static [(&'static str, Phrase)] {
-                match self { $(Self::$Protocol => $module::$Protocol.kinds(settings),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).kinds(settings),)* }
             }
 
             fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<AnyProcess>>> {
                 match self {
                     $(Self::$Protocol => {
-                        let all = $module::$Protocol.monitors(settings).into_iter();
+                        let all = linked!($module, $module::$Protocol).monitors(settings).into_iter();
                         all.map(|one| Box::new(ErasedMonitor(one)) as Box<dyn Monitor<AnyProcess>>).collect()
                     })*
                 }
             }
 
             fn parse_input(&self, text: &str) -> Result<AnyInput, InputError> {
-                match self { $(Self::$Protocol => $module::$Protocol.parse_input(text).map(AnyInput::$Protocol),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).parse_input(text).map(AnyInput::$Protocol),)* }
             }
 
             fn scenarios(&self) -> Vec<BuiltInScenario> {
-                match self { $(Self::$Protocol => $module::$Protocol.scenarios(),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).scenarios(),)* }
             }
 
             fn default_scenario(&self) -> Scenario {
-                match self { $(Self::$Protocol => $module::$Protocol.default_scenario(),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).default_scenario(),)* }
             }
         }
 
@@ -80,74 +80,74 @@ macro_rules! define_any_protocol {
             fn process_summary(&self, process: &AnyProcess, stable: &AnyStable, n: u32, language: Language) -> ProcessSummary {
                 match (process, stable) {
                     $((AnyProcess::$Protocol(it), AnyStable::$Protocol(stable)) => {
-                        $module::$Protocol.process_summary(&it.process, stable, n, language)
+                        linked!($module, $module::$Protocol).process_summary(&it.process, stable, n, language)
                     })*
                     _ => unreachable!("{PROTOCOL_MISMATCH}"),
                 }
             }
 
             fn role(&self, process: &AnyProcess, p: ProcessId, n: u32, language: Language) -> Option<bivalent_wire::RoleView> {
-                match process { $(AnyProcess::$Protocol(it) => $module::$Protocol.role(&it.process, p, n, language),)* }
+                match process { $(AnyProcess::$Protocol(it) => linked!($module, $module::$Protocol).role(&it.process, p, n, language),)* }
             }
 
             fn message_label(&self, message: &AnyMessage, language: Language) -> bivalent_wire::MessageLabel {
-                match message { $(AnyMessage::$Protocol(it) => $module::$Protocol.message_label(it, language),)* }
+                match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).message_label(it, language),)* }
             }
 
             fn kind_of(&self, message: &AnyMessage) -> usize {
-                match message { $(AnyMessage::$Protocol(it) => $module::$Protocol.kind_of(it),)* }
+                match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).kind_of(it),)* }
             }
 
             fn kind(&self, message: &AnyMessage) -> (&'static str, Phrase) {
-                match message { $(AnyMessage::$Protocol(it) => $module::$Protocol.kind(it),)* }
+                match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).kind(it),)* }
             }
 
             fn describe_message(&self, message: &AnyMessage, language: Language) -> String {
-                match message { $(AnyMessage::$Protocol(it) => $module::$Protocol.describe_message(it, language),)* }
+                match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).describe_message(it, language),)* }
             }
 
             fn proposed_value(&self, message: &AnyMessage) -> Option<Value> {
-                match message { $(AnyMessage::$Protocol(it) => $module::$Protocol.proposed_value(it),)* }
+                match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).proposed_value(it),)* }
             }
 
             fn timer_title(&self, timer: AnyTimer) -> Phrase {
-                match timer { $(AnyTimer::$Protocol(it) => $module::$Protocol.timer_title(it),)* }
+                match timer { $(AnyTimer::$Protocol(it) => linked!($module, $module::$Protocol).timer_title(it),)* }
             }
 
             fn describe_input(&self, p: ProcessId, input: &AnyInput, language: Language) -> String {
-                match input { $(AnyInput::$Protocol(it) => $module::$Protocol.describe_input(p, it, language),)* }
+                match input { $(AnyInput::$Protocol(it) => linked!($module, $module::$Protocol).describe_input(p, it, language),)* }
             }
 
             fn describe_choice(&self, p: ProcessId, option: u32, language: Language) -> String {
-                match self { $(Self::$Protocol => $module::$Protocol.describe_choice(p, option, language),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).describe_choice(p, option, language),)* }
             }
 
             fn describe_output(&self, p: ProcessId, output: &AnyOutput, language: Language) -> Option<String> {
-                match output { $(AnyOutput::$Protocol(it) => $module::$Protocol.describe_output(p, it, language),)* }
+                match output { $(AnyOutput::$Protocol(it) => linked!($module, $module::$Protocol).describe_output(p, it, language),)* }
             }
 
             fn values(&self, output: &AnyOutput) -> (Option<Value>, Option<Value>) {
-                match output { $(AnyOutput::$Protocol(it) => $module::$Protocol.values(it),)* }
+                match output { $(AnyOutput::$Protocol(it) => linked!($module, $module::$Protocol).values(it),)* }
             }
 
             fn value_names(&self) -> &'static [Phrase] {
-                match self { $(Self::$Protocol => $module::$Protocol.value_names(),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).value_names(),)* }
             }
 
             fn final_value(&self, output: &AnyOutput) -> Option<Value> {
-                match output { $(AnyOutput::$Protocol(it) => $module::$Protocol.final_value(it),)* }
+                match output { $(AnyOutput::$Protocol(it) => linked!($module, $module::$Protocol).final_value(it),)* }
             }
 
             fn timestamp(&self, output: &AnyOutput) -> Option<u64> {
-                match output { $(AnyOutput::$Protocol(it) => $module::$Protocol.timestamp(it),)* }
+                match output { $(AnyOutput::$Protocol(it) => linked!($module, $module::$Protocol).timestamp(it),)* }
             }
 
             fn replicated_log(&self, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<ReplicatedLogView> {
-                match self { $(Self::$Protocol => $module::$Protocol.replicated_log(&TypedState(all), language),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).replicated_log(&TypedState(all), language),)* }
             }
 
             fn progress_summary(&self, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<SummaryView> {
-                match self { $(Self::$Protocol => $module::$Protocol.progress_summary(&TypedState(all), language),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).progress_summary(&TypedState(all), language),)* }
             }
 
             fn program(
@@ -158,60 +158,60 @@ macro_rules! define_any_protocol {
                 language: Language,
             ) -> Option<ProgramView> {
                 match self {
-                    $(Self::$Protocol => $module::$Protocol.program(settings, &TypedState(all), acted, language),)*
+                    $(Self::$Protocol => linked!($module, $module::$Protocol).program(settings, &TypedState(all), acted, language),)*
                 }
             }
 
             fn message_complexity(&self, all: &dyn GlobalState<AnyProcess>) -> Option<MessageComplexity> {
-                match self { $(Self::$Protocol => $module::$Protocol.message_complexity(&TypedState(all)),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).message_complexity(&TypedState(all)),)* }
             }
 
             fn starts_request(&self, output: &AnyOutput) -> bool {
-                match output { $(AnyOutput::$Protocol(it) => $module::$Protocol.starts_request(it),)* }
+                match output { $(AnyOutput::$Protocol(it) => linked!($module, $module::$Protocol).starts_request(it),)* }
             }
 
             fn tolerated_faults(&self, all: &dyn GlobalState<AnyProcess>) -> Option<u32> {
-                match self { $(Self::$Protocol => $module::$Protocol.tolerated_faults(&TypedState(all)),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).tolerated_faults(&TypedState(all)),)* }
             }
 
             fn behaviour_title(&self, name: &str) -> Option<Phrase> {
-                match self { $(Self::$Protocol => $module::$Protocol.behaviour_title(name),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).behaviour_title(name),)* }
             }
 
             fn field_title(&self, name: &str) -> Option<Phrase> {
-                match self { $(Self::$Protocol => $module::$Protocol.field_title(name),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).field_title(name),)* }
             }
 
             fn field_options(&self, name: &str) -> &'static [Phrase] {
-                match self { $(Self::$Protocol => $module::$Protocol.field_options(name),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).field_options(name),)* }
             }
 
             fn warnings(&self, settings: &ProtocolSettings, n: u32, language: Language) -> Vec<String> {
-                match self { $(Self::$Protocol => $module::$Protocol.warnings(settings, n, language),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).warnings(settings, n, language),)* }
             }
 
             fn marks_correction(&self, output: &AnyOutput) -> bool {
-                match output { $(AnyOutput::$Protocol(it) => $module::$Protocol.marks_correction(it),)* }
+                match output { $(AnyOutput::$Protocol(it) => linked!($module, $module::$Protocol).marks_correction(it),)* }
             }
 
             fn is_accepted_by_default(&self, message: &AnyMessage) -> bool {
-                match message { $(AnyMessage::$Protocol(it) => $module::$Protocol.is_accepted_by_default(it),)* }
+                match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).is_accepted_by_default(it),)* }
             }
 
             fn captions(&self) -> Captions {
-                match self { $(Self::$Protocol => $module::$Protocol.captions(),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).captions(),)* }
             }
 
             fn find_cause<'a>(&self, trace: impl FnOnce() -> Trace<'a, AnyProcess>, language: Language) -> Option<Cause> {
-                match self { $(Self::$Protocol => $module::$Protocol.find_cause(|| downcast_trace(trace()), language),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).find_cause(|| downcast_trace(trace()), language),)* }
             }
 
             fn bugs_that_need_restarts(&self) -> &'static [&'static str] {
-                match self { $(Self::$Protocol => $module::$Protocol.bugs_that_need_restarts(),)* }
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).bugs_that_need_restarts(),)* }
             }
 
             fn describe_reason(&self, reason: &AnyReason, language: Language) -> String {
-                match reason { $(AnyReason::$Protocol(it) => $module::$Protocol.describe_reason(it, language),)* }
+                match reason { $(AnyReason::$Protocol(it) => linked!($module, $module::$Protocol).describe_reason(it, language),)* }
             }
         }
     };

@@ -1,0 +1,6 @@
+//! The small engine for the overlay networks.
+
+fn main() {
+    bivalent_playground::parts::OVERLAYS.link();
+    bivalent_web::serve_small();
+}

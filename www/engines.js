@@ -1,0 +1,105 @@
+// @ts-check
+// Chooses the smallest engine for a link, and replaces it with the full engine when a request needs that.
+
+/** The names that each small engine opens; see src/web/engines/. The empty name is the home page. */
+export const SMALL_ENGINES = {
+  paxos: ["", "attempts", "paxos"],
+  raft: ["raft", "multi-paxos"],
+  pbft: ["pbft"],
+  others: [
+    "lamport", "mutex", "total-order", "physical-clocks", "diagram", "commit", "ring", "initially-dead",
+    "ben-or", "chandra-toueg", "dls", "register", "primary-backup", "memory",
+  ],
+  overlays: ["pastry", "one-hop", "chord", "kademlia"],
+};
+
+/**
+ * Returns the small engine that opens an address, if there is one. A wrong guess only costs a download.
+ * @param {{ search: string, hash: string }} address
+ */
+export async function smallEngineFor({ search, hash }) {
+  const query = new URLSearchParams(search);
+  // Only the full engine checks tasks. The encoded text of a task starts with "I".
+  if (query.has("exercise") || /[?&]ask=I/.test(hash)) return undefined;
+  const name = query.get("lesson") ?? (await nameIn(hash).catch(() => "?"));
+  return Object.entries(SMALL_ENGINES).find(([, names]) => names.includes(name))?.[0];
+}
+
+/** @param {string} hash */
+async function nameIn(hash) {
+  if (hash.length <= 1) return "";
+  const [, isPacked, text] = /^#v1(z?)\/([\w-]+)/.exec(hash) ?? [];
+  if (!text) throw new Error("not a link");
+  if (!isPacked) return text;
+  const bytes = Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (it) => it.charCodeAt(0));
+  // The first chunk is enough, and a link may expand to any size.
+  const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw")).getReader();
+  const { value } = await reader.read();
+  reader.cancel().catch(() => {});
+  return new TextDecoder().decode(value).split("?")[0];
+}
+
+/**
+ * A worker with a small engine, which hands over to the full engine when necessary (`serve_small` in
+ * src/web/lib.rs). To the page it is one `Worker` that answers every request once, in order.
+ */
+export class UpgradingWorker extends EventTarget {
+  /** @type {((event: MessageEvent) => void) | null} */
+  onmessage = null;
+  /** @type {((event: ErrorEvent) => void) | null} */
+  onerror = null;
+  #worker;
+  #startFull;
+  /** @type {Uint8Array[] | null} The unanswered requests, until the full engine runs. */
+  #pending = [];
+  #isTerminated = false;
+
+  /**
+   * @param {Worker} small
+   * @param {() => Promise<Worker>} startFull Resolves once the full engine runs.
+   */
+  constructor(small, startFull) {
+    super();
+    this.#worker = this.#listenTo(small);
+    this.#startFull = startFull;
+  }
+
+  /** @param {Uint8Array} request */
+  postMessage(request) {
+    this.#pending?.push(request);
+    this.#worker.postMessage(request);
+  }
+
+  terminate() {
+    this.#isTerminated = true;
+    this.#worker.terminate();
+  }
+
+  /** @param {Worker} worker */
+  #listenTo(worker) {
+    worker.onerror = (event) => this.onerror?.(event);
+    worker.onmessage = ({ data }) => {
+      if (data instanceof ArrayBuffer) return void this.#upgrade(data);
+      this.#pending?.shift();
+      const event = new MessageEvent("message", { data });
+      this.onmessage?.(event);
+      this.dispatchEvent(event);
+    };
+    return worker;
+  }
+
+  /** @param {ArrayBuffer} handover */
+  async #upgrade(handover) {
+    const full = await this.#startFull().catch((error) => console.warn(error));
+    if (this.#isTerminated) return full?.terminate();
+    const pending = this.#pending ?? [];
+    if (full) {
+      this.#worker.terminate();
+      this.#worker = this.#listenTo(full);
+      this.#pending = null;
+    }
+    // After `null`, the small engine answers the first request with an error and continues.
+    const messages = full ? [handover, ...pending] : [null, ...pending.slice(1)];
+    for (const message of messages) this.#worker.postMessage(message);
+  }
+}
