@@ -93,7 +93,7 @@ writeFileSync(post, lower(post));
 await bundle("guard", "www/guard.js", { format: "iife", hashed: false });
 const raster = isRelease ? `./${(await program("raster", "www/raster.js")).script}` : "";
 const engine = await program("engine", "www/engine.js", { RASTER: raster });
-// Only release builds have small engines; see tools/engines.sh.
+// Only release builds have small engines; see tools/programs.sh.
 const small = {};
 for (const file of readdirSync(folder).sort()) {
   const name = /^engine_([a-z]+)_bg\.wasm$/.exec(file)?.[1];
@@ -103,7 +103,10 @@ for (const file of readdirSync(folder).sort()) {
 const sources = execFileSync(process.execPath, ["tools/inputs.mjs", "sources"], { encoding: "utf8" });
 const version = sources.slice(0, 12);
 const editor = await bundle("editor", "www/editor.js");
-const start = { ENGINE: engine, SMALL_PROGRAMS: small, EDITOR: `./${editor}`, PAGE_VERSION: version, DEVELOPMENT: !isRelease, PLAY: isPlay };
+// A development build has the JSON translator inside the page; see src/web/json.rs.
+const json = isRelease ? (await program("json", "www/program.js")).script : "";
+const programs = { ENGINE: engine, SMALL_PROGRAMS: small, JSON_PROGRAM: json };
+const start = { ...programs, EDITOR: `./${editor}`, PAGE_VERSION: version, DEVELOPMENT: !isRelease, PLAY: isPlay };
 page("embed.html", template, await program("frame", "www/boot.js", start));
 page("index.html", template, await program("page", "www/boot.js", start));
 

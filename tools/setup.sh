@@ -136,7 +136,7 @@ quiet_trunk() {
 }
 
 # compile_page PROFILE [--examples]: compiles the page's three programs in parallel, and with --examples also
-# the small engines. Trunk would compile them in turn.
+# those of tools/programs.sh. Trunk would compile them in turn.
 compile_page() {
     cargo build --quiet --locked --package bivalent-web --target wasm32-unknown-unknown --bins --profile "$@"
 }

@@ -8,7 +8,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 [ -n "${BIVALENT_PLAY:-}" ] || bash tools/lessons.sh
 [ ! -d target/lessons ] || cp -r target/lessons "$TRUNK_STAGING_DIR/lessons"
 if [ "$TRUNK_PROFILE" = release ]; then
-    (bash tools/engines.sh && bash tools/raster.sh) &
+    (bash tools/programs.sh && bash tools/raster.sh) &
     programs=$!
     bash tools/previews.sh
     node tools/licenses.mjs "$TRUNK_STAGING_DIR/licenses.txt"

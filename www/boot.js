@@ -92,6 +92,7 @@ let first = startEngine();
 /** What the program asks of its page. */
 globalThis.bivalentPage = Object.freeze({
   version: PAGE_VERSION,
+  jsonProgram: address(JSON_PROGRAM).href,
   engine() {
     const worker = first ?? startEngine();
     first = null;

@@ -4,6 +4,8 @@
 // A message is data and never code: what it may ask for is in the list below, numbers and lengths are
 // bounded, and whoever is not the page around this one is not heard at all.
 
+import { translator } from "./json.js";
+
 /** The version of the interface, which every message bears. */
 export const VERSION = 1;
 
@@ -80,11 +82,14 @@ async function call(name, argument) {
   if (!ask) throw new Error("the run is not there yet");
   const checked = CALLS[name](argument);
   const isCommand = typeof checked === "string";
+  const json = await translator(isCommand);
+  if (isCommand && !json) throw new Error("the program for commands could not be downloaded; try again");
+  const packed = isCommand ? json.packCommand(checked) : checked;
   const answer = await new Promise((resolve, reject) =>
-    ask(isCommand ? "command" : name, checked, resolve, (words) => reject(new Error(words))),
+    ask(isCommand ? "command" : name, packed, resolve, (words) => reject(new Error(words))),
   );
   if (!isCommand) return answer;
-  const read = JSON.parse(answer);
+  const read = JSON.parse(json.answerToJson(answer));
   return name === "view" ? read.view : read;
 }
 

@@ -5,6 +5,7 @@
 //! about a run only through them.
 
 mod command;
+pub mod compact;
 mod curve;
 mod exercise;
 mod explore;

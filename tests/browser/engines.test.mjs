@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deflateRawSync } from "node:zlib";
 import { smallEngineFor } from "../../www/engines.js";
-import { accessible, chromium, until } from "./support.mjs";
+import { accessible } from "./axe.mjs";
+import { chromium, until } from "./support.mjs";
 
 const FULL_ENGINE = /\/engine-[0-9A-Z]+\.(wasm|js)$/;
 

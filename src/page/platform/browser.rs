@@ -232,7 +232,8 @@ pub fn processor_count() -> u32 {
 pub fn font_scale() -> f64 {
     let style = root_element().and_then(|root| window()?.get_computed_style(&root).ok()?);
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
-    let pixels = size.and_then(|size| size.trim_end_matches("px").parse::<f64>().ok());
+    let pixels =
+        size.and_then(|size| bivalent_wire::compact::parse_decimal(size.trim_end_matches("px")));
     pixels.map_or(1.0, |pixels| pixels / 16.0)
 }
 

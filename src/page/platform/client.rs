@@ -4,7 +4,9 @@ use super::browser;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Answer, Command, Request, Response, pack, unpack};
 use js_sys::{Array, Uint8Array};
+use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use web_sys::{ErrorEvent, MessageEvent, Worker};
 
@@ -39,6 +41,7 @@ pub struct EngineClient {
 /// A running worker.
 pub struct WorkerConnection {
     worker: Worker,
+    last_packet: Rc<RefCell<JsValue>>,
     // The browser calls these closures for as long as the worker lives.
     _on_message: Closure<dyn Fn(MessageEvent)>,
     _on_error: Closure<dyn Fn(ErrorEvent)>,
@@ -90,6 +93,11 @@ impl EngineClient {
         self.pending.values().any(|request| request.opens)
     }
 
+    /// Returns the latest response as it was received, for scripts.
+    pub fn last_packet(&self) -> JsValue {
+        self.connection.as_ref().map(|it| it.last_packet.borrow().clone()).unwrap_or_default()
+    }
+
     pub fn has_pending_requests(&self) -> bool {
         !self.pending.is_empty()
     }
@@ -104,19 +112,21 @@ impl WorkerConnection {
         // A small engine comes in a wrapper that has the same interface; see www/engines.js.
         let worker: Worker = browser::call_boot_script("engine", &[])?.unchecked_into();
         let refuse = on_error.clone();
-        let on_response =
-            Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| match decode_response(
-                event.data(),
-            ) {
+        let last_packet = Rc::<RefCell<JsValue>>::default();
+        let packet = last_packet.clone();
+        let on_response = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
+            packet.replace(event.data());
+            match decode_response(event.data()) {
                 Ok(response) => on_response(response),
                 Err(message) => refuse(message),
-            });
+            }
+        });
         let on_error = Closure::<dyn Fn(ErrorEvent)>::new(move |event: ErrorEvent| {
             on_error(event.message());
         });
         worker.set_onmessage(Some(on_response.as_ref().unchecked_ref()));
         worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
-        Some(Self { worker, _on_message: on_response, _on_error: on_error })
+        Some(Self { worker, last_packet, _on_message: on_response, _on_error: on_error })
     }
 
     /// Starts a dedicated worker for `commands`. `then` receives the answer to the last command, or

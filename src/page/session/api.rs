@@ -3,8 +3,8 @@
 use super::SessionHandle;
 use crate::platform::browser;
 use crate::script::{RELOAD_SETTINGS_EVENT, RunPosition, to_js};
-use bivalent_wire::{Answer, Command};
-use js_sys::Function;
+use bivalent_wire::{Answer, Command, unpack};
+use js_sys::{Function, Uint8Array};
 use wasm_bindgen::{JsValue, closure::Closure};
 
 /// The `resolve` and `reject` functions of the JavaScript promise for a call.
@@ -32,13 +32,11 @@ impl ScriptReply {
         }
     }
 
-    /// Resolves with the whole answer as JSON. It may hold integers too large for JavaScript, such
-    /// as the largest seed, which JSON parsing rounds instead of rejecting.
-    fn settle_with_json(&self, answer: &Answer) {
-        match (answer, serde_json::to_string(answer)) {
-            (Answer::Error { message }, _) => self.reject_with(message),
-            (_, Ok(text)) => self.resolve_with(&text.into()),
-            (_, Err(error)) => self.reject_with(&error.to_string()),
+    /// Resolves with the response's packet, which www/script.js translates to JSON.
+    fn settle_with_packet(&self, answer: &Answer, packet: &JsValue) {
+        match answer {
+            Answer::Error { message } => self.reject_with(message),
+            _ => self.resolve_with(packet),
         }
     }
 }
@@ -74,12 +72,14 @@ fn handle_call(session: &SessionHandle, call: &str, argument: &JsValue, reply: S
             return session.execute_for_script(seek, move |answer| reply.settle(answer));
         }
         _ => {
-            let text = argument.as_string().unwrap_or_default();
-            return match serde_json::from_str(&text) {
-                Ok(command) => session
-                    .execute_for_script(command, move |answer| reply.settle_with_json(answer)),
-                Err(error) => reply.reject_with(&error.to_string()),
+            let Some(command) = unpack(&Uint8Array::new(argument).to_vec()) else {
+                return reply.reject_with("the command cannot be read");
             };
+            let receiver = session.clone();
+            return session.execute_for_script(command, move |answer| {
+                let packet = receiver.client.borrow().last_packet();
+                reply.settle_with_packet(answer, &packet);
+            });
         }
     }
     let state = session.state();

@@ -172,7 +172,7 @@ fn svg_size(content: &FileContent) -> Option<(u32, u32)> {
     let FileContent::Text(svg) = content else { return None };
     let of = |name: &str| {
         let (_, rest) = svg.split_once(&format!(" {name}=\""))?;
-        Some(rest.split_once('"')?.0.parse::<f64>().ok()?.round() as u32)
+        Some(bivalent_wire::compact::parse_decimal(rest.split_once('"')?.0)?.round() as u32)
     };
     Some((of("width")?, of("height")?))
 }

@@ -171,7 +171,7 @@ macro_rules! define_any_process {
 
             fn is_routine_timer(timer: AnyTimer) -> bool {
                 match timer {
-                    $(AnyTimer::$Protocol(it) => <$module::$Protocol as Protocol>::Process::is_routine_timer(linked!($module, it)),)*
+                    $(AnyTimer::$Protocol(it) => <$module::$Protocol as Protocol>::Process::is_routine_timer(it),)*
                 }
             }
 

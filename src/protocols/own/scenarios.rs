@@ -149,6 +149,9 @@ pub fn exercise_on(protocol: &str) -> Option<BuiltInScenario> {
 /// programs are unchanged.
 pub fn in_language(scenario: &Scenario, language: Language) -> Scenario {
     let mut scenario = scenario.clone();
+    if !crate::parts::own::PART.is_linked() {
+        return scenario;
+    }
     let code = scenario.settings.text_value(&CODE);
     let texts = |language| {
         let both = move |one: &'static Example| {

@@ -202,7 +202,11 @@ fn TypedAnswer(props: &AnswerInputProps) -> Html {
             }
         })
     };
-    let is_number = props.answers.options.iter().all(|option| option.text.parse::<f64>().is_ok());
+    let is_number = props
+        .answers
+        .options
+        .iter()
+        .all(|option| bivalent_wire::compact::parse_decimal(&option.text).is_some());
     html! {
         <form class="link-row" {onsubmit}>
             <input ref={field} type="text" maxlength="100" autocomplete="off" aria-label={ANSWER.say(language)}

@@ -1,0 +1,5 @@
+// Starts a program that is loaded on demand. The build bundles this file with the glue of that program.
+
+import start from "program";
+
+export default (module = new URL(PROGRAM, import.meta.url)) => start({ module_or_path: module });
