@@ -1,10 +1,10 @@
 //! Tests the layout of the stage (the network view) in real runs: every message in flight can be
-//! clicked.
+//! clicked, and no label overlaps another or leaves the panel.
 
 use bivalent::draw::stage::{
     HIT_RADIUS, PreviousFrame, Rect, StageLayout, StageMotion, StageViewport,
 };
-use bivalent::session::open;
+use bivalent::session::{gallery, open};
 use bivalent::wire::IdentityRc;
 use bivalent::words::Language;
 use std::rc::Rc;
@@ -65,8 +65,16 @@ fn every_message_in_flight_is_clickable() {
                     let (frame, playhead) =
                         (StageViewport::new(panel, &view.processes), view.step.into());
                     let motion = StageMotion { playhead, playing, flows: false };
-                    let mut picture = StageLayout::new(view, frame, None, Some(motion), &drawn);
-                    picture.buttons = buttons(frame.width);
+                    let buttons = buttons(frame.width);
+                    let picture = StageLayout::new(
+                        view,
+                        frame,
+                        Language::English,
+                        &buttons,
+                        None,
+                        Some(motion),
+                        &drawn,
+                    );
                     for part in [0.0, 0.3, 0.7, 1.0] {
                         let context = format!("{link} in {panel:?} at {}", playhead + part);
                         assert_clickable(&picture, playhead + part, &context);
@@ -80,5 +88,95 @@ fn every_message_in_flight_is_clickable() {
                 drawn.playhead += 1.0;
             }
         }
+    }
+}
+
+/// The first pane on a desk, on a laptop and on a phone.
+const PANES: [(f64, f64); 3] = [(600.0, 560.0), (450.0, 400.0), (370.0, 280.0)];
+
+/// Returns the flaws of a layout whose messages are waiting.
+fn flaws(picture: &StageLayout) -> Vec<String> {
+    let StageViewport { width, height, radius, .. } = picture.viewport;
+    let panel = Rect { min: (0.0, 0.0), max: (width, height) };
+    let areas = picture.label_areas();
+    let mut flaws = Vec::new();
+    for (nth, area) in areas.iter().enumerate() {
+        if !panel.contains(area) {
+            flaws.push(format!("{area:?} is cut off"));
+        }
+        if areas[..nth].iter().any(|other| other.intersects(area)) {
+            flaws.push(format!("{area:?} overlaps a label"));
+        }
+    }
+    let positions = picture.message_positions(picture.start_playhead());
+    let tokens = || picture.channels.iter().flat_map(|channel| &channel.tokens);
+    if tokens().map(|token| token.count).sum::<usize>() != picture.view.messages.len() {
+        flaws.push("a message has no marker".to_owned());
+    }
+    for token in tokens().filter(|token| token.count > 0 && !picture.is_crowded()) {
+        let at = positions[token.message_index];
+        let is_there =
+            |area: &&Rect| Rect::from_centre(area.centre(), 0.1, 0.1).distance_to(at) == 0.0;
+        match areas.iter().find(is_there) {
+            Some(area) if picture.points.iter().all(|it| area.distance_to(*it) >= radius) => {}
+            _ => flaws.push(format!("the message at {at:?} is displaced or covers a process")),
+        }
+    }
+    for process in picture.view.processes.iter().filter(|_| picture.shows_all_links()) {
+        if (process.role.is_some() || !process.glance.is_empty())
+            && !picture.is_labelled(process.id)
+        {
+            flaws.push(format!("{} has no label", process.name));
+        }
+    }
+    flaws
+}
+
+#[test]
+fn no_label_overlaps_or_is_cut_off_in_any_scenario() {
+    let mut found = Vec::new();
+    for scenario in gallery(Language::English).protocols.iter().flat_map(|it| &it.scenarios) {
+        let mut run = open(&scenario.link).expect("a valid link");
+        let last = scenario.until.min(120);
+        for step in [1, last / 3, last * 2 / 3, last] {
+            run.seek(step);
+            for language in [Language::English, Language::Chinese] {
+                let view = IdentityRc::new(run.view(language));
+                for pane in PANES {
+                    let frame = StageViewport::new(pane, &view.processes);
+                    let before = PreviousFrame::default();
+                    let picture =
+                        StageLayout::new(&view, frame, language, &[], None, None, &before);
+                    let context = format!(
+                        "{}/{} at {step}, {pane:?}, {language:?}",
+                        view.protocol, scenario.name
+                    );
+                    found.extend(flaws(&picture).first().map(|flaw| format!("{context}: {flaw}")));
+                }
+            }
+        }
+    }
+    assert!(
+        found.is_empty(),
+        "{} flaws:\n{}",
+        found.len(),
+        found[..found.len().min(40)].join("\n")
+    );
+}
+
+#[test]
+fn crashed_leader_is_not_labelled_leader() {
+    for link in ["#v1/raft", "#v1/multi-paxos", "#v1/pbft", "#v1/commit", "#v1/primary-backup"] {
+        let mut run = open(link).expect("a valid link");
+        let mut leader_at = |step| {
+            run.seek(step);
+            run.view(Language::English).leader().map(|leader| leader.id)
+        };
+        let leader = (0..40).find_map(&mut leader_at).expect("a leader");
+        run.act(&format!("crash.{leader}")).expect("it can crash");
+        let view = run.view(Language::English);
+        assert_eq!(view.leader(), None, "{link}");
+        assert_eq!(view.processes[leader as usize].role.as_ref().expect("a role").title, "crashed");
+        assert!(view.ledger.iter().flat_map(|log| &log.holders).all(|replica| !replica.leads));
     }
 }

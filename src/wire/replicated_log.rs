@@ -44,6 +44,9 @@ pub struct ReplicaView {
     /// The replica's low and high water marks: it accepts log indexes above the first and up to the
     /// second.
     pub room: (u32, u32),
+    /// The display name of the replica's process.
+    #[serde(default)]
+    pub name: String,
     #[serde(default)]
     pub role: Option<RoleView>,
     #[serde(default)]

@@ -46,7 +46,7 @@ impl RoleView {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageLabel {
-    /// A shorter name, if the name of the kind is too long.
+    /// A shorter name, if the name of the kind is too long; empty if the value says it all.
     pub name: Option<String>,
     /// The most important field, such as `matchIndex 4`.
     pub detail: Option<String>,

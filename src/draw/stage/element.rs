@@ -1,6 +1,6 @@
 //! A tree of SVG elements. The page renders it, and an exported page embeds it as data.
 
-use super::geometry::round_to_tenths;
+use super::geometry::{Rect, round_to_tenths};
 use crate::labels::badge_text;
 use crate::shape::{Point, Primitive, baseline_offset, value_shape};
 use crate::style::VALUE_COLOUR_COUNT;
@@ -86,6 +86,16 @@ pub fn circle_element(class: &str, radius: f64) -> SvgElement {
     SvgElement::new("circle", class).with_attribute("r", round_to_tenths(radius))
 }
 
+/// Creates a rectangle whose corners have the given radius.
+pub fn rect_element(class: &str, area: Rect, corner: f64) -> SvgElement {
+    SvgElement::new("rect", class)
+        .with_attribute("x", round_to_tenths(area.min.0))
+        .with_attribute("y", round_to_tenths(area.min.1))
+        .with_attribute("width", round_to_tenths(area.size().0))
+        .with_attribute("height", round_to_tenths(area.size().1))
+        .with_attribute("rx", round_to_tenths(corner))
+}
+
 pub fn text_element(class: &str, (x, y): Point, text: impl Into<String>) -> SvgElement {
     SvgElement::new("text", class)
         .with_attribute("x", round_to_tenths(x))
@@ -132,6 +142,14 @@ pub fn value_class(value: u32) -> String {
     format!("value-{}", value % VALUE_COLOUR_COUNT)
 }
 
+/// Returns the CSS class that gives a term, ballot or view its colour. Term 0 has none.
+pub fn term_class(term: u32) -> &'static str {
+    match term.checked_sub(1) {
+        Some(term) => ["term-1", "term-2", "term-3", "term-4"][term as usize % 4],
+        None => "term-0",
+    }
+}
+
 /// Draws a value's badge, with its number or the first letter of its name. `double` adds the ring
 /// that marks a decision.
 pub fn draw_value_badge(
@@ -144,14 +162,10 @@ pub fn draw_value_badge(
     badge_with_text(value, &badge_text(names, value), at, radius, double)
 }
 
-/// Draws a value's full name in a rounded rectangle of width `2 * half` and height `2 * radius`.
-pub fn draw_value_name(value: u32, name: &str, at: Point, half: f64, radius: f64) -> SvgElement {
-    let shape = SvgElement::new("rect", "badge-shape")
-        .with_attribute("x", round_to_tenths(at.0 - half))
-        .with_attribute("y", round_to_tenths(at.1 - radius))
-        .with_attribute("width", round_to_tenths(2.0 * half))
-        .with_attribute("height", round_to_tenths(2.0 * radius))
-        .with_attribute("rx", round_to_tenths(radius));
+/// Draws a value's full name in a rounded rectangle.
+pub fn draw_value_name(value: u32, name: &str, area: Rect) -> SvgElement {
+    let (at, radius) = (area.centre(), area.size().1 / 2.0);
+    let shape = rect_element("badge-shape", area, radius);
     group_element("badge")
         .with_class(&value_class(value))
         .with_children([shape, text_element("", (at.0, at.1 + radius * 0.4), name)])

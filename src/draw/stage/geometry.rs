@@ -21,25 +21,20 @@ const MIN_SEPARATION: f64 = 3.6;
 /// points per ring).
 const RINGS: (u32, u32) = (60, 24);
 
-/// The minimum height at which a narrow panel shows labels at the processes.
-const MIN_LABELLED_HEIGHT: f64 = 300.0;
+/// The height of the strip at the bottom that holds the legend and the scale bar.
+pub const LEGEND_HEIGHT: f64 = 24.0;
 
-/// Below this height, a narrow panel has space only for the processes.
-const LOW_PANEL_HEIGHT: f64 = 190.0;
+/// The minimum size of a panel in which processes have full labels.
+const ROOMY: (f64, f64) = (420.0, 320.0);
 
-/// The limits (panel width, total label lines) of a crowded panel: if it is narrower and has more
-/// lines, labels would overlap the messages.
-const CRAMPED: (f64, usize) = (560.0, 9);
+/// A panel shorter than this is stretched horizontally, by at most the given factor.
+const STRETCH: (f64, f64) = (420.0, 1.4);
 
 /// With more label lines than this in total, presentation mode shows only one per process.
 const MAX_LABEL_LINES: usize = 12;
 
-/// With more processes than this, a short panel shows only one label line per process, to avoid
-/// overlaps.
-const MAX_DETAILED_PROCESSES: usize = 5;
-
-/// The mapping from process coordinates to a panel. Both axes have the same scale, because distance
-/// represents latency.
+/// The mapping from process coordinates to a panel. Distance represents latency, so both axes have
+/// the same scale unless the panel is short.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct StageViewport {
     pub width: f64,
@@ -47,14 +42,13 @@ pub struct StageViewport {
     /// The number of page pixels per drawing pixel. A few processes in a large panel are magnified,
     /// including their labels.
     pub zoom: f64,
-    scale: f64,
+    /// The horizontal and vertical scale.
+    scale: Point,
     left: f64,
     top: f64,
     pub radius: f64,
-    /// True if there is enough width for labels beside the processes.
+    /// True if the panel has room for full labels and the scale bar.
     pub has_side_space: bool,
-    /// True if there is space for any labels at the processes.
-    pub has_labels: bool,
     /// True if each process shows only its most important label line, to be legible from a
     /// distance.
     pub brief: bool,
@@ -63,10 +57,7 @@ pub struct StageViewport {
 impl StageViewport {
     /// Creates a viewport that shows the processes as large as the panel allows.
     pub fn new(panel: (f64, f64), processes: &[ProcessView]) -> Self {
-        let is_full = panel.0 > CRAMPED.0
-            && panel.1 < MIN_LABELLED_HEIGHT
-            && processes.len() > MAX_DETAILED_PROCESSES;
-        Self::with(panel, processes, is_full && has_many_labels(processes))
+        Self::with(panel, processes, false)
     }
 
     /// Creates a viewport for presentation mode, with fewer and larger labels.
@@ -78,51 +69,43 @@ impl StageViewport {
         let zoom = zoom(panel, processes.len(), brief);
         let width = panel.0 / zoom;
         let height = panel.1 / zoom;
-        let (narrow, few) = CRAMPED;
-        let lines = processes.iter().map(|process| process.glance.len()).max().unwrap_or(0);
-        let cramped = width < narrow && processes.len() * lines > few;
-        // In a lesson on a phone, the text takes most of the screen.
-        let is_low = width < narrow && height < LOW_PANEL_HEIGHT;
-        let has_side_space = width - height > 160.0 && !cramped && !is_low;
-        let has_labels = has_side_space || (height >= MIN_LABELLED_HEIGHT && !cramped);
-        let (beside, above, below) = match (has_side_space, has_labels) {
-            // The top margin holds messages to self; the bottom margin also holds the stage's
-            // buttons.
-            (true, _) if width < narrow => (140.0, 48.0, 46.0),
-            (true, _) if height < MIN_LABELLED_HEIGHT => (150.0, 56.0, 56.0),
-            (true, _) => (150.0, 58.0, 76.0),
-            (false, true) => (46.0, 48.0, 68.0),
-            (false, false) if is_low => (46.0, 34.0, 26.0),
-            (false, false) => (46.0, 48.0, 38.0),
-        };
+        let has_side_space = width >= ROOMY.0 && height >= ROOMY.1;
+        let most = (width * 0.055).min(height * 0.072).clamp(14.0, 30.0);
+        let beside = (width * 0.147).max(most + 30.0);
+        let above = most + 16.0;
+        // The lower corners of a triangle are too close to the sides for labels beside them.
+        let has_labels_below = processes.len() <= 3 && height >= 240.0 && width < height * 1.7;
+        let labels = if has_side_space { 64.0 } else { 38.0 };
+        let below = most + 12.0 + LEGEND_HEIGHT + if has_labels_below { labels } else { 0.0 };
         let (west, east) = visible_range(processes.iter().map(|process| process.x));
         let (north, south) = visible_range(processes.iter().map(|process| process.y));
-        let across = width - 2.0 * beside;
+        let across = ((width - 2.0 * beside) / (east - west)).max(0.05);
         let down = height - above - below;
-        let scale = (across / (east - west)).min(down / (south - north)).max(0.05);
-        let most = if has_side_space { 28.0 } else { 21.0 };
-        let room = scale * f64::from(WORLD_SIZE);
+        let vertical = across.min(down / (south - north)).max(0.05);
+        let stretch = if height < STRETCH.0 { STRETCH.1 } else { 1.0 };
+        let scale = (across.min(vertical * stretch), vertical);
+        let room = vertical * f64::from(WORLD_SIZE);
         let radius = (room * 0.8 / (processes.len().max(1) as f64 + 4.0)).clamp(9.0, most);
-        let left = (width - (east - west) * scale) / 2.0 - west * scale;
-        let top = above + (down - (south - north) * scale) / 2.0 - north * scale;
-        Self { width, height, zoom, scale, left, top, radius, has_side_space, has_labels, brief }
+        let left = (width - (east - west) * scale.0) / 2.0 - west * scale.0;
+        let top = above + (down - (south - north) * vertical) / 2.0 - north * vertical;
+        let brief = brief || !has_side_space;
+        Self { width, height, zoom, scale, left, top, radius, has_side_space, brief }
     }
 
-    /// True if there is room to draw only a few messages in full: the labels are shortened or do
-    /// not fit.
-    pub fn is_short_of_space(&self) -> bool {
-        self.brief || !self.has_labels
+    /// Returns the height above the legend.
+    pub fn content_height(&self) -> f64 {
+        self.height - LEGEND_HEIGHT
     }
 
     /// Converts process coordinates to pixels.
     pub fn world_to_pixels(&self, x: i32, y: i32) -> Point {
-        (self.left + f64::from(x) * self.scale, self.top + f64::from(y) * self.scale)
+        (self.left + f64::from(x) * self.scale.0, self.top + f64::from(y) * self.scale.1)
     }
 
     /// Converts pixels to process coordinates, clamped to `0..=WORLD_SIZE`.
     pub fn to_world(&self, (x, y): Point) -> (i32, i32) {
-        let place = |value: f64| ((value / self.scale).round() as i32).clamp(0, WORLD_SIZE);
-        (place(x - self.left), place(y - self.top))
+        let place = |value: f64| (value.round() as i32).clamp(0, WORLD_SIZE);
+        (place((x - self.left) / self.scale.0), place((y - self.top) / self.scale.1))
     }
 
     /// Returns the position nearest to `at` at which a process overlaps no other, if there is one.
@@ -144,9 +127,9 @@ impl StageViewport {
         positions.into_iter().find(is_free)
     }
 
-    /// Converts a distance in process coordinates to pixels.
+    /// Converts a horizontal distance in process coordinates to pixels.
     pub fn to_pixels(&self, positions: f64) -> f64 {
-        positions * self.scale
+        positions * self.scale.0
     }
 
     /// Returns the position of a process, in pixels.
@@ -302,7 +285,7 @@ pub fn arc_path((x, y): Point, radius: f64, from: f64, to: f64) -> String {
 }
 
 /// An axis-aligned rectangle.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Rect {
     /// The top left corner.
     pub min: Point,
@@ -314,6 +297,28 @@ impl Rect {
     /// Creates a rectangle from its centre, half width and half height.
     pub fn from_centre((x, y): Point, across: f64, down: f64) -> Self {
         Self { min: (x - across, y - down), max: (x + across, y + down) }
+    }
+
+    pub fn centre(&self) -> Point {
+        (f64::midpoint(self.min.0, self.max.0), f64::midpoint(self.min.1, self.max.1))
+    }
+
+    /// Returns the width and height.
+    pub fn size(&self) -> Point {
+        (self.max.0 - self.min.0, self.max.1 - self.min.1)
+    }
+
+    /// Returns the rectangle with a margin added on all sides.
+    pub fn grown_by(&self, margin: f64) -> Self {
+        let Self { min, max } = *self;
+        Self { min: (min.0 - margin, min.1 - margin), max: (max.0 + margin, max.1 + margin) }
+    }
+
+    /// Returns the distance to a point; 0 if the point is inside.
+    pub fn distance_to(&self, (x, y): Point) -> f64 {
+        let dx = (self.min.0 - x).max(x - self.max.0).max(0.0);
+        let dy = (self.min.1 - y).max(y - self.max.1).max(0.0);
+        vector_length((dx, dy))
     }
 
     pub fn translated_by(&self, (dx, dy): Point) -> Self {
@@ -426,12 +431,11 @@ mod tests {
             width: 600.0,
             height: 600.0,
             zoom: 1.0,
-            scale: 0.5,
+            scale: (0.5, 0.5),
             left: 50.0,
             top: 50.0,
             radius: 20.0,
             has_side_space: false,
-            has_labels: true,
             brief: false,
         };
         let others = [(50.0, 50.0), (300.0, 300.0)];

@@ -1,27 +1,32 @@
 //! Positions of the processes and messages in the network drawing at a point of playback. It has no
 //! browser dependencies.
 //!
-//! A message leaves its sender, waits in the first half of its track (its line to the receiver),
+//! A message leaves its sender, waits at a free spot on its track (its line to the receiver),
 //! and travels the rest while the step that delivers it is played. When playback is too fast to
 //! follow single steps, each message instead moves steadily, timed to arrive at its step.
 
 use super::geometry::{Rect, StageViewport, Track};
-use crate::shape::{Point, vector_length};
+use super::legend::LegendEntry;
+use super::links::{link_label_areas, process_areas};
+use super::pill::{Pill, PillForm};
+use super::placement::Spot;
+use super::process_label::ProcessLabel;
+use super::scale::link_legend_area;
+use crate::shape::Point;
+use bivalent_wire::words::Language;
 use bivalent_wire::{IdentityRc, MessageView, ProcessView, RunView};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// Up to this many messages are separate, focusable elements. More are merged into a few SVG paths.
+/// Up to this many messages are separate, focusable elements. More are merged into a few SVG paths,
+/// unless they can be bundled.
 const MAX_SEPARATE_MESSAGES: usize = 40;
+
+/// The limits up to which more messages are bundled: (messages, links that carry them).
+const MAX_BUNDLED: (usize, usize) = (200, 24);
 
 /// The number of messages in transit from which their markers are drawn smaller.
 const SMALL_MARKER_THRESHOLD: usize = 150;
-
-/// With more messages than this and little space, most are drawn without symbol and label.
-const MAX_FULL_MESSAGES: usize = 6;
-
-/// The area that a message needs for its symbol and label, in square pixels.
-const AREA_PER_MESSAGE: f64 = 18_000.0;
 
 /// Half the length, in pixels, of the line for a message that a process sends to itself.
 const SELF_TRACK_HALF_LENGTH: f64 = 16.0;
@@ -32,8 +37,7 @@ const MAX_MESH_PROCESSES: usize = 7;
 /// The minimum number of messages travelling together that are drawn as one marker with a count.
 const MIN_STACK_SIZE: usize = 4;
 
-/// The positions at which a message may wait, as fractions of the way to its receiver, in order of
-/// preference.
+/// The positions at which a message in a crowd may wait, as fractions of the way to its receiver.
 const REST_POSITIONS: [f64; 6] = [0.5, 0.38, 0.26, 0.44, 0.32, 0.2];
 
 /// The fraction of a step in which a new message moves to its waiting position.
@@ -64,9 +68,9 @@ pub struct PreviousFrame {
     pub positions: Vec<Point>,
 }
 
-/// For each message of the previous frame, by ID: its current and its waiting position, as
-/// fractions of the way to its receiver.
-type PreviousPositions<'a> = BTreeMap<&'a str, (f64, f64)>;
+/// For each message of the previous frame, by ID: the fraction of the way that it has travelled,
+/// and its waiting position.
+pub(super) type PreviousPositions<'a> = BTreeMap<&'a str, (f64, Spot)>;
 
 impl PreviousFrame {
     fn messages(&self) -> PreviousPositions<'_> {
@@ -118,8 +122,10 @@ pub struct MessageToken {
     pub count: usize,
     /// The index, within the channel, of the marker that is drawn for this message.
     representative: usize,
-    /// The message's waiting position, as a fraction of the way to its receiver.
-    rest: f64,
+    /// The message's waiting position.
+    rest: Spot,
+    /// The content of the marker; `None` in a crowd and for a hidden message.
+    pub(super) pill: Option<Pill>,
     trajectory: Trajectory,
 }
 
@@ -146,15 +152,26 @@ pub struct StageLayout {
     pub radius: f64,
     /// Areas covered by the page's buttons, which messages avoid.
     pub buttons: Vec<Rect>,
+    pub(super) language: Language,
+    /// The label of each process, if there is room for it.
+    pub(super) labels: Vec<Option<ProcessLabel>>,
+    /// The areas of buttons, labels and badges, which messages avoid.
+    pub(super) taken: Vec<Rect>,
+    /// The areas that the labels of links and partitions avoid.
+    pub(super) process_areas: Vec<Rect>,
+    pub(super) legend: Vec<LegendEntry>,
+    is_crowded: bool,
     /// The playback state; `None` if the user prefers reduced motion.
     motion: Option<StageMotion>,
 }
 
 impl StageLayout {
-    /// Lays out a view. Messages continue from their positions in the previous frame.
+    /// Lays out a view around `buttons`. Messages continue from their positions in the previous frame.
     pub fn new(
         view: &IdentityRc<RunView>,
         viewport: StageViewport,
+        language: Language,
+        buttons: &[Rect],
         moved: DraggedProcess,
         motion: Option<StageMotion>,
         before: &PreviousFrame,
@@ -163,19 +180,59 @@ impl StageLayout {
             Some((id, x, y)) if id == process.id => viewport.world_to_pixels(x, y),
             _ => viewport.process_position(process),
         };
-        let points = view.processes.iter().map(at).collect();
-        let radius = match view.messages.len() {
-            count if is_scarce(&viewport, count) && count <= MAX_SEPARATE_MESSAGES => 6.0,
-            ..=MAX_SEPARATE_MESSAGES => (viewport.radius * 0.5).clamp(8.0, 11.0),
+        let links = messages_by_link(view);
+        let count = view.messages.len();
+        let is_crowded =
+            count > MAX_SEPARATE_MESSAGES && (count > MAX_BUNDLED.0 || links.len() > MAX_BUNDLED.1);
+        let radius = match count {
+            _ if !is_crowded => 10.0,
             SMALL_MARKER_THRESHOLD.. => 4.5,
             _ => 6.0,
         };
-        let channels = Vec::new();
-        let buttons = Vec::new();
-        let mut picture =
-            Self { view: view.clone(), viewport, points, channels, radius, buttons, motion };
-        picture.channels = picture.build_channels(before);
+        let mut picture = Self {
+            view: view.clone(),
+            viewport,
+            points: view.processes.iter().map(at).collect(),
+            channels: Vec::new(),
+            radius,
+            buttons: buttons.to_vec(),
+            language,
+            labels: Vec::new(),
+            taken: buttons.iter().copied().chain(link_legend_area(view, &viewport)).collect(),
+            process_areas: Vec::new(),
+            legend: Vec::new(),
+            is_crowded,
+            motion,
+        };
+        picture.place_process_labels();
+        picture.process_areas = process_areas(&picture);
+        picture.taken.extend(link_label_areas(&picture));
+        picture.channels = picture.build_channels(&links, before);
+        picture.legend = picture.place_legend();
         picture
+    }
+
+    /// Returns the areas of all labels, badges and message markers while the messages are waiting.
+    pub fn label_areas(&self) -> Vec<Rect> {
+        let legend = self.legend.iter().map(|entry| entry.bounds);
+        self.taken.iter().copied().chain(legend).chain(self.message_areas()).collect()
+    }
+
+    /// True if a process has a label that is visible without hovering.
+    pub fn is_labelled(&self, id: u32) -> bool {
+        self.labels.get(id as usize).is_some_and(Option::is_some)
+    }
+
+    /// Returns the areas of the message markers at their waiting positions.
+    pub(super) fn message_areas(&self) -> Vec<Rect> {
+        let mut areas = Vec::new();
+        for ChannelLayout { track, tokens, .. } in &self.channels {
+            for MessageToken { pill, rest, .. } in tokens {
+                let at = track.point_at(rest.part);
+                areas.extend(pill.as_ref().map(|pill| pill.bounds(at).translated_by(rest.offset)));
+            }
+        }
+        areas
     }
 
     /// Returns the playback position at which this layout starts.
@@ -192,19 +249,7 @@ impl StageLayout {
 
     /// True if there are too many messages to draw each as a separate element.
     pub fn is_crowded(&self) -> bool {
-        self.view.messages.len() > MAX_SEPARATE_MESSAGES
-    }
-
-    /// True if a message is drawn with its symbol and label. When space is scarce, that applies
-    /// only to messages that were just sent, arrive next, are blocked or are forged.
-    pub fn is_drawn_in_full(&self, message: &MessageView) -> bool {
-        let RunView { messages, coming, step, .. } = &*self.view;
-        let next = coming.as_ref().and_then(|coming| coming.message.as_ref());
-        !is_scarce(&self.viewport, messages.len())
-            || message.sent_step == *step
-            || next == Some(&message.id)
-            || message.held
-            || message.forged
+        self.is_crowded
     }
 
     /// True if there are few enough processes to draw every network link.
@@ -252,20 +297,16 @@ impl StageLayout {
         positions
     }
 
-    /// Returns the message positions at a few points between now and the next step.
-    pub fn sample_message_positions(&self) -> Vec<Vec<Point>> {
-        let start = self.start_playhead();
-        let end = f64::from(self.view.step + 1);
-        match self.motion {
-            None => vec![self.message_positions(start)],
-            Some(_) => [start, f64::midpoint(start, end), end]
-                .map(|at| self.message_positions(at))
-                .to_vec(),
-        }
-    }
-
-    /// Positions a channel's message markers. A marker that overlaps an earlier one moves sideways.
+    /// Positions a channel's message markers. In a crowd, a marker that overlaps an earlier one
+    /// moves sideways.
     fn position_tokens(&self, channel: &ChannelLayout, playhead: f64, positions: &mut [Point]) {
+        if !self.is_crowded {
+            for token in &channel.tokens {
+                let (x, y) = channel.track.point_at(token.trajectory.at(playhead));
+                positions[token.message_index] = (x + token.rest.offset.0, y + token.rest.offset.1);
+            }
+            return;
+        }
         let length = channel.track.length().max(1.0);
         let apart = 2.0 * self.radius + 2.0;
         let mut taken: Vec<(f64, f64)> = Vec::with_capacity(channel.tokens.len());
@@ -290,78 +331,68 @@ impl StageLayout {
         }
     }
 
-    fn build_channels(&self, before: &PreviousFrame) -> Vec<ChannelLayout> {
-        let mut ways: BTreeMap<(u32, u32), Vec<usize>> = BTreeMap::new();
-        for (index, message) in self.view.messages.iter().enumerate() {
-            ways.entry((message.from, message.to)).or_default().push(index);
-        }
+    fn build_channels(&self, links: &[Vec<usize>], before: &PreviousFrame) -> Vec<ChannelLayout> {
         let known = before.messages();
-        let rests = self.rest_positions(&known);
-        let courses = self.trajectories(&rests, &known, before.leads_to(&self.view));
-        let channel = |(ends, all)| self.build_channel(ends, all, &rests, &courses);
-        ways.into_iter().filter_map(channel).collect()
-    }
-
-    fn build_channel(
-        &self,
-        (from, to): (u32, u32),
-        mut all: Vec<usize>,
-        rests: &[f64],
-        courses: &[Trajectory],
-    ) -> Option<ChannelLayout> {
-        let line = self.track_between(from, to)?;
-        let track = line.shortened(self.radius);
-        let message = |index: usize| &self.view.messages[index];
-        all.sort_by_key(|&index| (message(index).held, message(index).due, index));
-        let token = |(nth, index): (usize, usize)| {
-            let rest = rests[index];
-            let trajectory = courses[index];
-            MessageToken { message_index: index, count: 1, representative: nth, rest, trajectory }
-        };
-        let tokens = all.into_iter().enumerate().map(token).collect();
-        let mut channel = ChannelLayout { line, track, tokens };
-        self.stack(&mut channel);
-        Some(channel)
-    }
-
-    /// Returns each message's waiting position as a fraction of the way to its receiver: the
-    /// previous one, otherwise a free one, or an arbitrary one if there are too many messages.
-    fn rest_positions(&self, known: &PreviousPositions<'_>) -> Vec<f64> {
-        let messages = &self.view.messages;
-        let mut rests: Vec<Option<f64>> =
-            messages.iter().map(|m| known.get(m.id.as_str()).map(|(_, rest)| *rest)).collect();
-        let any = |message: &MessageView| {
+        let bundles = if self.is_crowded { Vec::new() } else { self.place_messages(links, &known) };
+        let in_crowd = |message: &MessageView| {
             let spread = message.sent_step.wrapping_mul(7).wrapping_add(message.to * 3) as usize;
-            REST_POSITIONS[spread % REST_POSITIONS.len()]
+            let any =
+                Spot { part: REST_POSITIONS[spread % REST_POSITIONS.len()], ..Spot::default() };
+            known.get(message.id.as_str()).map_or(any, |(_, rest)| *rest)
         };
-        if self.is_crowded() {
-            let rests = messages.iter().zip(rests);
-            return rests.map(|(message, rest)| rest.unwrap_or_else(|| any(message))).collect();
+        let mut rests: Vec<Spot> = self.view.messages.iter().map(in_crowd).collect();
+        for bundle in &bundles {
+            bundle.members.iter().for_each(|index| rests[*index] = bundle.spot);
         }
-        let point = |message: &MessageView, rest: f64| {
-            let way = self.track_between(message.from, message.to)?;
-            Some(way.shortened(self.radius).point_at(rest))
-        };
-        let waiting = messages.iter().zip(&rests);
-        let mut taken: Vec<Point> = waiting.filter_map(|(m, rest)| point(m, (*rest)?)).collect();
-        let apart = 2.0 * self.radius + 4.0;
-        for (message, rest) in messages.iter().zip(&mut rests).filter(|(_, rest)| rest.is_none()) {
-            let is_free = |rest: &f64| {
-                let Some((x, y)) = point(message, *rest) else { return true };
-                taken.iter().all(|other| vector_length((x - other.0, y - other.1)) >= apart)
+        let courses = self.trajectories(&rests, &known, before.leads_to(&self.view));
+        let channel = |link: &Vec<usize>| {
+            let message = &self.view.messages[link[0]];
+            let line = self.track_between(message.from, message.to)?;
+            let token = |(nth, &index): (usize, &usize)| MessageToken {
+                message_index: index,
+                count: 1,
+                representative: nth,
+                rest: rests[index],
+                pill: None,
+                trajectory: courses[index],
             };
-            let found = REST_POSITIONS.into_iter().find(is_free).unwrap_or_else(|| any(message));
-            taken.extend(point(message, found));
-            *rest = Some(found);
+            let tokens = link.iter().enumerate().map(token).collect();
+            let mut channel = ChannelLayout { line, track: line.shortened(self.radius), tokens };
+            if self.is_crowded {
+                self.stack(&mut channel);
+            }
+            for bundle in bundles.iter().filter(|bundle| link.contains(&bundle.members[0])) {
+                self.bundle(&mut channel, &bundle.members, bundle.form);
+            }
+            Some(channel)
+        };
+        links.iter().filter_map(channel).collect()
+    }
+
+    /// Gives messages one marker. During playback, the message that arrives next travels alone.
+    fn bundle(&self, channel: &mut ChannelLayout, members: &[usize], form: PillForm) {
+        let is_playing = self.motion.is_some_and(|motion| motion.playing);
+        let coming = self.view.coming.as_ref().and_then(|coming| coming.message.as_ref());
+        let leaves = |index: &usize| is_playing && coming == Some(&self.view.messages[*index].id);
+        let (leaving, staying): (Vec<usize>, Vec<usize>) =
+            members.iter().copied().partition(leaves);
+        for group in [leaving, staying] {
+            let mut first = None;
+            for (nth, token) in channel.tokens.iter_mut().enumerate() {
+                if group.contains(&token.message_index) {
+                    token.count = if first.is_none() { group.len() } else { 0 };
+                    token.pill = first.is_none().then(|| self.pill(&group, form));
+                    token.representative = *first.get_or_insert(nth);
+                }
+            }
         }
-        rests.into_iter().flatten().collect()
     }
 
     /// Returns each message's movement until the next step. If `follows`, it starts from its
     /// position in the previous frame.
     fn trajectories(
         &self,
-        rests: &[f64],
+        rests: &[Spot],
         known: &PreviousPositions<'_>,
         follows: bool,
     ) -> Vec<Trajectory> {
@@ -370,22 +401,26 @@ impl StageLayout {
         let Some(motion) = self.motion else {
             return rests
                 .iter()
-                .map(|&rest| Trajectory { start: (0.0, rest), end: (0.0, rest) })
+                .map(|rest| Trajectory { start: (0.0, rest.part), end: (0.0, rest.part) })
                 .collect();
         };
         let coming = self.view.coming.as_ref().and_then(|coming| coming.message.as_deref());
         let turns = if motion.flows { self.queue_positions() } else { Vec::new() };
-        let course = |(index, (message, &rest)): (usize, (&MessageView, &f64))| {
+        let course = |(index, (message, rest)): (usize, (&MessageView, &Spot))| {
             let is_new = follows || message.sent_step == self.view.step;
-            let from = match known.get(message.id.as_str()) {
-                Some((part, _)) if follows => *part,
-                _ if motion.playing && is_new => 0.0,
-                _ => rest,
+            let previous = known.get(message.id.as_str()).filter(|_| follows && motion.playing);
+            let from = match previous {
+                Some((part, _)) => *part,
+                None if motion.playing && is_new => 0.0,
+                None => rest.part,
             };
+            // A message that fast playback carried past its waiting position does not return.
+            let is_past = previous.is_some_and(|(part, rest)| *part > rest.part);
             let end = match turns.get(index) {
+                _ if !motion.playing => (step, rest.part),
                 _ if coming == Some(&message.id) => (step + 1.0, 1.0),
                 Some(&turn) if !message.held => (step + 1.0 + turn, 1.0),
-                _ => (step + DEPARTURE_DURATION, rest.max(from)),
+                _ => (step + DEPARTURE_DURATION, if is_past { from } else { rest.part }),
             };
             Trajectory { start: (motion.playhead, from), end }
         };
@@ -457,11 +492,17 @@ pub fn partition_groups(view: &RunView) -> Vec<Vec<u32>> {
     if groups.len() > 1 { groups } else { Vec::new() }
 }
 
-/// True if the panel is too small to draw `messages` messages with symbols and labels.
-fn is_scarce(frame: &StageViewport, messages: usize) -> bool {
-    messages > MAX_FULL_MESSAGES
-        && (frame.is_short_of_space()
-            || frame.width * frame.height < AREA_PER_MESSAGE * messages as f64)
+/// Returns the indexes of the messages on each link, in order of arrival.
+fn messages_by_link(view: &RunView) -> Vec<Vec<usize>> {
+    let mut links: BTreeMap<(u32, u32), Vec<usize>> = BTreeMap::new();
+    for (index, message) in view.messages.iter().enumerate() {
+        links.entry((message.from, message.to)).or_default().push(index);
+    }
+    let sorted = |mut link: Vec<usize>| {
+        link.sort_by_key(|&index| (view.messages[index].held, view.messages[index].due, index));
+        link
+    };
+    links.into_values().map(sorted).collect()
 }
 
 /// True if a partition separates two processes.
@@ -469,15 +510,11 @@ pub fn is_partitioned(groups: &[Vec<u32>], a: u32, b: u32) -> bool {
     groups.iter().any(|group| group.contains(&a) != group.contains(&b))
 }
 
-/// Estimates the width of a line of text.
-pub fn text_width(text: &str, size: f64) -> f64 {
-    let width = |letter: char| if letter.is_ascii() { 0.6 } else { 1.0 };
-    text.chars().map(width).sum::<f64>() * size
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::shape::vector_length;
+    use crate::stage::HIT_RADIUS;
     use bivalent_wire::NextStep;
 
     fn process(id: u32, x: i32, y: i32) -> ProcessView {
@@ -485,7 +522,14 @@ mod tests {
     }
 
     fn message(id: &str, to: u32, sent: u64, due: u64) -> MessageView {
-        MessageView { id: id.to_owned(), to, sent, due, ..MessageView::default() }
+        MessageView {
+            id: id.to_owned(),
+            title: "ping".to_owned(),
+            to,
+            sent,
+            due,
+            ..MessageView::default()
+        }
     }
 
     fn view(step: u32, messages: Vec<MessageView>, next: Option<&str>) -> IdentityRc<RunView> {
@@ -498,7 +542,7 @@ mod tests {
     fn playing(view: &IdentityRc<RunView>, before: &PreviousFrame, flows: bool) -> Rc<StageLayout> {
         let frame = StageViewport::new((1000.0, 600.0), &view.processes);
         let motion = StageMotion { playhead: f64::from(view.step), playing: true, flows };
-        Rc::new(StageLayout::new(view, frame, None, Some(motion), before))
+        Rc::new(StageLayout::new(view, frame, Language::English, &[], None, Some(motion), before))
     }
 
     /// Returns the frame at the end of a layout's step.
@@ -553,7 +597,7 @@ mod tests {
             let positions = picture.message_positions(at);
             let apart =
                 vector_length((positions[0].0 - positions[1].0, positions[0].1 - positions[1].1));
-            assert!(apart >= 2.0 * picture.radius, "{apart}");
+            assert!(apart > HIT_RADIUS, "{apart}");
         }
     }
 
@@ -562,7 +606,15 @@ mod tests {
         let all: Vec<_> = (0..9).map(|nth| message(&format!("0-{nth}"), 1, 0, 1000)).collect();
         let view = view(0, all, None);
         let frame = StageViewport::new((160.0, 100.0), &view.processes);
-        let picture = StageLayout::new(&view, frame, None, None, &PreviousFrame::default());
+        let picture = StageLayout::new(
+            &view,
+            frame,
+            Language::English,
+            &[],
+            None,
+            None,
+            &PreviousFrame::default(),
+        );
         let counts = picture.channels[0].tokens.iter().map(|token| token.count);
         assert!(counts.clone().sum::<usize>() == 9 && counts.max() >= Some(MIN_STACK_SIZE));
     }

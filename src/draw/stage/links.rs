@@ -6,9 +6,9 @@ use super::geometry::{
     Rect, StageViewport, Track, convex_hull, end_bar_path, hull_contains, line_path,
     round_to_tenths, segment_distance, spanning_tree,
 };
-use super::layout::{is_partitioned, partition_groups, text_width};
-use super::process::process_areas;
+use super::layout::{StageLayout, is_partitioned, partition_groups};
 use super::selection::Selection;
+use super::text::text_width;
 use crate::shape::{Point, vector_length};
 use bivalent_wire::words::{Language, Phrase, list, percent};
 use bivalent_wire::{LinkQualityView, NetworkLinkView, RunView};
@@ -36,7 +36,7 @@ const LABEL_SIZE: f64 = 11.0;
 
 /// The candidate positions of a network link's label, as fractions of its length, in order of
 /// preference.
-const LABEL_POSITIONS: [f64; 5] = [0.3, 0.4, 0.22, 0.5, 0.6];
+const LABEL_POSITIONS: [f64; 7] = [0.3, 0.4, 0.22, 0.5, 0.6, 0.7, 0.8];
 
 /// The font size of the label of a partition's region.
 const NAME_SIZE: f64 = 12.0;
@@ -50,9 +50,6 @@ const MARGIN: f64 = 15.0;
 
 /// The distance to which messages extend sideways from a link.
 const MESSAGE_CLEARANCE: f64 = 18.0;
-
-/// The height of the buttons below the network drawing, including their padding.
-const TOOLBAR_HEIGHT: f64 = 52.0;
 
 /// One direction of a link.
 #[derive(Clone, Copy)]
@@ -86,9 +83,7 @@ pub fn draw_links(scene: &StageScene<'_>) -> SvgElement {
     let entry =
         highlights.focused_link.filter(|entry| pairs.contains(entry)).or(pairs.first().copied());
     // Link labels go where the process labels leave space.
-    let is_worded = !view.links.is_empty() || !groups.is_empty();
-    let still = || process_areas(view, language, &picture.viewport, &picture.points);
-    let mut taken = if is_worded { still() } else { Vec::new() };
+    let mut taken = picture.process_areas.clone();
     let labels = labels((view, language), (&picture.viewport, &picture.points), &taken);
     taken.extend(labels.iter().map(|label| label.bounds));
     let drawing = LinkPainter { scene, view, groups, labels };
@@ -98,7 +93,7 @@ pub fn draw_links(scene: &StageScene<'_>) -> SvgElement {
         drawing.pair(there, back, entry == Some((a, b)))
     };
     let regions = (!drawing.groups.is_empty()).then(|| {
-        let regions = drawing.groups.iter().map(|group| drawing.region(group, &taken));
+        let regions = drawing.groups.iter().map(|group| drawing.region(group, &mut taken));
         group_element("regions").with_children(regions)
     });
     let links = group_element("links").with_children(pairs.iter().filter_map(pair));
@@ -166,13 +161,14 @@ impl LinkPainter<'_> {
     }
 
     /// Draws a labelled, rounded region around a group of processes that can still communicate.
-    fn region(&self, ids: &[u32], taken: &[Rect]) -> SvgElement {
+    fn region(&self, ids: &[u32], taken: &mut Vec<Rect>) -> SvgElement {
         let picture = self.scene.picture;
         let points = members(&picture.points, ids);
         let wide = 2.0 * (picture.viewport.radius + MARGIN);
         let shape = outline(&picture.points, ids, &points, wide / 2.0);
         let name = region_label(self.view, self.scene.language, ids);
         let position = name_position(&picture.viewport, &points, &name, taken);
+        taken.extend(position.map(|position| name_bounds(position, &name)));
         group_element("region")
             .with_children([
                 path_element("region-edge", &shape)
@@ -265,7 +261,7 @@ impl LinkLabel {
 }
 
 /// Lays out labels for the network links with non-default loss or delay, if there are few. Each
-/// goes near its sender, avoiding the areas in `taken` if possible.
+/// goes near its sender, avoiding the areas in `taken`. A label without room is omitted.
 fn labels(
     (view, language): (&RunView, Language),
     (frame, points): (&StageViewport, &[Point]),
@@ -274,6 +270,8 @@ fn labels(
     let own = view.links.iter().filter(|link| link.quality != view.quality);
     let cuts: BTreeSet<(u32, u32)> = view.cuts.iter().copied().collect();
     let open = own.filter(|link| !cuts.contains(&(link.from, link.to)));
+    let mut taken = taken.to_vec();
+    let panel = Rect { min: (0.0, 0.0), max: (frame.width, frame.content_height()) };
     let label = |link: &NetworkLinkView| {
         let at = |id: u32| points.get(id as usize).copied();
         let way = Track::new(at(link.from)?, at(link.to)?, frame.radius);
@@ -281,11 +279,14 @@ fn labels(
         let half = text_width(&text, LABEL_SIZE) / 2.0 + 3.0;
         let (dx, dy) = ((way.to.0 - way.from.0).abs(), (way.to.1 - way.from.1).abs());
         let aside = (half * dy + 8.0 * dx) / vector_length((dx, dy)).max(1.0);
-        let bounds = |part: f64| Rect::from_centre(way.point_beside(part, aside), half, 8.0);
-        let is_free = |part: &f64| !taken.iter().any(|other| other.intersects(&bounds(*part)));
-        let part = LABEL_POSITIONS.into_iter().find(is_free).unwrap_or(LABEL_POSITIONS[0]);
-        let at = way.point_beside(part, aside);
-        let bounds = bounds(part);
+        let is_free =
+            |area: &Rect| panel.contains(area) && !taken.iter().any(|other| other.intersects(area));
+        let areas = |aside| {
+            LABEL_POSITIONS.map(|part| Rect::from_centre(way.point_beside(part, aside), half, 8.0))
+        };
+        let bounds = [aside, 0.0, -aside].into_iter().flat_map(areas).find(is_free)?;
+        taken.push(bounds);
+        let at = bounds.centre();
         Some(LinkLabel { from: link.from, to: link.to, text, at, bounds })
     };
     if view.links.len() > MAX_LABELLED_LINKS {
@@ -324,25 +325,25 @@ fn members(points: &[Point], group: &[u32]) -> Vec<Point> {
     group.iter().filter_map(|id| points.get(*id as usize).copied()).collect()
 }
 
-/// Returns the areas covered by static content: processes with their labels, link labels and region
-/// names.
-pub fn occupied_areas(
-    view: &RunView,
-    language: Language,
-    frame: &StageViewport,
-    points: &[Point],
-) -> Vec<Rect> {
-    let mut taken = process_areas(view, language, frame, points);
-    let labels = labels((view, language), (frame, points), &taken);
+/// Returns the areas of the processes and their labels.
+pub fn process_areas(picture: &StageLayout) -> Vec<Rect> {
+    let radius = picture.viewport.radius + 6.0;
+    let processes = picture.points.iter().map(|at| Rect::from_centre(*at, radius, radius));
+    processes.chain(picture.taken.iter().copied()).collect()
+}
+
+/// Returns the areas of the labels that [`draw_links`] gives to links and partitions.
+pub fn link_label_areas(picture: &StageLayout) -> Vec<Rect> {
+    let StageLayout { view, language, viewport, points, .. } = picture;
+    let mut taken = picture.process_areas.clone();
+    let labels = labels((view, *language), (viewport, points), &taken);
     taken.extend(labels.iter().map(|label| label.bounds));
-    let name = |group: &Vec<u32>| {
-        let words = region_label(view, language, group);
-        let position = name_position(frame, &members(points, group), &words, &taken)?;
-        Some(name_bounds(position, &words))
-    };
-    let names: Vec<Rect> = partition_groups(view).iter().filter_map(name).collect();
-    taken.extend(names);
-    taken
+    for group in partition_groups(view) {
+        let words = region_label(view, *language, &group);
+        let position = name_position(viewport, &members(points, &group), &words, &taken);
+        taken.extend(position.map(|position| name_bounds(position, &words)));
+    }
+    taken.split_off(picture.process_areas.len())
 }
 
 fn name_bounds((x, y): Point, words: &str) -> Rect {
@@ -369,11 +370,10 @@ fn name_position(
         let half = move |b: &Point| (f64::midpoint(a.0, b.0), f64::midpoint(a.1, b.1));
         points[nth + 1..].iter().map(half)
     });
-    let below = (low.0, low.1 + reach - 3.0);
-    let above = (high.0, high.1 - reach + 12.0);
+    let below = (low.0, low.1 + reach + 15.0);
+    let above = (high.0, high.1 - reach - 7.0);
     let positions = [below].into_iter().chain(around).chain([above]).chain(between);
-    let bottom = frame.height - if frame.has_side_space { TOOLBAR_HEIGHT } else { 0.0 };
-    let bounds = Rect { min: (0.0, 0.0), max: (frame.width, bottom) };
+    let bounds = Rect { min: (0.0, 0.0), max: (frame.width, frame.content_height()) };
     let is_free = |position: &Point| {
         let name = name_bounds(*position, words);
         bounds.contains(&name) && !taken.iter().any(|other| other.intersects(&name))

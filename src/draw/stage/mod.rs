@@ -7,11 +7,17 @@ mod batch;
 mod element;
 mod geometry;
 mod layout;
+mod legend;
 mod links;
+mod log_grid;
+mod pill;
+mod placement;
 mod process;
+mod process_label;
 mod scale;
 mod selection;
 mod spacing;
+mod text;
 mod tokens;
 
 pub use batch::{batch_paths, draw_message_batch};
@@ -23,12 +29,15 @@ pub use layout::{
     ChannelLayout, DraggedProcess, MessageToken, PreviousFrame, StageLayout, StageMotion,
     partition_groups,
 };
+pub use legend::draw_token_legend;
 pub use links::{describe_link_quality, draw_links, visible_links};
-pub use process::{draw_process, is_process_unchanged};
+pub use log_grid::{LogGrid, draw_log_grid};
+pub use process::{draw_process, is_process_unchanged, timer_dashes};
 pub use scale::{draw_latencies, draw_link_legend, draw_scale_bar};
 pub use selection::Selection;
 pub use spacing::HIT_RADIUS;
-pub use tokens::{LabelSides, choose_label_sides, draw_bare_message, draw_message, draw_tracks};
+pub use text::{capitalized, text_width};
+pub use tokens::{draw_bare_message, draw_message, draw_tracks};
 
 use bivalent_wire::words::Language;
 use std::collections::BTreeSet;

@@ -3,12 +3,12 @@
 
 use super::StageScene;
 use super::element::{SvgElement, group_element, path_element, text_element};
-use super::geometry::{line_path, round_to_tenths};
+use super::geometry::{Rect, StageViewport, line_path, round_to_tenths};
 use super::layout::{DraggedProcess, StageLayout};
 use crate::labels::format_virtual_time;
 use crate::shape::{Point, vector_length};
-use bivalent_wire::ProcessView;
 use bivalent_wire::words::Phrase;
+use bivalent_wire::{ProcessView, RunView};
 use bivalent_wire::{phrase, say};
 
 const LOSSY: Phrase = phrase!("lossy", "会丢消息");
@@ -26,7 +26,8 @@ const MARGIN: f64 = 14.0;
 pub fn draw_scale_bar(scene: &StageScene<'_>) -> Option<SvgElement> {
     let picture = scene.picture;
     let language = scene.language;
-    let (span, length) = bar(picture).filter(|_| picture.viewport.has_side_space)?;
+    let (span, length) =
+        bar(picture).filter(|_| picture.viewport.has_side_space && picture.legend.is_empty())?;
     let right = picture.viewport.width - MARGIN;
     let y = picture.viewport.height - MARGIN;
     let left = right - length;
@@ -47,19 +48,31 @@ fn bar(picture: &StageLayout) -> Option<(u64, f64)> {
     spans.into_iter().find(|(_, length)| *length >= MIN_BAR_LENGTH)
 }
 
+/// Returns the CSS class and the name of each link style in use, if there is room for a legend.
+fn link_styles(view: &RunView, viewport: &StageViewport) -> Vec<(&'static str, Phrase)> {
+    let qualities = || view.links.iter().map(|link| &link.quality).chain([&view.quality]);
+    let styles = [
+        qualities().any(|quality| quality.loss > 0).then_some(("link lossy", LOSSY)),
+        qualities().any(|quality| quality.slow > 0).then_some(("link slow", SLOW)),
+        (!view.cuts.is_empty()).then_some(("cut", CUT)),
+    ];
+    styles.into_iter().flatten().filter(|_| viewport.has_side_space).collect()
+}
+
+/// Returns the area of [`draw_link_legend`], if it draws anything.
+pub fn link_legend_area(view: &RunView, viewport: &StageViewport) -> Option<Rect> {
+    let height = link_styles(view, viewport).len() as f64 * 18.0;
+    let max = (viewport.width - MARGIN, viewport.height - MARGIN - 11.0);
+    (height > 0.0).then_some(Rect { min: (max.0 - 78.0, max.1 - height), max })
+}
+
 /// Draws a legend of the network link styles in use: lossy, slow or cut.
 pub fn draw_link_legend(scene: &StageScene<'_>) -> SvgElement {
-    let (picture, view) = (scene.picture, &scene.picture.view);
-    let qualities = || view.links.iter().map(|link| &link.quality).chain([&view.quality]);
-    let signs = [
-        (qualities().any(|quality| quality.loss > 0), "link lossy", LOSSY),
-        (qualities().any(|quality| quality.slow > 0), "link slow", SLOW),
-        (!view.cuts.is_empty(), "cut", CUT),
-    ];
-    let shown = signs.into_iter().filter(|(there, ..)| *there && picture.viewport.has_side_space);
+    let picture = scene.picture;
+    let shown = link_styles(&picture.view, &picture.viewport).into_iter();
     let x = picture.viewport.width - MARGIN;
     let bottom = picture.viewport.height - MARGIN - 20.0;
-    let sign = |(nth, (_, class, word)): (usize, (bool, &'static str, Phrase))| {
+    let sign = |(nth, (class, word)): (usize, (&'static str, Phrase))| {
         let y = bottom - nth as f64 * 18.0;
         let line = if class == "cut" {
             format!("M{} {}v10", round_to_tenths(x - 11.0), round_to_tenths(y - 5.0))

@@ -36,7 +36,7 @@ impl StageLayout {
             });
             taken.extend(self.points.iter().map(|at| (*at, self.viewport.radius + 1.0)));
         }
-        let gap = (2.0 * self.radius).max(HIT_RADIUS + 1.0);
+        let gap = HIT_RADIUS + 1.0;
         let panel = Rect { min: (0.0, 0.0), max: (self.viewport.width, self.viewport.height) };
         for (track, token) in tokens {
             let is_free = |at: &Point| {
@@ -62,7 +62,12 @@ impl StageLayout {
             .flat_map(|channel| &channel.tokens)
             .filter(|token| token.count > 0);
         let distances = drawn.filter_map(|it| {
-            Some((it.message_index, distance(at, *positions.get(it.message_index)?)))
+            let centre = *positions.get(it.message_index)?;
+            let (width, height) =
+                it.pill.as_ref().map_or((0.0, 0.0), |pill| pill.bounds(centre).size());
+            let spine = Rect::from_centre(centre, (width - height).max(0.0) / 2.0, 0.0);
+            // Where markers overlap, the nearer centre wins.
+            Some((it.message_index, spine.distance_to(at) + distance(at, centre) / 1000.0))
         });
         let (index, nearest) = distances.min_by(|a, b| a.1.total_cmp(&b.1))?;
         (nearest <= HIT_RADIUS).then_some(index)

@@ -25,6 +25,7 @@ pub mod matrix;
 mod menu;
 pub mod note;
 pub mod pending;
+pub mod process_table;
 pub mod program;
 pub mod properties;
 pub mod replicated_log;

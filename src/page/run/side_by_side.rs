@@ -1,6 +1,6 @@
 //! Compares the same scenario under two protocols, showing their logs side by side, scene by scene.
 
-use super::replicated_log::table;
+use super::replicated_log::LogGrid;
 use crate::components::Tabs;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
@@ -62,14 +62,11 @@ fn side(page: &PageContext, title: &str, SceneView { about, link, ledger }: &Sce
     html! {
         <div class="telling">
             <h3>{ title }</h3>
-            <div class="ledger-room" tabindex="0" role="region" aria-label={title.to_owned()}>
-                { table::render_log_table(ledger, &|process| html! { format!("p{process}") }, language) }
-            </div>
+            <LogGrid log={ledger.clone()} />
             <p aria-live="polite">{ about }</p>
             <button type="button" class="chip" {onclick}>
                 { OPEN.say(language) }<span class="hidden">{ " (" }{ title }{ ")" }</span>
             </button>
-            <p class="quiet">{ table::log_table_caption(ledger, language) }</p>
         </div>
     }
 }

@@ -4,8 +4,8 @@
 //! stores only what changed, and equal elements are stored once.
 
 use bivalent_draw::stage::{
-    LabelSides, PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport, SvgElement,
-    choose_label_sides, draw_bare_message, draw_links, draw_message, draw_process, draw_tracks,
+    PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport, SvgElement,
+    draw_bare_message, draw_links, draw_message, draw_process, draw_token_legend, draw_tracks,
     hatch_pattern, is_process_unchanged,
 };
 use bivalent_draw::{Point, StageMotion};
@@ -56,7 +56,6 @@ pub struct StageRecorder {
     positions: BTreeMap<String, Point>,
     drawn: PreviousFrame,
     before: Option<StageSnapshot>,
-    spots: LabelSides,
 }
 
 impl StageRecorder {
@@ -75,7 +74,6 @@ impl StageRecorder {
             positions: BTreeMap::new(),
             drawn: PreviousFrame::default(),
             before: None,
-            spots: LabelSides::new(),
         }
     }
 
@@ -91,7 +89,15 @@ impl StageRecorder {
         let playhead = f64::from(view.step);
         let motion = StageMotion { playhead, playing: true, flows: false };
         let view = IdentityRc::new(view);
-        let picture = Rc::new(StageLayout::new(&view, frame, None, Some(motion), &self.drawn));
+        let picture = Rc::new(StageLayout::new(
+            &view,
+            frame,
+            self.language,
+            &[],
+            None,
+            Some(motion),
+            &self.drawn,
+        ));
         let shot = StageSnapshot {
             picture,
             marks: StageHighlights { hovered: process, ..StageHighlights::default() },
@@ -139,6 +145,9 @@ impl StageRecorder {
         let mut now: BTreeMap<(usize, String), usize> = BTreeMap::new();
         now.insert((0, "pattern".to_owned()), self.intern(hatch_pattern()));
         now.insert((0, "links".to_owned()), self.intern(draw_links(&scene)));
+        if let Some(legend) = draw_token_legend(&scene) {
+            now.insert((0, "legend".to_owned()), self.intern(legend));
+        }
         for one in &shot.picture.view.processes {
             let name = (1, format!("p{}", one.id));
             let is_alike = self.before.as_ref().is_some_and(|before| {
@@ -164,7 +173,7 @@ impl StageRecorder {
     }
 
     /// Returns the drawing of each message, centred on the origin so that the script can move it.
-    fn tokens(&mut self, scene: &StageScene<'_>) -> Vec<(String, SvgElement)> {
+    fn tokens(&self, scene: &StageScene<'_>) -> Vec<(String, SvgElement)> {
         let picture = scene.picture;
         let id = |index: usize| picture.view.messages[index].id.clone();
         let all =
@@ -174,12 +183,8 @@ impl StageRecorder {
             let small = |(lane, one)| draw_bare_message(scene, lane, one, (0.0, 0.0));
             return shown.map(|(lane, one)| (id(one.message_index), small((lane, one)))).collect();
         }
-        self.spots = choose_label_sides(self.language, picture, &self.spots);
-        let whole = |one, spot| draw_message(scene, one, (0.0, 0.0), false, spot);
-        let spot = |name: &String| self.spots.get(name).copied();
-        shown
-            .map(|(_, one)| (id(one.message_index), whole(one, spot(&id(one.message_index)))))
-            .collect()
+        let whole = |one| draw_message(scene, one, (0.0, 0.0), false);
+        shown.map(|(_, one)| (id(one.message_index), whole(one))).collect()
     }
 
     /// Interns an element and returns its index.

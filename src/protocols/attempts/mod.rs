@@ -61,6 +61,7 @@ use bivalent_engine::run::{
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::ProcessId;
+use bivalent_wire::MessageLabel;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
 use bivalent_wire::{ParameterGroup, QuorumProgress};
 use bivalent_wire::{phrase, say};
@@ -302,6 +303,12 @@ impl ProtocolText for Attempts {
             quorum: quorum_progress(process, n, language),
             decided: stable.decided,
         }
+    }
+
+    fn message_label(&self, message: &Message, _: Language) -> MessageLabel {
+        // A proposal is drawn as its value alone.
+        let name = matches!(message, Message::Value(_)).then(String::new);
+        MessageLabel { name, ..MessageLabel::default() }
     }
 
     fn kind_of(&self, message: &Message) -> usize {

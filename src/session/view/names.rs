@@ -26,6 +26,9 @@ pub fn in_network(figure: &Figure, view: &mut RunView) {
         process.seen.iter_mut().for_each(|message| rename(&mut message.text));
     }
     view.messages.iter_mut().for_each(|message| rename(&mut message.text));
+    for replica in view.ledger.iter_mut().flat_map(|ledger| &mut ledger.holders) {
+        rename(&mut replica.name);
+    }
     for row in view.ledger.iter_mut().flat_map(|ledger| &mut ledger.rows) {
         for entry in &mut row.cells {
             entry.what.iter_mut().chain(&mut entry.note).for_each(&mut rename);

@@ -33,6 +33,7 @@ pub(super) fn replicated_log(
     let mut log = protocol.replicated_log(all, language)?;
     for replica in &mut log.holders {
         let p = ProcessId(replica.process);
+        replica.name = p.to_string();
         replica.status = all.state_of(p).status;
         replica.byzantine = all.state_of(p).is_byzantine;
         replica.role = role(protocol, all, p, language);

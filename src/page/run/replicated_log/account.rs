@@ -13,8 +13,8 @@ pub struct LogPanelProps {
 }
 
 /// A button with a process's name that selects the process. Byzantine processes get an icon.
-pub fn render_process_button(page: &PageContext, props: &LogPanelProps, id: u32) -> Html {
-    let process = props.view.processes.get(id as usize);
+pub fn render_process_button(page: &PageContext, view: &RunView, id: u32) -> Html {
+    let process = view.processes.get(id as usize);
     let is_byzantine = process.is_some_and(|process| process.traitor);
     let session = page.session.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
@@ -23,7 +23,7 @@ pub fn render_process_button(page: &PageContext, props: &LogPanelProps, id: u32)
     html! {
         <button type="button" class={classes!("text-link", "who")} {onclick}>
             if is_byzantine { { icons::byzantine() }<span class="hidden">{ texts::BYZANTINE_LABEL.say(page.language) }{ " " }</span> }
-            { props.view.name(id) }
+            { view.name(id) }
         </button>
     }
 }
@@ -36,8 +36,8 @@ pub fn render_activity_summary(
 ) -> Html {
     let line = |line: &SummaryLineView| {
         html! {
-            <li class={classes!(line.who.is_none().then_some("plain-line"))}>
-                if let Some(id) = line.who { { render_process_button(page, props, id) } }
+            <li>
+                if let Some(id) = line.who { { render_process_button(page, &props.view, id) } }
                 <span>
                     if let Some(value) = line.mark { <ValueBadge {value} /> }
                     { &line.text }

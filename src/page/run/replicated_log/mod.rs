@@ -1,36 +1,35 @@
-//! The replicated log panel: the votes for the selected log slot, the replicas' logs as a table,
-//! and a summary of the current activity.
+//! The replicated log panel: the log grid, the votes for one log slot, and a summary of the current
+//! activity.
 
 mod account;
-pub mod table;
+mod grid;
 
-use self::account::{LogPanelProps, render_activity_summary, render_process_button};
-use self::table::render_server_logs_panel;
+pub use self::account::render_process_button;
+pub use self::grid::LogGrid;
+
+use self::account::{LogPanelProps, render_activity_summary};
 use crate::components::{ValueBadge, icons};
 use crate::context::{PageContext, use_page_context};
+use crate::state::{Selection, SelectionAction};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list};
-use bivalent_wire::{LogEntryView, LogRowView, QuorumProgress, ReplicaView, ReplicatedLogView};
+use bivalent_wire::{
+    CounterpartRun, LogEntryView, LogRowView, QuorumProgress, ReplicaView, ReplicatedLogView,
+};
 use yew::prelude::*;
 
 const BEFORE: Phrase = phrase!("Previous sequence number", "上一个序号");
 const AFTER: Phrase = phrase!("Next sequence number", "下一个序号");
 const FOLLOW: Phrase = phrase!("Follow the request in progress", "跟随正在处理的请求");
-const EMPTY: Phrase = phrase!("No request has a sequence number yet.", "还没有请求得到序号。");
-const SEQUENCE_NUMBER: Phrase = phrase!("sequence number", "序号");
+const OTHER_PROTOCOL: Phrase =
+    phrase!("The same scenario under other rules: ", "同一场景，换一种规则：");
 const WATER_MARKS: Phrase = phrase!("water marks", "水位");
 const REACHED: Phrase = phrase!("reached", "已到达");
 const NOT_YET: Phrase = phrase!("not yet", "尚未");
-const OUTSIDE: Phrase = phrase!("outside the water marks", "在水位之外");
-const ABOUT: Phrase = phrase!(
-    "One row per sequence number, one column per replica; the bars are the phases. \
-     Shaded numbers lie outside a replica's water marks.",
-    "每行是一个序号，每列是一个副本；竖条表示阶段。带阴影的序号在该副本的水位之外。"
-);
 
-/// Shows the votes for the selected log slot, the replicas' logs and a summary of the protocol's
+/// Shows the replicas' logs, the votes for the selected log slot and a summary of the protocol's
 /// activity.
 #[component]
 pub fn LogPanel(props: &LogPanelProps) -> Html {
@@ -40,9 +39,6 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
     let language = page.language;
     let view = &props.view;
     let Some(ledger) = &view.ledger else { return html! {} };
-    if ledger.parts {
-        return render_server_logs_panel(page, props, ledger);
-    }
     let is_there = |place: &u32| ledger.rows.iter().any(|row| row.place == *place);
     let place = chosen.filter(is_there).or(ledger.focus).filter(is_there);
     let row = place.and_then(|place| ledger.rows.iter().find(|row| row.place == place));
@@ -50,15 +46,19 @@ pub fn LogPanel(props: &LogPanelProps) -> Html {
         let chosen = chosen.setter();
         Callback::from(move |place| chosen.set(place))
     };
+    let session = page.session.clone();
+    let onselect = move |id| session.dispatch(SelectionAction::Select(Selection::Process(id)));
+    // With only two phases, the grid already shows them.
+    let row = row.filter(|_| ledger.stages.len() > 2);
     html! {
-        <section class="panel ledger" aria-label={ledger.title.clone()}>
+        <section class="panel ledger" tabindex="0" aria-label={ledger.title.clone()}>
+            <LogGrid log={ledger.clone()} onselect={Callback::from(onselect)} />
             if let Some(row) = row {
                 { head(page, ledger, row, chosen.is_some(), &choose) }
                 { phases(page, props, ledger, row) }
-                <p class="quiet">{ ABOUT.say(language) }</p>
-                { table(page, props, ledger, row.place, &choose) }
-            } else {
-                <p class="quiet">{ EMPTY.say(language) }</p>
+            }
+            if let Some(CounterpartRun { title, link, .. }) = &view.beside {
+                <p class="quiet">{ OTHER_PROTOCOL.say(language) }<a href={link.clone()}>{ title }</a></p>
             }
             if let Some(account) = &view.account { { render_activity_summary(page, props, account) } }
         </section>
@@ -128,7 +128,10 @@ fn phases(
             |(nth, title): (usize, &String)| phase(page, props, ids, cell, nth as u32, title);
         html! {
             <tr key={replica.process} class={classes!(replica.leads.then_some("leads"))}>
-                <th scope="row">{ render_process_button(page, props, replica.process) }</th>
+                <th scope="row">
+                    { render_process_button(page, &props.view, replica.process) }
+                    <span class="room-marks">{ format!("{}–{}", replica.room.0, replica.room.1) }</span>
+                </th>
                 { for ledger.stages.iter().enumerate().map(stage) }
             </tr>
         }
@@ -139,7 +142,7 @@ fn phases(
             <table class="phases">
                 <thead>
                     <tr>
-                        <td />
+                        <td>{ WATER_MARKS.say(language) }</td>
                         { for ledger.stages.iter().map(|stage| html! { <th scope="col">{ stage }</th> }) }
                     </tr>
                 </thead>
@@ -159,7 +162,7 @@ fn note(
 ) -> Option<Html> {
     let text = cell.note.as_ref()?;
     Some(
-        html! { <p class="quiet ledger-note">{ render_process_button(page, props, replica.process) }{ " " }{ text }</p> },
+        html! { <p class="quiet ledger-note">{ render_process_button(page, &props.view, replica.process) }{ " " }{ text }</p> },
     )
 }
 
@@ -215,85 +218,5 @@ fn dots(replicas: &[ReplicaView], votes: &QuorumProgress) -> Html {
             if replicas.len() <= MAX_DOTS { { for replicas.iter().map(dot) } }
             <b>{ format!("{}/{}", votes.have.len(), votes.need) }</b>
         </span>
-    }
-}
-
-/// The log table, with a row per slot and a column per replica.
-fn table(
-    page: &PageContext,
-    props: &LogPanelProps,
-    ledger: &ReplicatedLogView,
-    focus: u32,
-    choose: &Callback<Option<u32>>,
-) -> Html {
-    let language = page.language;
-    let column = |replica: &ReplicaView| {
-        let (low, high) = replica.room;
-        html! {
-            <th scope="col" key={replica.process} class={classes!(replica.leads.then_some("leads"))}>
-                { render_process_button(page, props, replica.process) }
-                <span class="part">{ &replica.part }</span>
-                <span class="room-marks" title={WATER_MARKS.say(language)}>{ format!("{low}–{high}") }</span>
-            </th>
-        }
-    };
-    let row = |row: &LogRowView| {
-        let choose = choose.clone();
-        let place = row.place;
-        let onclick = Callback::from(move |_: MouseEvent| choose.emit(Some(place)));
-        let is_focus = place == focus;
-        let cells = ledger.holders.iter().zip(&row.cells);
-        html! {
-            <tr key={place} class={classes!(is_focus.then_some("focus"))}>
-                <th scope="row">
-                    <button type="button" class="chip" aria-pressed={is_focus.to_string()} {onclick}>
-                        <span class="hidden">{ SEQUENCE_NUMBER.say(language) }{ " " }</span>{ place }
-                    </button>
-                </th>
-                { for cells.map(|(replica, cell)| log_cell(page, ledger, replica, place, cell)) }
-            </tr>
-        }
-    };
-    html! {
-        <div class="ledger-room" tabindex="0" role="region" aria-label={ledger.title.clone()}>
-            <table class="log">
-                <thead><tr><td />{ for ledger.holders.iter().map(column) }</tr></thead>
-                <tbody>{ for ledger.rows.iter().map(row) }</tbody>
-            </table>
-        </div>
-    }
-}
-
-fn log_cell(
-    page: &PageContext,
-    ledger: &ReplicatedLogView,
-    replica: &ReplicaView,
-    place: u32,
-    cell: &LogEntryView,
-) -> Html {
-    let (low, high) = replica.room;
-    let is_outside = place <= low || place > high;
-    let stage = cell.stage.checked_sub(1).and_then(|stage| ledger.stages.get(stage as usize));
-    let outside = is_outside.then(|| OUTSIDE.say(page.language)).filter(|_| place > high);
-    let parts = [stage.map(String::as_str), cell.what.as_deref(), cell.note.as_deref(), outside];
-    let said = parts.into_iter().flatten().collect::<Vec<_>>().join(", ");
-    let class = classes!(
-        "holding",
-        is_outside.then_some("outside"),
-        (place == high).then_some("high-mark"),
-        (place == low).then_some("low-mark"),
-    );
-    let bar = |nth: usize| {
-        html! { <i class={classes!("bar", ((nth as u32) < cell.stage).then_some("full"))} /> }
-    };
-    html! {
-        <td {class} title={said.clone()}>
-            <span class="hidden">{ said }</span>
-            <span class="bars" aria-hidden="true">{ for (0..ledger.stages.len()).map(bar) }</span>
-            <span class="held-what" aria-hidden="true">
-                if let Some(value) = cell.mark { <ValueBadge {value} /> }
-                { cell.what.clone().unwrap_or_default() }
-            </span>
-        </td>
     }
 }

@@ -12,8 +12,8 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Computes the layout of the network view, and recomputes it only when the run, the viewport or a
-/// dragged process changes.
+/// Computes the layout of the network view, and recomputes it only when the run, the viewport, the
+/// playback mode or a dragged process changes.
 #[hook]
 pub fn use_network_layout(
     view: &IdentityRc<RunView>,
@@ -24,13 +24,11 @@ pub fn use_network_layout(
 ) -> Rc<StageLayout> {
     let page = &use_page_context();
     let motion = page.session.animation_state();
-    let flows = motion.map(|motion| motion.flows);
+    let mode = motion.map(|motion| (motion.flows, motion.playing));
     let buttons = use_memo((frame, page.language), |_| button_areas(panel, frame.zoom));
-    use_memo((view.clone(), frame, pull.dragged_process(), flows), |(view, ..)| {
-        let mut picture =
-            StageLayout::new(view, frame, pull.dragged_process(), motion, &drawn.borrow());
-        picture.buttons.clone_from(&buttons);
-        picture
+    let moved = pull.dragged_process();
+    use_memo((view.clone(), frame, moved, mode), |(view, ..)| {
+        StageLayout::new(view, frame, page.language, &buttons, moved, motion, &drawn.borrow())
     })
 }
 
@@ -61,19 +59,16 @@ pub fn use_message_animation(
     drawn: &Rc<RefCell<PreviousFrame>>,
 ) {
     let session = use_page_context().session;
-    let spans = use_mut_ref(motion::TimerDurations::new);
     let drawn = drawn.clone();
     let drawing = drawing.clone();
     let crowd = crowd.clone();
     use_effect_with((picture.clone(), roving), move |(picture, _)| {
         if let Some(drawing) = drawing.cast::<Element>() {
             let crowd = crowd.cast::<Element>();
-            let spans = &mut spans.borrow_mut();
             session.set_playhead_listener(motion::create_animation_callback(
                 &drawing,
                 crowd,
                 picture.clone(),
-                spans,
                 drawn,
             ));
         }

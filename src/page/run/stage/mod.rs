@@ -21,8 +21,8 @@ use crate::state::{ActionRejectionReasons, IdentityRc, PageState, PropertyHighli
 use crate::texts;
 use bivalent_draw::stage::{
     PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport, draw_latencies,
-    draw_link_legend, draw_links, draw_message_batch, draw_scale_bar, extend_line, hatch_pattern,
-    line_path, partition_groups, round_to_tenths,
+    draw_link_legend, draw_links, draw_message_batch, draw_scale_bar, draw_token_legend,
+    extend_line, hatch_pattern, line_path, partition_groups, round_to_tenths,
 };
 use bivalent_draw::{EventCache, Point};
 use bivalent_wire::property::ASSUMPTIONS;
@@ -52,7 +52,7 @@ pub fn render_network_view(
     html! {
         <NetworkView view={view.clone()} throttled={throttled.clone()} log={state.log.clone()}
             selected={state.selection.selected.clone()} menu={state.selection.is_menu_open} refusals={state.refusals.clone()}
-            hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} toast_id={state.toast.as_ref().map(|toast| toast.0)} />
+            playing={state.playback.playing} hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} toast_id={state.toast.as_ref().map(|toast| toast.0)} />
     }
 }
 
@@ -67,6 +67,8 @@ pub struct NetworkViewProps {
     pub menu: bool,
     /// For each user action checked: why it is currently impossible, if it is.
     pub refusals: ActionRejectionReasons,
+    /// True during playback. When it ends, messages return to positions where nothing overlaps.
+    pub playing: bool,
     /// The step that is hovered or focused.
     pub hovered_step: Option<u32>,
     /// The property whose supporting events are highlighted.
@@ -131,6 +133,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
         format!("0 0 {} {}", round_to_tenths(frame.width), round_to_tenths(frame.height));
     let around = [
         draw_scale_bar(&scene),
+        draw_token_legend(&scene),
         Some(draw_link_legend(&scene)),
         draw_latencies(&scene, pull.dragged_process()),
     ];

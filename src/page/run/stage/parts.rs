@@ -3,8 +3,8 @@
 use crate::components::render_svg_element;
 use crate::context::use_page_context;
 use bivalent_draw::stage::{
-    LabelSides, MessageToken, StageHighlights, StageLayout, StageScene, choose_label_sides,
-    draw_message, draw_process, draw_tracks, is_process_unchanged,
+    MessageToken, StageHighlights, StageLayout, StageScene, draw_message, draw_process,
+    draw_tracks, is_process_unchanged,
 };
 use bivalent_wire::words::Language;
 use std::rc::Rc;
@@ -54,7 +54,6 @@ pub struct InFlightMessagesProps {
 #[component]
 pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
     let language = use_page_context().language;
-    let before = use_mut_ref(LabelSides::new);
     let InFlightMessagesProps { picture, marks: highlights, roving } = props;
     let scene = StageScene { picture, language, highlights };
     let messages = &picture.view.messages;
@@ -63,27 +62,22 @@ pub fn InFlightMessages(props: &InFlightMessagesProps) -> Html {
     let is_next = |token: &&MessageToken| {
         roving.as_ref().is_some_and(|id| messages[token.message_index].id == *id)
     };
-    let entry = all().find(is_next).or_else(|| all().next());
+    let is_drawn = |token: &&MessageToken| token.count > 0 || picture.is_crowded();
+    let entry = all().filter(is_drawn).find(is_next).or_else(|| all().find(is_drawn));
     // The initial positions, since a frame may be shown before playback moves them.
     let places = picture.message_positions(picture.start_playhead());
-    let draw = |one: &MessageToken, spot| {
+    let draw = |one: &MessageToken| {
         let is_entry = entry.is_some_and(|entry| entry.message_index == one.message_index);
         let at = places.get(one.message_index).copied().unwrap_or_default();
-        render_svg_element(&draw_message(&scene, one, at, is_entry, spot))
+        render_svg_element(&draw_message(&scene, one, at, is_entry))
     };
     if picture.is_crowded() {
-        return html! { <g class="messages">{ for entry.map(|one| draw(one, None)) }</g> };
+        return html! { <g class="messages">{ for entry.map(draw) }</g> };
     }
-    let spots = choose_label_sides(language, picture, &before.borrow());
-    let mut shown: Vec<&MessageToken> = all().filter(|token| token.count > 0).collect();
-    // Draw labelled messages above unlabelled ones.
-    shown.sort_by_key(|token| picture.is_drawn_in_full(&messages[token.message_index]));
-    let html = html! {
+    html! {
         <g class="messages">
             { for draw_tracks(picture).iter().map(render_svg_element) }
-            { for shown.into_iter().map(|one| draw(one, spots.get(&messages[one.message_index].id).copied())) }
+            { for all().filter(is_drawn).map(draw) }
         </g>
-    };
-    *before.borrow_mut() = spots;
-    html
+    }
 }

@@ -132,7 +132,17 @@ impl PointerController {
                 _ if controller.is_cut_mode => DragSource::Background,
                 Some(StageTarget::Thing(Selection::Process(id))) => DragSource::Process(id),
                 None | Some(StageTarget::Thing(Selection::Link(..))) => DragSource::Background,
-                Some(_) => return controller.session.pause(),
+                // Pausing moves the messages, so the `click` that follows would miss.
+                Some(StageTarget::Thing(thing)) if controller.session.state().playback.playing => {
+                    let (source, pointer) = (DragSource::Background, event.pointer_id());
+                    let drag = DragState { source, pointer, start, phase: DragPhase::Released };
+                    controller.drag.replace(Some(drag));
+                    return controller.session.select_and_pause(thing);
+                }
+                Some(_) => {
+                    controller.drag.take();
+                    return controller.session.pause();
+                }
             };
             if matches!(source, DragSource::Process(_)) {
                 controller.session.pause();
@@ -235,9 +245,13 @@ impl PointerController {
         let controller = self.clone();
         Callback::from(move |event: PointerEvent| {
             let at = controller.point_of(&event);
-            let Some(mut drag) = controller.drag.take().filter(DragState::is_dragging) else {
+            let Some(mut drag) = controller.drag.take() else { return };
+            if !drag.is_dragging() {
+                controller
+                    .drag
+                    .replace(Some(drag).filter(|drag| drag.phase == DragPhase::Released));
                 return;
-            };
+            }
             let source = drag.source;
             let start = drag.start;
             drag.phase = DragPhase::Released;

@@ -1,0 +1,224 @@
+//! Finds a free spot for each message in flight.
+//!
+//! A named marker slides along its link until it covers nothing. If some marker finds no spot,
+//! messages of one kind on one link are bundled. If that is not enough, the markers shrink to
+//! tokens, and finally each link gets a single bundle.
+
+use super::geometry::{Rect, point_at_turn};
+use super::layout::{PreviousPositions, StageLayout};
+use super::pill::{Pill, PillForm};
+use crate::shape::Point;
+use bivalent_wire::MessageView;
+
+/// With more messages than this, their content is omitted.
+const MAX_DETAILED_MESSAGES: usize = 8;
+
+/// This many messages of one kind on one link are bundled even if there is room.
+const MIN_FORCED_BUNDLE: usize = 4;
+
+/// The positions at which a message may wait, as fractions of the way to its receiver, in order of
+/// preference.
+const REST_POSITIONS: [f64; 13] =
+    [0.46, 0.38, 0.54, 0.3, 0.62, 0.22, 0.7, 0.14, 0.78, 0.06, 0.86, 0.0, 0.94];
+
+/// The distances by which a marker may move sideways and still touch its link.
+const SIDESTEPS: [f64; 3] = [0.0, 9.0, -9.0];
+
+/// The search around a link: (spacing of the rings, points per ring).
+const RINGS: (f64, u32) = (8.0, 16);
+
+/// The minimum gap between two markers.
+const GAP: f64 = 2.0;
+
+/// The waiting position of a marker.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Spot {
+    /// The fraction of the way to the receiver.
+    pub part: f64,
+    /// The displacement from the link.
+    pub offset: Point,
+}
+
+/// Messages on one link that share a marker.
+pub struct Bundle {
+    /// Indexes in `RunView::messages`, in order of arrival.
+    pub members: Vec<usize>,
+    pub form: PillForm,
+    pub spot: Spot,
+}
+
+/// The rule by which messages on one link are bundled.
+#[derive(Clone, Copy, PartialEq)]
+enum Grouping {
+    Separate,
+    ByKind,
+    ByLink,
+}
+
+/// True if one marker can stand for both messages.
+fn look_alike(a: &MessageView, b: &MessageView) -> bool {
+    (&a.kind, a.held, a.forged, a.label.accepts) == (&b.kind, b.held, b.forged, b.label.accepts)
+        && (a.mark == b.mark || !a.label.terms.is_empty())
+}
+
+impl StageLayout {
+    /// Bundles and places the messages. `links` lists the messages of each link in order of arrival.
+    pub(super) fn place_messages(
+        &self,
+        links: &[Vec<usize>],
+        known: &PreviousPositions<'_>,
+    ) -> Vec<Bundle> {
+        use PillForm::{Detailed, Named, Token};
+        let is_sparse = self.view.messages.len() <= MAX_DETAILED_MESSAGES && !self.viewport.brief;
+        let attempts: [(Grouping, &[PillForm]); 5] = [
+            (Grouping::Separate, &[Detailed, Named]),
+            (Grouping::Separate, &[Named]),
+            (Grouping::ByKind, &[Named]),
+            (Grouping::ByKind, &[Token]),
+            (Grouping::ByLink, &[Token]),
+        ];
+        let attempt = |(grouping, forms)| self.try_placing(links, grouping, forms, known);
+        attempts.into_iter().skip(usize::from(!is_sparse)).find_map(attempt).unwrap_or_default()
+    }
+
+    /// Returns the marker for messages on one link.
+    pub(super) fn pill(&self, members: &[usize], form: PillForm) -> Pill {
+        let first = &self.view.messages[members[0]];
+        match members.iter().all(|index| look_alike(first, &self.view.messages[*index])) {
+            true => Pill::new(&self.view, first, members.len(), form, self.language),
+            false => Pill::mixed(members.len(), first.held, form, self.language),
+        }
+    }
+
+    /// Places each bundle in the first of `forms` that fits. Never fails for [`Grouping::ByLink`].
+    fn try_placing(
+        &self,
+        links: &[Vec<usize>],
+        grouping: Grouping,
+        forms: &[PillForm],
+        known: &PreviousPositions<'_>,
+    ) -> Option<Vec<Bundle>> {
+        let previous = |members: &[usize]| {
+            members.iter().find_map(|it| Some(known.get(self.view.messages[*it].id.as_str())?.1))
+        };
+        let mut groups = Vec::new();
+        let mut new = Vec::new();
+        for members in links.iter().flat_map(|link| self.group(link, grouping)) {
+            // Messages that are already waiting choose first, so that they stay where they are.
+            if previous(&members).is_some() { &mut groups } else { &mut new }.push(members);
+        }
+        groups.append(&mut new);
+        let is_last_resort = grouping == Grouping::ByLink;
+        let mut bundles = Vec::new();
+        let mut areas = Vec::new();
+        for members in groups {
+            let find = |&form: &PillForm| {
+                let found =
+                    self.find_spot(&members, form, previous(&members), is_last_resort, &areas)?;
+                Some((form, found))
+            };
+            let anywhere = (Spot { part: REST_POSITIONS[0], ..Spot::default() }, Rect::default());
+            let found = forms.iter().find_map(find);
+            let (form, (spot, area)) =
+                found.or(is_last_resort.then_some((PillForm::Token, anywhere)))?;
+            areas.push(area);
+            bundles.push(Bundle { members, form, spot });
+        }
+        // A token gets its name back if there is room after all.
+        for (nth, bundle) in bundles.iter_mut().enumerate() {
+            if bundle.form == PillForm::Token {
+                let own = std::mem::take(&mut areas[nth]);
+                let named = self.find_spot(
+                    &bundle.members,
+                    PillForm::Named,
+                    Some(bundle.spot),
+                    false,
+                    &areas,
+                );
+                areas[nth] = named.map_or(own, |(_, area)| area);
+                if let Some((spot, _)) = named {
+                    (bundle.form, bundle.spot) = (PillForm::Named, spot);
+                }
+            }
+        }
+        Some(bundles)
+    }
+
+    fn group(&self, link: &[usize], grouping: Grouping) -> Vec<Vec<usize>> {
+        let messages = &self.view.messages;
+        let mut groups: Vec<Vec<usize>> = Vec::new();
+        for &index in link {
+            let is_alike = |other: usize| look_alike(&messages[index], &messages[other]);
+            let joins = |first: usize| match grouping {
+                Grouping::Separate => {
+                    is_alike(first)
+                        && link.iter().filter(|it| is_alike(**it)).count() >= MIN_FORCED_BUNDLE
+                }
+                Grouping::ByKind => is_alike(first),
+                Grouping::ByLink => messages[first].held == messages[index].held,
+            };
+            match groups.iter_mut().find(|group| joins(group[0])) {
+                Some(group) => group.push(index),
+                None => groups.push(vec![index]),
+            }
+        }
+        groups
+    }
+
+    /// Returns a free spot for a marker, and the area that it covers there. The spot is on the
+    /// link, unless the marker `may_leave` it.
+    fn find_spot(
+        &self,
+        members: &[usize],
+        form: PillForm,
+        previous: Option<Spot>,
+        may_leave: bool,
+        others: &[Rect],
+    ) -> Option<(Spot, Rect)> {
+        let message = &self.view.messages[members[0]];
+        let track = self.track_between(message.from, message.to)?.shortened(self.radius);
+        let bounds = self.pill(members, form).bounds((0.0, 0.0)).grown_by(GAP / 2.0);
+        let fit = |spot: Spot| {
+            let area = bounds.translated_by(track.point_at(spot.part)).translated_by(spot.offset);
+            self.is_free(&area, others).then_some((spot, area))
+        };
+        // A message to oneself has no line, so it may wait anywhere near its process.
+        let rings = match (may_leave, message.from == message.to) {
+            (true, _) => 40,
+            (false, true) => 7,
+            (false, false) => 0,
+        };
+        let is_near =
+            |spot: &Spot| rings > 0 || spot.offset.0.abs().max(spot.offset.1.abs()) <= SIDESTEPS[1];
+        if let Some(found) = previous.filter(is_near).and_then(fit) {
+            return Some(found);
+        }
+        for aside in SIDESTEPS {
+            let (x, y) = track.point_beside(0.0, aside);
+            let offset = (x - track.from.0, y - track.from.1);
+            let found = REST_POSITIONS.iter().find_map(|&part| fit(Spot { part, offset }));
+            if found.is_some() {
+                return found;
+            }
+        }
+        let (spacing, points) = RINGS;
+        (0..rings * points).find_map(|nth| {
+            let radius = f64::from(1 + nth / points) * spacing;
+            let (x, y) = point_at_turn(f64::from(nth % points) / f64::from(points));
+            fit(Spot { part: REST_POSITIONS[0], offset: (x * radius, y * radius) })
+        })
+    }
+
+    /// True if an area is inside the panel and covers no process, no label and none of `others`.
+    pub(super) fn is_free(&self, area: &Rect, others: &[Rect]) -> bool {
+        let panel =
+            Rect { min: (0.0, 0.0), max: (self.viewport.width, self.viewport.content_height()) };
+        panel.contains(area) && self.covers_nothing(area, others)
+    }
+
+    pub(super) fn covers_nothing(&self, area: &Rect, others: &[Rect]) -> bool {
+        let reach = self.viewport.radius + if self.viewport.has_side_space { 12.0 } else { 8.0 };
+        !others.iter().chain(&self.taken).any(|other| other.intersects(area))
+            && self.points.iter().all(|at| area.distance_to(*at) >= reach)
+    }
+}

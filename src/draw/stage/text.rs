@@ -1,0 +1,29 @@
+//! Measurement and formatting of the texts in a drawing.
+
+/// Estimates the width of a line of text in the page's typeface, at regular weight.
+pub fn text_width(text: &str, size: f64) -> f64 {
+    let width = |letter: char| match letter {
+        'i' | 'j' | 'l' | 'I' | '.' | ',' | ':' | ';' | '\'' | ' ' | '·' => 0.29,
+        'f' | 'r' | 't' | '(' | ')' | '[' | ']' | '/' => 0.39,
+        'm' | 'w' | 'M' | 'W' | '%' | '@' => 0.92,
+        'A'..='Z' => 0.7,
+        '0'..='9' | '×' | '–' | '=' | '+' => 0.65,
+        '!'..='~' => 0.59,
+        _ => 1.0,
+    };
+    text.chars().map(width).sum::<f64>() * size
+}
+
+/// Estimates the width of a line of bold text.
+pub fn bold_width(text: &str, size: f64) -> f64 {
+    text_width(text, size) * 1.04
+}
+
+/// Returns a text with its first letter in upper case.
+pub fn capitalized(text: &str) -> String {
+    let mut text = text.to_owned();
+    if let Some(first) = text.get_mut(..1) {
+        first.make_ascii_uppercase();
+    }
+    text
+}
