@@ -282,7 +282,7 @@ fn diagram_depends_only_on_its_link() {
     let ours = session_svg(session.as_mut(), how, Language::English);
     assert_eq!(link_svg(&link, None, how, Language::English).as_ref(), Ok(&ours));
     assert!(ours.starts_with("<svg xmlns=\"http://www.w3.org/2000/svg\""));
-    assert!(ours.contains("step 20") && ours.contains("#15171a"));
+    assert!(ours.contains("step 20") && ours.contains("#1c1f23"));
     assert!(ours.contains(&link.replace('&', "&amp;")), "it says which run it shows");
 }
 

@@ -109,6 +109,7 @@ async function licenses() {
     ...[...own, ...(await packages())].map(([text, names]) => [names.join("\n"), text]),
     ["The tables of characters in Rust's standard library", unicode()],
     ["The letters of pictures in pixels, a part of Noto Sans CJK SC", read("src/raster/font/OFL.txt")],
+    ["The font of the page, a subset of Inter", read("www/font/OFL.txt")],
     ["The Apache License 2.0", read("LICENSE-APACHE")],
   ];
   const line = "=".repeat(80);

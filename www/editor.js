@@ -88,7 +88,7 @@ const theme = EditorView.theme({
   ".cm-selectionBackground, &.cm-focused .cm-selectionBackground": { backgroundColor: "var(--faint) !important" },
   ".own-word": { fontWeight: "600" },
   ".own-comment": { color: "var(--quiet)" },
-  ".own-text": { color: "var(--link)" },
+  ".own-text": { color: "var(--past)" },
   ".own-ran": { backgroundColor: "var(--wash)" },
   ".own-last": { boxShadow: "inset 3px 0 var(--highlight)" },
   ".own-wrong": { textDecoration: "underline wavy var(--violated)" },

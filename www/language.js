@@ -16,4 +16,5 @@
   const asked = [query.get("lang"), kept(), ...navigator.languages];
   const ours = asked.map((name) => name?.slice(0, 2).toLowerCase()).find((name) => name === "en" || name === "zh");
   document.documentElement.lang = ours === "zh" ? "zh-Hans" : "en";
+  document.documentElement.toggleAttribute("data-embed", query.has("embed") || location.pathname.endsWith("/embed.html"));
 })();

@@ -144,7 +144,7 @@ fn picture(preview: &Preview) -> Result<Vec<u8>, Box<dyn Error>> {
     let svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
          height=\"{height}\" font-family=\"system-ui, sans-serif\">\
-         <path fill=\"#fbfaf7\" d=\"M0 0H{width}V{height}H0z\"/>{diagram}\
+         <path fill=\"#ffffff\" d=\"M0 0H{width}V{height}H0z\"/>{diagram}\
          <text x=\"40\" y=\"590\" font-size=\"30\" font-weight=\"600\" fill=\"#1b1b1a\">Bivalent</text></svg>"
     );
     Ok(rasterize(&svg, SCALE.0 as f32 / SCALE.1 as f32)?.png)

@@ -35,11 +35,11 @@ pub const VALUE_COLOUR_COUNT: u32 = 5;
 
 /// Every colour except those of values: (colour, CSS custom property, light theme, dark theme).
 pub const PALETTE: [(PaletteColour, &str, &str, &str); 10] = [
-    (PaletteColour::Background, "paper", "#fbfaf7", "#15171a"),
+    (PaletteColour::Background, "paper", "#ffffff", "#1c1f23"),
     (PaletteColour::Foreground, "ink", "#1b1b1a", "#e8e6e1"),
     (PaletteColour::Muted, "quiet", "#5a5852", "#a8a59d"),
     (PaletteColour::Faint, "faint", "#c9c5bb", "#454a52"),
-    (PaletteColour::Rule, "rule", "#e2dfd7", "#2d3137"),
+    (PaletteColour::Rule, "rule", "#e8e5de", "#2d3137"),
     (PaletteColour::Wash, "wash", "#f1eee6", "#23272c"),
     (PaletteColour::Highlight, "highlight", "#5b3fa8", "#b9a3f5"),
     (PaletteColour::Past, "past", "#3f5bb5", "#93acf7"),
@@ -291,7 +291,7 @@ mod tests {
     fn values_cycle_through_colours() {
         assert_eq!(PaletteColour::Value(6).hex(ColourTheme::Light), VALUE_COLOURS[1].0);
         assert_eq!(PaletteColour::Value(6).hex(ColourTheme::Dark), VALUE_COLOURS[1].0);
-        assert_eq!(PaletteColour::Background.hex(ColourTheme::Dark), "#15171a");
+        assert_eq!(PaletteColour::Background.hex(ColourTheme::Dark), "#1c1f23");
     }
 
     #[test]

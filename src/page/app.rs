@@ -1,22 +1,20 @@
 //! The root component of the page: creates the state and the session, and shows the open document.
 
+use crate::components::bug_buttons;
 use crate::context::PageContext;
-use crate::course::lesson::{LessonPanel, LessonSubject};
-use crate::course::question::render_question_panel;
 use crate::history::HistoryEditor;
-use crate::overlay::OverlayPage;
+use crate::overlay::{OverlayPage, has_variants};
 use crate::platform::browser;
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::announcer::Narrator;
-use crate::run::flp_game::is_flp_game;
-use crate::run::suggestions::Suggestions;
 use crate::session::{SessionHandle, import};
 use crate::shell::dialogs::ActiveDialog;
 use crate::shell::engine_error::EngineFailureAlert;
-use crate::shell::header::{Header, current_heading};
+use crate::shell::header::{Header, Location};
 use crate::shell::keyboard;
 use crate::shell::preferences::{apply_preferences, preferred_language, preferred_theme};
 use crate::shell::run_layout::{RunLayout, lesson_section_key};
+use crate::shell::side_panel::SidePanel;
 use crate::shell::toast::render_error_toast;
 use crate::shell::update::UpdateBanner;
 use crate::state::{Document, LayoutAction, LayoutState, PageState};
@@ -41,37 +39,30 @@ pub fn App() -> Html {
     use_effect_with((state.language, state.theme), |(language, theme)| {
         apply_preferences(*language, *theme)
     });
-    use_effect_with(state.layout.clone(), LayoutState::save_open_panes);
+    use_effect_with(state.layout.is_side_by_side, |is_on| LayoutState::save_side_by_side(*is_on));
+    let is_narrow = use_is_narrow_layout();
     let has_cover = state.selection.is_menu_open
-        || state.layout.has_dialog_or_drawer()
-        || state.layout.maximized.is_some();
+        || state.layout.dialog.is_some()
+        || is_narrow && state.layout.is_side_expanded
+        || state.layout.maximized.is_some()
+        || state.layout.is_presenting();
     use_effect_with((page.session.clone(), has_cover), |(session, is)| {
         session.set_dialog_open(*is)
     });
-    // The header is minimal when the run is shown without panels, a lesson or a question.
-    let is_narrow = use_is_narrow_layout();
-    let is_free = state.course.open_lesson.is_none()
-        && state.overlay_network().is_none()
-        && state.course.open_question.is_none();
-    let has_program = state.run_view().is_some_and(|view| view.program.is_some());
-    let is_bare = state.layout.panes.is_empty() && !has_program;
-    let is_minimal = is_free && (is_narrow || is_bare || state.layout.is_presenting());
-    let heading = current_heading(&state);
     if !state.has_open_document() && state.toast.is_none() && state.failure.is_none() {
         return Html::from_html_unchecked(browser::placeholder_html().trim().to_owned().into());
     }
     let session = page.session.clone();
+    let content = document(&page, &state);
     let light = move |_: MouseEvent| session.dispatch(LayoutAction::Blackout(false));
     html! {
         <ContextProvider<PageContext> context={page}>
-            { render_question_panel(&state) }
-            <Header theme={state.theme} {heading} {is_minimal}>
-                if let Some(view) = state.run_view().cloned().filter(|view| is_free && !is_flp_game(view)) {
-                    <Suggestions {view} is_found={state.current_counterexample().is_some()} playing={state.playback.playing} />
-                }
-            </Header>
+            <Header theme={state.theme} location={Location::of(&state)} />
             <UpdateBanner />
-            <>{ document(&state) }</>
+            <main class={classes!("frame", state.layout.is_presenting().then_some("presenting"))}>
+                <SidePanel state={(*state).clone()} />
+                <>{ content }</>
+            </main>
             if let Some(view) = state.run_view() {
                 <Narrator view={view.clone()} playing={state.playback.playing} speed={state.playback.speed} />
             }
@@ -88,20 +79,18 @@ pub fn App() -> Html {
 }
 
 /// Renders the open document: a simulation run, an overlay network or a history of operations.
-fn document(state: &PageState) -> Html {
+fn document(page: &PageContext, state: &PageState) -> Html {
     let course = &state.course;
     match &state.document {
         Some(Document::Overlay(overlay)) => html! {
             <OverlayPage key={lesson_section_key(state)} theme={state.theme} overlay={overlay.clone()}
-                reading={course.open_lesson.clone()} />
+                reading={course.open_lesson.clone()} layout={state.layout.clone()}
+                bugs={bug_buttons(page, state, &overlay.view.broken_rules, has_variants(&overlay.view))} />
         },
         Some(Document::History(view)) => html! {
-            <main class="lab-places">
+            <div class="places lab-places">
                 <HistoryEditor view={view.clone()} waits={course.has_unanswered_question() || course.awaits_prediction()} />
-                if let Some(reading) = course.open_lesson.clone() {
-                    <div class="reasons reading"><LessonPanel {reading} beside={LessonSubject::from_history(view)} /></div>
-                }
-            </main>
+            </div>
         },
         Some(Document::Run(_)) | None => html! { <RunLayout state={state.clone()} /> },
     }

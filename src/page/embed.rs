@@ -252,7 +252,7 @@ fn run_parts(
     EmbedParts {
         bugs: view.broken_rules.clone(),
         picture: html! {
-            <div class="embed-hands" inert={options.readonly}>{ render_network_view(state, view, view) }</div>
+            <div class="embed-hands" inert={options.readonly}>{ render_network_view(state, view) }</div>
         },
         last_event: html! {
             <>

@@ -18,6 +18,7 @@ pub mod intervention;
 mod lesson;
 pub mod overlay;
 mod packet;
+pub mod presentation;
 pub mod property;
 mod question;
 mod replicated_log;

@@ -6,6 +6,7 @@ use super::explore::{ExplorationStatus, RoundResult};
 use super::failures::FailureRow;
 use super::history::HistoryView;
 use super::overlay::OverlayAnswer;
+use super::presentation::{ActionHints, ViewKind};
 use super::replicated_log::{QuorumProgress, ReplicatedLogView, SummaryView};
 use super::role::{MessageLabel, RoleView};
 use super::script::ScriptView;
@@ -155,6 +156,15 @@ pub struct ConditionResult {
 pub struct RunView {
     /// The protocol's identifier in URLs.
     pub protocol: String,
+    /// The protocol's display name.
+    #[serde(default)]
+    pub algorithm: String,
+    /// The views that open in the first and the second pane.
+    #[serde(default)]
+    pub opens: (ViewKind, ViewKind),
+    /// The protocol-specific parts of the row of actions.
+    #[serde(default)]
+    pub actions: ActionHints,
     /// The name of the lesson about this protocol.
     pub lesson: Option<String>,
     /// The run's display name.

@@ -285,10 +285,10 @@ test("the gallery draws its scenarios when they come into view, in the theme's c
   const all = await page.locator(".scenario").count();
   assert.ok((await pictures.count()) < all, "what is not in view is not drawn yet");
   const source = async () => decodeURIComponent(await pictures.first().getAttribute("src"));
-  assert.ok((await source()).includes("#fbfaf7"), "light");
+  assert.ok((await source()).includes("#ffffff"), "light");
   assert.ok(await pictures.first().evaluate((picture) => picture.decode().then(() => picture.naturalWidth > 0)));
   await page.emulateMedia({ colorScheme: "dark" });
-  await until(async () => (await source()).includes("#15171a"), "dark pictures");
+  await until(async () => (await source()).includes("#1c1f23"), "dark pictures");
   await page.locator(".scenario").last().scrollIntoViewIfNeeded();
   await page.locator(".scenario").last().locator("img").waitFor();
 });

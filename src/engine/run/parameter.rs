@@ -475,6 +475,11 @@ impl ProtocolSettings {
         })
     }
 
+    /// True if a parameter can enable a deliberate bug.
+    pub fn offers_bugs(&self) -> bool {
+        self.parameters().any(|p| matches!(p.kind, ParameterKind::Variant(_)))
+    }
+
     /// True if a deliberate bug is enabled.
     pub fn has_bug(&self) -> bool {
         self.enabled_bugs().next().is_some()

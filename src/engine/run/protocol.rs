@@ -5,6 +5,7 @@ use super::scenario::Scenario;
 use crate::check::{Monitor, VerdictStatus};
 use crate::sim::{LocalClock, Process, ProcessId};
 use bivalent_wire::intervention::Intervention;
+use bivalent_wire::presentation::Presentation;
 use bivalent_wire::words::Phrase;
 use std::collections::BTreeMap;
 
@@ -26,6 +27,8 @@ pub struct ProtocolInfo {
     pub kinds: &'static [(&'static str, Phrase)],
     /// True if clients get responses from a store, instead of a decision.
     pub is_store: bool,
+    /// The views that open first, and the name of the leader's role.
+    pub presentation: Presentation,
     /// The lesson about the protocol: a folder of `www/lessons/`.
     pub lesson: Option<&'static str>,
     /// The protocol's entry in the historical timeline of distributed computing, if it has one.

@@ -14,8 +14,6 @@ pub struct DividerProps {
     pub name: &'static str,
     /// The divider's label for screen readers.
     pub label: AttrValue,
-    /// True for a vertical divider, between left and right.
-    pub upright: bool,
     /// The default position, in percent of the container.
     pub usual: i32,
     /// The minimum position, in percent.
@@ -49,7 +47,6 @@ pub fn Divider(props: &DividerProps) -> Html {
             }
         }
     };
-    let upright = props.upright;
     let onpointerdown = {
         let is_dragging = is_dragging.clone();
         Callback::from(move |event: PointerEvent| {
@@ -65,10 +62,17 @@ pub fn Divider(props: &DividerProps) -> Html {
         let room = props.room.clone();
         let put = put.clone();
         Callback::from(move |event: PointerEvent| {
-            if let (true, Some(at)) =
-                (*is_dragging.borrow(), pointer_percent(&room, &event, upright))
-            {
+            if let (true, Some(at)) = (*is_dragging.borrow(), pointer_percent(&room, &event)) {
                 put(at, false);
+            }
+        })
+    };
+    let onpointercancel = {
+        let is_dragging = is_dragging.clone();
+        let put = put.clone();
+        Callback::from(move |_: PointerEvent| {
+            if is_dragging.replace(false) {
+                put(saved_position(name).unwrap_or(usual), false);
             }
         })
     };
@@ -76,9 +80,7 @@ pub fn Divider(props: &DividerProps) -> Html {
         let room = props.room.clone();
         let put = put.clone();
         Callback::from(move |event: PointerEvent| {
-            if let (true, Some(at)) =
-                (is_dragging.replace(false), pointer_percent(&room, &event, upright))
-            {
+            if let (true, Some(at)) = (is_dragging.replace(false), pointer_percent(&room, &event)) {
                 put(at, true);
             }
         })
@@ -92,10 +94,8 @@ pub fn Divider(props: &DividerProps) -> Html {
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let distance = if event.shift_key() { 10 * KEY_STEP_PERCENT } else { KEY_STEP_PERCENT };
         let to = match event.key().as_str() {
-            "ArrowLeft" if upright => at - distance,
-            "ArrowRight" if upright => at + distance,
-            "ArrowUp" if !upright => at - distance,
-            "ArrowDown" if !upright => at + distance,
+            "ArrowLeft" => at - distance,
+            "ArrowRight" => at + distance,
             "Home" => low,
             "End" => high,
             "Enter" => usual,
@@ -105,12 +105,12 @@ pub fn Divider(props: &DividerProps) -> Html {
         onkeydown(to, true);
     });
     html! {
-        <div class={classes!("divider", if upright { "upright" } else { "level" })} role="separator"
+        <div class="divider" role="separator"
             tabindex="0" aria-label={props.label.clone()}
-            aria-orientation={if upright { "vertical" } else { "horizontal" }}
+            aria-orientation="vertical"
             aria-valuenow={at.to_string()} aria-valuemin={low.to_string()}
             aria-valuemax={high.to_string()} title={props.label.clone()}
-            {onpointerdown} {onpointermove} {onpointerup} {ondblclick} {onkeydown} />
+            {onpointerdown} {onpointermove} {onpointerup} {onpointercancel} {ondblclick} {onkeydown} />
     }
 }
 
@@ -123,11 +123,8 @@ fn saved_position(name: &str) -> Option<i32> {
 }
 
 /// Returns the pointer's position in percent of the container.
-fn pointer_percent(room: &NodeRef, event: &PointerEvent, upright: bool) -> Option<i32> {
+fn pointer_percent(room: &NodeRef, event: &PointerEvent) -> Option<i32> {
     let rect = room.get()?.dyn_into::<Element>().ok()?.get_bounding_client_rect();
-    let (at, size) = match upright {
-        true => (f64::from(event.client_x()) - rect.left(), rect.width()),
-        false => (f64::from(event.client_y()) - rect.top(), rect.height()),
-    };
+    let (at, size) = (f64::from(event.client_x()) - rect.left(), rect.width());
     (size > 0.0).then(|| (at / size * 100.0).round() as i32)
 }

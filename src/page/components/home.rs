@@ -14,5 +14,5 @@ pub fn HomeLink() -> Html {
             session.go_home();
         }
     });
-    html! { <a class="brand" href="./" {onclick}>{ "Bivalent" }</a> }
+    html! { <a class="brand" href="./" {onclick}><span>{ "Bivalent" }</span></a> }
 }

@@ -12,12 +12,6 @@ fn stroked_icon(path: &'static str) -> Html {
     }
 }
 
-pub fn lesson() -> Html {
-    stroked_icon(
-        "M10 5.5C8 4 5.5 3.8 3 4v11.5c2.5-.2 5 0 7 1.5 2-1.5 4.5-1.7 7-1.5V4c-2.5-.2-5 0-7 1.5zM10 5.5V17",
-    )
-}
-
 pub fn done() -> Html {
     stroked_icon("M3.5 10.5l4.5 4.5 8.5-10")
 }
@@ -101,7 +95,7 @@ pub fn run_until() -> Html {
 /// The icon of the search for a counterexample.
 pub fn explore() -> Html {
     stroked_icon(
-        "M8.5 3a5.5 5.5 0 1 0 0 11a5.5 5.5 0 1 0 0-11M12.5 12.5L17 17M6.5 6.5l4 4M10.5 6.5l-4 4",
+        "M10 4.5a5.5 5.5 0 1 0 0 11 5.5 5.5 0 0 0 0-11zM10 1.5v5M10 13.5v5M1.5 10h5M13.5 10h5",
     )
 }
 
@@ -135,8 +129,35 @@ pub fn close() -> Html {
     stroked_icon("M5 5l10 10M15 5L5 15")
 }
 
-pub fn gallery() -> Html {
-    stroked_icon("M3 4h5v5H3zM12 4h5v5h-5zM3 12h5v5H3zM12 12h5v5h-5z")
+pub fn search() -> Html {
+    stroked_icon("M8.8 3.1a5.6 5.6 0 1 0 0 11.3 5.6 5.6 0 0 0 0-11.3zM13 13l4.5 4.5")
+}
+
+pub fn chevron_down() -> Html {
+    stroked_icon("M5.5 8l4.5 4.5L14.5 8")
+}
+
+pub fn more() -> Html {
+    stroked_icon("M4 10h.5M10 10h.5M16 10h.5")
+}
+
+pub fn crash() -> Html {
+    stroked_icon("M11.3 2L4.4 11.3H10L8.7 18l6.9-9.3H10z")
+}
+
+pub fn bug() -> Html {
+    stroked_icon(
+        "M6.3 8.8a3.7 3.7 0 0 1 7.4 0V13a3.7 3.7 0 0 1-7.4 0zM7.5 5.6L6 3M12.5 5.6L14 3M6.3 11.3H2.5M17.5 11.3h-3.8M6.3 8.5L3.5 7M13.7 8.5L16.5 7M6.5 14.4l-2.7 1.9M13.5 14.4l2.7 1.9",
+    )
+}
+
+pub fn key() -> Html {
+    stroked_icon("M6.3 7a3 3 0 1 0 0 6 3 3 0 0 0 0-6zM9.4 10h8v3M14.4 10v2.5")
+}
+
+/// The icon of two views side by side.
+pub fn columns() -> Html {
+    stroked_icon("M3 4h14v12H3zM10 4v12")
 }
 
 pub fn setup() -> Html {
@@ -153,7 +174,9 @@ pub fn network() -> Html {
 
 /// The icon of a cut network link or a network partition.
 pub fn cut_link() -> Html {
-    stroked_icon("M4 16L16 4M3 6h4M4 3v2M13 17h4M16 13v2")
+    stroked_icon(
+        "M10 2.5v3M10 8.5v3M10 14.5v3M4 8a2 2 0 1 0 0 4 2 2 0 0 0 0-4zM16 8a2 2 0 1 0 0 4 2 2 0 0 0 0-4z",
+    )
 }
 
 pub fn help() -> Html {

@@ -1,5 +1,6 @@
 //! Widgets that several views share.
 
+mod action_row;
 mod button;
 mod copy_field;
 mod dialog;
@@ -12,16 +13,18 @@ mod home;
 pub mod icons;
 mod link_field;
 mod mark;
+mod panes;
+mod popover;
 mod quiz;
 mod strip;
 mod tabs;
 mod ticks;
 mod transport;
 
+pub use action_row::{action_button, action_row, bug_buttons};
 pub use button::IconButton;
 pub use copy_field::CopyField;
 pub use dialog::Dialog;
-pub use divider::Divider;
 pub use drawing::{Drawing, format_tenths, render_svg_element};
 pub use entry::{set_field_value, use_field_value};
 pub use fields::Fields;
@@ -29,6 +32,8 @@ pub use fold::Collapsible;
 pub use home::HomeLink;
 pub use link_field::LinkField;
 pub use mark::ValueBadge;
+pub use panes::{PaneView, Panes};
+pub use popover::Popover;
 pub use quiz::{
     AnswerChoices, done_label, render_goal, render_success_status, use_condition_results,
 };

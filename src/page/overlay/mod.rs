@@ -35,19 +35,15 @@ use self::picture::{OverlayPicture, PictureInput};
 use self::route::RoutePanel;
 use self::scene::PictureKind;
 use self::status_bar::{describe_live_nodes, status_bar};
-use self::tabs::{
-    COMPARE_TAB, MEASUREMENTS_TAB, NODE_TAB, PANELS_LABEL, ROUTE_TAB, TAB_TITLES, drawer_tabs,
-    show_panel,
-};
-use crate::components::{Tabs, icons};
+use self::tabs::{COMPARE_TAB, MEASUREMENTS_TAB, NODE_TAB, ROUTE_TAB, TAB_TITLES};
+use crate::components::{PaneView, Panes, action_button, action_row, icons};
 use crate::context::{PageContext, use_page_context};
-use crate::course::lesson::{LessonPanel, LessonSubject};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::{use_is_narrow_layout, use_resolved_theme};
 use crate::session::SessionHandle;
-use crate::state::OpenLesson;
 use crate::state::overlay::{OverlayState, is_bit_set};
+use crate::state::{LayoutState, OpenLesson, Pane};
 use crate::texts;
 use bivalent_wire::overlay::{OverlayPropertyStatus, OverlayView};
 use bivalent_wire::words::{Language, Phrase};
@@ -58,8 +54,9 @@ const PICK_KEY: Phrase = phrase!("Look up a key", "查找一个键");
 const PICK_KEY_HINT: Phrase =
     phrase!("Choose a point on the ring as the key.", "点一下环上的某处，作为要查找的键。");
 const RING: Phrase = phrase!("Ring", "环");
+const BOTH: Phrase = phrase!("Ring and plane", "环与平面");
 const PLANE: Phrase = phrase!("Plane", "平面");
-const PICTURES: Phrase = phrase!("View", "视图");
+const REPAIR: Phrase = phrase!("Stabilize", "稳定化");
 const SHOW: Phrase = phrase!("Show the witness", "显示证据");
 const LOADING: Phrase = phrase!("Opening the overlay", "正在打开覆盖网络");
 
@@ -69,6 +66,14 @@ pub struct OverlayPageProps {
     pub overlay: OverlayState,
     /// The open lesson, if any.
     pub reading: Option<OpenLesson>,
+    pub layout: LayoutState,
+    /// The buttons that inject and remove bugs.
+    pub bugs: Html,
+}
+
+/// Returns true if bugs can be injected into the overlay network.
+pub fn has_variants(view: &OverlayView) -> bool {
+    view.parameters.iter().any(|parameter| ["bug", "variant"].contains(&parameter.name.as_str()))
 }
 
 /// The page of an overlay network: its nodes on the identifier ring and in the plane, the side
@@ -82,7 +87,6 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
     let view = &overlay.view;
     let narrow = use_is_narrow_layout();
     let shade = use_resolved_theme(props.theme);
-    let open = use_state_eq(|| false);
     let kind = use_state_eq(|| PictureKind::Ring);
     let moment = use_state_eq(|| None::<u64>);
     let hops = use_visible_hops(view.route.as_ref(), view.hand.is_some());
@@ -106,85 +110,70 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
                 summary={describe_live_nodes(language, view)} ongesture={ongesture.clone()} />
         }
     };
-    let words: Vec<AttrValue> = TAB_TITLES.iter().map(|word| word.say(language).into()).collect();
-    // Beside a lesson the list scrolls and may have no focusable content, so it must be focusable
-    // itself.
-    let reached = props.reading.is_some().then_some("0");
-    let properties = html! {
-        <section class="panel lanes" aria-label={texts::PROPERTIES_TITLE.say(language)} tabindex={reached}>
-            <p class="hidden narration" aria-live="polite">{ (*announcement).clone() }</p>
-            <ul class="plain">{ for view.lanes.iter().map(|property| property_row(page, property, tab)) }</ul>
-        </section>
+    let shows_both = props.layout.is_side_by_side && !narrow;
+    let kinds = [PictureKind::Ring, PictureKind::Plane];
+    let first = PaneView {
+        pane: Pane::First,
+        titles: if shows_both { vec![BOTH] } else { vec![RING, PLANE] },
+        open: usize::from(!shows_both && *kind == PictureKind::Plane),
+        onopen: set(&kind).reform(move |index: usize| kinds[index]),
+        can_split: !narrow,
+        can_present: false,
+        content: html! {
+            <div class="overlay-pictures">
+                if overlay.outline.is_none() {
+                    <p class="waiting" role="status">{ LOADING.say(language) }</p>
+                } else if shows_both {
+                    { for kinds.map(picture) }
+                } else {
+                    <div key={usize::from(*kind == PictureKind::Plane)} class="overlay-single">{ picture(*kind) }</div>
+                }
+                { for view.warnings.iter().map(|warning| html! {
+                    <p class="warning overlay-warning" role="alert">{ warning }</p>
+                }) }
+                if !view.wave.is_empty() {
+                    <DisseminationSlider view={view.clone()} moment={*moment} onmoment={set(&moment)} />
+                }
+            </div>
+        },
     };
-    let panel = html! {
-        <div class="panel overlay-panel" role="tabpanel" aria-label={TAB_TITLES[**tab].say(language)}
-            tabindex="0">
-            { active_panel(session, overlay, &selection, &hops) }
+    // Both sections scroll and may have no focusable content, so they must be focusable themselves.
+    let second = PaneView {
+        pane: Pane::Second,
+        titles: TAB_TITLES.to_vec(),
+        open: **tab,
+        onopen: set(tab),
+        can_split: false,
+        can_present: false,
+        content: html! {
+            <>
+                <div class="panel overlay-panel" tabindex="0">
+                    { active_panel(session, overlay, &selection, &hops) }
+                </div>
+                <section class="panel lanes" aria-label={texts::PROPERTIES_TITLE.say(language)} tabindex="0">
+                    <p class="hidden narration" aria-live="polite">{ (*announcement).clone() }</p>
+                    <ul class="plain">{ for view.lanes.iter().map(|property| property_row(page, property, tab)) }</ul>
+                </section>
+            </>
+        },
+    };
+    let status = html! {
+        <div class="status-line">
+            <p class="overlay-caption" aria-live="polite">
+                if **is_picking_key {
+                    { PICK_KEY_HINT.say(language) }
+                } else {
+                    { caption(language, view, **selected, routed) }
+                }
+            </p>
         </div>
     };
-    let tabs = html! {
-        <Tabs label={PANELS_LABEL.say(language)} {words} open={**tab}
-            onopen={let tab = tab.setter(); Callback::from(move |to| show_panel(&tab, to))} />
-    };
-    let line = html! {
-        <>
-            { lookup_line(language, overlay, &selection, routed) }
-            { for view.warnings.iter().map(|warning| html! {
-                <p class="warning overlay-warning" role="alert">{ warning }</p>
-            }) }
-            if !view.wave.is_empty() {
-                <DisseminationSlider view={view.clone()} moment={*moment} onmoment={set(&moment)} />
-            }
-        </>
-    };
-    if let Some(reading) = &props.reading {
-        let lesson = html! {
-            <LessonPanel reading={reading.clone()} beside={LessonSubject::from_overlay(view)} />
-        };
-        return html! {
-            <>
-                <main class="overlay-places overlay-lesson">
-                    <div class="overlay-pictures">
-                        { one_picture(overlay.outline.is_some(), language, &kind, &picture) }
-                        { line }
-                    </div>
-                    if narrow {
-                        <div class="lane-strip">{ properties }</div>
-                        <div class="drawer">
-                            if *open { { panel } }
-                            // Hide the lesson instead of unmounting it, so that it keeps its state.
-                            <div class="under" hidden={*open}>{ lesson }</div>
-                        </div>
-                        { drawer_tabs(language, tab, &open) }
-                    } else {
-                        <div class="overlay-beside">{ tabs }{ panel }{ properties }</div>
-                        <div class="overlay-side reading">{ lesson }</div>
-                    }
-                </main>
-                { status_bar(session, language, view) }
-            </>
-        };
-    }
+    let layout = &props.layout;
     html! {
         <>
-            <main class="overlay-places">
-                <div class="overlay-pictures">
-                    if overlay.outline.is_none() {
-                        <p class="waiting" role="status">{ LOADING.say(language) }</p>
-                    } else if narrow {
-                        { picture_switch(language, &kind) }
-                        { picture(*kind) }
-                    } else {
-                        { picture(PictureKind::Ring) }
-                        { picture(PictureKind::Plane) }
-                    }
-                    { line }
-                </div>
-                <div class="overlay-side">
-                    { properties }
-                    <div class="overlay-panels">{ tabs }{ panel }</div>
-                </div>
-            </main>
+            { action_row(language, html! { <>{ actions(page, overlay, &selection) }{ props.bugs.clone() }</> }) }
+            <Panes class="overlay-places" first={first.render(page, layout)} second={Some(second.render(page, layout))}
+                {status} usual={if shows_both { 66 } else { 57 }} alone={layout.maximized} />
             { status_bar(session, language, view) }
         </>
     }
@@ -262,34 +251,40 @@ fn active_panel(
     }
 }
 
-/// The button that starts a lookup, and the caption beside it.
-fn lookup_line(
-    language: Language,
-    overlay: &OverlayState,
-    selection: &OverlaySelection,
-    routed: bool,
-) -> Html {
+/// The main actions: look up a key, crash a node, repair the routing tables.
+fn actions(page: &PageContext, overlay: &OverlayState, selection: &OverlaySelection) -> Html {
+    let language = page.language;
     let view = &overlay.view;
-    let OverlaySelection { selected, is_picking_key, .. } = selection;
+    let supports = |verb: &str| view.verbs.iter().any(|known| known == verb);
+    let selected = selection.selected.filter(|node| overlay.is_up(*node));
+    // Without a selection, the actions apply to the first node that is up.
+    let node = selected.or_else(|| (0..view.nodes).find(|node| overlay.is_up(*node)));
     let onaim = {
-        let is_picking_key = is_picking_key.clone();
-        Callback::from(move |_: MouseEvent| is_picking_key.set(!*is_picking_key))
+        let selection = selection.clone();
+        Callback::from(move |_: MouseEvent| {
+            selection.selected.set(node);
+            selection.is_picking_key.set(!*selection.is_picking_key);
+        })
     };
-    let can_aim = selected.is_some_and(|node| overlay.is_up(node));
+    let act = |icon: Html, label: String, act: String| {
+        let session = page.session.clone();
+        action_button(icon, label, Callback::from(move |_| session.apply_action_text(act.clone())))
+    };
+    let crash = node.filter(|_| supports("kill")).map(|node| {
+        let label = say!(language, "Crash #{node}", "使 #{node} 崩溃");
+        act(icons::crash(), label, format!("kill.{node}"))
+    });
     html! {
-        <div class="overlay-line">
-            <button type="button" class="chip aim" aria-pressed={is_picking_key.to_string()}
-                disabled={!can_aim} onclick={onaim}>
-                { PICK_KEY.say(language) }
+        <>
+            <button type="button" class="deed action aim" aria-pressed={selection.is_picking_key.to_string()}
+                disabled={node.is_none()} onclick={onaim}>
+                { icons::key() }<span>{ PICK_KEY.say(language) }</span>
             </button>
-            <p class="overlay-caption" aria-live="polite">
-                if **is_picking_key {
-                    { PICK_KEY_HINT.say(language) }
-                } else {
-                    { caption(language, view, **selected, routed) }
-                }
-            </p>
-        </div>
+            { crash }
+            if supports("repair") {
+                { act(icons::redo(), REPAIR.say(language).to_owned(), "repair".to_owned()) }
+            }
+        </>
     }
 }
 
@@ -361,19 +356,6 @@ fn lesson_node(props: &OverlayPageProps) -> Option<u32> {
     reading.lesson.as_ref()?.beats.get(reading.beat)?.look
 }
 
-/// The single picture shown beside a lesson, with a switch between ring and plane.
-fn one_picture(
-    is_there: bool,
-    language: Language,
-    kind: &UseStateHandle<PictureKind>,
-    picture: &impl Fn(PictureKind) -> Html,
-) -> Html {
-    if !is_there {
-        return html! { <p class="waiting" role="status">{ LOADING.say(language) }</p> };
-    }
-    html! { <>{ picture_switch(language, kind) }{ picture(**kind) }</> }
-}
-
 /// Formats an identifier's top 32 bits in hexadecimal, as commands to the engine expect.
 fn hex(top: u32) -> String {
     format!("{top:08x}")
@@ -382,26 +364,6 @@ fn hex(top: u32) -> String {
 fn set<T: 'static>(state: &UseStateHandle<T>) -> Callback<T> {
     let state = state.setter();
     Callback::from(move |value| state.set(value))
-}
-
-/// The switch between ring and plane, for layouts with one picture.
-fn picture_switch(language: Language, kind: &UseStateHandle<PictureKind>) -> Html {
-    let button = |word: Phrase, to: PictureKind| {
-        let pressed = **kind == to;
-        let kind = kind.setter();
-        let onclick = Callback::from(move |_: MouseEvent| kind.set(to));
-        html! {
-            <button type="button" class="chip" aria-pressed={pressed.to_string()} {onclick}>
-                { word.say(language) }
-            </button>
-        }
-    };
-    html! {
-        <div class="overlay-switch" role="group" aria-label={PICTURES.say(language)}>
-            { button(RING, PictureKind::Ring) }
-            { button(PLANE, PictureKind::Plane) }
-        </div>
-    }
 }
 
 /// Returns the result of the displayed lookup, or a hint on what to do next.

@@ -5,7 +5,7 @@
 //! | processes and messages in flight, with their context menus | `stage/`, `menu/`, `shortcuts` |
 //! | space-time diagram | `diagram/` |
 //! | playback, undo, branches, run until, notes | `timeline`, `branches/`, `until`, `note` |
-//! | verdicts, and whether a violation was avoidable | `properties`, `avoidability` |
+//! | the current event, verdicts, and whether a violation was avoidable | `status`, `properties`, `avoidability` |
 //! | details of the selection | `inspector` |
 //! | past and pending events, message counts, a metric over time | `events`, `pending`, `matrix`, `curve` |
 //! | replicated logs, and one scenario under two protocols | `replicated_log/`, `side_by_side` |
@@ -22,7 +22,7 @@ pub mod events;
 pub mod flp_game;
 pub mod inspector;
 pub mod matrix;
-mod menu;
+pub mod menu;
 pub mod note;
 pub mod pending;
 pub mod process_table;
@@ -32,6 +32,7 @@ pub mod replicated_log;
 pub mod shortcuts;
 pub mod side_by_side;
 pub mod stage;
+pub mod status;
 pub mod suggestions;
 pub mod timeline;
 pub mod until;

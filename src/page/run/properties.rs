@@ -2,14 +2,15 @@
 
 use super::avoidability::Avoidability;
 use super::flp_game::{ValenceSummary, is_flp_game};
-use crate::components::icons;
+use crate::components::{IconButton, VerdictStrip, icons};
 use crate::context::{PageContext, use_page_context};
+use crate::platform::browser;
 use crate::state::{IdentityRc, PropertyHighlight, SelectionAction, current_branch_id};
 use crate::texts;
-use bivalent_wire::phrase;
 use bivalent_wire::property::TERMINATION;
-use bivalent_wire::words::Phrase;
+use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{PropertyStatus, RunView, VerdictStatus};
+use bivalent_wire::{phrase, say};
 use yew::prelude::*;
 
 const HISTORY: Phrase = phrase!("View and edit the history of operations", "查看并编辑操作历史");
@@ -35,14 +36,112 @@ pub fn PropertyList(props: &PropertyListProps) -> Html {
         <section class="verdicts" aria-label={texts::PROPERTIES_TITLE.say(page.language)}>
             // The key preserves the list and its focus when the explanation is added after it.
             <ul class="plain" key="lanes">
-                { for props.view.lanes.iter().map(|property| entry(page, props, property)) }
+                { for props.view.lanes.iter().map(|property| entry(page, props, property, None, Html::default())) }
             </ul>
             { for lit.map(|(property, highlight)| explanation(page, props, property, highlight)) }
         </section>
     }
 }
 
-fn entry(page: &PageContext, props: &PropertyListProps, property: &PropertyStatus) -> Html {
+/// The maximum number of violated properties that the summary names.
+const MAX_NAMED: usize = 2;
+
+/// The verdicts in the order in which the summary lists them.
+const BY_URGENCY: [VerdictStatus; 5] = [
+    VerdictStatus::Violated,
+    VerdictStatus::Impossible,
+    VerdictStatus::Holds,
+    VerdictStatus::Pending,
+    VerdictStatus::Unknown,
+];
+
+/// One line that names the violated properties and counts the others. It opens into the list of
+/// all properties with their reasons and their verdicts over time.
+#[component]
+pub fn PropertySummary(props: &PropertyListProps) -> Html {
+    let page = &use_page_context();
+    let is_open = use_state_eq(|| false);
+    let expanded = props.highlight.as_ref().filter(|highlight| highlight.is_expanded);
+    let mut rows = Vec::new();
+    let mut counts = Vec::new();
+    for verdict in BY_URGENCY {
+        let mut counted = 0;
+        let properties = props.view.lanes.iter().filter(|property| property.verdict == verdict);
+        for (nth, property) in properties.enumerate() {
+            let is_named = verdict == VerdictStatus::Violated && nth < MAX_NAMED;
+            counted += usize::from(!is_named);
+            let highlight = expanded.filter(|highlight| highlight.property == property.name);
+            let details = html! {
+                <>
+                    if *is_open { <VerdictStrip lane={property.clone()} steps={props.view.steps} /> }
+                    if let Some(highlight) = highlight {
+                        { explanation(page, props, property, highlight) }
+                    } else if *is_open {
+                        <p class="lane-why">{ &property.why }</p>
+                    }
+                </>
+            };
+            rows.push(entry(page, props, property, is_named.then_some("named"), details));
+        }
+        if counted > 0 {
+            let word = verdict_word(verdict, counted, page.language);
+            counts.push(html! {
+                <span>{ icons::verdict(verdict) }{ counted }<span class="count-word">{ word }</span></span>
+            });
+        }
+    }
+    let set_open = {
+        let session = page.session.clone();
+        let is_open = is_open.setter();
+        Callback::from(move |opens: bool| {
+            is_open.set(opens);
+            if !opens {
+                session.dispatch(SelectionAction::SetHighlight(None));
+            }
+        })
+    };
+    let covers = *is_open || expanded.is_some();
+    let close = set_open.clone();
+    let onkeydown = move |event: KeyboardEvent| {
+        if covers && event.key() == "Escape" {
+            event.prevent_default();
+            browser::focus(".verdict-counts");
+            close.emit(false);
+        }
+    };
+    let opens = !*is_open;
+    let title = texts::PROPERTIES_TITLE.say(page.language);
+    html! {
+        <section class={classes!("verdicts", "summary", is_open.then_some("open"))} aria-label={title} {onkeydown}>
+            <ul class="plain">{ for rows }</ul>
+            if !props.view.lanes.is_empty() {
+                <button type="button" class="tool verdict-counts" aria-expanded={is_open.to_string()}
+                    {title} onclick={set_open.reform(move |_: MouseEvent| opens)}>
+                    <span class="hidden">{ title }{ " " }</span>
+                    { for counts }
+                    { icons::chevron_down() }
+                </button>
+            }
+        </section>
+    }
+}
+
+/// Returns the words that follow the number of properties with a verdict.
+fn verdict_word(verdict: VerdictStatus, count: usize, language: Language) -> String {
+    let word = match (verdict, language) {
+        (VerdictStatus::Holds, Language::English) if count > 1 => "hold",
+        _ => verdict.title().say(language),
+    };
+    say!(language, " {word} ", " 项{word} ")
+}
+
+fn entry(
+    page: &PageContext,
+    props: &PropertyListProps,
+    property: &PropertyStatus,
+    class: Option<&'static str>,
+    details: Html,
+) -> Html {
     let highlight = props.highlight.as_ref().filter(|lit| lit.property == property.name);
     let session = page.session.clone();
     let property_name = property.name.clone();
@@ -63,12 +162,13 @@ fn entry(page: &PageContext, props: &PropertyListProps, property: &PropertyStatu
         (!needs_label).then_some("hidden")
     );
     html! {
-        <li class={classes!("lane", highlight.is_some().then_some("lit"))} key={property.name.clone()}>
+        <li class={classes!("lane", class, highlight.is_some().then_some("lit"))} key={property.name.clone()}>
             <button type="button" class="lane-head" aria-expanded={highlight.is_some_and(|highlight| highlight.is_expanded).to_string()} {onclick}>
                 { icons::verdict(property.verdict) }
                 <span class="lane-title">{ &property.title }</span>
                 <span class={word}>{ &property.verdict_title }</span>
             </button>
+            { details }
         </li>
     }
 }
@@ -80,8 +180,15 @@ fn explanation(
     property: &PropertyStatus,
     highlight: &PropertyHighlight,
 ) -> Html {
+    let session = page.session.clone();
+    let onclick = Callback::from(move |()| {
+        session.dispatch(SelectionAction::SetHighlight(None));
+        browser::focus(".verdict-counts, .embed .lit .lane-head");
+    });
     html! {
         <div class="explanation" key={property.name.clone()}>
+            <IconButton class="explanation-close" icon={icons::close()}
+                label={texts::CLOSE_LABEL.say(page.language)} {onclick} />
             <p class="lane-why">{ &property.why }</p>
             { evidence(page, highlight) }
             if let Some(history) = &property.history {

@@ -8,7 +8,6 @@ use crate::state::outcome::RunOutcome;
 use crate::state::{Dialog, IdentityRc, LayoutAction};
 use bivalent_wire::intervention::{Action, MessageId, ProcessId};
 use bivalent_wire::phrase;
-use bivalent_wire::property::AGREEMENT;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Command, MessageView, ProcessStatus, ProcessView, RunView, ShownClocks};
@@ -23,7 +22,6 @@ const BACK: Phrase = phrase!("Back to my run", "回到我的运行");
 const AGAIN: Phrase = phrase!("Start again", "从头再来");
 const REVEAL: Phrase = phrase!("Show timestamps", "显示时间戳");
 const WATCH: Phrase = phrase!("Watch that moment again", "重看这一刻");
-const SEARCH: Phrase = phrase!("Find a counterexample", "寻找反例");
 const STALL: Phrase = phrase!("Keep them from deciding", "别让它们做出决定");
 const HARDER: Phrase = phrase!("Is there an algorithm you cannot break?", "有没有破坏不了的算法？");
 
@@ -37,10 +35,6 @@ const PAXOS: &str = "paxos";
 /// The id of the protocol that demonstrates memory faults.
 const MEMORY: &str = "memory";
 const FLIP: &str = "flip.6";
-
-/// The safety properties for which a counterexample search is suggested.
-const SEARCHABLE_PROPERTIES: [&str; 4] =
-    [AGREEMENT, "linearizable", "state-machine-safety", "one-value"];
 
 /// The number of steps before a violation at which its replay starts.
 const REPLAY_LEAD_STEPS: u32 = 3;
@@ -65,8 +59,6 @@ enum Suggestion {
     Restart(u32),
     /// Play from this step.
     Watch(u32),
-    /// Search for a counterexample.
-    Search,
     /// Open a run of a correct protocol.
     Harder,
     /// Open the game about the FLP impossibility result, in which the user keeps the processes from
@@ -94,7 +86,7 @@ impl Suggestion {
         }
         if let Some(beside) = view.beside.as_ref().filter(|_| !view.can_undo) {
             let compare = Self::Compare(beside.protocol.clone());
-            return [compare, Self::Search].into_iter().chain(Self::learn(view)).collect();
+            return [compare].into_iter().chain(Self::learn(view)).collect();
         }
         let begin = if view.target < view.step { view.target } else { 0 };
         if view.program.is_some() {
@@ -102,7 +94,7 @@ impl Suggestion {
             match RunOutcome::from_view(view) {
                 RunOutcome::Violated(..) => {}
                 RunOutcome::Running | RunOutcome::Finished => {
-                    return [Self::Search, go_on].into_iter().chain(Self::learn(view)).collect();
+                    return [go_on].into_iter().chain(Self::learn(view)).collect();
                 }
             }
         }
@@ -122,8 +114,7 @@ impl Suggestion {
                 vec![next, Self::Watch(step.saturating_sub(REPLAY_LEAD_STEPS))]
             }
             (RunOutcome::Finished, true) => {
-                let search = can_search(view).then_some(Self::Search);
-                let other = if view.protocol == PAXOS { Some(Self::Stall) } else { search };
+                let other = (view.protocol == PAXOS).then_some(Self::Stall);
                 [Self::Undo, Self::Restart(begin)].into_iter().chain(other).collect()
             }
             (RunOutcome::Finished, false) => {
@@ -131,10 +122,6 @@ impl Suggestion {
                 // A run that has not advanced has nothing to restart.
                 let again = (view.step > begin).then_some(Self::Restart(begin));
                 again.into_iter().chain(stall).chain(Self::learn(view)).collect()
-            }
-            // After enabling a seeded bug, the user wants to see its effect.
-            (RunOutcome::Running, true) if view.step == 0 && !view.broken_rules.is_empty() => {
-                vec![Self::Search, Self::Play, Self::Undo]
             }
             (RunOutcome::Running, true) => vec![Self::Play, Self::Undo],
             (RunOutcome::Running, false) => {
@@ -149,11 +136,10 @@ impl Suggestion {
                     return [Self::Flip, Self::Play].into_iter().chain(Self::learn(view)).collect();
                 }
                 let hold = message.map(|message| Self::Hold(message.id.clone()));
-                // Suggest the search for protocols that are hard to break by hand.
-                let is_hard = view.protocol != FLAWED_PROTOCOL && can_search(view);
+                // Protocols with a leader have their own button for crashing it.
+                let process = process.filter(|_| view.actions.leader.is_none());
                 let crash = process.map(|process| Self::Crash(process.id));
-                let second = if is_hard { Some(Self::Search) } else { crash };
-                hold.into_iter().chain(second).chain(Self::learn(view)).collect()
+                hold.into_iter().chain(crash).chain(Self::learn(view)).collect()
             }
         }
     }
@@ -188,7 +174,6 @@ impl Suggestion {
             Self::Back => BACK,
             Self::Restart(_) => AGAIN,
             Self::Watch(_) => WATCH,
-            Self::Search => SEARCH,
             Self::Harder => HARDER,
             Self::Stall => STALL,
         };
@@ -214,21 +199,11 @@ impl Suggestion {
             Self::Undo | Self::Back => session.execute_command(Command::Undo),
             Self::Restart(step) => session.seek(*step),
             Self::Watch(step) => session.play_from(Some(*step)),
-            Self::Search => {
-                // Pause, so that the search starts at the current step.
-                session.pause();
-                session.dispatch(LayoutAction::OpenDialog(Dialog::Search));
-            }
             Self::Compare(_) => session.dispatch(LayoutAction::OpenDialog(Dialog::SideBySide)),
             Self::Harder => session.navigate_to(CORRECT_PROTOCOL_LINK, true),
             Self::Stall => session.navigate_to(FLP_GAME_URL_FRAGMENT, false),
         }
     }
-}
-
-/// Returns true if the run checks one of the `SEARCHABLE_PROPERTIES`.
-fn can_search(view: &RunView) -> bool {
-    view.lanes.iter().any(|lane| SEARCHABLE_PROPERTIES.contains(&lane.name.as_str()))
 }
 
 #[derive(PartialEq, Properties)]
@@ -239,7 +214,7 @@ pub struct SuggestionsProps {
     pub playing: bool,
 }
 
-/// Buttons that suggest what the user could do next. The first is emphasized.
+/// Buttons that suggest what the user could do next.
 #[component]
 pub fn Suggestions(props: &SuggestionsProps) -> Html {
     let page = &use_page_context();
@@ -251,7 +226,7 @@ pub fn Suggestions(props: &SuggestionsProps) -> Html {
         };
         let page = page.clone();
         let onclick = Callback::from(move |_: MouseEvent| prompt.apply(&page));
-        html! { <button type="button" class="prompt" {onclick}>{ said }</button> }
+        html! { <button type="button" class="deed prompt" {onclick}>{ said }</button> }
     };
     html! { <div class="prompts">{ for Suggestion::all(&props.view, props.is_found).into_iter().map(button) }</div> }
 }

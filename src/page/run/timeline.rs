@@ -8,7 +8,7 @@ use crate::components::{
     timeline_slider,
 };
 use crate::context::{PageContext, use_page_context};
-use crate::state::{Dialog, IdentityRc, LayoutAction, Pane};
+use crate::state::{Dialog, IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -17,12 +17,6 @@ use bivalent_wire::{Command, PropertyStatus, RunView, StepNote, VerdictStatus};
 use yew::prelude::*;
 
 const STOP: Phrase = phrase!("Stop here", "停在这里");
-const PANELS: Phrase = phrase!("Panels", "面板");
-const PANEL_LABELS: [(Pane, Phrase); 3] = [
-    (Pane::Diagram, texts::DIAGRAM_SHORT_TITLE),
-    (Pane::Inspector, texts::INSPECTOR_TITLE),
-    (Pane::Tabs, texts::EVENTS_TITLE),
-];
 
 #[derive(PartialEq, Properties)]
 pub struct TimelineProps {
@@ -32,8 +26,6 @@ pub struct TimelineProps {
     pub speed: usize,
     /// The step at which the active "Run until" command started.
     pub searching: Option<u32>,
-    /// The open panels, or `None` if the layout has no panel buttons.
-    pub panels: Option<Vec<Pane>>,
 }
 
 /// The timeline bar at the bottom of the page.
@@ -52,7 +44,6 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                 { command(page, "ends", icons::skip_to_end(), texts::LATEST_STEP_LABEL, "End", Command::Seek { step: view.steps },
                     view.step == view.steps) }
                 { dialog_button(page, "more", icons::run_until(), texts::RUN_UNTIL_LABEL.say(language).into(), "U", Dialog::RunUntil) }
-                { dialog_button(page, "more", icons::explore(), texts::FIND_COUNTEREXAMPLE_LABEL.say(language).into(), "E", Dialog::Search) }
             </div>
             <div class="history">
                 { command(page, "", icons::undo(), texts::UNDO_LABEL, "Ctrl+Z", Command::Undo, !view.can_undo) }
@@ -74,29 +65,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
             } else {
                 <p class="where">{ texts::format_step_of_total(language, view.step, view.steps) }</p>
             }
-            if let Some(open) = &props.panels { { panels(page, open) } }
         </footer>
-    }
-}
-
-/// The buttons that show or hide the panels beside the network view.
-fn panels(page: &PageContext, open: &[Pane]) -> Html {
-    let button = |(panel, word): (Pane, Phrase)| {
-        let session = page.session.clone();
-        let is_open = open.contains(&panel);
-        let onclick = Callback::from(move |_: MouseEvent| {
-            session.dispatch(LayoutAction::ShowPane(panel, !is_open))
-        });
-        html! {
-            <button type="button" class="panel-button" aria-pressed={is_open.to_string()} {onclick}>
-                { word.say(page.language) }
-            </button>
-        }
-    };
-    html! {
-        <div class="panel-buttons" role="group" aria-label={PANELS.say(page.language)}>
-            { for PANEL_LABELS.into_iter().map(button) }
-        </div>
     }
 }
 

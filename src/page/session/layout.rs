@@ -2,7 +2,7 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
-use crate::state::{LayoutAction, PageState, Pane, SelectionAction};
+use crate::state::{LayoutAction, PageState, SelectionAction};
 
 /// Closes the topmost dialog, menu, panel or maximized view. Returns false if none is open.
 pub fn close_topmost_view(session: &SessionHandle) -> bool {
@@ -14,11 +14,13 @@ pub fn close_topmost_view(session: &SessionHandle) -> bool {
     has_dialog || handle_escape(session, &state)
 }
 
-/// Closes the menu, the panel or the maximized view, in that order. Returns false if none is open.
+/// Closes the menu, the bottom sheet or the maximized view, in that order. Returns false if none is open.
 pub fn handle_escape(session: &SessionHandle, state: &PageState) -> bool {
     if state.selection.is_menu_open {
         session.dispatch(SelectionAction::CloseMenu);
-    } else if state.layout.drawer.is_some() {
+    } else if state.layout.is_drawing_partition {
+        session.dispatch(LayoutAction::DrawPartition(false));
+    } else if state.layout.is_side_expanded && browser::is_narrow_layout() {
         session.dispatch(LayoutAction::Close);
     } else if state.layout.is_presenting() {
         set_presentation_mode(session, false);
@@ -32,6 +34,6 @@ pub fn handle_escape(session: &SessionHandle, state: &PageState) -> bool {
 
 /// Enters or leaves presentation mode, in which the network view fills the screen.
 pub fn set_presentation_mode(session: &SessionHandle, is_on: bool) {
-    session.dispatch(LayoutAction::Maximize(is_on.then_some(Pane::Stage)));
+    session.dispatch(if is_on { LayoutAction::Present } else { LayoutAction::Maximize(None) });
     browser::set_fullscreen(is_on);
 }

@@ -22,7 +22,7 @@ use crate::platform::browser;
 use crate::platform::client::{AnswerCallback, EngineClient, PendingRequest};
 use crate::state::event_log::{EventConsumer, EventFetcher};
 use crate::state::{
-    EngineFailure, IdentityRc, LayoutAction, PageAction, PageState, Pane, Panel, Selection,
+    EngineFailure, IdentityRc, LayoutAction, PageAction, PageState, Panel, Selection,
     SelectionAction,
 };
 use crate::{script, texts};
@@ -283,11 +283,10 @@ impl SessionHandle {
         self.schedule_url_update(view.link.clone());
         self.dispatch(PageAction::View(view.clone(), news));
         // Logical timestamps are drawn in the diagram, so open it when they are turned on.
-        if view.clocks.any() && !before.as_ref().is_some_and(|before| before.clocks.any()) {
-            self.dispatch(match browser::is_narrow_layout() {
-                true => LayoutAction::OpenDrawer(Panel::Diagram),
-                false => LayoutAction::ShowPane(Pane::Diagram, true),
-            });
+        let had_clocks = |before: &RunView| before.clocks.any() && before.protocol == view.protocol;
+        let is_reading = self.state().course.open_lesson.is_some();
+        if view.clocks.any() && !before.as_deref().is_some_and(had_clocks) && !is_reading {
+            self.dispatch(LayoutAction::ShowPanel(Panel::Diagram));
         }
         script::emit_change_events(before.as_deref(), &view);
         if before.is_none() {

@@ -1,155 +1,160 @@
-//! The page header: the title of the open document, and the navigation.
+//! The page header: where the user is, and the tools.
 
-use super::seeded_bugs::SeededBugList;
-use crate::components::{HomeLink, IconButton, icons};
-use crate::context::use_page_context;
+use crate::components::{HomeLink, IconButton, Popover, icons};
+use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
-use crate::search::form::explain_counterexample;
+use crate::platform::viewport::use_is_narrow_layout;
 use crate::session::SessionHandle;
-use crate::state::outcome::RunOutcome;
-use crate::state::overlay::OverlayState;
-use crate::state::{
-    Dialog, Document, LayoutAction, OpenLesson, PageAction, PageState, PropertyHighlight,
-};
+use crate::state::{Dialog, Document, LayoutAction, PageAction, PageState, SideTab};
 use crate::texts;
-use bivalent_wire::say;
-use bivalent_wire::words::Language;
-use bivalent_wire::{Counterexample, RunView, SeededBug};
+use bivalent_wire::phrase;
+use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
 
-/// The title, subtitle and enabled bugs that the page header shows.
+const SEARCH: Phrase = phrase!("Search", "搜索");
+const MORE: Phrase = phrase!("More", "更多");
+const COUNTEREXAMPLE: Phrase = phrase!("Counterexample", "反例");
+const HISTORIES: Phrase = phrase!("Linearizability", "线性一致性");
+
+/// The user's place, as in "Raft › Leader crash".
 #[derive(Clone, Default, PartialEq)]
-pub struct Heading {
-    pub title: AttrValue,
-    /// The subtitle.
-    pub about: AttrValue,
-    /// The deliberately injected protocol bugs that are enabled.
-    pub bugs: Vec<SeededBug>,
-    /// True in a lesson. The lesson controls the bugs, so they cannot be disabled here.
-    pub is_lesson: bool,
-    /// True if the heading describes a counterexample. The subtitle is then shown even on small
-    /// screens.
-    pub is_finding: bool,
+pub struct Location {
+    algorithm: String,
+    /// The title of the scenario, lesson or question. Empty if it would repeat the algorithm.
+    detail: String,
 }
 
-impl Heading {
-    /// Creates a heading from a title, a subtitle and the enabled bugs.
-    pub fn from_title(title: &str, about: &str, rules: &[SeededBug]) -> Self {
-        let title = title.to_owned().into();
-        let about = about.to_owned().into();
-        Self { title, about, bugs: rules.to_vec(), ..Self::default() }
-    }
-
-    /// Creates the heading of a run outside a lesson: its result so far, such as a violated
-    /// property, or else its title.
-    pub fn from_run_result(
-        view: &RunView,
-        lit: Option<&PropertyHighlight>,
-        language: Language,
-    ) -> Self {
-        let (title, about) = RunOutcome::from_view(view)
-            .describe(view, language)
-            .unwrap_or_else(|| (view.title.clone(), view.about.clone()));
-        // Do not repeat an explanation that is expanded below the stage.
-        let lit = lit.filter(|lit| lit.is_expanded);
-        let open = lit.and_then(|lit| view.lanes.iter().find(|lane| lane.name == lit.property));
-        let rest = open.and_then(|lane| about.strip_prefix(&lane.why)).unwrap_or(&about);
-        Self::from_title(&title, rest.trim_start(), &view.broken_rules)
-    }
-
-    /// Creates the heading of a counterexample: the violated property, the reason and the faults
-    /// needed.
-    pub fn from_counterexample(finding: &Counterexample, language: Language) -> Self {
-        Self {
-            is_finding: true,
-            ..Self::from_title(&finding.told, &explain_counterexample(finding, language), &[])
-        }
-    }
-
-    /// Creates the heading of a lesson. `bugs` are the injected bugs enabled in its current run.
-    pub fn from_lesson(reading: &OpenLesson, bugs: Vec<SeededBug>, language: Language) -> Self {
-        let words = reading.lesson.as_ref().map(|lesson| {
-            let steps = lesson.beats.len();
-            let step = (reading.beat + 1).min(steps);
-            let place = say!(language, "Part {step} of {steps}", "第 {step} 节，共 {steps} 节");
-            (lesson.title.clone().into(), place.into())
-        });
-        let (title, about) = words.unwrap_or_default();
-        Self { title, about, bugs, is_lesson: true, is_finding: false }
-    }
-}
-
-/// Returns the heading for whatever is open. A lesson shows its own title, because the run's title
-/// may give away an answer.
-pub fn current_heading(state: &PageState) -> Heading {
-    let of_run = match &state.document {
-        Some(Document::Run(view)) => match state.current_counterexample() {
-            Some(finding) => Heading::from_counterexample(finding, state.language),
-            None => {
-                Heading::from_run_result(view, state.selection.highlight.as_ref(), state.language)
+impl Location {
+    /// Returns the location of whatever is open. A lesson or question hides the run's title, which
+    /// may give away an answer.
+    pub fn of(state: &PageState) -> Self {
+        let language = state.language;
+        let Some(document) = &state.document else { return Self::default() };
+        let algorithm = match document {
+            Document::Run(view) => &view.algorithm,
+            Document::Overlay(overlay) => {
+                let mut all = state.gallery.iter().flat_map(|gallery| &gallery.overlays);
+                all.find(|it| it.name == overlay.view.name).map_or(document.title(), |it| &it.title)
             }
-        },
-        Some(Document::Overlay(OverlayState { view, .. })) => {
-            Heading::from_title(&view.title, &view.about, &view.broken_rules)
+            Document::History(_) => HISTORIES.say(language),
+        };
+        let detail = match &state.course.open_lesson {
+            Some(reading) => reading.lesson.as_ref().map_or("", |lesson| &lesson.title),
+            None if state.course.has_unanswered_question() => texts::QUESTION_TITLE.say(language),
+            None if state.current_counterexample().is_some() => COUNTEREXAMPLE.say(language),
+            None => document.title(),
+        };
+        let detail = if detail == algorithm { "" } else { detail };
+        Self { algorithm: algorithm.to_owned(), detail: detail.to_owned() }
+    }
+
+    /// Returns the title of the browser's tab.
+    fn tab_title(&self) -> String {
+        match (self.algorithm.as_str(), self.detail.as_str()) {
+            ("", _) => "Bivalent".to_owned(),
+            (algorithm, "") => format!("{algorithm} · Bivalent"),
+            (algorithm, detail) => format!("{algorithm} › {detail} · Bivalent"),
         }
-        Some(Document::History(view)) => Heading::from_title(&view.title, &view.about, &[]),
-        None => Heading::default(),
-    };
-    match &state.course.open_lesson {
-        // The run's title may give away the answer.
-        None if state.course.has_unanswered_question() => {
-            Heading::from_title(texts::QUESTION_TITLE.say(state.language), "", &[])
-        }
-        Some(reading) => Heading::from_lesson(reading, of_run.bugs, state.language),
-        None => of_run,
     }
 }
 
 #[derive(PartialEq, Properties)]
 pub struct HeaderProps {
     pub theme: Theme,
-    pub heading: Heading,
-    /// True if the run is shown without panels. The title is then enlarged.
-    pub is_minimal: bool,
-    /// Suggestions for what to do next.
-    #[prop_or_default]
-    pub children: Html,
+    pub location: Location,
 }
 
-/// The header, with the title, the navigation buttons, and the language and theme switches.
+/// The header. Its last crumb is the page's heading.
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
     let page = &use_page_context();
     let language = page.language;
-    let Heading { title, about, bugs, is_lesson, is_finding } = &props.heading;
-    let opener = |icon: Html, word: bivalent_wire::words::Phrase, dialog: Dialog| {
-        let session = page.session.clone();
-        let onclick = Callback::from(move |()| session.dispatch(LayoutAction::OpenDialog(dialog)));
-        html! { <IconButton {icon} label={word.say(language)} worded={true} {onclick} /> }
+    let is_narrow = use_is_narrow_layout();
+    let is_menu_open = use_state_eq(|| false);
+    use_effect_with(props.location.tab_title(), |title| {
+        if let Some(document) = browser::document() {
+            document.set_title(title);
+        }
+    });
+    let Location { algorithm, detail } = &props.location;
+    let settings = dialog_button(page, icons::setup(), texts::SETTINGS_LABEL, Dialog::Setup);
+    let share = dialog_button(page, icons::share(), texts::SHARE_LABEL, Dialog::Share);
+    let preferences = html! {
+        <>
+            { language_button(&page.session, language) }
+            { theme_button(&page.session, language, props.theme) }
+            { help_button(&page.session, language) }
+        </>
     };
+    let is_open = *is_menu_open;
+    let ontoggle = Callback::from(move |is_open| is_menu_open.set(is_open));
+    let onclick = ontoggle.reform(|_: MouseEvent| false);
     html! {
-        <header class={classes!("top", props.is_minimal.then_some("calm"))}>
+        <header class="top">
             <HomeLink />
-            <div class="titled">
-                <h1 tabindex="-1">{ title }</h1>
-                <SeededBugList rules={bugs.clone()} restorable={!is_lesson} />
+            <div class="crumbs">
+                if !detail.is_empty() {
+                    { algorithm_crumb(page, algorithm) }
+                    { icons::step_forward() }
+                }
+                <h1 tabindex="-1">
+                    if !detail.is_empty() {
+                        { scenario_crumb(page, detail) }
+                    } else if algorithm.is_empty() {
+                        <span class="hidden">{ "Bivalent" }</span>
+                    } else {
+                        { algorithm_crumb(page, algorithm) }
+                    }
+                </h1>
             </div>
             <div class="top-tools">
-                { opener(icons::lesson(), texts::LESSONS_LABEL, Dialog::Lessons) }
-                { opener(icons::gallery(), texts::GALLERY_LABEL, Dialog::Gallery) }
-                { opener(icons::setup(), texts::SETTINGS_LABEL, Dialog::Setup) }
-                { opener(icons::share(), texts::SHARE_LABEL, Dialog::Share) }
-                { language_button(&page.session, language) }
-                { theme_button(&page.session, language, props.theme) }
-                { help_button(&page.session, language) }
+                if is_narrow {
+                    { share }
+                    <Popover class="tool" icon={icons::more()} label={MORE.say(language)} {is_open} {ontoggle}>
+                        <div class="more-tools" {onclick}>{ search_button(page) }{ settings }{ preferences }</div>
+                    </Popover>
+                } else {
+                    { search_button(page) }{ settings }{ share }{ preferences }
+                }
             </div>
-            <p class={classes!("about", is_finding.then_some("found"))} tabindex={is_finding.then_some("0")}>
-                { about }
-            </p>
-            { props.children.clone() }
         </header>
     }
+}
+
+/// The algorithm's name, which opens the list of algorithms.
+fn algorithm_crumb(page: &PageContext, title: &str) -> Html {
+    crumb(page, "algorithm", title, || LayoutAction::OpenDialog(Dialog::Gallery))
+}
+
+/// The scenario's title, which opens the list of scenarios.
+fn scenario_crumb(page: &PageContext, title: &str) -> Html {
+    crumb(page, "detail", title, || LayoutAction::ShowSideTab(SideTab::Scenarios))
+}
+
+fn search_button(page: &PageContext) -> Html {
+    dialog_button(page, icons::search(), SEARCH, Dialog::Gallery)
+}
+
+fn crumb(
+    page: &PageContext,
+    class: &'static str,
+    title: &str,
+    action: fn() -> LayoutAction,
+) -> Html {
+    let session = page.session.clone();
+    let onclick = move |_: MouseEvent| session.dispatch(action());
+    html! {
+        <button type="button" class={classes!("tool", "crumb", class)} title={title.to_owned()} {onclick}>
+            <span>{ title }</span>{ icons::chevron_down() }
+        </button>
+    }
+}
+
+fn dialog_button(page: &PageContext, icon: Html, label: Phrase, dialog: Dialog) -> Html {
+    let session = page.session.clone();
+    let onclick = Callback::from(move |()| session.dispatch(LayoutAction::OpenDialog(dialog)));
+    html! { <IconButton {icon} label={label.say(page.language)} worded={true} {onclick} /> }
 }
 
 fn language_button(session: &SessionHandle, language: Language) -> Html {

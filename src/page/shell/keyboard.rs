@@ -1,5 +1,6 @@
 //! Global keyboard shortcuts. They do not apply while a text field has the focus.
 
+use super::actions::find_counterexample;
 use crate::platform::browser;
 use crate::platform::keys::{BUTTON_SELECTOR, is_handled_by_target, is_target_within};
 use crate::session::SessionHandle;
@@ -11,12 +12,13 @@ use bivalent_wire::words::Phrase;
 use web_sys::KeyboardEvent;
 
 /// The shortcuts and their descriptions, for the help dialog.
-pub const GLOBAL_SHORTCUTS: [(Phrase, Phrase); 16] = [
+pub const GLOBAL_SHORTCUTS: [(Phrase, Phrase); 17] = [
     (phrase!("Space", "空格"), phrase!("play or pause", "播放或暂停")),
     (phrase!("← →", "← →"), phrase!("one step back or forward", "后退或前进一步")),
     (phrase!("Shift + ← →", "Shift + ← →"), phrase!("ten steps", "十步")),
     (phrase!("Home, End", "Home、End"), phrase!("first step, latest step", "回到开头，到最新一步")),
     (phrase!("U", "U"), phrase!("run until something happens", "运行到某件事发生")),
+    (phrase!("E", "E"), phrase!("find a counterexample", "寻找反例")),
     (phrase!("Ctrl + Z, Ctrl + Y", "Ctrl + Z、Ctrl + Y"), phrase!("undo, redo", "撤销，重做")),
     (phrase!("B", "B"), phrase!("branches, and how they differ", "分支，以及它们的区别")),
     (phrase!("N", "N"), phrase!("write a note at this step", "在这一步写备注")),
@@ -101,6 +103,7 @@ fn handle_plain_key(session: &SessionHandle, state: &PageState, event: &Keyboard
         // Presentation remotes send these keys to blank the screen.
         "b" | "B" | "." if is_presented => session.dispatch(LayoutAction::Blackout(true)),
         "f" | "F" => set_presentation_mode(session, !is_presented),
+        "e" | "E" => find_counterexample(session),
         "/" => show_panel(session, Panel::Events, ".event-search"),
         "x" | "X" => show_panel(session, Panel::Pending, ".pending button"),
         "m" | "M" => show_panel(session, Panel::Matrix, ".matrix select"),
@@ -141,7 +144,6 @@ fn handle_playback_key(session: &SessionHandle, state: &PageState, event: &Keybo
 fn handle_run_dialog_key(session: &SessionHandle, key: &str) -> bool {
     let dialog = match key {
         "u" | "U" => Dialog::RunUntil,
-        "e" | "E" => Dialog::Search,
         "b" | "B" => Dialog::Branches,
         "n" | "N" => Dialog::Note,
         _ => return false,
@@ -169,10 +171,7 @@ fn open(session: &SessionHandle, dialog: Dialog) -> bool {
 /// Shows a panel in the current layout and focuses the element that matches `focus`.
 fn show_panel(session: &SessionHandle, panel: Panel, focus: &'static str) {
     session.dispatch(LayoutAction::Maximize(None));
-    session.dispatch(LayoutAction::ShowTab(panel));
-    if browser::is_narrow_layout() || session.state().course.open_lesson.is_some() {
-        session.dispatch(LayoutAction::OpenDrawer(panel));
-    }
+    session.dispatch(LayoutAction::ShowPanel(panel));
     // Focus immediately if the panel is already rendered, so that the next key goes there.
     if browser::has_element(focus) {
         browser::focus(focus);

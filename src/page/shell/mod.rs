@@ -1,13 +1,16 @@
-//! The frame around the open document: header, help, settings, keyboard shortcuts and notices.
+//! The frame around the open document: header, side panel, actions, help, settings, keyboard shortcuts and notices.
 
+mod actions;
 pub mod dialogs;
 pub mod engine_error;
 pub mod header;
 pub mod help;
 pub mod keyboard;
+mod model;
 pub mod preferences;
 pub mod run_layout;
 pub mod seeded_bugs;
 pub mod setup;
+pub mod side_panel;
 pub mod toast;
 pub mod update;

@@ -1,8 +1,7 @@
-//! The layout: the open dialog, the open panels, and presentation mode.
+//! The layout: the open dialog, the side panel's tab, the panes, and presentation mode.
 
+use super::panes::Panel;
 use crate::platform::browser;
-use crate::texts;
-use bivalent_wire::words::Phrase;
 
 /// A modal dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,197 +25,153 @@ pub enum Dialog {
     Note,
 }
 
-/// A view of a run that the user can open next to the network view.
+/// A tab of the side panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Panel {
-    /// The editor for a user's own protocol.
-    Program,
-    /// The space-time diagram.
-    Diagram,
-    Inspector,
-    Events,
-    /// The events that can happen next.
-    Pending,
-    /// Message counts by sender and receiver.
-    Matrix,
-    /// The replicated log.
-    Log,
+pub enum SideTab {
+    Play,
+    Lesson,
+    Scenarios,
+    Bugs,
+    Exercises,
 }
 
-impl Panel {
-    /// All panels, in the order of their tabs.
-    pub const ALL: [Self; 7] = [
-        Self::Program,
-        Self::Diagram,
-        Self::Inspector,
-        Self::Events,
-        Self::Pending,
-        Self::Matrix,
-        Self::Log,
-    ];
-
-    pub fn title(self) -> Phrase {
-        match self {
-            Self::Program => texts::PROGRAM_EDITOR_TITLE,
-            Self::Diagram => texts::DIAGRAM_SHORT_TITLE,
-            Self::Inspector => texts::INSPECTOR_TITLE,
-            Self::Events => texts::EVENTS_TITLE,
-            Self::Pending => texts::NEXT_EVENTS_TITLE,
-            Self::Matrix => texts::MESSAGES_TITLE,
-            Self::Log => texts::REPLICATED_LOG_TITLE,
-        }
-    }
-
-    /// Returns true if the wide layout shows the panel in the tabbed pane.
-    pub fn is_tabbed(self) -> bool {
-        !matches!(self, Self::Program | Self::Diagram | Self::Inspector)
-    }
-}
-
-/// An area of the wide layout: the network view (`Stage`), which is always shown, or a panel around
-/// it.
+/// One of the two panes that show the views of the open document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pane {
-    Stage,
-    Diagram,
-    Inspector,
-    /// The tabbed panel.
-    Tabs,
+    First,
+    Second,
 }
 
 impl Pane {
-    /// The panes that the user can open and close.
-    pub const CLOSABLE: [Self; 3] = [Self::Diagram, Self::Inspector, Self::Tabs];
-
-    /// Returns the pane's name as used in the style sheet and in `localStorage`.
+    /// Returns the pane's name in the style sheet.
     pub fn name(self) -> &'static str {
         match self {
-            Self::Stage => "stage",
-            Self::Diagram => "diagram",
-            Self::Inspector => "inspector",
-            Self::Tabs => "tabs",
+            Self::First => "first",
+            Self::Second => "second",
         }
     }
 }
 
-/// The storage key of the list of open panels.
+/// The storage key of the space-separated views that are shown in addition to the network.
 const PANELS_KEY: &str = "bivalent.panels";
+/// The entry of that list that shows two pictures side by side. Other entries are ignored.
+const SIDE_BY_SIDE: &str = "diagram";
 
-/// The visible dialogs, panels and panes.
+/// The visible dialog, tabs and panes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LayoutState {
-    /// The open dialog. At most one of `dialog` and `drawer` is set.
     pub dialog: Option<Dialog>,
-    /// The panel that is open below the network view, on a narrow screen or beside a lesson.
-    pub drawer: Option<Panel>,
-    /// The active panel of the tabbed pane.
-    pub tab: Panel,
-    /// The panes that are open in the wide layout.
-    pub panes: Vec<Pane>,
-    /// The maximized pane, if any. In presentation mode it is the network view.
+    pub side_tab: SideTab,
+    /// True if the side panel covers the panes as a bottom sheet. Only the narrow layout uses it.
+    pub is_side_expanded: bool,
+    /// The panels that the user has opened, the latest last.
+    pub chosen: Vec<Panel>,
+    /// True if the network and the diagram are shown at the same time.
+    pub is_side_by_side: bool,
+    /// The maximized pane, if any.
     pub maximized: Option<Pane>,
+    is_presenting: bool,
     /// True if the screen is blanked in presentation mode.
     pub is_blacked_out: bool,
+    /// True if the next drag in the network view draws a partition, wherever it starts.
+    pub is_drawing_partition: bool,
 }
 
 /// A change of the [`LayoutState`].
 pub enum LayoutAction {
     OpenDialog(Dialog),
-    OpenDrawer(Panel),
-    /// Opens a panel in the drawer, or closes it if it is open.
-    ToggleDrawer(Panel),
-    /// Closes the dialog or the drawer.
+    /// Closes the dialog and the bottom sheet.
     Close,
-    /// Opens the tabbed pane at this panel.
-    ShowTab(Panel),
-    /// Opens (true) or closes (false) a pane of the wide layout.
-    ShowPane(Pane, bool),
-    /// Maximizes a pane. `None` restores all panes.
+    /// Selects a tab of the side panel. In the narrow layout, all but Play open as a bottom sheet.
+    ShowSideTab(SideTab),
+    /// Opens the side panel as a bottom sheet in the narrow layout.
+    ExpandSide,
+    /// Selects a panel's tab, in whichever pane has it.
+    ShowPanel(Panel),
+    /// Shows two pictures side by side (true), or as tabs of one pane (false).
+    SideBySide(bool),
+    /// Maximizes a pane. `None` restores both. Either ends presentation mode.
     Maximize(Option<Pane>),
+    /// Enters presentation mode.
+    Present,
     /// Blanks or restores the screen in presentation mode.
     Blackout(bool),
+    /// Starts or stops drawing a partition in the network view.
+    DrawPartition(bool),
 }
 
 impl LayoutAction {
     /// Returns true if the action also closes the context menu.
     pub(super) fn closes_menu(&self) -> bool {
-        matches!(
-            self,
-            Self::OpenDialog(_) | Self::OpenDrawer(_) | Self::ToggleDrawer(_) | Self::Maximize(_)
-        )
+        !matches!(self, Self::Close | Self::Blackout(_) | Self::DrawPartition(false))
     }
 }
 
 impl LayoutState {
-    /// Creates the layout in which the panes with these space-separated names are open.
-    fn with_panes(names: &str) -> Self {
-        let is_open = |pane: &Pane| names.split(' ').any(|name| name == pane.name());
-        let panes = Pane::CLOSABLE.into_iter().filter(is_open).collect();
+    /// Creates the layout from the stored list of views.
+    fn with_stored_views(names: &str) -> Self {
         Self {
             dialog: None,
-            drawer: None,
-            tab: Panel::Events,
-            panes,
+            side_tab: SideTab::Play,
+            is_side_expanded: false,
+            chosen: Vec::new(),
+            is_side_by_side: names.split(' ').any(|name| name == SIDE_BY_SIDE),
             maximized: None,
+            is_presenting: false,
             is_blacked_out: false,
+            is_drawing_partition: false,
         }
     }
 
-    /// Creates the initial layout, with the panes that were open on the last visit.
+    /// Creates the initial layout, as it was on the last visit.
     pub(super) fn load() -> Self {
-        Self::with_panes(&browser::load_local(PANELS_KEY).unwrap_or_default())
+        Self::with_stored_views(&browser::load_local(PANELS_KEY).unwrap_or_default())
     }
 
-    /// Saves the list of open panes in `localStorage`.
-    pub fn save_open_panes(&self) {
-        let names: Vec<&str> = self.panes.iter().map(|pane| pane.name()).collect();
-        browser::save_local(PANELS_KEY, &names.join(" "));
+    /// Saves in `localStorage` whether two pictures are shown side by side.
+    pub fn save_side_by_side(is_side_by_side: bool) {
+        browser::save_local(PANELS_KEY, if is_side_by_side { SIDE_BY_SIDE } else { "" });
     }
 
-    pub fn has_dialog_or_drawer(&self) -> bool {
-        self.dialog.is_some() || self.drawer.is_some()
-    }
-
-    /// Returns true in presentation mode, in which the network view fills the screen.
+    /// Returns true in presentation mode, in which the pane with the network fills the screen.
     pub fn is_presenting(&self) -> bool {
-        self.maximized == Some(Pane::Stage)
+        self.is_presenting
     }
 
-    /// Closes the dialog or the drawer, and restores a maximized pane.
-    pub(super) fn reset_dialogs_and_maximized(&mut self) {
-        self.open(None, None);
-        self.maximized = None;
+    /// Selects a tab of the side panel, and closes whatever covers the panes.
+    pub(super) fn return_to(&mut self, tab: SideTab) {
+        self.apply(LayoutAction::Close);
+        self.apply(LayoutAction::Maximize(None));
+        self.side_tab = tab;
     }
 
     pub(super) fn apply(&mut self, action: LayoutAction) {
         match action {
-            LayoutAction::OpenDialog(dialog) => self.open(Some(dialog), None),
-            LayoutAction::OpenDrawer(panel) => self.open(None, Some(panel)),
-            LayoutAction::ToggleDrawer(panel) => {
-                self.open(None, (self.drawer != Some(panel)).then_some(panel));
+            LayoutAction::OpenDialog(dialog) => self.dialog = Some(dialog),
+            LayoutAction::Close => (self.dialog, self.is_side_expanded) = (None, false),
+            LayoutAction::ShowSideTab(tab) => {
+                self.return_to(tab);
+                self.is_side_expanded = tab != SideTab::Play;
             }
-            LayoutAction::Close => self.open(None, None),
-            LayoutAction::ShowTab(panel) => {
-                self.tab = panel;
-                self.show_pane(Pane::Tabs, true);
+            LayoutAction::ExpandSide => self.is_side_expanded = true,
+            LayoutAction::ShowPanel(panel) => self.show_panel(panel),
+            LayoutAction::SideBySide(is_on) => {
+                self.is_side_by_side = is_on;
+                self.chosen.clear();
             }
-            LayoutAction::ShowPane(pane, is_open) => self.show_pane(pane, is_open),
             LayoutAction::Maximize(pane) => {
                 self.maximized = pane;
-                self.is_blacked_out = false;
+                (self.is_presenting, self.is_blacked_out) = (false, false);
             }
+            LayoutAction::Present => (self.maximized, self.is_presenting) = (None, true),
             LayoutAction::Blackout(is_black) => self.is_blacked_out = is_black,
+            LayoutAction::DrawPartition(is_on) => self.is_drawing_partition = is_on,
         }
     }
 
-    fn open(&mut self, dialog: Option<Dialog>, drawer: Option<Panel>) {
-        self.dialog = dialog;
-        self.drawer = drawer;
-    }
-
-    fn show_pane(&mut self, pane: Pane, is_open: bool) {
-        self.panes.retain(|other| *other != pane);
-        self.panes.extend(is_open.then_some(pane));
+    pub(super) fn show_panel(&mut self, panel: Panel) {
+        self.chosen.retain(|other| *other != panel);
+        self.chosen.push(panel);
     }
 }
 
@@ -225,21 +180,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn dialog_and_drawer_replace_each_other() {
-        let mut layout = LayoutState::with_panes("");
+    fn lists_open_as_a_bottom_sheet_and_replace_the_dialog() {
+        let mut layout = LayoutState::with_stored_views("");
         let mut after = |action| {
             layout.apply(action);
-            (layout.dialog, layout.drawer)
+            (layout.dialog, layout.side_tab, layout.is_side_expanded)
         };
-        assert_eq!(after(LayoutAction::OpenDrawer(Panel::Log)), (None, Some(Panel::Log)));
-        assert_eq!(after(LayoutAction::OpenDialog(Dialog::Help)), (Some(Dialog::Help), None));
-        assert_eq!(after(LayoutAction::ToggleDrawer(Panel::Log)), (None, Some(Panel::Log)));
-        assert_eq!(after(LayoutAction::ToggleDrawer(Panel::Log)), (None, None));
+        after(LayoutAction::OpenDialog(Dialog::Help));
+        assert_eq!(after(LayoutAction::ShowSideTab(SideTab::Bugs)), (None, SideTab::Bugs, true));
+        assert_eq!(after(LayoutAction::Close), (None, SideTab::Bugs, false));
+        assert_eq!(after(LayoutAction::ShowSideTab(SideTab::Play)), (None, SideTab::Play, false));
+        assert_eq!(after(LayoutAction::ExpandSide), (None, SideTab::Play, true));
     }
 
     #[test]
-    fn stored_panes_are_restored_and_unknown_names_ignored() {
-        let layout = LayoutState::with_panes("tabs nonsense diagram");
-        assert_eq!(layout.panes, [Pane::Diagram, Pane::Tabs]);
+    fn stored_diagram_is_restored_and_other_names_are_ignored() {
+        assert!(LayoutState::with_stored_views("tabs nonsense diagram").is_side_by_side);
+        assert!(!LayoutState::with_stored_views("inspector tabs").is_side_by_side);
     }
 }

@@ -8,6 +8,7 @@ mod layout;
 pub mod outcome;
 pub mod overlay;
 pub mod pacing;
+pub mod panes;
 mod playback;
 pub mod progress;
 mod question;
@@ -17,8 +18,9 @@ pub mod worksheet;
 
 pub use self::course::{CourseAction, CourseState};
 pub use self::document::Document;
-pub use self::layout::{Dialog, LayoutAction, LayoutState, Pane, Panel};
+pub use self::layout::{Dialog, LayoutAction, LayoutState, Pane, SideTab};
 use self::overlay::OverlayState;
+pub use self::panes::Panel;
 pub use self::playback::{PlaybackAction, PlaybackState};
 pub use self::question::{OpenQuestion, QuestionStart};
 pub use self::reading::OpenLesson;
@@ -82,6 +84,8 @@ pub struct PageState {
     pub found: Option<(u32, IdentityRc<Counterexample>)>,
     /// The error toast: an id that distinguishes it from the previous one, and its message.
     pub toast: Option<(u32, String)>,
+    /// The id of the next toast. Ids are not reused, so an old timer cannot dismiss a new toast.
+    next_toast: u32,
     /// The current failure of the engine's worker, if any.
     pub failure: Option<EngineFailure>,
 }
@@ -169,6 +173,7 @@ impl PageState {
             matrix: None,
             found: None,
             toast: None,
+            next_toast: 0,
             failure: None,
         }
     }
@@ -225,8 +230,8 @@ impl PageState {
     }
 
     fn show_toast(&mut self, message: String) {
-        let number = self.toast.as_ref().map_or(0, |(number, _)| number.wrapping_add(1));
-        self.toast = Some((number, message));
+        self.toast = Some((self.next_toast, message));
+        self.next_toast = self.next_toast.wrapping_add(1);
     }
 
     /// Dismisses the error toast if the scenario URL has changed outside playback, since the error
@@ -238,13 +243,21 @@ impl PageState {
         }
     }
 
-    /// Returns true if the current lesson section is about logical clocks and has no task, so that
-    /// the space-time diagram matters more than the network view.
-    pub fn prefers_diagram(&self) -> bool {
-        let is_about_time = self.run_view().is_some_and(|view| view.protocol == "lamport");
-        let reading = self.course.open_lesson.as_ref();
-        let beat = reading.and_then(|it| it.lesson.as_ref()?.beats.get(it.beat));
-        is_about_time && beat.is_some_and(|beat| beat.task.is_none())
+    /// Returns the tab of the side panel that holds the open lesson, question or task, if any.
+    pub fn reading_tab(&self) -> Option<SideTab> {
+        let lesson = self.course.open_lesson.as_ref().map(|_| SideTab::Lesson);
+        lesson.or(self.course.open_question.as_ref().map(|_| SideTab::Exercises))
+    }
+
+    /// Applies a change of the open lesson or question, and shows the tab that holds it.
+    fn apply_course_action(&mut self, action: CourseAction) {
+        let before = self.reading_tab();
+        let opens =
+            matches!(action, CourseAction::SetLesson(Some(_)) | CourseAction::SetQuestion(Some(_)));
+        self.course.apply(action);
+        if opens || before != self.reading_tab() {
+            self.layout.return_to(self.reading_tab().unwrap_or(SideTab::Play));
+        }
     }
 
     /// Returns true if `command` would reveal the answer to a question that the user has not
@@ -310,19 +323,23 @@ impl Reducible for PageState {
                 state.selection.is_menu_open &= !action.closes_menu();
                 state.layout.apply(action);
             }
-            PageAction::Selection(action) => state.selection.apply(action),
+            PageAction::Selection(action) => {
+                state.selection.apply(action);
+                // The menu is part of the network view.
+                if state.selection.is_menu_open && !self.selection.is_menu_open {
+                    state.layout.show_panel(Panel::Network);
+                }
+            }
             PageAction::Playback(action) => {
                 state.selection.is_menu_open &= !matches!(action, PlaybackAction::Play(true));
                 state.playback.apply(action, self.run_view().map_or(0, |view| view.step));
             }
-            PageAction::Course(action) => {
-                if matches!(action, CourseAction::SetLesson(_)) {
-                    state.layout.reset_dialogs_and_maximized();
-                }
-                state.course.apply(action);
-            }
+            PageAction::Course(action) => state.apply_course_action(action),
             PageAction::View(view, news) => {
                 state.dismiss_stale_toast(&view.link);
+                if self.run_view().is_some_and(|before| before.protocol != view.protocol) {
+                    state.layout.chosen.clear();
+                }
                 news.into_iter().for_each(|news| state.apply_log_update(news));
                 state.document = Some(Document::Run(view));
                 state.refusals.clear();

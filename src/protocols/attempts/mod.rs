@@ -62,6 +62,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::MessageLabel;
+use bivalent_wire::presentation::Presentation;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
 use bivalent_wire::{ParameterGroup, QuorumProgress};
 use bivalent_wire::{phrase, say};
@@ -182,6 +183,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("decision", phrase!("decision", "决定")),
     ],
     is_store: false,
+    presentation: Presentation::DEFAULT,
     lesson: Some("consensus"),
     milestone: None,
 };

@@ -40,6 +40,7 @@ use bivalent_engine::run::{
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::ProcessId;
+use bivalent_wire::presentation::Presentation;
 use bivalent_wire::words::{Language, Phrase, or_dash};
 use bivalent_wire::{phrase, say};
 use messages::{Disk, Message, Phase, Reason, RetryTimer, RoundPhase};
@@ -107,6 +108,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("ahead", phrase!("ahead", "已领先")),
     ],
     is_store: false,
+    presentation: Presentation::DEFAULT,
     lesson: Some("adversary"),
     milestone: Some(Milestone {
         year: 1983,

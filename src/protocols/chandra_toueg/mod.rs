@@ -42,6 +42,7 @@ use bivalent_engine::run::{
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::ProcessId;
+use bivalent_wire::presentation::Presentation;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
 use bivalent_wire::{ParameterGroup, QuorumProgress, RoleView};
 use bivalent_wire::{phrase, say};
@@ -120,6 +121,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("here", phrase!("heartbeat", "心跳")),
     ],
     is_store: false,
+    presentation: Presentation::DEFAULT,
     lesson: Some("adversary"),
     milestone: Some(Milestone {
         year: 1996,

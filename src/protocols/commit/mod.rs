@@ -39,6 +39,7 @@ use bivalent_engine::run::{Captions, Cause, Trace};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
+use bivalent_wire::presentation::Presentation;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
 use bivalent_wire::{MessageLabel, RoleView};
@@ -126,6 +127,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("ask", phrase!("query", "询问")),
     ],
     is_store: false,
+    presentation: Presentation::DEFAULT.with_leader(phrase!("coordinator", "协调者")),
     lesson: Some("adversary"),
     milestone: Some(Milestone {
         year: 1978,

@@ -39,6 +39,7 @@ use bivalent_engine::run::{
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::{ProcessId, Time};
+use bivalent_wire::presentation::Presentation;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
 use bivalent_wire::{ParameterGroup, QuorumProgress, RoleView};
 use bivalent_wire::{phrase, say};
@@ -116,6 +117,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("decided", phrase!("decided", "已决定")),
     ],
     is_store: false,
+    presentation: Presentation::DEFAULT,
     lesson: Some("adversary"),
     milestone: Some(Milestone {
         year: 1988,

@@ -34,6 +34,7 @@ use bivalent_engine::run::{
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::{ProcessId, ProcessSet};
+use bivalent_wire::presentation::Presentation;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
 use bivalent_wire::{phrase, say};
 use messages::{Disk, Message, Reason, Report, RetryTimer};
@@ -82,6 +83,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("repeat", phrase!("retry", "重试")),
     ],
     is_store: false,
+    presentation: Presentation::DEFAULT,
     lesson: Some("adversary"),
     milestone: Some(Milestone {
         year: 1985,

@@ -36,6 +36,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::ParameterGroup;
+use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use messages::{Tick, TimestampedEvent};
@@ -102,6 +103,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     inputs: &INPUTS,
     kinds: &[("message", phrase!("message", "消息"))],
     is_store: false,
+    presentation: Presentation::new(ViewKind::Diagram, ViewKind::Events),
     lesson: Some("clocks"),
     milestone: Some(Milestone {
         year: 1978,

@@ -34,6 +34,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::ParameterGroup;
+use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use messages::{Input, Message, Output, Reason, ReportTimer};
@@ -112,6 +113,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     ],
     kinds: &[("balance", phrase!("balance", "余额"))],
     is_store: false,
+    presentation: Presentation::new(ViewKind::Network, ViewKind::Inspector),
     lesson: Some("faults"),
     milestone: Some(Milestone {
         year: 2004,

@@ -42,6 +42,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::phrase;
+use bivalent_wire::presentation::{Presentation, ViewKind};
 use messages::Input;
 use process::Server;
 use properties::SlotAgreement;
@@ -98,6 +99,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("elsewhere", phrase!("redirect", "重定向")),
     ],
     is_store: true,
+    presentation: Presentation::new(ViewKind::Network, ViewKind::Log)
+        .with_leader(phrase!("leader", "领导者")),
     lesson: Some("log"),
     milestone: Some(Milestone {
         year: 2001,

@@ -48,6 +48,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, Time};
 use bivalent_wire::ParameterGroup;
+use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase, or_dash};
 use bivalent_wire::{phrase, say};
 use messages::{Message, MessageKind, MutexOutput, Reason, RequestInput, Timer};
@@ -162,6 +163,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("grant", phrase!("grant", "许可")),
     ],
     is_store: false,
+    presentation: Presentation::new(ViewKind::Diagram, ViewKind::Processes),
     lesson: Some("mutex"),
     milestone: None,
 };

@@ -29,6 +29,7 @@ use bivalent_engine::run::{
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_language::{self as language, Quorum, Storage};
 use bivalent_wire::fragment::unpack;
+use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{DiagnosticView, ProgramView};
 use bivalent_wire::{phrase, say};
@@ -77,6 +78,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     inputs: &[],
     kinds: &[],
     is_store: false,
+    presentation: Presentation::new(ViewKind::Program, ViewKind::Network),
     lesson: Some("own"),
     milestone: None,
 };

@@ -55,6 +55,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::run::{Captions, Cause, Trace};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
+use bivalent_wire::presentation::Presentation;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
 use bivalent_wire::{MessageLabel, ParameterGroup, QuorumProgress, RoleKind, RoleView};
 use bivalent_wire::{phrase, say};
@@ -169,6 +170,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("suggest", phrase!("suggest", "建议")),
     ],
     is_store: false,
+    presentation: Presentation::DEFAULT,
     lesson: Some("paxos"),
     milestone: Some(Milestone {
         year: 1998,

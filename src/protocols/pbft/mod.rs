@@ -110,6 +110,7 @@ use bivalent_engine::run::{
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
+use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::Phrase;
 use config::{Bug, Config, QuorumRule};
 use messages::Input;
@@ -397,6 +398,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     ],
     kinds: text::MESSAGE_KINDS,
     is_store: true,
+    presentation: Presentation::new(ViewKind::Diagram, ViewKind::Log)
+        .with_leader(phrase!("primary", "主节点")),
     lesson: Some("liars"),
     milestone: Some(Milestone {
         year: 1999,

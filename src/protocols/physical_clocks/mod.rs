@@ -33,6 +33,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::{LocalClock, ProcessId, Time};
 use bivalent_wire::ParameterGroup;
+use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use messages::{ClockAdjusted, Input, Message, NotBehind, SyncTimer};
@@ -106,6 +107,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     inputs: &[],
     kinds: &[("time", phrase!("time", "时间"))],
     is_store: false,
+    presentation: Presentation::new(ViewKind::Curve, ViewKind::Network),
     lesson: Some("time"),
     milestone: None,
 };

@@ -58,6 +58,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::phrase;
+use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::Phrase;
 use clients::ReadMode;
 use messages::Input;
@@ -131,6 +132,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("elsewhere", phrase!("redirect", "重定向")),
     ],
     is_store: true,
+    presentation: Presentation::new(ViewKind::Network, ViewKind::Log)
+        .with_leader(phrase!("leader", "领导者")),
     lesson: Some("log"),
     milestone: Some(Milestone {
         year: 2014,

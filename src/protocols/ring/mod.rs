@@ -37,6 +37,7 @@ use bivalent_engine::run::{
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::RoleView;
+use bivalent_wire::presentation::Presentation;
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, or_dash};
 use bivalent_wire::{phrase, say};
@@ -106,6 +107,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     }],
     kinds: &[("number", phrase!("ID", "编号")), ("elected", phrase!("elected", "当选"))],
     is_store: false,
+    presentation: Presentation::DEFAULT,
     lesson: None,
     milestone: Some(Milestone {
         year: 1979,

@@ -38,6 +38,7 @@ use bivalent_engine::run::{
     option_names, quorum_progress,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId};
+use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{LogEntryView, LogRowView, ParameterGroup, ReplicaView, ReplicatedLogView};
 use bivalent_wire::{phrase, say};
@@ -123,6 +124,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     ],
     kinds: &[("command", phrase!("command", "命令")), ("ack", phrase!("ack", "确认"))],
     is_store: true,
+    presentation: Presentation::new(ViewKind::Diagram, ViewKind::Log),
     lesson: Some("mutex"),
     milestone: None,
 };

@@ -1,5 +1,6 @@
 //! Builds the view of an open run at its current step.
 
+mod actions;
 mod branches;
 mod byzantine;
 pub mod describe;
@@ -50,6 +51,9 @@ impl OpenRun {
         let note = |(step, text): (&u32, &String)| StepNote { step: *step, text: text.clone() };
         let mut view = RunView {
             protocol: self.protocol().info().name.to_owned(),
+            algorithm: self.protocol().info().title.say(language).to_owned(),
+            opens: self.protocol().info().presentation.opens,
+            actions: self.action_hints(stage.ledger.is_some(), language),
             lesson: self.protocol().info().lesson.map(str::to_owned),
             title,
             about,

@@ -2,6 +2,7 @@
 //!
 //! Actions that are currently impossible are shown too, each with the reason.
 
+pub mod action_forms;
 mod byzantine;
 mod link;
 mod message;
@@ -41,6 +42,9 @@ pub struct MenuProps {
     pub at: (f64, f64),
     /// The size of the network view, in pixels.
     pub room: (f64, f64),
+    /// Called after an action was applied, instead of closing the context menu.
+    #[prop_or_default]
+    pub ondone: Option<Callback<()>>,
 }
 
 impl MenuProps {
@@ -53,14 +57,19 @@ impl MenuProps {
         self.view.name(id)
     }
 
+    /// Returns a callback that closes the menu.
+    fn on_done(&self, page: &PageContext) -> Callback<()> {
+        let session = page.session.clone();
+        let thing = self.thing.clone();
+        self.ondone
+            .clone()
+            .unwrap_or_else(|| Callback::from(move |()| close_menu(&session, &thing)))
+    }
+
     /// Returns a callback that applies the actions to the run and closes the menu.
     fn on_apply(&self, page: &PageContext, acts: Vec<Action>) -> Callback<()> {
         let session = page.session.clone();
-        let thing = self.thing.clone();
-        Callback::from(move |()| {
-            session.apply_actions(&acts);
-            close_menu(&session, &thing);
-        })
+        self.on_done(page).reform(move |()| session.apply_actions(&acts))
     }
 
     /// Returns a callback that builds an action from an entered number, applies it and closes the
@@ -71,11 +80,7 @@ impl MenuProps {
         act: impl Fn(i64) -> Action + 'static,
     ) -> Callback<i64> {
         let session = page.session.clone();
-        let thing = self.thing.clone();
-        Callback::from(move |number| {
-            session.apply_actions(&[act(number)]);
-            close_menu(&session, &thing);
-        })
+        self.on_done(page).reform(move |number| session.apply_actions(&[act(number)]))
     }
 }
 
@@ -110,9 +115,10 @@ pub fn ContextMenu(props: &MenuProps) -> Html {
         let node = node.clone();
         let at = props.at;
         let room = props.room;
+        let is_tall = matches!(props.thing, Selection::Process(_) | Selection::Network);
         move || {
             if let Some(menu) = node.cast::<HtmlElement>() {
-                position_menu(&menu, at, room);
+                position_menu(&menu, at, room, is_tall);
             }
         }
     };
@@ -144,11 +150,7 @@ pub fn ContextMenu(props: &MenuProps) -> Html {
             }
         }
     });
-    let close = {
-        let session = page.session.clone();
-        let thing = props.thing.clone();
-        Callback::from(move |()| close_menu(&session, &thing))
-    };
+    let close = props.on_done(page);
     let onkeydown = {
         let page = page.clone();
         let props = props.clone();
@@ -242,16 +244,28 @@ fn interventions_to_check(view: &RunView, thing: &Selection) -> Vec<Action> {
     }
 }
 
-/// Positions the menu beside the point `at`, within the network view horizontally and within the
-/// viewport vertically.
-fn position_menu(menu: &HtmlElement, at: (f64, f64), room: (f64, f64)) {
+/// Positions the menu at the height of the point `at`, within the viewport. A tall menu goes beside
+/// the network view if there is room, so that it covers no process.
+fn position_menu(menu: &HtmlElement, at: (f64, f64), room: (f64, f64), is_tall: bool) {
+    let Some(stage) = menu.offset_parent().map(|it| it.get_bounding_client_rect()) else { return };
     let width = f64::from(menu.offset_width());
     let height = f64::from(menu.offset_height());
+    let viewport = browser::root_element().map_or(0.0, |root| f64::from(root.client_width()));
+    let fits_left = is_tall && stage.left() >= width + MARGIN;
+    let fits_right = is_tall && viewport - stage.right() >= width + 2.0 * MARGIN;
+    // The inspector on the right shows the selected process.
+    let prefers_left = at.0 < room.0 / 2.0 - TARGET_OFFSET || browser::has_element(".inspector");
     let beside = at.0 + TARGET_OFFSET;
-    let left =
-        if beside + width + MARGIN <= room.0 { beside } else { at.0 - TARGET_OFFSET - width };
-    let left = left.min(room.0 - width - MARGIN).max(MARGIN);
-    let above = menu.offset_parent().map_or(0.0, |stage| stage.get_bounding_client_rect().top());
+    let left = if fits_left && (prefers_left || !fits_right) {
+        -width
+    } else if fits_right {
+        room.0 + MARGIN
+    } else if beside + width + MARGIN <= room.0 {
+        beside
+    } else {
+        (at.0 - TARGET_OFFSET - width).max(MARGIN)
+    };
+    let above = stage.top();
     let bottom = browser::viewport_height() - above - MARGIN;
     let top = (at.1 - height / 2.0).min(bottom - height).max(MARGIN);
     browser::set_style(menu, "left", &format!("{left:.0}px"));

@@ -91,7 +91,7 @@ pub fn NetworkForm(props: &NetworkFormProps) -> Html {
     let doing = intervene_and_close(page);
     html! {
         <>
-            { heal(page, props, &doing) }
+            { heal(page, &props.view, &doing) }
             <details class="group"><summary>{ PARTITION.say(language) }</summary>
                 <PartitionForm view={props.view.clone()} doing={doing.clone()} />
             </details>
@@ -117,8 +117,8 @@ pub fn NetworkForm(props: &NetworkFormProps) -> Html {
     }
 }
 
-fn heal(page: &PageContext, props: &NetworkFormProps, doing: &Callback<Action>) -> Html {
-    let nothing = props.view.cuts.is_empty();
+pub(super) fn heal(page: &PageContext, view: &RunView, doing: &Callback<Action>) -> Html {
+    let nothing = view.cuts.is_empty();
     let doing = doing.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         if !nothing {
@@ -139,14 +139,14 @@ fn heal(page: &PageContext, props: &NetworkFormProps, doing: &Callback<Action>) 
 }
 
 #[derive(PartialEq, Properties)]
-struct PartitionProps {
-    view: IdentityRc<RunView>,
-    doing: Callback<Action>,
+pub(super) struct PartitionProps {
+    pub view: IdentityRc<RunView>,
+    pub doing: Callback<Action>,
 }
 
 /// A form that partitions the network, as an alternative to drawing a line between the processes.
 #[component]
-fn PartitionForm(props: &PartitionProps) -> Html {
+pub(super) fn PartitionForm(props: &PartitionProps) -> Html {
     let page = &use_page_context();
     let picked = use_state_eq(CheckedProcesses::default);
     let processes = &props.view.processes;

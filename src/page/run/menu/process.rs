@@ -19,7 +19,8 @@ const RECOVER_NOTHING: Phrase = phrase!("Recover with an empty disk", "重启（
 const PAUSE: Phrase = phrase!("Pause", "暂停");
 const RESUME: Phrase = phrase!("Resume", "继续");
 const ISOLATE: Phrase = phrase!("Isolate from all others", "与其他进程隔离");
-const ASK: Phrase = phrase!("Send it a request", "向它发送请求");
+const ASK: Phrase = phrase!("Other requests", "其他请求");
+const MORE: Phrase = phrase!("More", "更多");
 const CRASH_DURING: Phrase = phrase!("Crash in the middle of its next step", "在下一步中途崩溃");
 const SCHEDULE_CRASH: Phrase = phrase!("Crash", "崩溃");
 const AFTER: Phrase = phrase!("after this many actions", "在多少个动作之后");
@@ -38,9 +39,9 @@ const OPEN: Phrase = phrase!("Open", "打开");
 /// The maximum clock drift, in parts per million.
 const MAX_DRIFT_PPM: i64 = 500_000;
 
-/// The maximum number of protocol inputs, such as client requests, shown directly in the menu. More
-/// are collapsed into a group.
-const MAX_INLINE_INPUTS: usize = 3;
+/// The maximum number of protocol inputs, such as client requests, shown directly in the menu. Of
+/// more, only the first is.
+const MAX_INLINE_INPUTS: usize = 2;
 
 /// The maximum number of network links or receivers that get a button each.
 const MAX_BUTTONS: usize = 12;
@@ -82,22 +83,31 @@ pub fn actions_to_validate(view: &RunView, process: &ProcessView) -> Vec<Action>
         .collect()
 }
 
-/// Renders the menu of a process: protocol inputs first, then faults and settings, and last the
-/// actions that its status rules out.
+/// Renders the menu of a process: the main requests and faults, and all others under "More".
 pub fn render_process_menu(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     let (first, rest) = menu_items(process);
-    html! {
+    let all = accepted_inputs(&props.view, process.id);
+    let (main, others) = all.split_at(if all.len() > MAX_INLINE_INPUTS { 1 } else { all.len() });
+    let more = html! {
         <>
-            { choices(page, props, process) }
-            { inputs(page, props, process) }
-            <div class="deeds">{ for first.iter().map(|one| menu_button(page, props, one)) }</div>
-            { byzantine::render_byzantine_sections(page, props, process) }
+            if !others.is_empty() {
+                { group(ASK.say(page.language).to_owned(), inputs(page, props, process.id, others)) }
+            }
             { crash_during(page, props, process) }
             { timers(page, props, process) }
             { clock(page, props, process) }
             { links(page, props, process) }
             { failures(page, props, process) }
             <div class="deeds rest">{ for rest.iter().map(|one| menu_button(page, props, one)) }</div>
+        </>
+    };
+    html! {
+        <>
+            { choices(page, props, process) }
+            { inputs(page, props, process.id, main) }
+            <div class="deeds">{ for first.iter().map(|one| menu_button(page, props, one)) }</div>
+            { byzantine::render_byzantine_sections(page, props, process) }
+            { group(MORE.say(page.language).to_owned(), more) }
         </>
     }
 }
@@ -124,21 +134,23 @@ fn unless_refused(props: &MenuProps, act: &Action, content: impl FnOnce() -> Htm
     }
 }
 
-fn inputs(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
-    let id = process.id;
-    let language = page.language;
-    // If clients are separate processes, only they take inputs, not the replicas.
-    let has_clients = |it: &&ReplicatedLogView| it.holders.len() < props.view.processes.len();
-    let ledger = props.view.ledger.as_ref().filter(has_clients);
+/// Returns the requests that a process accepts. If clients are separate processes, the replicas
+/// accept none.
+pub(super) fn accepted_inputs(view: &RunView, id: u32) -> &[InputView] {
+    let has_clients = |it: &&ReplicatedLogView| it.holders.len() < view.processes.len();
+    let ledger = view.ledger.as_ref().filter(has_clients);
     let serves = ledger.is_some_and(|it| it.holders.iter().any(|holder| holder.process == id));
-    let first = props.view.inputs.first().filter(|_| !serves);
-    let Some(first) = first else { return html! {} };
-    let all = || html! { <>{ for props.view.inputs.iter().map(|input| input_control(page, props, id, input)) }</> };
-    let content = unless_refused(props, &input_intervention(id, first), all);
-    match props.view.inputs.len() {
-        ..=MAX_INLINE_INPUTS => html! { <div class="offers">{ content }</div> },
-        _ => group(ASK.say(language).to_owned(), content),
-    }
+    if serves { &[] } else { &view.inputs }
+}
+
+/// Renders a control for each of the requests to a process.
+pub(super) fn inputs(page: &PageContext, props: &MenuProps, id: u32, inputs: &[InputView]) -> Html {
+    let (Some(first), false) = (props.view.inputs.first(), inputs.is_empty()) else {
+        return html! {};
+    };
+    let all =
+        || html! { <>{ for inputs.iter().map(|input| input_control(page, props, id, input)) }</> };
+    html! { <div class="offers">{ unless_refused(props, &input_intervention(id, first), all) }</div> }
 }
 
 fn input_control(page: &PageContext, props: &MenuProps, id: u32, input: &InputView) -> Html {

@@ -16,8 +16,11 @@ use super::menu::ContextMenu;
 use super::menu::network::summarize_network_settings;
 use crate::components::{Drawing, icons, render_svg_element};
 use crate::context::{PageContext, use_page_context};
+use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
-use crate::state::{ActionRejectionReasons, IdentityRc, PageState, PropertyHighlight, Selection};
+use crate::state::{
+    ActionRejectionReasons, IdentityRc, LayoutAction, PageState, PropertyHighlight, Selection,
+};
 use crate::texts;
 use bivalent_draw::stage::{
     PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport, draw_latencies,
@@ -25,9 +28,8 @@ use bivalent_draw::stage::{
     extend_line, hatch_pattern, line_path, partition_groups, round_to_tenths,
 };
 use bivalent_draw::{EventCache, Point};
-use bivalent_wire::property::ASSUMPTIONS;
-use bivalent_wire::words::{Language, Phrase, list};
-use bivalent_wire::{RunView, VerdictStatus};
+use bivalent_wire::RunView;
+use bivalent_wire::words::{Phrase, list};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -42,15 +44,10 @@ const DRAW_HINT: Phrase = phrase!(
 const ONE_SIDE: Phrase =
     phrase!("All processes are on one side of the line.", "所有进程都在线的同一侧。");
 
-/// Renders the drawing of the processes and messages in flight. The caption describes `throttled`,
-/// a copy of `view` that updates less often during playback.
-pub fn render_network_view(
-    state: &PageState,
-    view: &IdentityRc<RunView>,
-    throttled: &IdentityRc<RunView>,
-) -> Html {
+/// Renders the drawing of the processes and messages in flight.
+pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>) -> Html {
     html! {
-        <NetworkView view={view.clone()} throttled={throttled.clone()} log={state.log.clone()}
+        <NetworkView view={view.clone()} armed={state.layout.is_drawing_partition} log={state.log.clone()}
             selected={state.selection.selected.clone()} menu={state.selection.is_menu_open} refusals={state.refusals.clone()}
             playing={state.playback.playing} hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} toast_id={state.toast.as_ref().map(|toast| toast.0)} />
     }
@@ -59,8 +56,8 @@ pub fn render_network_view(
 #[derive(PartialEq, Properties)]
 pub struct NetworkViewProps {
     pub view: IdentityRc<RunView>,
-    /// The view for the caption, throttled during playback so that it can be read.
-    pub throttled: IdentityRc<RunView>,
+    /// True if the next drag draws a partition line, wherever it starts.
+    pub armed: bool,
     pub log: IdentityRc<EventCache>,
     pub selected: Option<Selection>,
     /// True if the menu of the selected item is open.
@@ -85,7 +82,7 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
     let crowd_layer = use_node_ref();
     let size = use_element_size(&panel);
     let pull = use_state_eq(DragPreview::default);
-    let armed = use_state_eq(|| false);
+    let armed = props.armed;
     let drag = use_mut_ref(|| None);
     let drawn = use_mut_ref(PreviousFrame::default);
     let roving = use_state_eq(|| None);
@@ -112,17 +109,17 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
         picture: picture.clone(),
         drawn: drawn.clone(),
         groups: groups.clone(),
-        is_cut_mode: *armed,
+        is_cut_mode: armed,
         drawing: drawing_ref.clone(),
         drag,
         preview: pull.setter(),
         roving: RovingFocus { message: roving.setter(), takes_focus, link: roving_link.setter() },
     };
     let up = {
-        let armed = armed.setter();
+        let session = page.session.clone();
         let done = controller.on_pointer_up();
         Callback::from(move |event: PointerEvent| {
-            armed.set(false);
+            session.dispatch(LayoutAction::DrawPartition(false));
             done.emit(event);
         })
     };
@@ -165,22 +162,22 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                         <InFlightMessages picture={picture.clone()} marks={marks.clone()} roving={(*roving).clone()} />
                     </svg>
                 }
-                { renderer.drag_status(*armed) }
-                { tools(page, props, &armed) }
+                { renderer.drag_status(armed) }
+                { tools(page, props) }
                 if props.menu { { renderer.menu(&drawn.borrow().positions) } }
             </div>
-            { caption(&props.throttled, page.language) }
         </section>
     }
 }
 
 /// The buttons for the network menu and for drawing a partition.
-fn tools(page: &PageContext, props: &NetworkViewProps, armed: &UseStateHandle<bool>) -> Html {
+fn tools(page: &PageContext, props: &NetworkViewProps) -> Html {
     let session = page.session.clone();
     let open = Callback::from(move |_: MouseEvent| session.select_and_pause(Selection::Network));
-    let arm = armed.setter();
-    let now = **armed;
-    let arm = Callback::from(move |_: MouseEvent| arm.set(!now));
+    let session = page.session.clone();
+    let now = props.armed;
+    let arm =
+        Callback::from(move |_: MouseEvent| session.dispatch(LayoutAction::DrawPartition(!now)));
     let summary = summarize_network_settings(&props.view, page.language);
     html! {
         <div class="stage-tools">
@@ -191,48 +188,14 @@ fn tools(page: &PageContext, props: &NetworkViewProps, armed: &UseStateHandle<bo
                     if !summary.is_empty() { <span class="network-summary">{ summary }</span> }
                 </button>
             </span>
-            <button type="button" class="chip" aria-pressed={now.to_string()} onclick={arm}
-                title={DRAW_HINT.say(page.language)}>
-                { icons::cut_link() }<span>{ DRAW.say(page.language) }</span>
-            </button>
+            // The full page has this in its row of actions.
+            if browser::is_embedded() {
+                <button type="button" class="chip" aria-pressed={now.to_string()} onclick={arm}
+                    title={DRAW_HINT.say(page.language)}>
+                    { icons::cut_link() }<span>{ DRAW.say(page.language) }</span>
+                </button>
+            }
         </div>
-    }
-}
-
-/// The caption below the network drawing: the current step's event, with notes, assumptions and
-/// warnings.
-fn caption(view: &RunView, language: Language) -> Html {
-    html! {
-        <div class="caption">
-            <p class="happened">
-                <span class="quiet">{ texts::format_virtual_time(language, view.now) }</span>{ " " }
-                { &view.happened }
-                if view.quiescent {
-                    <span class="quiet">{ language.gap() }{ texts::RUN_FINISHED_NOTICE.say(language) }</span>
-                }
-            </p>
-            { for view.notes.iter().filter(|note| note.step == view.step).map(|note| html! {
-                <p class="note">
-                    <b>{ texts::NOTE_LABEL.say(language) }</b>{ " " }{ &note.text }
-                </p>
-            }) }
-            if let Some(notice) = texts::omitted_messages_notice(language, view) { <p class="quiet">{ notice }</p> }
-            { assumptions_line(view) }
-            { for view.warnings.iter().map(|warning| html! { <p class="warning">{ warning }</p> }) }
-        </div>
-    }
-}
-
-/// The protocol's assumptions and whether they hold, if the run declares any.
-fn assumptions_line(view: &RunView) -> Html {
-    let Some(property) = view.lanes.iter().find(|property| property.name == ASSUMPTIONS) else {
-        return html! {};
-    };
-    let is_off = property.verdict == VerdictStatus::Impossible;
-    html! {
-        <p class={classes!("premises", if is_off { "warning" } else { "quiet" })}>
-            { icons::verdict(property.verdict) }<span>{ &property.why }</span>
-        </p>
     }
 }
 

@@ -1,0 +1,61 @@
+//! The row of actions above the panes, and the buttons that all documents have in it.
+
+use super::{IconButton, icons};
+use crate::context::PageContext;
+use crate::platform::browser;
+use crate::state::{LayoutAction, PageState, SideTab};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Command, SeededBug, phrase};
+use yew::prelude::*;
+
+const ACTIONS: Phrase = phrase!("Actions", "操作");
+const INJECT: Phrase = phrase!("Inject a bug", "注入缺陷");
+const REMOVE: Phrase = phrase!("Remove the bug", "移除缺陷");
+
+pub fn action_row(language: Language, buttons: Html) -> Html {
+    html! { <div class="actions" role="group" aria-label={ACTIONS.say(language)}>{ buttons }</div> }
+}
+
+pub fn action_button(icon: Html, label: String, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" class="deed action" {onclick}>{ icon }<span>{ label }</span></button> }
+}
+
+/// Renders the injected bugs, each with a button that removes it, or else the button that lists the
+/// bugs. A lesson controls its bugs itself, and they may give away the answer to a question.
+pub fn bug_buttons(
+    page: &PageContext,
+    state: &PageState,
+    bugs: &[SeededBug],
+    can_inject: bool,
+) -> Html {
+    let is_free = state.course.open_lesson.is_none();
+    if state.course.has_unanswered_question() {
+        return Html::default();
+    }
+    if bugs.is_empty() && can_inject && is_free {
+        let session = page.session.clone();
+        let onclick = Callback::from(move |_| {
+            session.dispatch(LayoutAction::ShowSideTab(SideTab::Bugs));
+            browser::next_frame(|_| browser::focus(".side-body:not([hidden]) :is(a, button)"));
+        });
+        return action_button(icons::bug(), INJECT.say(page.language).to_owned(), onclick);
+    }
+    let bug = |bug: &SeededBug| {
+        let session = page.session.clone();
+        let (parameter, value) = (bug.parameter.clone(), bug.restored.clone());
+        let onclick = Callback::from(move |()| {
+            let (parameter, value) = (parameter.clone(), value.clone());
+            session.execute_command(Command::Set { parameter, value });
+            browser::focus(".actions > :last-child");
+        });
+        html! {
+            <p class="broken-rule" title={bug.title.clone()}>
+                { icons::bug() }<span>{ &bug.title }</span>
+                if is_free {
+                    <IconButton icon={icons::close()} label={REMOVE.say(page.language)} {onclick} />
+                }
+            </p>
+        }
+    };
+    html! { <>{ for bugs.iter().map(bug) }</> }
+}

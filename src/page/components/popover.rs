@@ -1,0 +1,78 @@
+//! A button that opens a small form or menu beside it.
+
+use crate::platform::browser;
+use wasm_bindgen::JsCast;
+use web_sys::Node;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct PopoverProps {
+    pub icon: Html,
+    pub label: AttrValue,
+    /// The classes of the button.
+    pub class: &'static str,
+    pub is_open: bool,
+    /// True if a click currently acts at once and opens nothing.
+    #[prop_or_default]
+    pub is_direct: bool,
+    /// Called with true to open the popover and with false to close it.
+    pub ontoggle: Callback<bool>,
+    pub children: Html,
+}
+
+/// A popover that takes the focus. It closes on Escape, on a click outside, and when the focus
+/// leaves it.
+#[component]
+pub fn Popover(props: &PopoverProps) -> Html {
+    let root = use_node_ref();
+    let button = use_node_ref();
+    use_effect_with(props.is_open, {
+        let button = button.clone();
+        move |is_open| {
+            let was_open = *is_open;
+            if was_open {
+                browser::focus(".popover :is(select, input, button)");
+            }
+            move || {
+                if let (true, Some(button)) = (was_open && browser::is_focus_lost(), button.cast())
+                {
+                    browser::focus_on(&button);
+                }
+            }
+        }
+    });
+    let is_open = props.is_open;
+    let ontoggle = props.ontoggle.clone();
+    let onkeydown = move |event: KeyboardEvent| {
+        if is_open && event.key() == "Escape" {
+            event.prevent_default();
+            ontoggle.emit(false);
+        }
+    };
+    let onfocusout = {
+        let (root, ontoggle) = (root.clone(), props.ontoggle.clone());
+        move |event: FocusEvent| {
+            let next = event.related_target().and_then(|next| next.dyn_into::<Node>().ok());
+            let is_left =
+                root.get().zip(next).is_some_and(|(root, next)| !root.contains(Some(&next)));
+            if is_open && is_left {
+                ontoggle.emit(false);
+            }
+        }
+    };
+    let toggle = props.ontoggle.reform(move |_: MouseEvent| !is_open);
+    html! {
+        <div ref={root} class="popover-anchor" {onkeydown} {onfocusout}>
+            <button ref={button} type="button" class={props.class} aria-haspopup={(!props.is_direct).then_some("dialog")}
+                aria-expanded={(!props.is_direct).then(|| is_open.to_string())} onclick={toggle.clone()}>
+                { props.icon.clone() }<span>{ &props.label }</span>
+            </button>
+            if is_open {
+                <div class="popover-backdrop" onclick={toggle} />
+                <div class="menu popover" role="dialog" aria-label={props.label.clone()}>
+                    { props.children.clone() }
+                </div>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,135 @@
+//! The forms that the row of actions opens: a request, a process to crash, a partition.
+
+use super::MenuProps;
+use super::network::{PartitionForm, heal};
+use super::process::{accepted_inputs, inputs};
+use crate::context::{PageContext, use_page_context};
+use crate::state::{ActionRejectionReasons, IdentityRc, LayoutAction, Panel, Selection};
+use bivalent_wire::intervention::{Action, ProcessId};
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{ProcessView, RunView, phrase, say};
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+const AT_PROCESS: Phrase = phrase!("At process", "发给进程");
+const ALL_DOWN: Phrase = phrase!("No process is running.", "没有正在运行的进程。");
+const WHICH_CRASHES: Phrase = phrase!("Choose the process to crash.", "选择要使其崩溃的进程。");
+const WHICH_SIDE: Phrase =
+    phrase!("Choose the processes to separate from the others.", "选择要与其余进程隔开的进程。");
+const DRAW: Phrase = phrase!("Draw the line in the network", "在网络图中画出分界线");
+
+/// Returns the running processes that accept requests.
+fn request_targets(view: &RunView) -> impl Iterator<Item = &ProcessView> {
+    let accepts =
+        |it: &&ProcessView| !it.status.is_down() && !accepted_inputs(view, it.id).is_empty();
+    view.processes.iter().filter(accepts)
+}
+
+/// Returns the leader if it accepts requests, or else the first client process, if there is one.
+fn usual_target(view: &RunView) -> Option<u32> {
+    let has_clients = view.processes.iter().any(|it| accepted_inputs(view, it.id).is_empty());
+    let target = if has_clients { request_targets(view).next() } else { view.leader() };
+    target.map(|process| process.id)
+}
+
+/// Returns the request that appends a new command to a replicated log, if its receiver is clear.
+pub fn next_command(view: &RunView) -> Option<Action> {
+    let last = view.ledger.as_ref()?.rows.last().map_or(0, |row| row.place);
+    let input = view.inputs.first().filter(|input| input.number.is_some() && !input.is_process)?;
+    let request = format!("{}.{}", input.name, last % input.high.max(1) + 1);
+    Some(Action::Input(ProcessId(usual_target(view)?), request))
+}
+
+#[derive(PartialEq, Properties)]
+pub struct RequestFormProps {
+    pub view: IdentityRc<RunView>,
+    pub ondone: Callback<()>,
+}
+
+/// A form that sends any of the protocol's requests to a process.
+#[component]
+pub fn RequestForm(props: &RequestFormProps) -> Html {
+    let page = &use_page_context();
+    let view = &props.view;
+    let chosen = use_state_eq(|| usual_target(view));
+    let Some(id) = chosen.or_else(|| Some(request_targets(view).next()?.id)) else {
+        return html! { <p class="menu-about">{ ALL_DOWN.say(page.language) }</p> };
+    };
+    let onchange = move |event: Event| {
+        let select = event.target_dyn_into::<HtmlSelectElement>();
+        chosen.set(select.and_then(|select| select.value().parse().ok()));
+    };
+    let menu = MenuProps {
+        view: view.clone(),
+        refusals: ActionRejectionReasons::new(),
+        thing: Selection::Process(id),
+        at: (0.0, 0.0),
+        room: (0.0, 0.0),
+        ondone: Some(props.ondone.clone()),
+    };
+    let option = |process: &ProcessView| {
+        html! { <option value={process.id.to_string()} selected={process.id == id}>{ &process.name }</option> }
+    };
+    html! {
+        <>
+            <div class="ask">
+                <label>
+                    <span>{ AT_PROCESS.say(page.language) }</span>
+                    <select {onchange}>{ for request_targets(view).map(option) }</select>
+                </label>
+            </div>
+            { inputs(page, &menu, id, &view.inputs) }
+        </>
+    }
+}
+
+/// Returns a callback that applies an action and then calls `ondone`.
+fn apply_then(page: &PageContext, ondone: &Callback<()>) -> Callback<Action> {
+    let session = page.session.clone();
+    ondone.reform(move |action| session.apply_actions(&[action]))
+}
+
+/// Renders a button for each running process, which crashes it.
+pub fn crash_form(page: &PageContext, view: &RunView, ondone: &Callback<()>) -> Html {
+    let language = page.language;
+    let apply = apply_then(page, ondone);
+    let button = |process: &ProcessView| {
+        let id = ProcessId(process.id);
+        let onclick = apply.reform(move |_: MouseEvent| Action::Crash(id));
+        html! { <button type="button" class="chip" {onclick}>{ &process.name }</button> }
+    };
+    let running = || view.processes.iter().filter(|process| !process.status.is_down());
+    let about = if running().next().is_some() { WHICH_CRASHES } else { ALL_DOWN };
+    let role = view.actions.leader.as_ref();
+    let no_leader = role.map(|role| say!(language, "There is no {role} now. ", "现在没有{role}。"));
+    html! {
+        <>
+            <p class="menu-about">{ no_leader }{ about.say(language) }</p>
+            <div class="chips">{ for running().map(button) }</div>
+        </>
+    }
+}
+
+/// Renders the two ways to partition the network, and the button that heals it.
+pub fn partition_form(
+    page: &PageContext,
+    view: &IdentityRc<RunView>,
+    ondone: &Callback<()>,
+) -> Html {
+    let doing = apply_then(page, ondone);
+    let session = page.session.clone();
+    let ondraw = ondone.reform(move |_: MouseEvent| {
+        session.dispatch(LayoutAction::ShowPanel(Panel::Network));
+        session.dispatch(LayoutAction::DrawPartition(true));
+    });
+    html! {
+        <>
+            <p class="menu-about">{ WHICH_SIDE.say(page.language) }</p>
+            <PartitionForm view={view.clone()} doing={doing.clone()} />
+            <div class="deeds rest">
+                <button type="button" class="deed" onclick={ondraw}>{ DRAW.say(page.language) }</button>
+            </div>
+            { heal(page, view, &doing) }
+        </>
+    }
+}

@@ -1,0 +1,48 @@
+//! The status line below the panes, and the notes and warnings of the current step.
+
+use super::properties::{PropertyListProps, PropertySummary};
+use crate::components::icons;
+use crate::context::use_page_context;
+use crate::texts;
+use bivalent_wire::property::ASSUMPTIONS;
+use bivalent_wire::words::Language;
+use bivalent_wire::{RunView, VerdictStatus};
+use yew::prelude::*;
+
+/// One line with the current event and the summary of the properties.
+#[component]
+pub fn StatusLine(props: &PropertyListProps) -> Html {
+    let language = use_page_context().language;
+    let view = &props.view;
+    html! {
+        <div class="status-line">
+            <p class="happened" title={view.happened.clone()}>
+                <span class="quiet">{ texts::format_virtual_time(language, view.now) }</span>{ " " }
+                { &view.happened }
+                if view.quiescent {
+                    <span class="quiet">{ language.gap() }{ texts::RUN_FINISHED_NOTICE.say(language) }</span>
+                }
+            </p>
+            <PropertySummary view={view.clone()} highlight={props.highlight.clone()} />
+        </div>
+    }
+}
+
+/// Renders the notes on the current step, the protocol's assumptions if they no longer hold, and
+/// warnings.
+pub fn notices(view: &RunView, language: Language) -> Html {
+    let assumptions = view.lanes.iter().find(|property| property.name == ASSUMPTIONS);
+    let exceeded = assumptions.filter(|property| property.verdict == VerdictStatus::Impossible);
+    html! {
+        <div class="caption notices">
+            { for view.notes.iter().filter(|note| note.step == view.step).map(|note| html! {
+                <p class="note"><b>{ texts::NOTE_LABEL.say(language) }</b>{ " " }{ &note.text }</p>
+            }) }
+            if let Some(notice) = texts::omitted_messages_notice(language, view) { <p class="quiet">{ notice }</p> }
+            if let Some(property) = exceeded {
+                <p class="premises warning">{ icons::verdict(property.verdict) }<span>{ &property.why }</span></p>
+            }
+            { for view.warnings.iter().map(|warning| html! { <p class="warning">{ warning }</p> }) }
+        </div>
+    }
+}

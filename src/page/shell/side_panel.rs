@@ -1,0 +1,167 @@
+//! The side panel with the tabs Play, Lesson, Scenarios, Bugs and Exercises.
+//!
+//! In the narrow layout, Play is a strip above the panes, an open lesson or task is docked below
+//! them, and any tab can open as a bottom sheet.
+
+use super::model::model_summary;
+use super::run_layout::LayoutProps;
+use crate::components::{IconButton, Tabs, icons};
+use crate::context::{PageContext, use_page_context};
+use crate::course::exercises::ExerciseIndex;
+use crate::course::lesson::{LessonPanel, LessonSubject};
+use crate::course::question::render_question_panel;
+use crate::gallery::lessons::LessonIndex;
+use crate::gallery::scenarios::GalleryList;
+use crate::platform::throttle::{THROTTLE_MS, use_throttle};
+use crate::platform::viewport::use_is_narrow_layout;
+use crate::run::flp_game::is_flp_game;
+use crate::run::suggestions::Suggestions;
+use crate::search::form::explain_counterexample;
+use crate::state::outcome::RunOutcome;
+use crate::state::{Document, LayoutAction, PageState, SideTab};
+use crate::texts;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
+use yew::prelude::*;
+
+const SECTIONS: Phrase = phrase!("Sections", "栏目");
+const EXPAND: Phrase = phrase!("Show the whole panel", "展开面板");
+const COLLAPSE: Phrase = phrase!("Collapse the panel", "收起面板");
+const TABS: [(SideTab, Phrase); 5] = [
+    (SideTab::Play, phrase!("Play", "运行")),
+    (SideTab::Lesson, phrase!("Lesson", "课程")),
+    (SideTab::Scenarios, phrase!("Scenarios", "场景")),
+    (SideTab::Bugs, phrase!("Bugs", "缺陷")),
+    (SideTab::Exercises, texts::EXERCISES_LABEL),
+];
+
+#[component]
+pub fn SidePanel(props: &LayoutProps) -> Html {
+    let page = &use_page_context();
+    let language = page.language;
+    let is_narrow = use_is_narrow_layout();
+    let mut state = props.state.clone();
+    // Text is throttled to a readable rate during playback.
+    let [throttled] = use_throttle(state.run_view().cloned(), state.playback.playing, THROTTLE_MS);
+    if let (Some(Document::Run(view)), Some(throttled)) = (&mut state.document, throttled) {
+        *view = throttled;
+    }
+    let state = &state;
+    let reading = state.reading_tab();
+    let resting = reading.unwrap_or(SideTab::Play);
+    let is_expanded = is_narrow && state.layout.is_side_expanded;
+    let active = if is_narrow && !is_expanded { resting } else { state.layout.side_tab };
+    let show = {
+        let session = page.session.clone();
+        Callback::from(move |(tab, expands): (SideTab, bool)| {
+            session.dispatch(LayoutAction::ShowSideTab(tab));
+            session.dispatch(if expands { LayoutAction::ExpandSide } else { LayoutAction::Close });
+        })
+    };
+    let onopen = show.reform(move |index: usize| (TABS[index].0, TABS[index].0 != resting));
+    let onclick =
+        show.reform(move |()| if is_expanded { (resting, false) } else { (active, true) });
+    // Play and an open lesson or task keep their state, such as a running search, while hidden.
+    let body = |(tab, title): (SideTab, Phrase)| {
+        let is_mounted = tab == active || tab == SideTab::Play || Some(tab) == reading;
+        html! {
+            <div class={classes!("side-body", (Some(tab) == reading).then_some("reading"))} role="tabpanel"
+                aria-label={title.say(language)} tabindex="0" hidden={tab != active}>
+                if is_mounted { { content(page, state, tab) } }
+            </div>
+        }
+    };
+    let words: Vec<AttrValue> = TABS.iter().map(|(_, title)| title.say(language).into()).collect();
+    let open = TABS.iter().position(|(tab, _)| *tab == active).unwrap_or(0);
+    let label = if is_expanded { COLLAPSE } else { EXPAND };
+    html! {
+        <div class={classes!("side", is_expanded.then_some("open"), reading.map(|_| "docked"))}>
+            <Tabs label={SECTIONS.say(language)} {words} {open} {onopen} />
+            <div class="side-sheet">
+                if is_narrow {
+                    <IconButton class="side-toggle" icon={icons::chevron_down()} label={label.say(language)} {onclick} />
+                }
+                { for TABS.map(body) }
+            </div>
+        </div>
+    }
+}
+
+fn content(page: &PageContext, state: &PageState, tab: SideTab) -> Html {
+    match tab {
+        SideTab::Play => {
+            html! { <><>{ play_tab(state) }</>{ below_play(page, state) }</> }
+        }
+        SideTab::Lesson => lesson_tab(state),
+        SideTab::Scenarios => scenarios_tab(state),
+        SideTab::Bugs => bugs_tab(state),
+        SideTab::Exercises => exercises_tab(state),
+    }
+}
+
+/// The suggested next steps and the model. They may give away the answer to a question.
+fn below_play(page: &PageContext, state: &PageState) -> Html {
+    let is_free = state.reading_tab().is_none();
+    let run = state.run_view().filter(|view| is_free && !is_flp_game(view));
+    let document = state.document.as_ref().filter(|_| !state.course.has_unanswered_question());
+    html! {
+        <>
+            if let Some(view) = run.cloned() {
+                <Suggestions {view} is_found={state.current_counterexample().is_some()} playing={state.playback.playing} />
+            }
+            { document.map(|document| model_summary(page, document)) }
+        </>
+    }
+}
+
+/// The title and description of the open document, or the result of a run.
+fn play_tab(state: &PageState) -> Html {
+    let language = state.language;
+    let (title, about) = match (&state.document, state.current_counterexample()) {
+        // The title may give away the answer.
+        _ if state.course.has_unanswered_question() || state.course.awaits_prediction() => {
+            return Html::default();
+        }
+        (_, Some(found)) => (found.told.clone(), explain_counterexample(found, language)),
+        (Some(Document::Run(view)), _) => RunOutcome::from_view(view)
+            .describe(view, language)
+            .unwrap_or_else(|| (view.title.clone(), view.about.clone())),
+        (Some(Document::Overlay(it)), _) => (it.view.title.clone(), it.view.about.clone()),
+        (Some(Document::History(view)), _) => (view.title.clone(), view.about.clone()),
+        (None, _) => return Html::default(),
+    };
+    html! { <><h2 class="headline">{ title }</h2><p class="about">{ about }</p></> }
+}
+
+fn lesson_tab(state: &PageState) -> Html {
+    let Some(reading) = state.course.open_lesson.clone() else {
+        return html! { <LessonIndex gallery={state.gallery.clone()} /> };
+    };
+    let beside = match &state.document {
+        Some(Document::Run(view)) => LessonSubject::from_run(view),
+        Some(Document::Overlay(overlay)) => LessonSubject::from_overlay(&overlay.view),
+        Some(Document::History(view)) => LessonSubject::from_history(view),
+        None => return Html::default(),
+    };
+    html! { <LessonPanel {reading} {beside} /> }
+}
+
+fn scenarios_tab(state: &PageState) -> Html {
+    let (Some(gallery), Some(document)) = (state.gallery.clone(), &state.document) else {
+        return Html::default();
+    };
+    let protocol = document.protocol_name().to_owned();
+    let scenario = document.scenario_name().map(|name| AttrValue::from(name.to_owned()));
+    html! { <GalleryList theme={state.theme} {gallery} {protocol} {scenario} /> }
+}
+
+fn bugs_tab(state: &PageState) -> Html {
+    scenarios_tab(state)
+}
+
+fn exercises_tab(state: &PageState) -> Html {
+    match state.course.open_question {
+        Some(_) => render_question_panel(state),
+        None => html! { <ExerciseIndex /> },
+    }
+}
