@@ -4,8 +4,12 @@
 use bivalent::draw::stage::{
     HIT_RADIUS, PreviousFrame, Rect, StageLayout, StageMotion, StageViewport,
 };
+use bivalent::draw::{
+    Camera, DiagramHighlights, DiagramInput, EventCache, LayoutCache, Primitive, Shape,
+    draw_diagram,
+};
 use bivalent::session::{gallery, open};
-use bivalent::wire::IdentityRc;
+use bivalent::wire::{DiagramAxis, EventView, IdentityRc};
 use bivalent::words::Language;
 use std::rc::Rc;
 
@@ -179,4 +183,48 @@ fn crashed_leader_is_not_labelled_leader() {
         assert_eq!(view.processes[leader as usize].role.as_ref().expect("a role").title, "crashed");
         assert!(view.ledger.iter().flat_map(|log| &log.holders).all(|replica| !replica.leads));
     }
+}
+
+/// Returns the texts in the space-time diagram of a run, in a pane of a desktop screen.
+fn diagram_texts(link: &str, step: u32) -> Vec<String> {
+    let mut run = open(link).expect("a valid link");
+    run.seek(step);
+    let view = run.view(Language::English);
+    let mut events = EventCache::default();
+    events.extend(run.events(0, step + 1, Language::English).events);
+    let cache = LayoutCache::new(&view, &events);
+    let input = DiagramInput { view: &view, events: &events, cache: &cache, reordering: None };
+    let extent = input.extent(DiagramAxis::Order);
+    let mut camera = Camera::new(DiagramAxis::Order, (580.0, 480.0), view.processes.len(), extent);
+    camera.fit_script(step, extent);
+    let marks = DiagramHighlights { show_current_step: true, ..DiagramHighlights::default() };
+    let text = |shape: Shape| match shape.form {
+        Primitive::Text { text, .. } => Some(text),
+        _ => None,
+    };
+    draw_diagram(input, &camera, &marks).into_iter().filter_map(text).collect()
+}
+
+#[test]
+fn diagram_names_phases_and_messages() {
+    assert_eq!(
+        diagram_texts("#v1/pbft", 34)[..5],
+        ["Request", "Pre-prepare", "Prepare", "Commit", "Reply"]
+    );
+    let raft = diagram_texts("#v1/raft", 14);
+    assert!(
+        ["RequestVote", "AppendEntries"].iter().all(|name| raft.contains(&name.to_string())),
+        "{raft:?}"
+    );
+}
+
+#[test]
+fn internal_event_can_be_drawn_between_others() {
+    let mut run = open("#v1/diagram?n=3&event-clocks=lamport&name=empty").expect("a valid link");
+    run.send((0, 1), u32::MAX, u32::MAX).expect("a message");
+    run.send((1, 1), 2, 2).expect("an event");
+    let events = run.events(1, 9, Language::English).events;
+    let outline = |it: &EventView| (it.process, it.sends.len(), it.received.is_some());
+    let events: Vec<_> = events.iter().map(outline).collect();
+    assert_eq!(events, [(Some(0), 1, false), (Some(1), 0, false), (Some(1), 0, true)]);
 }

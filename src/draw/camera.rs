@@ -1,7 +1,8 @@
 //! The viewport of a space-time diagram: scrolling and zoom.
 
 use super::shape::Point;
-use bivalent_wire::DiagramAxis;
+use super::wrap::max_text_width;
+use bivalent_wire::{DiagramAxis, ProcessView};
 
 /// The padding before the first step, in pixels.
 pub const LEFT_PADDING: f64 = 18.0;
@@ -22,7 +23,7 @@ pub struct Margins {
 impl Margins {
     /// The margins of the web page's space-time diagram and of full-size pictures.
     pub const DEFAULT: Self =
-        Self { names: 40.0, above: 20.0, below: 22.0, row_height_range: (14.0, 50.0) };
+        Self { names: 40.0, above: 20.0, below: 22.0, row_height_range: (14.0, 96.0) };
 
     /// The margins of a thumbnail.
     pub const THUMBNAIL: Self =
@@ -31,6 +32,9 @@ impl Margins {
 
 /// The initial distance between two steps, in pixels.
 pub const DEFAULT_STEP_SPACING: f64 = 26.0;
+
+/// The range of step spacings at which a scripted run is first shown, so that it fits if possible.
+const SCRIPT_SPACINGS: (f64, f64) = (14.0, 44.0);
 
 /// The maximum distance between two steps, in pixels.
 const MAX_SPACING: f64 = 140.0;
@@ -84,6 +88,27 @@ impl Camera {
         let available = size.1 - self.margins.above - self.margins.below;
         self.row_height = (available / rows.max(1) as f64).clamp(least, most);
         self.top = self.top.clamp(0.0, self.max_top());
+    }
+
+    /// Resizes the viewport, but leaves the process lines where they are while they stay visible.
+    pub fn resize_in_place(&mut self, size: Point, rows: usize) {
+        let lowest = self.row_to_y(rows.saturating_sub(1));
+        let spare = size.1 - self.margins.below - lowest;
+        let stays = (size.0, rows) == (self.size.0, self.rows)
+            && (8.0..self.row_height * 1.5).contains(&spare);
+        if stays { self.size = size } else { self.resize(size, rows) }
+    }
+
+    /// Widens the left margin for long process names.
+    pub fn fit_names(&mut self, processes: &[ProcessView]) {
+        let widths = processes.iter().map(|process| max_text_width(&process.name, 13.0) + 12.0);
+        self.margins.names = widths.fold(Margins::DEFAULT.names, f64::max);
+    }
+
+    /// Chooses the scale so that a script of `steps` steps fills the width, as far as it stays legible.
+    pub fn fit_script(&mut self, steps: u32, extent: RunExtent) {
+        let fitting = (self.plot_width() - 2.0 * LEFT_PADDING) / f64::from(steps.max(1));
+        self.scale = fitting.clamp(SCRIPT_SPACINGS.0, SCRIPT_SPACINGS.1) / units_per_step(extent);
     }
 
     fn max_top(&self) -> f64 {

@@ -1,7 +1,8 @@
 //! Lamport's space-time diagram: a line per process and an arrow per message, with time running to
 //! the right.
 
-use super::camera::Camera;
+use super::annotations::Annotations;
+use super::camera::{Camera, Margins};
 use super::clocks::Timestamps;
 use super::cut::Cut;
 use super::event_cache::{CausalCone, CausalRelation};
@@ -14,7 +15,7 @@ use super::shape::{
 };
 use super::style::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
 use super::wrap::max_text_width;
-use bivalent_wire::{DiagramAxis, EventKind, EventView, StatusChange};
+use bivalent_wire::{DiagramAxis, EventKind, EventView, ProcessView, StatusChange};
 use std::collections::BTreeMap;
 
 /// The font size of process names.
@@ -25,6 +26,12 @@ const ZIGZAG_SIZE: f64 = 2.4;
 
 /// The minimum row height at which timestamps are drawn.
 const MIN_TIMESTAMP_ROW_HEIGHT: f64 = 20.0;
+
+/// The minimum row height at which message names fit between the timestamps of two lines.
+const ROOMY_ROW_HEIGHT: f64 = 64.0;
+
+/// The radius of the circle around a process's name.
+const NAME_RADIUS: f64 = 14.0;
 
 /// The placeholder for a hidden timestamp.
 const HIDDEN: &str = "?";
@@ -79,11 +86,15 @@ pub fn draw_diagram(
     let layout = DiagramLayout::new(run, camera);
     let mut drawing = DiagramPainter { layout, marks, shapes: Vec::new() };
     drawing.blocked_area();
-    drawing.phases();
+    let mut annotations = Annotations::new(layout);
+    drawing.shapes.extend(annotations.iter_mut().flat_map(Annotations::phases));
     drawing.process_lines();
     drawing.message_arrows();
     drawing.events();
     drawing.timestamps();
+    if let Some(annotations) = &mut annotations {
+        drawing.annotate(annotations);
+    }
     drawing.cut();
     drawing.drag_preview();
     drawing.margins();
@@ -149,43 +160,18 @@ impl<'a> DiagramPainter<'a> {
         }
     }
 
-    /// Divides the run into phases by message kind, as figures in papers do. A phase begins with
-    /// the first message of the next kind.
-    fn phases(&mut self) {
-        let (layout, kinds) = (self.layout, &self.layout.run.view.kinds);
-        // Thumbnails have neither an axis nor phases.
-        if layout.detail.is_zoomed_out || self.camera().margins.below < SMALL_FONT_SIZE {
-            return;
+    /// Draws the stops and the names of messages, unless they would cover timestamps.
+    fn annotate(&mut self, annotations: &mut Annotations<'_>) {
+        let has_timestamps = self.shapes.iter().any(|shape| shape.role == ShapeRole::Label);
+        let tone = |began, ended| self.tone(began, ended);
+        let mut shapes = Vec::new();
+        if self.marks.show_current_step {
+            shapes = annotations.stops(&tone, !has_timestamps);
         }
-        let mut phases: Vec<(f64, usize)> = Vec::new();
-        for event in layout.visible_events() {
-            for sent in &event.sends {
-                let kind = kinds.iter().position(|(name, _)| *name == sent.kind);
-                let last = phases.last().map(|(_, kind)| *kind);
-                let next = last.map_or(0, |kind| kind + 1);
-                let begins = kind.filter(|kind| *kind == next || (*kind == 0 && last != Some(0)));
-                phases.extend(begins.map(|kind| (layout.event_x(event), kind)));
-            }
+        if !has_timestamps || self.camera().row_height >= ROOMY_ROW_HEIGHT {
+            shapes.append(&mut annotations.message_names(&tone));
         }
-        if phases.len() < 2 {
-            return;
-        }
-        let ends = phases.iter().skip(1).map(|(x, _)| *x).chain([self.right()]);
-        for ((x, kind), end) in phases.iter().zip(ends.collect::<Vec<_>>()) {
-            let name = &kinds[*kind].1;
-            let x = (x - layout.detail.spacing * 0.5).max(self.left());
-            if x + max_text_width(name, SMALL_FONT_SIZE) < end {
-                self.add(ShapeRole::Rule, Primitive::Line((x, 4.0), (x, self.plot_bottom())));
-                let at = (x + 4.0, SMALL_FONT_SIZE + 1.0);
-                self.shapes.push(text(
-                    ShapeRole::AxisLabel,
-                    at,
-                    name.clone(),
-                    SMALL_FONT_SIZE,
-                    TextAnchor::Start,
-                ));
-            }
-        }
+        self.shapes.append(&mut shapes);
     }
 
     // Process lines.
@@ -639,7 +625,12 @@ impl<'a> DiagramPainter<'a> {
         }
         for (row, process) in self.layout.run.view.processes.iter().enumerate() {
             let y = self.camera().row_to_y(row);
-            if y > 0.0 && y < floor {
+            let has_circle = self.camera().row_height > 2.0 * NAME_RADIUS + 2.0
+                && self.left() >= Margins::DEFAULT.names
+                && max_text_width(&process.name, 12.0) < 1.7 * NAME_RADIUS;
+            if y > 0.0 && y < floor && has_circle {
+                self.circled_name(process, (self.left() - NAME_RADIUS - 6.0, y));
+            } else if y > 0.0 && y < floor {
                 let at = (self.left() - size * 0.6, y + size * 0.34);
                 if process.traitor {
                     let middle = (at.0 - process.name.chars().count() as f64 * size * 0.3, y);
@@ -654,6 +645,31 @@ impl<'a> DiagramPainter<'a> {
                 ));
             }
         }
+    }
+
+    /// Draws a name as on the stage: in a circle, which is filled for the current leader.
+    fn circled_name(&mut self, process: &ProcessView, at: Point) {
+        let leads = self.marks.show_current_step && process.is_leader();
+        let is_down = self.marks.show_current_step && process.status.is_down();
+        let outline = match process.traitor {
+            true => jagged_outline(at, NAME_RADIUS * 1.15),
+            false => Primitive::Circle(at, NAME_RADIUS),
+        };
+        let (body, ink) = match (leads, process.traitor) {
+            (true, _) => (ShapeRole::Name, ShapeRole::CursorLabelText),
+            (false, true) => (ShapeRole::Byzantine, ShapeRole::Name),
+            _ if is_down => (ShapeRole::NoteMarker, ShapeRole::AxisLabel),
+            _ => (ShapeRole::NameCircle, ShapeRole::Name),
+        };
+        if leads && process.traitor {
+            self.add(ShapeRole::Byzantine, outline.clone());
+        }
+        self.add(body, outline);
+        let (at, text) = ((at.0, at.1 + 4.2), process.name.clone());
+        self.add(
+            ink,
+            Primitive::Text { at, text, size: 12.0, anchor: TextAnchor::Middle, bold: true },
+        );
     }
 
     fn axis_labels(&mut self) {

@@ -166,6 +166,8 @@ pub enum ArrowEnd {
 #[derive(Clone, Debug)]
 pub struct MessageArrow<'a> {
     pub id: &'a str,
+    /// The identifier of the message's kind.
+    pub kind: &'a str,
     /// The point at which the message is sent.
     pub from: Point,
     /// The point at which the message arrives, is lost, or currently is.
@@ -349,8 +351,8 @@ impl<'a> DiagramLayout<'a> {
         ended: u32,
         end: ArrowEnd,
     ) -> MessageArrow<'a> {
-        let EventMessage { ref id, sent_step: sent, mark, forged, .. } = *message;
-        MessageArrow { id, from, to, sent, ended, mark, end, forged }
+        let EventMessage { ref id, ref kind, sent_step: sent, mark, forged, .. } = *message;
+        MessageArrow { id, kind, from, to, sent, ended, mark, end, forged }
     }
 
     /// Returns the arrows of the messages in transit, drawn towards their receivers up to the
@@ -364,6 +366,7 @@ impl<'a> DiagramLayout<'a> {
             let goal = (reach.max(from.0 + 6.0), layout.process_y(message.to)?);
             Some(MessageArrow {
                 id: &message.id,
+                kind: &message.kind,
                 from,
                 to: lerp(from, goal, 0.8),
                 sent: message.sent_step,

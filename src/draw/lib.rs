@@ -7,6 +7,7 @@
 //! operations that give the same result on every platform (`+ - * /`, square roots, rounding), so a
 //! picture is byte-identical everywhere.
 
+mod annotations;
 mod camera;
 mod clocks;
 mod cut;

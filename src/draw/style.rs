@@ -77,6 +77,8 @@ impl PaletteColour {
 /// The meaning of a shape, which determines its style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ShapeRole {
+    /// The band behind a phase of the protocol.
+    Phase,
     /// The rows of partitioned processes.
     Partition,
     /// A process's line while it is up.
@@ -140,6 +142,10 @@ pub enum ShapeRole {
     AxisLabel,
     /// A text label inside the drawing.
     Label,
+    /// The box behind the name of a message.
+    NameBox,
+    /// The circle around the name of a process.
+    NameCircle,
     Title,
     /// A warning, such as that a deliberate bug is enabled.
     Warning,
@@ -194,6 +200,8 @@ fn dashed(ink: PaletteColour, width: f64, dash: (f64, f64)) -> ShapeStyle {
 fn plain(role: ShapeRole) -> ShapeStyle {
     match role {
         ShapeRole::Partition | ShapeRole::BlockedArea => filled(PaletteColour::Wash),
+        ShapeRole::Phase => ShapeStyle { opacity: 0.5, ..filled(PaletteColour::Wash) },
+        ShapeRole::NameBox => both(PaletteColour::Background, PaletteColour::Faint, 1.0),
         ShapeRole::ProcessUp => stroked(PaletteColour::Muted, 1.25),
         ShapeRole::ProcessDown => dashed(PaletteColour::Muted, 1.0, (2.0, 4.0)),
         ShapeRole::Unknown => stroked(PaletteColour::Rule, 1.0),
@@ -212,7 +220,9 @@ fn plain(role: ShapeRole) -> ShapeStyle {
         ShapeRole::Value(value) => {
             both(PaletteColour::Value(value), PaletteColour::Foreground, 1.0)
         }
-        ShapeRole::Ring => both(PaletteColour::Background, PaletteColour::Foreground, 1.25),
+        ShapeRole::Ring | ShapeRole::NameCircle => {
+            both(PaletteColour::Background, PaletteColour::Foreground, 1.25)
+        }
         ShapeRole::Number(value) => filled(PaletteColour::OnValue(value)),
         ShapeRole::Cursor => stroked(PaletteColour::Highlight, 1.6),
         ShapeRole::Cut => dashed(PaletteColour::Foreground, 1.8, (7.0, 3.0)),

@@ -89,7 +89,8 @@ pub enum Command {
     },
     /// Makes one process send a message to another. In a manual run (`by_hand` in the view) it can
     /// be sent and delivered at any step, and all other events keep their order. In other runs it
-    /// is sent now and arrives when it is due.
+    /// is sent now and arrives when it is due. In a manual run, `from` equal to `to` inserts an
+    /// internal event at step `sent`, if the protocol has such events.
     Send {
         from: u32,
         to: u32,

@@ -876,6 +876,11 @@ pub struct InputView {
 }
 
 impl InputView {
+    /// True if the request makes the process take a step without sending anything.
+    pub fn is_internal_event(&self) -> bool {
+        self.number.is_none() && self.name == "event"
+    }
+
     /// True if the request makes the process send a message to the process in its argument.
     pub fn is_send(&self) -> bool {
         self.is_process && self.name == "send"

@@ -4,7 +4,7 @@ use super::element::{
     SvgElement, badge_with_text, group_element, path_element, rect_element, shape_element,
     term_class, text_element,
 };
-use super::geometry::Rect;
+use super::geometry::{Rect, round_to_tenths};
 use super::text::{bold_width, capitalized, text_width};
 use crate::labels::{badge_text, message_kind_label};
 use crate::shape::{Point, jagged_outline};
@@ -50,6 +50,7 @@ impl Part {
         match self {
             Self::Sign(_) => 10.0,
             Self::Forged => 13.0,
+            Self::Text(text, "content") => text_width(text, FONT_SIZE),
             Self::Text(text, _) => bold_width(text, FONT_SIZE),
             Self::Term(term) => text_width(&term.to_string(), 11.0) + 7.0,
             Self::Value(_, letters) if letters.is_empty() => 11.0,
@@ -65,7 +66,10 @@ impl Part {
                 path_element("sign", path).translated_to((x, 0.0))
             }
             Self::Forged => shape_element(&jagged_outline((x, 0.0), half), "jagged"),
-            Self::Text(text, class) => text_element(class, (x, 4.2), text),
+            // The fixed length keeps the text inside its box in any typeface.
+            Self::Text(text, class) => text_element(class, (x, 4.2), text)
+                .with_attribute("textLength", round_to_tenths(self.width()))
+                .with_attribute("lengthAdjust", "spacingAndGlyphs"),
             Self::Term(term) => {
                 group_element("term-chip").with_class(term_class(*term)).with_children([
                     rect_element("", Rect::from_centre((x, 0.0), half, 7.5), 3.0),

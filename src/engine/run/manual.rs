@@ -91,6 +91,11 @@ impl ManualRun {
         self.0.insert(arrival, ManualEvent::Arrival(new));
     }
 
+    /// Adds a request that sends nothing, as step `step`.
+    pub(super) fn insert_event(&mut self, request: Action<String>, step: u32) {
+        self.0.insert(self.insertion_index(step, 0), ManualEvent::Request(request, Vec::new()));
+    }
+
     /// Moves the arrival of a message to `step`, but not before its send.
     pub(super) fn move_arrival(&mut self, message: MessageId, step: u32) {
         self.0.retain(|drawn| *drawn != ManualEvent::Arrival(message));

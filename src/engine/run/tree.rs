@@ -407,6 +407,11 @@ impl<P: Protocol> RunTree<P> {
     ) -> Result<(), RunError> {
         let request = Action::Input(ProcessId(from), format!("send.{to}"));
         let Some(mut drawing) = self.manual_run() else { return self.intervene(&[request]) };
+        let event = Action::Input(ProcessId(from), "event".to_owned());
+        if from == to && self.check_intervention(&event).is_ok() {
+            drawing.insert_event(event.clone(), sent);
+            return self.branch_with_manual_run(drawing, &event);
+        }
         self.check_intervention(&request)?;
         drawing.insert_message(ProcessId(from), request.clone(), sent, arrival);
         self.branch_with_manual_run(drawing, &request)

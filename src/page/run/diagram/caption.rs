@@ -24,8 +24,8 @@ const HIDDEN_HINT: Phrase = phrase!(
     "先推算每个事件的时间戳，再指向该事件核对。"
 );
 const DRAW_HINT: Phrase = phrase!(
-    "Drag from one line to another to draw a message, or press D and the numbers of two processes. Drag an arrowhead to move it.",
-    "从一条线拖到另一条线，就画出一条消息；也可以按 D 键再按两个进程的编号。拖动箭头，改变它到达的位置。"
+    "Drag from one line to another to draw a message, or press D and two process numbers. Click a line to add an internal event. Drag an arrowhead to move it.",
+    "从一条线拖到另一条线，就画出一条消息；也可以按 D 键再按两个进程的编号。点击一条线可添加内部事件。拖动箭头，改变它到达的位置。"
 );
 const GO: Phrase = phrase!("Go to this step", "转到这一步");
 const CHANGE_ARRIVAL: Phrase = phrase!("Change its arrival", "改变到达时间");

@@ -75,8 +75,8 @@ const ZOOM_IN: Phrase = phrase!("Zoom in", "放大");
 const ZOOM_OUT: Phrase = phrase!("Zoom out", "缩小");
 const FIT: Phrase = phrase!("Show all", "显示全部");
 const KEY_HELP: Phrase = phrase!(
-    "Arrow keys move from event to event, Enter goes to its step, M changes when its message arrives, X places the cut after it, plus, minus and 0 zoom. In a hand-drawn diagram, D followed by two process numbers draws a message from the first to the second.",
-    "方向键在事件之间移动，回车键转到该步，M 键改变其消息的到达时间，X 键让割线从它之后穿过，加号、减号和 0 缩放。在手绘时空图中，按 D 键再按两个进程的编号，就画出一条从前者到后者的消息。"
+    "Arrow keys move from event to event, Enter goes to its step, M changes when its message arrives, X places the cut after it, plus, minus and 0 zoom. In a hand-drawn diagram, D followed by two process numbers draws a message from the first to the second; the same number twice draws an internal event.",
+    "方向键在事件之间移动，回车键转到该步，M 键改变其消息的到达时间，X 键让割线从它之后穿过，加号、减号和 0 缩放。在手绘时空图中，按 D 键再按两个进程的编号，就画出一条从前者到后者的消息；两次按同一编号则画出内部事件。"
 );
 
 /// The zoom factor of one button press.

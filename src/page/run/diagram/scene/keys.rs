@@ -60,7 +60,7 @@ impl DiagramCanvas {
                 state.typed = Some(None);
             }
             (Some(None), Some(from)) => state.typed = Some(Some(from)),
-            (Some(Some(from)), Some(to)) if from != to => {
+            (Some(Some(from)), Some(to)) if from != to || state.can_draw_events() => {
                 let session = state.session.clone();
                 drop(state);
                 session.draw_message((from, to), u32::MAX, u32::MAX);

@@ -25,6 +25,9 @@ use yew::prelude::*;
 /// The duration of the animation that reorders events.
 const SLIDE_MS: f64 = 500.0;
 
+/// The number of steps that are visible at first in a run without a script.
+const DEFAULT_VISIBLE_STEPS: u32 = 32;
+
 /// The data that the diagram displays.
 pub struct DiagramData {
     pub language: Language,
@@ -255,14 +258,30 @@ impl CanvasState {
         let is_new = self.camera.is_none();
         let camera = self.camera.get_or_insert_with(|| Camera::new(axis, data.size, rows, extent));
         if (camera.size, camera.rows) != (data.size, rows) {
-            camera.resize(data.size, rows);
+            // While the user draws, the lines must not move under the pointer.
+            let resize = if data.view.by_hand { Camera::resize_in_place } else { Camera::resize };
+            resize(camera, data.size, rows);
+        }
+        camera.fit_names(&data.view.processes);
+        let length = |data: &DiagramData| data.view.script.length;
+        // A counterexample that was just found is another run, too.
+        let identity = |data: &DiagramData| {
+            (data.view.scenario.clone(), data.view.script.violation.is_some().then(|| length(data)))
+        };
+        let is_other_run = before.as_ref().map(identity) != Some(identity(data));
+        if (is_new || is_other_run) && !data.view.by_hand && axis == DiagramAxis::Order {
+            camera.fit_script(
+                if length(data) > 0 { length(data) } else { DEFAULT_VISIBLE_STEPS },
+                extent,
+            );
+            camera.left = 0.0;
         }
         if is_new && data.view.by_hand {
             camera.zoom_to_fit(run.current_position(axis), extent);
         }
         let clocks = data.view.clocks;
         let is_other = before.as_ref().is_none_or(|before| before.view.clocks != clocks);
-        if (is_new || is_other) && !clocks.hidden {
+        if (is_new || is_other || is_other_run) && !clocks.hidden {
             camera.ensure_spacing(
                 data.clocks.required_step_spacing(),
                 run.current_position(axis),
@@ -276,7 +295,7 @@ impl CanvasState {
         }
         let place =
             |data: &DiagramData| (current_branch_id(&data.view), data.view.step, data.view.steps);
-        let moved = is_new || before.as_ref().map(place) != Some(place(data));
+        let moved = is_new || is_other_run || before.as_ref().map(place) != Some(place(data));
         let is_held = matches!(self.gesture, PointerMode::Pan(_) | PointerMode::Pinch(..));
         // After fitting, everything is already in view.
         if moved && !is_held && !(is_new && data.view.by_hand) {

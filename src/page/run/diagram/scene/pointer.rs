@@ -110,7 +110,10 @@ impl DiagramCanvas {
     pub fn handle_pointer_up(&self, event: &PointerEvent) {
         let gesture = self.0.borrow_mut().release(event.pointer_id());
         match gesture {
-            PointerMode::Press { hit, is_touch, .. } => self.click(hit, is_touch),
+            PointerMode::Press { start, hit: None, is_touch } => {
+                self.click_background(start, is_touch)
+            }
+            PointerMode::Press { hit: Some(hit), is_touch, .. } => self.click(hit, is_touch),
             PointerMode::DragArrow(delivery) => self.drop_arrow(delivery),
             PointerMode::Send(..) => self.send(),
             _ => {}
@@ -164,26 +167,34 @@ impl DiagramCanvas {
         }
     }
 
-    fn click(&self, hit: Option<DiagramHit>, is_touch: bool) {
+    /// Clears the selection. In a hand-drawn diagram, a click on a line adds an internal event.
+    fn click_background(&self, at: Point, is_touch: bool) {
+        self.clear_selection();
+        let (session, process, step) = {
+            let state = self.0.borrow();
+            let process = state.line_at(at, is_touch).filter(|_| state.can_draw_events());
+            (state.session.clone(), process, state.next_at(at.0))
+        };
+        if let Some(process) = process {
+            session.draw_message((process, process), step, step);
+        }
+    }
+
+    fn click(&self, hit: DiagramHit, is_touch: bool) {
         match hit {
-            Some(DiagramHit::Event(step)) if is_touch => {
+            DiagramHit::Event(step) if is_touch => {
                 let again = self.0.borrow().selected == Some(step);
                 self.select_event(step);
                 if again {
                     self.seek_to_selected();
                 }
             }
-            Some(DiagramHit::Event(step)) => {
+            DiagramHit::Event(step) => {
                 let session = self.0.borrow().session.clone();
                 session.dispatch(SelectionAction::Inspect(Selection::Event(step)));
                 session.seek(step);
             }
-            Some(DiagramHit::Tip(message) | DiagramHit::Arrow(message)) => {
-                self.select_message(message)
-            }
-            None => {
-                self.clear_selection();
-            }
+            DiagramHit::Tip(message) | DiagramHit::Arrow(message) => self.select_message(message),
         }
     }
 
@@ -368,10 +379,6 @@ impl CanvasState {
     /// the pointer starts on a process's line and moves away from it.
     fn sender(&self, start: Point, at: Point, is_touch: bool) -> Option<u32> {
         let data = self.data.as_ref()?;
-        let camera = self.camera.as_ref()?;
-        let row = camera.row_at(start.1);
-        let reach = if is_touch { HIT_RADIUS.1 } else { HIT_RADIUS.0 };
-        let is_on_line = (camera.row_to_y(row) - start.1).abs() <= reach;
         // Hand-drawn arrows are often flat, but a flat drag by touch means panning.
         let steep = match (self.can_draw_messages(), is_touch) {
             (true, true) => 0.25,
@@ -379,8 +386,22 @@ impl CanvasState {
             (false, _) => 1.0,
         };
         let leaves = (at.1 - start.1).abs() >= (at.0 - start.0).abs() * steep;
-        let may = is_on_line && leaves && data.view.inputs.iter().any(InputView::is_send);
-        data.run().process_at(row).filter(|_| may)
+        let may = leaves && data.view.inputs.iter().any(InputView::is_send);
+        self.line_at(start, is_touch).filter(|_| may)
+    }
+
+    /// Returns the process whose line is under the pointer.
+    fn line_at(&self, at: Point, is_touch: bool) -> Option<u32> {
+        let camera = self.camera.as_ref()?;
+        let row = camera.row_at(at.1);
+        let reach = if is_touch { HIT_RADIUS.1 } else { HIT_RADIUS.0 };
+        self.run()?.process_at(row).filter(|_| (camera.row_to_y(row) - at.1).abs() <= reach)
+    }
+
+    /// Returns true if internal events can be drawn at any point of the run.
+    pub(super) fn can_draw_events(&self) -> bool {
+        let accepts = |view: &RunView| view.inputs.iter().any(InputView::is_internal_event);
+        self.can_draw_messages() && self.data.as_ref().is_some_and(|data| accepts(&data.view))
     }
 
     /// Returns true if messages can be drawn at any point of the run.
