@@ -1,0 +1,27 @@
+// Ways to the views, tools and properties of the frame, on a desktop and on a phone.
+
+/** Opens the tab of a pane, such as "Inspector". A phone shows the tabs on demand. */
+export async function showView(page, name) {
+  await page.locator(".place").first().waitFor();
+  const toggle = page.locator('.views-toggle[aria-expanded="false"]');
+  if (await toggle.isVisible()) await toggle.click();
+  await page.locator(".place").getByRole("tab", { name, exact: true }).click();
+}
+
+/** Clicks a tool of the header, such as "Settings". A phone has most of them in a menu. */
+export async function useTool(page, name) {
+  const tools = page.locator(".top-tools");
+  await tools.waitFor();
+  const tool = tools.getByRole("button", { name, exact: true });
+  if (!(await tool.isVisible())) await tools.locator(".popover-anchor > button").click();
+  await tool.click();
+}
+
+/** Opens "More" in the menu of a process. */
+export const openMore = (page) => page.locator(".menu > details > summary").last().click();
+
+/** Opens the list of all properties, and the reason of one. */
+export async function explain(page, name) {
+  await page.locator(".verdict-counts").click();
+  await page.locator(".lane-head", { hasText: name }).first().click();
+}
