@@ -1,0 +1,60 @@
+// The timeline and the Play tab of a scripted run. tests/story.rs checks the stops themselves.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { chromium } from "./support.mjs";
+
+const LEADER_CRASH = "#v1/raft?name=leader-crashes&do=24:crash.3;71:recover.3";
+const LOST_DISK =
+  "#v1/paxos?n=3&proposers=1&learn=off&do=split.2;12:crash.1;recover.1.nothing;split.0;heal.1-2;heal.2-1;ask.2.propose.2&at=26";
+
+/** Waits until playback is paused at a step. */
+async function pausedAt(page, step) {
+  await page.locator(".where", { hasText: new RegExp(`step ${step} of`, "i") }).waitFor();
+  await page.locator(".timeline").getByRole("button", { name: "Play", exact: true }).waitFor();
+}
+
+test("playback pauses at each stop and at the end of the script, and then continues", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open(LEADER_CRASH);
+  await page.locator(".where", { hasText: "0 of 79" }).waitFor();
+  await page.locator(".rail-marks").getByText("p3 restarts").waitFor();
+  await page.locator(".speed select").selectOption({ label: "Fastest" });
+  for (const step of [7, 24]) {
+    await page.getByRole("button", { name: "Play to next stop" }).click();
+    await pausedAt(page, step);
+  }
+  await page.locator(".stops .open", { hasText: "p3 sends no heartbeats" }).waitFor();
+  await accessible(page);
+  await page.locator(".stops").getByRole("button", { name: /p3 catches up/ }).click();
+  await page.getByRole("button", { name: "Play to the end" }).click();
+  await pausedAt(page, 79);
+  await page.locator(".timeline").getByRole("button", { name: "Play", exact: true }).click();
+  await page.locator(".where", { hasText: /\d{3} of/ }).waitFor();
+});
+
+test("an intervention keeps the scripted faults and withdraws the later captions", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open(`${LEADER_CRASH}&at=10`);
+  await page.getByRole("button", { name: "Client request" }).click();
+  await page.locator(".stops").getByRole("button", { name: /p3 crashes/ }).waitFor();
+  assert.equal(await page.locator(".rail-marks .fault").count(), 2);
+  assert.equal(await page.locator(".stops").getByText("p0 wins term 2").count(), 0);
+});
+
+test("a shared violation does not blame its reader, and plays from the start", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open(LOST_DISK);
+  await page.getByRole("heading", { name: "p1 forgot the value it had accepted" }).waitFor();
+  await page.getByText("This run violates agreement.").waitFor();
+  await page.getByRole("button", { name: "Play from the start" }).click();
+  await page.locator(".where", { hasText: /step \d of/i }).waitFor();
+});
+
+test("a phone shows the caption of the current stop", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open(`${LEADER_CRASH}&at=59`, { viewport: { width: 390, height: 844 }, touch: true });
+  await page.getByText("commitIndex becomes 4").waitFor();
+  assert.equal(await page.locator(".stops li:visible").count(), 1);
+});
