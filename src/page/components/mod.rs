@@ -40,4 +40,4 @@ pub use quiz::{
 pub use strip::{VerdictStrip, render_verdict_bar};
 pub use tabs::Tabs;
 pub use ticks::{CheckedProcesses, process_checkbox};
-pub use transport::{play_button, speed_select, timeline_slider};
+pub use transport::{play_button, speed_select, timeline_slider, timeline_slider_to};

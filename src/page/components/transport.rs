@@ -57,6 +57,16 @@ pub fn speed_select(session: &SessionHandle, language: Language, speed: usize) -
 
 /// Renders the slider that jumps to any step of the run.
 pub fn timeline_slider(session: &SessionHandle, language: Language, view: &RunView) -> Html {
+    timeline_slider_to(session, language, view, view.steps)
+}
+
+/// Renders a slider that ends at step `end`, which need not be simulated yet.
+pub fn timeline_slider_to(
+    session: &SessionHandle,
+    language: Language,
+    view: &RunView,
+    end: u32,
+) -> Html {
     let session = session.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         let range = event.target_dyn_into::<HtmlInputElement>();
@@ -65,8 +75,8 @@ pub fn timeline_slider(session: &SessionHandle, language: Language, view: &RunVi
         }
     });
     html! {
-        <input class="scrubber" type="range" min="0" max={view.steps.to_string()} step="1"
+        <input class="scrubber" type="range" min="0" max={end.to_string()} step="1"
             value={view.step.to_string()} {oninput} aria-label={texts::TIMELINE_LABEL.say(language)}
-            aria-valuetext={texts::format_step_of_total(language, view.step, view.steps)} />
+            aria-valuetext={texts::format_step_of_total(language, view.step, end)} />
     }
 }

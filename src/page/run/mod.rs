@@ -35,4 +35,5 @@ pub mod stage;
 pub mod status;
 pub mod suggestions;
 pub mod timeline;
+pub mod track;
 pub mod until;

@@ -1,21 +1,18 @@
-//! The timeline bar: playback controls, undo and redo, and a slider that shows each property's
-//! status over time.
+//! The timeline bar: playback controls, the track, undo and redo.
 
 use super::branches::branch_count_label;
-use super::branches::strip::BranchStrip;
-use crate::components::{
-    IconButton, format_tenths, icons, play_button, render_verdict_bar, speed_select,
-    timeline_slider,
-};
+use super::track::Track;
+use crate::components::{IconButton, icons, play_button, speed_select};
 use crate::context::{PageContext, use_page_context};
 use crate::state::{Dialog, IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Command, PropertyStatus, RunView, StepNote, VerdictStatus};
+use bivalent_wire::{Command, RunView};
 use yew::prelude::*;
 
+const MORE: Phrase = phrase!("More playback controls", "更多播放控件");
 const STOP: Phrase = phrase!("Stop here", "停在这里");
 
 #[derive(PartialEq, Properties)]
@@ -26,6 +23,8 @@ pub struct TimelineProps {
     pub speed: usize,
     /// The step at which the active "Run until" command started.
     pub searching: Option<u32>,
+    /// False if the script must stay hidden, as in a lesson.
+    pub shows_script: bool,
 }
 
 /// The timeline bar at the bottom of the page.
@@ -34,37 +33,38 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let page = &use_page_context();
     let view = &props.view;
     let language = page.language;
+    let shows_script = props.shows_script;
+    let end = view.steps.max(if shows_script { view.script.length } else { 0 });
+    // A phone shows the less common controls on request.
+    let is_open = use_state(|| false);
+    let toggle = is_open.clone();
+    let toggle = Callback::from(move |_: MouseEvent| toggle.set(!*toggle));
     html! {
-        <footer class="timeline" aria-label={texts::TIMELINE_LABEL.say(language)} role="group">
+        <footer class={classes!("timeline", "of-run", is_open.then_some("open"))} aria-label={texts::TIMELINE_LABEL.say(language)} role="group">
             <div class="transport">
                 { command(page, "ends", icons::skip_to_start(), texts::FIRST_STEP_LABEL, "Home", Command::Seek { step: 0 }, view.step == 0) }
                 { command(page, "", icons::step_back(), texts::STEP_BACK_LABEL, "←", Command::Back { steps: 1 }, view.step == 0) }
                 { play_button(&page.session, page.language, &props.view, props.playing) }
                 { command(page, "", icons::step_forward(), texts::STEP_FORWARD_LABEL, "→", Command::Step { steps: 1 }, view.quiescent) }
-                { command(page, "ends", icons::skip_to_end(), texts::LATEST_STEP_LABEL, "End", Command::Seek { step: view.steps },
-                    view.step == view.steps) }
-                { dialog_button(page, "more", icons::run_until(), texts::RUN_UNTIL_LABEL.say(language).into(), "U", Dialog::RunUntil) }
             </div>
+            { speed_select(&page.session, page.language, props.speed) }
+            if let Some(from) = props.searching {
+                { progress(page, props, from) }
+            } else {
+                <p class="where">{ texts::format_step_of_total(language, view.step, end) }</p>
+            }
+            <Track view={view.clone()} {end} {shows_script} />
+            <button type="button" class="tool unfold" aria-label={MORE.say(language)} aria-expanded={is_open.to_string()} onclick={toggle}>
+                { "⋯" }
+            </button>
             <div class="history">
                 { command(page, "", icons::undo(), texts::UNDO_LABEL, "Ctrl+Z", Command::Undo, !view.can_undo) }
                 { command(page, "more", icons::redo(), texts::REDO_LABEL, "Ctrl+Y", Command::Redo, !view.can_redo) }
+                { dialog_button(page, "more", icons::run_until(), texts::RUN_UNTIL_LABEL.say(language).into(), "U", Dialog::RunUntil) }
                 { dialog_button(page, "more", icons::branches(), branch_count_label(language, view.branches.len()).into(), "B",
                     Dialog::Branches) }
                 { dialog_button(page, "more", icons::note(), texts::NOTE_LABEL.say(language).into(), "N", Dialog::Note) }
             </div>
-            { speed_select(&page.session, page.language, props.speed) }
-            <div class="track-room">
-                if view.branches.len() > 1 {
-                    <BranchStrip view={view.clone()} />
-                }
-                { strips(view) }
-                { timeline_slider(&page.session, page.language, &props.view) }
-            </div>
-            if let Some(from) = props.searching {
-                { progress(page, props, from) }
-            } else {
-                <p class="where">{ texts::format_step_of_total(language, view.step, view.steps) }</p>
-            }
         </footer>
     }
 }
@@ -111,31 +111,5 @@ fn progress(page: &PageContext, props: &TimelineProps, from: u32) -> Html {
             { label }
             <button type="button" class="chip" {onclick}>{ STOP.say(page.language) }</button>
         </p>
-    }
-}
-
-/// Draws one bar per property that shows its status at each step, with markers for violations,
-/// notes and the current step.
-fn strips(view: &RunView) -> Html {
-    let height = view.lanes.len() * 6;
-    let x = |step: u32| f64::from(step) * 1000.0 / f64::from(view.steps.max(1));
-    let note = |note: &StepNote| {
-        html! {
-            <path class="noted" d={format!("M{} 0V{height}", format_tenths(x(note.step)))} />
-        }
-    };
-    let property =
-        |(row, property): (usize, &PropertyStatus)| render_verdict_bar(row, property, view.steps);
-    let violated = |(step, _): &(u32, VerdictStatus)| {
-        html! { <path class="violated" d={format!("M{} 0V{height}", format_tenths(x(*step)))} /> }
-    };
-    html! {
-        <svg class="strips" viewBox={format!("0 0 1000 {height}")} preserveAspectRatio="none"
-            aria-hidden="true">
-            { for view.lanes.iter().enumerate().map(property) }
-            { for view.lanes.iter().flat_map(|property| &property.strip).filter(|(_, is)| *is == VerdictStatus::Violated).map(violated) }
-            { for view.notes.iter().map(note) }
-            <path class="here" d={format!("M{} 0V{height}", format_tenths(x(view.step)))} />
-        </svg>
     }
 }

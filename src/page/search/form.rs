@@ -1,10 +1,15 @@
-//! The "Find a counterexample" dialog, which runs the model checker from the current step.
+//! Runs the model checker from one step of a run, and shows its progress and the bounds covered.
 
+use super::play::button;
 use super::pool::{SearchProgress, SearchRequest, WorkerPool};
+use super::search_after;
+use crate::components::icons;
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::counterexample::{bug_scenario_hint, find_bug_scenario};
 use crate::session::SessionHandle;
-use crate::state::{Dialog, IdentityRc, LayoutAction, OpenQuestion, PageAction, current_branch_id};
+use crate::state::{
+    IdentityRc, LayoutAction, OpenQuestion, PageAction, Panel, SideTab, current_branch_id,
+};
 use bivalent_wire::words::{Language, Phrase, group_digits};
 use bivalent_wire::{
     Answer, Command, Counterexample, FaultBudget, ParameterView, RunView, SearchAssumptions,
@@ -16,10 +21,6 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-const SEARCHING: Phrase = phrase!(
-    "Searching for a counterexample, a run that violates a property: first with only delayed or lost messages, then with more and more faults.",
-    "正在寻找反例，即违反某个性质的运行：起初只让消息延迟或丢失，然后逐步加入更多故障。",
-);
 const SEARCHING_OTHER_DECISION: Phrase =
     phrase!("Searching for a run that decides another value.", "正在寻找决定了另一个值的运行。",);
 const SOMETHING_ELSE: Phrase = phrase!("Search for another violation", "寻找其他性质的反例");
@@ -28,10 +29,14 @@ const OFF: Phrase =
 const SEARCH: Phrase = phrase!("Search", "搜索");
 const STOP: Phrase = phrase!("Stop", "停止");
 const AGAIN: Phrase = phrase!("Search again", "重新搜索");
-const SHORTER: Phrase = phrase!(
-    "Found a counterexample. Looking for a shorter one.",
-    "找到了一个反例，正在寻找更短的。"
-);
+const SHORTER: Phrase =
+    phrase!("Found one. Looking for a shorter one.", "找到一个，正在寻找更短的。");
+const FOUND: Phrase = phrase!("Found a counterexample.", "找到了反例。");
+const SHOW: Phrase = phrase!("Show it", "查看");
+const CLOSE: Phrase = phrase!("Close", "关闭");
+const BOUNDS: Phrase = phrase!("Bounds covered", "已覆盖的范围");
+const NO_BOUNDS: Phrase = phrase!("None exhaustively", "还没有穷举完的范围");
+const DETAILS: Phrase = phrase!("Details", "详情");
 const WATCH_STUCK: Phrase = phrase!("Watch it get stuck", "看看它怎样卡住");
 const MESSAGES_LATE: Phrase =
     phrase!("Delayed messages alone are enough.", "只需要消息延迟，不需要任何故障。");
@@ -39,7 +44,7 @@ const FROM_START: Phrase = phrase!("Search from the beginning", "从运行开头
 const LATER: Phrase = phrase!("Search from a later step", "从后面的步骤找起");
 const FEWER: Phrase = phrase!("Try it with three processes", "改用三个进程再试");
 const OTHER_RULE: Phrase = phrase!("Inject a bug", "注入缺陷");
-const LIMITS: Phrase = phrase!("Limit the faults", "限制故障数");
+const CHANGE: Phrase = phrase!("Change", "修改");
 const AT_MOST: Phrase = phrase!("At most", "最多");
 
 /// The maximum limit that the user can set for each kind of fault.
@@ -68,9 +73,13 @@ const FAULT_FIELDS: [FaultField; 4] = [
 
 #[derive(PartialEq, Properties)]
 pub struct SearchFormProps {
+    /// The run at the step from which to search. The search restarts when it changes.
     pub view: IdentityRc<RunView>,
     #[prop_or_default]
     pub sought: SearchTarget,
+    /// True while the counterexample is on the screen.
+    #[prop_or_default]
+    pub is_shown: bool,
 }
 
 /// Runs the counterexample search, shows its progress and suggests what to try next.
@@ -81,48 +90,42 @@ pub fn SearchForm(props: &SearchFormProps) -> Html {
     let progress = use_state_eq(|| None::<SearchProgress>);
     let pool = use_mut_ref(|| None::<WorkerPool>);
     let limits = use_state_eq(|| None::<FaultBudget>);
+    let is_changing = use_state_eq(|| false);
+    let goal = props.sought;
     let search = {
         let session = page.session.clone();
         let pool = pool.clone();
         let progress = progress.setter();
-        let link = props.view.link.clone();
-        let step = props.view.step;
-        let goal = props.sought;
+        let view = props.view.clone();
         let limits = *limits;
         Callback::from(move |()| {
             session.pause();
-            let link = link.clone();
+            let (link, step) = (view.link.clone(), view.step);
             let assumed = SearchAssumptions::default();
             let request =
                 SearchRequest { link, step, goal, limits, assumed, rounds: None, language };
-            let session = session.clone();
-            let progress = progress.clone();
+            let (session, view, report) = (session.clone(), view.clone(), progress.clone());
             let on_progress = Callback::from(move |news: SearchProgress| {
                 let finding = news.search.counterexample().filter(|_| !news.is_running).cloned();
-                progress.set(Some(news));
+                report.set(Some(news));
                 if let Some(finding) = finding {
-                    play_counterexample(&session, step, finding);
+                    show_counterexample(&session, &view, goal, finding);
                 }
             });
-            pool.replace(Some(WorkerPool::start(request, on_progress)));
+            let workers = WorkerPool::start(request, on_progress);
+            progress.set(Some(workers.progress()));
+            pool.replace(Some(workers));
         })
     };
-    // A search for a violation, or one with limits, starts immediately and restarts when the run
-    // changes.
+    // A search for a violation, or one with limits, starts immediately.
+    let is_violation = goal == SearchTarget::Violation;
     let violated =
         props.view.lanes.iter().find(|property| property.verdict == VerdictStatus::Violated);
-    let violated = violated.filter(|_| props.sought == SearchTarget::Violation);
-    let is_off = page
-        .session
-        .state()
-        .course
-        .open_question
-        .as_ref()
-        .is_some_and(OpenQuestion::forbids_search);
-    let is_wanted = !is_off
-        && (limits.is_some() || props.sought == SearchTarget::Violation && violated.is_none());
-    let deps = (props.view.link.clone(), *limits, is_wanted);
-    use_effect_with(deps, {
+    let violated = violated.filter(|_| is_violation);
+    let state = page.session.state();
+    let is_off = state.course.open_question.as_ref().is_some_and(OpenQuestion::forbids_search);
+    let is_wanted = !is_off && (limits.is_some() || is_violation && violated.is_none());
+    use_effect_with((props.view.clone(), *limits, is_wanted), {
         let search = search.clone();
         let pool = pool.clone();
         let progress = progress.setter();
@@ -135,47 +138,112 @@ pub fn SearchForm(props: &SearchFormProps) -> Html {
             }
         }
     });
-    let stop = {
-        let pool = pool.clone();
-        let progress = progress.clone();
-        Callback::from(move |_: MouseEvent| {
-            pool.replace(None);
-            let stopped = (*progress).clone().map(|it| SearchProgress { is_running: false, ..it });
-            progress.set(stopped);
-        })
-    };
-    let is_running = pool.borrow().is_some() && progress.as_ref().is_none_or(|it| it.is_running);
-    let about = match props.sought {
-        SearchTarget::Violation => SEARCHING,
-        SearchTarget::DecisionOtherThan(_) => SEARCHING_OTHER_DECISION,
-    };
-    let begin = search.reform(|_: MouseEvent| ());
-    let word = match (&*progress, violated) {
+    if is_off {
+        return html! { <p class="explore">{ OFF.say(language) }</p> };
+    }
+    let is_running = progress.as_ref().is_some_and(|it| it.is_running);
+    let finding = progress.as_ref().and_then(|it| it.search.counterexample()).cloned();
+    let label = match (&*progress, violated) {
+        _ if is_running => STOP,
+        _ if finding.is_some() => SHOW,
         (Some(_), _) => AGAIN,
         (None, Some(_)) => SOMETHING_ELSE,
         (None, None) => SEARCH,
     };
-    if is_off {
-        return html! { <p>{ OFF.say(language) }</p> };
-    }
+    let (view, current) = (props.view.clone(), progress.clone());
+    let act = move |session: &SessionHandle| {
+        pool.replace(None);
+        current.set((*current).clone().map(|it| SearchProgress { is_running: false, ..it }));
+        match finding.clone() {
+            Some(finding) => show_counterexample(session, &view, goal, finding),
+            None if !is_running => search.emit(()),
+            None => {}
+        }
+    };
+    let status = match (&*progress, violated) {
+        (Some(progress), _) => status_line(progress, props.view.step, language),
+        (None, Some(property)) => already_violated(&property.title, language),
+        (None, None) if is_violation => String::new(),
+        (None, None) => SEARCHING_OTHER_DECISION.say(language).to_owned(),
+    };
+    let close = |session: &SessionHandle| session.dispatch(PageAction::Search(None));
+    let toggle = is_changing.clone();
+    let toggle = Callback::from(move |_: MouseEvent| toggle.set(!*toggle));
     html! {
-        <div class="explore">
-            if let Some(property) = violated {
-                <p>{ already_violated(&property.title, language) }</p>
+        <section class={classes!("explore", is_running.then_some("running"), props.is_shown.then_some("shown"))}
+            aria-label={crate::texts::FIND_COUNTEREXAMPLE_LABEL.say(language)}>
+            if !props.is_shown {
+                <div class="search-status">
+                    <p role="status" aria-busy={is_running.to_string()}>{ status }</p>
+                    { button(page, "deed", Html::default(), label, Box::new(act)) }
+                    if is_violation && !is_running {
+                        { button(page, "tool", icons::close(), CLOSE, Box::new(close)) }
+                    }
+                </div>
+                { for progress.as_ref().filter(|_| !is_running).map(|it| result(page, props, it)) }
+                { suggestions(page, props, is_running) }
+                { for progress.as_ref().and_then(|it| prepared_counterexample(page, props, it)) }
             }
-            if violated.is_none() || progress.is_some() {
-                <p>{ about.say(language) }</p>
+            <div class="bounds-head">
+                <h3>{ BOUNDS.say(language) }</h3>
+                <button type="button" class="text-link" aria-expanded={is_changing.to_string()} onclick={toggle}>
+                    { CHANGE.say(language) }
+                </button>
+            </div>
+            if *is_changing {
+                <FaultLimits limits={*limits} onset={Callback::from(move |chosen| limits.set(Some(chosen)))} />
             }
-            <div role="status">{ for progress.as_ref().map(|it| progress_report(page, props, it)) }</div>
-            if is_running {
-                <button type="button" class="deed" onclick={stop}>{ STOP.say(language) }</button>
-            } else {
-                { suggestions(page, props) }
-                <button type="button" class="deed" onclick={begin}>{ word.say(language) }</button>
-            }
-            { for progress.as_ref().and_then(|it| prepared_counterexample(page, props, it)) }
-            <FaultLimits limits={*limits} onset={Callback::from(move |chosen| limits.set(Some(chosen)))} />
-        </div>
+            { for progress.as_ref().map(|it| bounds(it, is_violation, language)) }
+        </section>
+    }
+}
+
+/// Describes the progress or the end of a search that started at `step`.
+fn status_line(progress: &SearchProgress, step: u32, language: Language) -> String {
+    let states = group_digits(progress.search.visited_state_count());
+    match (progress.search.counterexample(), progress.is_running) {
+        _ if let Some(error) = &progress.error => error.clone(),
+        (Some(_), true) => SHORTER.say(language).to_owned(),
+        (Some(_), false) => FOUND.say(language).to_owned(),
+        (None, true) => say!(
+            language,
+            "Searching from step {step}: {states} states explored so far.",
+            "正在从第 {step} 步搜索：已检查 {states} 个状态。"
+        ),
+        (None, false) if progress.search.is_exhausted() => say!(
+            language,
+            "No counterexample from step {step} within the bounds.",
+            "从第 {step} 步起，在这些范围内没有反例。"
+        ),
+        (None, false) => say!(
+            language,
+            "Stopped. No counterexample in {states} states, which is not a proof.",
+            "已停止。在 {states} 个状态中没有发现反例，但这不是证明。"
+        ),
+    }
+}
+
+/// Lists the fault budgets that are proved safe.
+fn bounds(progress: &SearchProgress, is_violation: bool, language: Language) -> Html {
+    let covered = progress.search.covered_bounds();
+    let row = |(faults, states): &(FaultBudget, u64)| {
+        let states = group_digits(*states);
+        let result = match is_violation {
+            true => say!(language, "safe ({states} states)", "安全（{states} 个状态）"),
+            false => say!(language, "none ({states} states)", "没有（{states} 个状态）"),
+        };
+        html! { <li><span>{ faults.label(language) }</span><span class="quiet">{ result }</span></li> }
+    };
+    let note = match covered.is_empty() {
+        true => NO_BOUNDS.say(language).to_owned(),
+        false if is_violation => progress.search.describe_coverage(language),
+        false => String::new(),
+    };
+    html! {
+        <>
+            if !covered.is_empty() { <ul class="bounds">{ for covered.iter().map(row) }</ul> }
+            <p class="quiet small">{ note }</p>
+        </>
     }
 }
 
@@ -196,54 +264,71 @@ pub fn explain_counterexample(finding: &Counterexample, language: Language) -> S
     parts.join(if language == Language::English { " " } else { "" })
 }
 
-/// Plays a counterexample from the step at which the search started.
-pub fn play_counterexample(session: &SessionHandle, start: u32, finding: Counterexample) {
-    session.dispatch(LayoutAction::Close);
-    let act = finding.way.clone();
+/// Applies a counterexample at the current step.
+fn apply_counterexample(session: &SessionHandle, finding: Counterexample) {
     let shown = session.clone();
-    session.send_request_then(Command::Act { act }, move |answer| {
+    session.send_request_then(Command::Act { act: finding.way.clone() }, move |answer| {
         if let Answer::View(view) = answer {
             shown.dispatch(PageAction::Found(current_branch_id(view), finding));
         }
     });
-    session.play_from(Some(start));
 }
 
-/// A button that plays a trace in which the protocol stops making progress.
-fn watch_stuck_button(page: &PageContext, props: &SearchFormProps, trace: &str) -> Html {
-    let session = page.session.clone();
-    let start = props.view.step;
-    let trace = trace.to_owned();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        session.dispatch(LayoutAction::Close);
-        session.apply_action_text(trace.clone());
-        session.play_from(Some(start));
+/// Plays a counterexample from the current step, which is `start`.
+pub fn play_counterexample(session: &SessionHandle, start: u32, finding: Counterexample) {
+    let end = start + finding.steps;
+    session.dispatch(LayoutAction::Close);
+    apply_counterexample(session, finding);
+    session.replay(start, end);
+}
+
+/// Goes back to the branch and step of `start`, which the user may have left during the search.
+fn return_to(session: &SessionHandle, start: &RunView) {
+    session.pause();
+    let branch = current_branch_id(start);
+    if session.state().run_view().is_some_and(|view| current_branch_id(view) != branch) {
+        session.send_request(Command::Branch { branch });
+    }
+    session.send_request(Command::Seek { step: start.step });
+}
+
+/// Shows a violation in the space-time diagram, or plays a run that decides another value.
+fn show_counterexample(
+    session: &SessionHandle,
+    start: &RunView,
+    goal: SearchTarget,
+    finding: Counterexample,
+) {
+    return_to(session, start);
+    if goal != SearchTarget::Violation {
+        return play_counterexample(session, start.step, finding);
+    }
+    apply_counterexample(session, finding);
+    session.dispatch(LayoutAction::ShowPanel(Panel::Diagram));
+}
+
+/// The full result of a search that ended without a counterexample.
+fn result(page: &PageContext, props: &SearchFormProps, progress: &SearchProgress) -> Html {
+    let text = progress.search.describe(page.language);
+    if text.is_empty() || progress.search.counterexample().is_some() {
+        return Html::default();
+    }
+    let watch = progress.search.stuck_trace().map(|trace| {
+        let (start, act) = (props.view.clone(), trace.to_owned());
+        let watch = move |session: &SessionHandle| {
+            return_to(session, &start);
+            session.dispatch(LayoutAction::Close);
+            session.send_request(Command::Act { act: act.clone() });
+            session.replay(start.step, start.step + act.split(';').count() as u32);
+        };
+        button(page, "deed primary", Html::default(), WATCH_STUCK, Box::new(watch))
     });
     html! {
-        <button type="button" class="deed primary" {onclick}>{ WATCH_STUCK.say(page.language) }</button>
-    }
-}
-
-/// The progress of the search, and the cases that it has ruled out.
-fn progress_report(page: &PageContext, props: &SearchFormProps, progress: &SearchProgress) -> Html {
-    let language = page.language;
-    if let Some(why) = &progress.error {
-        return html! { <p>{ why }</p> };
-    }
-    let stuck = progress.search.stuck_trace().filter(|_| !progress.is_running);
-    let configurations = group_digits(progress.search.visited_state_count());
-    html! {
-        <>
-            if progress.search.counterexample().is_some() {
-                <p>{ SHORTER.say(language) }</p>
-            } else {
-                <p>{ progress.search.describe(language) }</p>
-            }
-            { for stuck.map(|trace| watch_stuck_button(page, props, trace)) }
-            <p class="quiet">
-                { say!(language, "{configurations} states explored so far.", "已检查 {configurations} 个状态。") }
-            </p>
-        </>
+        <details class="search-result" open={progress.search.is_exhausted() || watch.is_some()}>
+            <summary>{ DETAILS.say(page.language) }</summary>
+            <p>{ text }</p>
+            { watch }
+        </details>
     }
 }
 
@@ -269,42 +354,31 @@ fn prepared_counterexample(
     Some(bug_scenario_hint(page, shown))
 }
 
-/// Suggestions for when the search has found no counterexample.
-fn suggestions(page: &PageContext, props: &SearchFormProps) -> Html {
+/// Other places to search. During a search, only the beginning is offered.
+fn suggestions(page: &PageContext, props: &SearchFormProps, is_running: bool) -> Html {
     if props.sought != SearchTarget::Violation {
         return html! {};
     }
     let view = &props.view;
-    let language = page.language;
-    let button = |word: Phrase, follow: Rc<dyn Fn()>| {
-        let onclick = Callback::from(move |_: MouseEvent| follow());
-        html! {
-            <button type="button" class="text-link" {onclick}>{ word.say(language) }</button>
-        }
+    let link = |label: Phrase, command: Command| {
+        let search = move |session: &SessionHandle| search_after(session, command.clone());
+        button(page, "text-link", Html::default(), label, Box::new(search))
     };
     let is_variant = |one: &ParameterView| one.name == "bug" && one.value == one.usual;
-    let session = page.session.clone();
-    let seek = session.clone();
-    let advance = session.clone();
-    let later = view.step + LATER_STEPS;
-    let fewer = session.clone();
+    let allows_few = |one: &ParameterView| one.name == "n" && one.low <= FEW_PROCESSES as u64;
+    let inject =
+        |session: &SessionHandle| session.dispatch(LayoutAction::ShowSideTab(SideTab::Bugs));
     html! {
         <p class="next">
-            if view.step > 0 {
-                { button(FROM_START, Rc::new(move || seek.seek(0))) }
+            if view.step > 0 { { link(FROM_START, Command::Seek { step: 0 }) } }
+            if !is_running && !view.quiescent {
+                { link(LATER, Command::Seek { step: view.step + LATER_STEPS }) }
             }
-            if !view.quiescent {
-                { button(LATER, Rc::new(move || advance.seek(later))) }
-            }
-            if view.processes.len() > FEW_PROCESSES && view.parameters.iter().any(|one| one.name == "n" && one.low <= FEW_PROCESSES as u64) {
-                { button(FEWER, Rc::new(move || {
-                    let parameter = "n".to_owned();
-                    let value = FEW_PROCESSES.to_string();
-                    fewer.execute_command(Command::Set { parameter, value });
-                })) }
+            if !is_running && view.processes.len() > FEW_PROCESSES && view.parameters.iter().any(allows_few) {
+                { link(FEWER, Command::Set { parameter: "n".to_owned(), value: FEW_PROCESSES.to_string() }) }
             }
             if view.parameters.iter().any(is_variant) {
-                { button(OTHER_RULE, Rc::new(move || session.dispatch(LayoutAction::OpenDialog(Dialog::Setup)))) }
+                { button(page, "text-link", Html::default(), OTHER_RULE, Box::new(inject)) }
             }
         </p>
     }
@@ -348,14 +422,11 @@ fn FaultLimits(props: &FaultLimitsProps) -> Html {
         })
     };
     html! {
-        <details>
-            <summary>{ LIMITS.say(language) }</summary>
-            <form {onsubmit}>
-                <p>{ AT_MOST.say(language) }</p>
-                <div class="limits">{ for FAULT_FIELDS.iter().map(limit) }</div>
-                <button class="deed">{ SEARCH.say(language) }</button>
-            </form>
-        </details>
+        <form {onsubmit}>
+            <p>{ AT_MOST.say(language) }</p>
+            <div class="limits">{ for FAULT_FIELDS.iter().map(limit) }</div>
+            <button class="deed">{ SEARCH.say(language) }</button>
+        </form>
     }
 }
 

@@ -68,6 +68,10 @@ impl WorkerPool {
         pool
     }
 
+    pub fn progress(&self) -> SearchProgress {
+        self.0.borrow().progress.clone()
+    }
+
     fn spawn_worker(&self) {
         let index = self.0.borrow().workers.len();
         let hearing = Rc::downgrade(&self.0);

@@ -143,6 +143,28 @@ impl SessionHandle {
         self.play();
     }
 
+    /// Plays from step `start` to step `end` without pausing at stops, once the worker has answered
+    /// all earlier requests.
+    pub fn replay(&self, start: u32, end: u32) {
+        self.pause();
+        self.dispatch(SelectionAction::SetHighlight(None));
+        self.send_request(Command::Seek { step: start });
+        let session = self.clone();
+        self.send_request_then(Command::Look, move |_| {
+            session.player.borrow_mut().stop_at = Some(end);
+            session.play_from(None);
+        });
+    }
+
+    /// Returns the next step at which the script pauses playback. It does not pause in an embed or
+    /// on the way to a given step.
+    fn next_pause(&self) -> Option<u32> {
+        let state = self.state();
+        let is_free = !browser::is_embedded() && self.player.borrow().stop_at.is_none();
+        let script = state.script().filter(|script| is_free && script.length > 0)?;
+        script.next_pause(state.run_view()?.step)
+    }
+
     pub fn pause(&self) {
         if self.state().playback.playing {
             self.dispatch(PlaybackAction::Play(false));
@@ -185,6 +207,7 @@ impl SessionHandle {
         match action {
             PacingDecision::Wait => {}
             PacingDecision::Steps(steps) => {
+                let steps = self.next_pause().map_or(steps, |pause| steps.min(pause - view.step));
                 let request_id =
                     self.send_request(Command::Until { until: StopCondition::Violation, steps });
                 self.player.borrow_mut().playback.pending_request = Some(request_id);
@@ -252,8 +275,8 @@ impl SessionHandle {
         }
     }
 
-    /// Shows the result of a playback request. On a violation, highlights the property and pauses,
-    /// unless playing to a given step.
+    /// Shows the result of a playback request. Pauses at a stop. On a violation, highlights the
+    /// property and pauses, unless playing to a given step.
     pub(super) fn show_playback_result(
         &self,
         view: Box<RunView>,
@@ -261,7 +284,11 @@ impl SessionHandle {
         is_violated: bool,
     ) {
         let is_playing = self.state().playback.playing;
+        let is_at_pause = self.next_pause() == Some(view.step);
         self.show_view(view, news);
+        if is_at_pause {
+            self.pause();
+        }
         let state = self.state();
         let Some(view) = state.run_view().filter(|_| is_playing && is_violated) else { return };
         let is_here = |(step, verdict): &(u32, VerdictStatus)| {

@@ -3,8 +3,8 @@
 use crate::components::{Popover, action_row, icons};
 use crate::context::use_page_context;
 use crate::run::menu::action_forms::{RequestForm, crash_form, next_command, partition_form};
-use crate::session::SessionHandle;
-use crate::state::{Dialog, IdentityRc, LayoutAction};
+use crate::search::find_counterexample;
+use crate::state::IdentityRc;
 use crate::texts;
 use bivalent_wire::intervention::{Action, ProcessId};
 use bivalent_wire::words::Phrase;
@@ -13,12 +13,6 @@ use yew::prelude::*;
 
 const CRASH: Phrase = phrase!("Crash a process", "使进程崩溃");
 const PARTITION: Phrase = phrase!("Partition", "网络分区");
-
-/// Opens the search for a counterexample from the current step.
-pub fn find_counterexample(session: &SessionHandle) {
-    session.pause();
-    session.dispatch(LayoutAction::OpenDialog(Dialog::Search));
-}
 
 /// A form that a button of the row opens.
 #[derive(Clone, Copy, PartialEq)]

@@ -14,7 +14,6 @@ use crate::run::branches::Branches;
 use crate::run::note::NoteForm;
 use crate::run::side_by_side::{self, ProtocolComparison};
 use crate::run::until::UntilForm;
-use crate::search::form::SearchForm;
 use crate::session::SessionHandle;
 use crate::share::{SharePanel, ShareTarget};
 use crate::state::{Dialog, Document, LayoutAction, PageState};
@@ -110,7 +109,6 @@ fn title_and_content(
             run.map(|_| (side_by_side::COMPARISON_TITLE, html! { <ProtocolComparison /> }))?
         }
         Dialog::RunUntil => (texts::RUN_UNTIL_LABEL, html! { <UntilForm view={run?} /> }),
-        Dialog::Search => (texts::FIND_COUNTEREXAMPLE_LABEL, html! { <SearchForm view={run?} /> }),
         Dialog::Note => (texts::NOTE_LABEL, html! { <NoteForm view={run?} /> }),
         Dialog::Help => (texts::HELP_LABEL, html! { <HelpContent shortcuts={state.shortcuts} /> }),
     })

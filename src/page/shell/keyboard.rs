@@ -1,8 +1,8 @@
 //! Global keyboard shortcuts. They do not apply while a text field has the focus.
 
-use super::actions::find_counterexample;
 use crate::platform::browser;
 use crate::platform::keys::{BUTTON_SELECTOR, is_handled_by_target, is_target_within};
+use crate::search::find_counterexample;
 use crate::session::SessionHandle;
 use crate::session::layout::{handle_escape, set_presentation_mode};
 use crate::state::{Dialog, LayoutAction, PageState, Panel};

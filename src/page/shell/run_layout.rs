@@ -77,7 +77,7 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
                 status={html! { <StatusLine view={status.clone()} highlight={state.selection.highlight.clone()} /> }}
                 usual={if has_two_pictures { 50 } else { 57 }} {alone} />
             { notices(status, state.language) }
-            <Timeline view={time.clone()} playing={state.playback.playing} speed={state.playback.speed}
+            <Timeline view={time.clone()} shows_script={state.script().is_some()} playing={state.playback.playing} speed={state.playback.speed}
                 searching={state.playback.running_until.as_ref().map(|(_, from)| *from)} />
         </>
     }

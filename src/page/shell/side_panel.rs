@@ -16,8 +16,7 @@ use crate::platform::throttle::{THROTTLE_MS, use_throttle};
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::flp_game::is_flp_game;
 use crate::run::suggestions::Suggestions;
-use crate::search::form::explain_counterexample;
-use crate::state::outcome::RunOutcome;
+use crate::search::PlayTab;
 use crate::state::{Document, LayoutAction, PageState, SideTab};
 use crate::texts;
 use bivalent_wire::phrase;
@@ -116,19 +115,15 @@ fn below_play(page: &PageContext, state: &PageState) -> Html {
 
 /// The title and description of the open document, or the result of a run.
 fn play_tab(state: &PageState) -> Html {
-    let language = state.language;
-    let (title, about) = match (&state.document, state.current_counterexample()) {
-        // The title may give away the answer.
-        _ if state.course.has_unanswered_question() || state.course.awaits_prediction() => {
-            return Html::default();
+    // The title may give away the answer.
+    let is_concealed = state.course.has_unanswered_question() || state.course.awaits_prediction();
+    let (title, about) = match &state.document {
+        Some(Document::Run(view)) => {
+            return html! { <PlayTab state={state.clone()} view={view.clone()} {is_concealed} /> };
         }
-        (_, Some(found)) => (found.told.clone(), explain_counterexample(found, language)),
-        (Some(Document::Run(view)), _) => RunOutcome::from_view(view)
-            .describe(view, language)
-            .unwrap_or_else(|| (view.title.clone(), view.about.clone())),
-        (Some(Document::Overlay(it)), _) => (it.view.title.clone(), it.view.about.clone()),
-        (Some(Document::History(view)), _) => (view.title.clone(), view.about.clone()),
-        (None, _) => return Html::default(),
+        Some(Document::Overlay(it)) if !is_concealed => (&it.view.title, &it.view.about),
+        Some(Document::History(view)) if !is_concealed => (&view.title, &view.about),
+        _ => return Html::default(),
     };
     html! { <><h2 class="headline">{ title }</h2><p class="about">{ about }</p></> }
 }

@@ -19,8 +19,6 @@ pub enum Dialog {
     Help,
     Branches,
     RunUntil,
-    /// The search for a counterexample.
-    Search,
     /// The note on the current step.
     Note,
 }

@@ -80,6 +80,8 @@ pub struct PageState {
     pub comparison: Option<IdentityRc<BranchComparison>>,
     /// The latest message counts by sender and receiver.
     pub matrix: Option<IdentityRc<MessageMatrix>>,
+    /// The run and step from which the search in the Play tab started, while that is open.
+    pub search: Option<IdentityRc<RunView>>,
     /// The counterexample found by the last search, with the id of the branch that replays it.
     pub found: Option<(u32, IdentityRc<Counterexample>)>,
     /// The error toast: an id that distinguishes it from the previous one, and its message.
@@ -110,6 +112,8 @@ pub enum PageAction {
     SetComparison(Box<BranchComparison>),
     /// Sets the message counts by sender and receiver.
     Matrix(MessageMatrix),
+    /// Starts a search from this view's step, or closes the search.
+    Search(Option<IdentityRc<RunView>>),
     /// Records a counterexample and the id of the branch that replays it.
     Found(u32, Counterexample),
     /// Clears the selection, highlights and results that belong to the previous run.
@@ -171,6 +175,7 @@ impl PageState {
             refusals: BTreeMap::new(),
             comparison: None,
             matrix: None,
+            search: None,
             found: None,
             toast: None,
             next_toast: 0,
@@ -309,7 +314,7 @@ impl PageState {
 
     fn reset_selection(&mut self) {
         self.selection = SelectionState::default();
-        (self.comparison, self.matrix, self.found) = (None, None, None);
+        (self.comparison, self.matrix, self.search, self.found) = (None, None, None, None);
     }
 }
 
@@ -363,6 +368,10 @@ impl Reducible for PageState {
             PageAction::Matrix(matrix) => state.matrix = Some(IdentityRc::new(matrix)),
             PageAction::Found(branch, finding) => {
                 state.found = Some((branch, IdentityRc::new(finding)))
+            }
+            PageAction::Search(start) => {
+                state.found.take_if(|_| start.is_some());
+                state.search = start;
             }
             PageAction::Shortcuts(on) => state.shortcuts = on,
             PageAction::ClearComparison => state.comparison = None,

@@ -52,7 +52,7 @@ impl<'a> RunOutcome<'a> {
     /// nothing to report.
     pub fn describe(self, view: &RunView, language: Language) -> Option<(String, String)> {
         // Credit the user only if they intervened and no seeded bug is enabled.
-        let is_theirs = view.can_undo && view.broken_rules.is_empty();
+        let is_theirs = view.script.is_changed && view.broken_rules.is_empty();
         match self {
             Self::Violated(lane, _) => {
                 let title = &lane.title;
@@ -71,7 +71,7 @@ impl<'a> RunOutcome<'a> {
                 Some((said, lane.why.clone() + &more))
             }
             // A user who draws a diagram by hand is not trying to violate a property.
-            Self::Finished if view.can_undo && !view.by_hand => {
+            Self::Finished if view.script.is_changed && !view.by_hand => {
                 let is_down = |one: &ProcessView| one.status.is_down();
                 let has_decided = |one: &ProcessView| one.decided.is_some();
                 let is_late =
@@ -99,7 +99,7 @@ impl<'a> RunOutcome<'a> {
 
 /// Returns a text for sharing the run, if the user's actions violated a property.
 pub fn violation_share_text(view: &RunView, language: Language) -> Option<String> {
-    let is_theirs = view.can_undo && view.broken_rules.is_empty();
+    let is_theirs = view.script.is_changed && view.broken_rules.is_empty();
     match RunOutcome::from_view(view) {
         RunOutcome::Violated(
             PropertyStatus { title, why, verdict: VerdictStatus::Violated, .. },
@@ -131,7 +131,7 @@ fn describe_missed_message(view: &RunView, language: Language) -> Option<String>
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bivalent_wire::ProcessStatus;
+    use bivalent_wire::{ProcessStatus, ScriptView};
 
     fn test_property(name: &str, verdict: VerdictStatus, since: u32) -> PropertyStatus {
         let (name, why) = (name.to_owned(), format!("why {name}"));
@@ -145,6 +145,11 @@ mod tests {
         }
     }
 
+    fn changed_view(lanes: Vec<PropertyStatus>) -> RunView {
+        let script = ScriptView { is_changed: true, ..ScriptView::default() };
+        RunView { lanes, quiescent: true, can_undo: true, script, ..RunView::default() }
+    }
+
     #[test]
     fn violation_takes_priority_and_assumptions_are_ignored() {
         let lanes = vec![
@@ -152,7 +157,7 @@ mod tests {
             test_property("termination", VerdictStatus::Impossible, 4),
             test_property("agreement", VerdictStatus::Violated, 9),
         ];
-        let mut view = RunView { lanes, quiescent: true, can_undo: true, ..RunView::default() };
+        let mut view = changed_view(lanes);
         let said = |view: &RunView| RunOutcome::from_view(view).describe(view, Language::English);
         assert_eq!(RunOutcome::from_view(&view), RunOutcome::Violated(&view.lanes[2], 9));
         assert_eq!(said(&view).map(|said| said.0), Some("You violated agreement.".to_owned()));
@@ -164,7 +169,7 @@ mod tests {
         view.messages = vec![MessageView { title, held, to: 1, ..MessageView::default() }];
         let why = "why agreement p1 has not received p0's value: you are holding it back.";
         assert_eq!(said(&view).map(|said| said.1), Some(why.to_owned()));
-        view.can_undo = false;
+        view.script.is_changed = false;
         assert_eq!(said(&view).map(|said| said.0), Some("This run violates agreement.".to_owned()));
         view.lanes.truncate(1);
         assert_eq!((RunOutcome::from_view(&view), said(&view)), (RunOutcome::Finished, None));
@@ -176,7 +181,7 @@ mod tests {
             test_property("agreement", VerdictStatus::Holds, 0),
             test_property("termination", VerdictStatus::Pending, 0),
         ];
-        let view = RunView { lanes, quiescent: true, can_undo: true, ..RunView::default() };
+        let view = changed_view(lanes);
         let (said, why) =
             RunOutcome::from_view(&view).describe(&view, Language::English).expect("it is over");
         assert_eq!(said, "No property was violated this time.");

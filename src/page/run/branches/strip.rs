@@ -18,6 +18,8 @@ const ROW_HEIGHT: f64 = 8.0;
 #[derive(PartialEq, Properties)]
 pub struct BranchStripProps {
     pub view: IdentityRc<RunView>,
+    /// The step at the right end.
+    pub end: u32,
 }
 
 /// A small tree of the run's branches, on the same step scale as the timeline slider.
@@ -26,8 +28,7 @@ pub fn BranchStrip(props: &BranchStripProps) -> Html {
     let page = &use_page_context();
     let view = &props.view;
     let rows = visible_branches(&view.branches);
-    let across =
-        |step: u32| f64::from(step.min(view.steps)) * 1000.0 / f64::from(view.steps.max(1));
+    let across = |step: u32| f64::from(step.min(props.end)) * 1000.0 / f64::from(props.end.max(1));
     let down = |row: usize| (row as f64 + 0.5) * ROW_HEIGHT;
     let branch_line = |(row, branch): (usize, &&BranchView)| {
         let above = rows.iter().position(|other| Some(other.id) == branch.parent);

@@ -1,0 +1,182 @@
+//! The Play tab of a run: its title or the cause of its violation, its stops, and the search.
+
+use super::form::{SearchForm, explain_counterexample};
+use crate::components::icons;
+use crate::context::{PageContext, use_page_context};
+use crate::run::track::stop_class;
+use crate::session::SessionHandle;
+use crate::state::outcome::RunOutcome;
+use crate::state::{IdentityRc, PageState};
+use crate::texts;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{Command, RunView, ScriptView, Stop, StopKind, phrase};
+use yew::prelude::*;
+
+const KEY_STEPS: Phrase = phrase!("Key steps", "关键步骤");
+const STOPS: Phrase = phrase!("Stops", "停靠点");
+const PLAY_TO_NEXT: Phrase = phrase!("Play to next stop", "播放到下一个停靠点");
+const PLAY_TO_END: Phrase = phrase!("Play to the end", "播放到结尾");
+const REPLAY: Phrase = phrase!("Replay", "重放");
+const FROM_START: Phrase = phrase!("Play from the start", "从头播放");
+const WITHOUT_BUG: Phrase = phrase!("Replay without the bug", "去掉缺陷后重放");
+const NEEDS_RESTART: Phrase = phrase!(
+    "This bug shows only after a restart, and in the crash-stop model no process restarts.",
+    "这个缺陷只有在重启之后才会显现，而崩溃-停止模型下进程不会重启。"
+);
+const ALLOW_RESTARTS: Phrase = phrase!("Allow restarts", "允许重启");
+
+#[derive(PartialEq, Properties)]
+pub struct PlayTabProps {
+    pub state: PageState,
+    pub view: IdentityRc<RunView>,
+    /// True if the title and the result of the run must stay hidden.
+    pub is_concealed: bool,
+}
+
+#[component]
+pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Html {
+    let page = &use_page_context();
+    let language = page.language;
+    let no_script = ScriptView::default();
+    let script = state.script().unwrap_or(&no_script);
+    let found = state.current_counterexample();
+    let outcome = RunOutcome::from_view(view).describe(view, language);
+    let violation = script.violation.as_ref().filter(|it| found.is_some() || it.step <= view.step);
+    let (verdict, about) = match (found, outcome) {
+        (Some(finding), _) => (finding.told.clone(), explain_counterexample(finding, language)),
+        (None, Some(outcome)) => outcome,
+        (None, None) => (view.title.clone(), view.about.clone()),
+    };
+    let cause = violation.and_then(|it| Some((it.cause.as_ref()?, &it.explanation)));
+    let (title, about) = cause.unwrap_or((&verdict, &about));
+    let is_searching = state.search.is_some() && found.is_none();
+    let current = script.current_stop(view.step);
+    // A phone shows one sentence: the current stop's, unless there is a violation to report.
+    let brief = current.filter(|_| violation.is_none_or(|it| view.step < it.step));
+    let class =
+        classes!("play-tab", brief.map(|_| "at-stop"), is_searching.then_some("is-searching"));
+    html! {
+        <div {class}>
+            if !is_concealed {
+                <div class="play-head" aria-live={if state.search.is_some() { "polite" } else { "off" }}>
+                    if cause.is_some() {
+                        <p class="violation">{ icons::close() }{ &verdict }</p>
+                    }
+                    <h2 class="headline">{ title }</h2>
+                    <p class="about">{ about }</p>
+                </div>
+            }
+            if let Some(value) = &script.allow_restarts { { restart_offer(page, value) } }
+            if !script.stops.is_empty() && !is_searching {
+                { stop_list(page, view, violation.is_some(), state.playback.playing) }
+            }
+            if let Some(violation) = violation.filter(|_| !is_searching) {
+                <div class="replays">
+                    { replay_buttons(page, view, violation.step, found.map(|it| it.steps)) }
+                </div>
+                if let Some(effect) = found.and_then(|it| it.describe_bug_fix_effect(language)).filter(|_| cause.is_some()) {
+                    <p class="quiet small">{ effect }</p>
+                }
+            }
+            if let Some(start) = &state.search {
+                <SearchForm view={start.clone()} is_shown={found.is_some()} />
+            }
+        </div>
+    }
+}
+
+/// A button that acts on the session.
+pub(super) fn button(
+    page: &PageContext,
+    class: &'static str,
+    icon: Html,
+    label: Phrase,
+    act: Box<dyn Fn(&SessionHandle)>,
+) -> Html {
+    let session = page.session.clone();
+    let onclick = Callback::from(move |_: MouseEvent| act(&session));
+    html! { <button type="button" {class} {onclick}>{ icon }{ label.say(page.language) }</button> }
+}
+
+/// Says that the failure model rules the injected bug out, and offers to change the model.
+fn restart_offer(page: &PageContext, crashes: &str) -> Html {
+    let command = Command::Set { parameter: "crashes".to_owned(), value: crashes.to_owned() };
+    let allow = move |session: &SessionHandle| match session.state().search {
+        Some(_) => super::search_after(session, command.clone()),
+        None => session.execute_command(command.clone()),
+    };
+    html! {
+        <div class="ruled-out" role="status">
+            <p>{ NEEDS_RESTART.say(page.language) }</p>
+            { button(page, "deed primary", Html::default(), ALLOW_RESTARTS, Box::new(allow)) }
+        </div>
+    }
+}
+
+/// Lists the stops. The current one shows its caption, except among the key steps of a violation.
+fn stop_list(page: &PageContext, view: &RunView, is_violated: bool, playing: bool) -> Html {
+    let (script, language) = (&view.script, page.language);
+    let current = script.current_stop(view.step);
+    let is_key = is_violated && script.stops.iter().all(|stop| stop.kind != StopKind::Caption);
+    let is_last = script.stops.last().is_none_or(|last| last.step <= view.step);
+    let (icon, label) = match (playing, is_last) {
+        (true, _) => (icons::pause(), texts::PAUSE_LABEL),
+        (false, true) => (icons::play(), PLAY_TO_END),
+        (false, false) => (icons::play(), PLAY_TO_NEXT),
+    };
+    let row = |(index, stop): (usize, &Stop)| {
+        let (session, step) = (page.session.clone(), stop.step);
+        let onclick = Callback::from(move |_: MouseEvent| session.seek(step));
+        let is_current = current == Some(index);
+        // A note is its author's text, and its title only repeats its beginning.
+        let is_note = stop.kind == StopKind::Note;
+        let is_open = is_current && (!is_key || is_note);
+        let title = if is_note && is_open { texts::NOTE_LABEL.say(language) } else { &stop.title };
+        html! {
+            <li class={classes!(is_open.then_some("open"), is_current.then_some("current"))}>
+                <button type="button" {onclick} aria-current={is_current.then_some("step")}>
+                    <span class={stop_class(view, index)}>{ Stop::letter(index) }</span>
+                    <span class="stop-title">{ title }</span>
+                    <span class="count">{ texts::format_step_number(language, step) }</span>
+                </button>
+                if is_current && !stop.caption.is_empty() { <p>{ &stop.caption }</p> }
+            </li>
+        }
+    };
+    let title = if is_key { KEY_STEPS } else { STOPS }.say(language);
+    html! {
+        <>
+            if is_key { <h3>{ title }</h3> }
+            <ol class={classes!("stops", is_key.then_some("tight"))} aria-label={title}>
+                { for script.stops.iter().enumerate().map(row) }
+            </ol>
+            // One button stays in place, so that it keeps the keyboard focus from stop to stop.
+            if view.step < script.length && !is_key {
+                { button(page, "deed next-stop", icon, label, Box::new(SessionHandle::toggle_playback)) }
+            }
+        </>
+    }
+}
+
+/// The buttons that replay a violation at step `end`. `found` is the length of a counterexample.
+fn replay_buttons(page: &PageContext, view: &RunView, end: u32, found: Option<u32>) -> Html {
+    let start = found.map_or(0, |steps| end.saturating_sub(steps));
+    let label = if found.is_some() { REPLAY } else { FROM_START };
+    let replay = move |session: &SessionHandle| session.replay(start, end);
+    let bugs = view.broken_rules.clone();
+    let without_bug = move |session: &SessionHandle| {
+        for bug in &bugs {
+            let (parameter, value) = (bug.parameter.clone(), bug.restored.clone());
+            session.execute_command(Command::Set { parameter, value });
+        }
+        session.replay(start, end);
+    };
+    html! {
+        <>
+            { button(page, "deed", icons::play(), label, Box::new(replay)) }
+            if !view.broken_rules.is_empty() {
+                { button(page, "deed", Html::default(), WITHOUT_BUG, Box::new(without_bug)) }
+            }
+        </>
+    }
+}
