@@ -8,7 +8,7 @@ help:
 	@echo "make test    run every check, as CI does"
 	@echo "make pictures [NAME...] [AGAINST=COMMIT]"
 	@echo "             take screenshots of every screen, or of those that differ from a commit"
-	@echo "make dist    build the page as a folder of static files, dist/"
+	@echo "make dist    build the page as a folder of static files, dist/, and its packages"
 	@echo "make bench   run the benchmarks"
 	@echo "make clean   remove the build output, but keep the installed tools"
 
@@ -31,6 +31,7 @@ pictures:
 
 dist:
 	@bash tools/dist.sh --sizes
+	@node tools/package.mjs
 
 bench:
 	@cargo bench --locked --features cluster --bench '*'

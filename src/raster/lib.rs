@@ -1,4 +1,4 @@
-//! Rasterizes SVG to PNG, with identical bytes on every machine.
+//! Rasterizes SVG to PNG and GIF, with identical bytes on every machine.
 //!
 //! No system resources are used: text is drawn with the embedded font in `font/`. Floating-point
 //! results agree everywhere except for cosines, which each system library rounds differently. The
@@ -7,7 +7,12 @@
 //! thinner than a pixel, so drawings are never scaled down much.
 //!
 //! The command line links this crate directly. The page loads it as a separate WebAssembly module
-//! (`main.rs`) on the first PNG export, because it is larger than the rest of the page.
+//! (`main.rs`) on the first such export, because it is larger than the rest of the page.
+
+mod animation;
+mod palette;
+
+pub use animation::{GifEncoder, GifImage};
 
 use resvg::tiny_skia::{Color, Pixmap, Transform};
 use resvg::usvg::fontdb::Source;
@@ -66,7 +71,9 @@ pub fn rasterize(svg: &str, scale: f32) -> Result<PngImage, Box<dyn Error>> {
     let scale = scale.min(most);
     let pixels = |length: f32| (length * scale).max(1.0) as usize;
     let canvas = render_tiles(&tree, scale, pixels(width), pixels(height))?;
-    Ok(PngImage { png: canvas.png()?, missing: count_missing_glyphs(tree.root()) })
+    let mut missing = Vec::new();
+    find_missing_glyphs(tree.root(), &mut missing);
+    Ok(PngImage { png: canvas.png()?, missing: missing.len() })
 }
 
 /// An RGB image with three bytes per pixel, in row-major order.
@@ -141,15 +148,17 @@ fn render_tiles(
     Ok(canvas)
 }
 
-/// Counts the characters in a group that the font lacks.
-fn count_missing_glyphs(group: &Group) -> usize {
-    let of = |node: &Node| match node {
-        Node::Group(group) => count_missing_glyphs(group),
-        Node::Text(text) => {
-            let glyphs = text.layouted().iter().flat_map(|span| &span.positioned_glyphs);
-            glyphs.filter(|glyph| glyph.id.0 == 0).count()
+/// Appends the characters in a group that the font lacks to `missing`, one entry per glyph.
+fn find_missing_glyphs(group: &Group, missing: &mut Vec<String>) {
+    for node in group.children() {
+        match node {
+            Node::Group(group) => find_missing_glyphs(group, missing),
+            Node::Text(text) => {
+                let glyphs = text.layouted().iter().flat_map(|span| &span.positioned_glyphs);
+                let boxes = glyphs.filter(|glyph| glyph.id.0 == 0);
+                missing.extend(boxes.map(|glyph| glyph.text.clone()));
+            }
+            Node::Path(_) | Node::Image(_) => {}
         }
-        Node::Path(_) | Node::Image(_) => 0,
-    };
-    group.children().iter().map(of).sum()
+    }
 }

@@ -1,0 +1,33 @@
+// @ts-check
+// Packs dist/ for people who host Bivalent without building it: as an archive, and as the folder site/ of the npm package.
+//
+//   node tools/package.mjs [DIST [OUT]]    default: dist target/package
+
+import { execFileSync } from "node:child_process";
+import { cpSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { join, relative, resolve } from "node:path";
+
+/** Optional files that make up most of dist/: precompressed copies, and link previews, which depend on the host's address. */
+const OPTIONAL = /^previews$|\.(br|gz)$/;
+
+const [dist = "dist", out = "target/package"] = process.argv.slice(2);
+const { name, version } = JSON.parse(readFileSync("embed/package.json", "utf8"));
+const site = join(out, "bivalent");
+const npm = join(out, name);
+const archive = `bivalent-site-${version}.tar.gz`;
+
+for (const folder of [site, npm]) rmSync(folder, { recursive: true, force: true });
+cpSync(dist, site, { recursive: true, filter: (path) => !OPTIONAL.test(relative(dist, path)) });
+execFileSync("tar", ["-czf", archive, "bivalent"], { cwd: out });
+
+cpSync("embed", npm, { recursive: true });
+cpSync(site, join(npm, "site"), { recursive: true });
+const manifest = JSON.parse(readFileSync(join(npm, "package.json"), "utf8"));
+manifest.files.push("site");
+manifest.exports["./site/*"] = "./site/*";
+writeFileSync(join(npm, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);
+execFileSync("npm", ["pack", "--silent", "--pack-destination", resolve(out)], { cwd: npm });
+
+for (const file of [archive, `${name}-${version}.tgz`]) {
+  console.log(`${join(out, file)}: ${(statSync(join(out, file)).size / 1e6).toFixed(1)} MB`);
+}
