@@ -834,7 +834,7 @@ export interface Finding {
 }
 
 /** The format of an exported file. */
-export type Format = "json" | "text" | "mermaid" | "plantuml" | "svg" | "png" | "html" | "edn";
+export type Format = "json" | "text" | "mermaid" | "plantuml" | "svg" | "png" | "html" | "edn" | "animatedSvg";
 
 /** The decision that a run reaches if one process stays silent and the user does nothing further. */
 export interface Future {

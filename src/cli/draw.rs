@@ -1,19 +1,20 @@
-//! `draw`: draws the space-time diagram of the run that a scenario URL describes.
+//! `draw`: draws a run's space-time diagram, an overlay network's ring or a history's timeline.
 
-use super::run::{DEFAULT_STEP_COUNT, explicit_step};
+use super::export::open_document;
 use super::{CommandResult, Report, text};
-use bivalent_playground::export::session_svg;
-use bivalent_playground::{Link, open_at_start};
+use bivalent_draw::render_history_svg;
+use bivalent_playground::Document;
+use bivalent_playground::export::{export_overlay, session_svg};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
-use bivalent_wire::{ColourTheme, DiagramAxis, FigureOptions, ShownClocks};
+use bivalent_wire::{ColourTheme, DiagramAxis, ExportFormat, FigureOptions, ShownClocks};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use std::fs;
 use std::path::PathBuf;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The run: a URL or the part after its #
+    /// The run, overlay or history: a URL or the part after its #
     link: String,
     /// Writes SVG to FILE, or to standard output if FILE is omitted
     #[arg(long, value_name = "FILE", required = true, num_args = 0..=1)]
@@ -37,17 +38,23 @@ pub struct Arguments {
     small: bool,
 }
 
-/// Runs `bivalent draw`: writes a run's space-time diagram as SVG.
+/// Runs `bivalent draw`: writes the picture of a link as SVG.
 pub fn draw_diagram(arguments: &Arguments, language: Language) -> CommandResult {
-    let link = Link::read(&arguments.link)?;
-    let at = explicit_step(&arguments.link, &link).unwrap_or(DEFAULT_STEP_COUNT);
-    let mut session = open_at_start(link)?;
-    session.seek(arguments.to.unwrap_or(at));
     let Arguments { axis, theme: shade, small, .. } = *arguments;
     let clocks = ShownClocks::read(&arguments.clocks.join(".")).unwrap_or_default();
-    let picture =
-        session_svg(session.as_mut(), FigureOptions { axis, shade, small, clocks }, language);
-    let mut notices = Vec::from_iter(session.memory_limit(language));
+    let figure = FigureOptions { axis, shade, small, clocks };
+    let mut notices = Vec::new();
+    let picture = match open_document(&arguments.link, arguments.to, language)? {
+        Document::Run(mut run) => {
+            notices.extend(run.memory_limit(language));
+            session_svg(run.as_mut(), figure, language)
+        }
+        Document::Overlay(overlay) => {
+            let file = export_overlay(&overlay, ExportFormat::Svg, figure, language, None)?;
+            String::from_utf8_lossy(file.content.bytes()).into_owned()
+        }
+        Document::Lab(lab) => render_history_svg(&lab.view(language), figure, language),
+    };
     let Some(file) = arguments.svg.iter().flatten().next() else {
         return Ok(Report { text: picture, notices, ..Report::default() });
     };

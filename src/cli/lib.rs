@@ -112,9 +112,10 @@ enum Command {
     /// Checks a recorded history for linearizability or weaker consistency, and lists the
     /// conflicting operations
     Check(check::Arguments),
-    /// Draws the space-time diagram of a link's run
+    /// Draws a run's space-time diagram, an overlay's ring or a history's timeline
     Draw(draw::Arguments),
-    /// Exports a link's run as JSON, text, a sequence diagram, an image or a playable HTML page
+    /// Exports a link as JSON, text, a sequence diagram, an image, an animation or a playable HTML
+    /// page
     Export(export::Arguments),
     /// Reads JSON exported by `export` or the page, and prints the same as `run`, including the
     /// link

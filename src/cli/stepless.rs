@@ -4,6 +4,7 @@
 use super::overlay::{format_fixed_point, run_with_progress};
 use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_overlay::Progress;
+use bivalent_overlay::open::OverlaySession;
 use bivalent_playground::Document;
 use bivalent_wire::overlay::{LookupStatsView, OverlayPropertyStatus, OverlayView, RouteView};
 use bivalent_wire::say;
@@ -19,16 +20,7 @@ pub fn report_overlay_or_history(
 ) -> CommandResult {
     let text = match &mut opened {
         Document::Overlay(overlay) => {
-            let asked = overlay.view(language).title;
-            run_with_progress(&asked, |budget| {
-                overlay.advance(budget);
-                match overlay.view(language).work {
-                    Some(work) => {
-                        Progress { done: work.done, total: work.total.max(work.done + 1) }
-                    }
-                    None => Progress::default(),
-                }
-            });
+            finish_simulation(overlay, language);
             let view = overlay.view(language);
             if format.json { text::format_json(&view)? } else { format_overlay(&view, language) }
         }
@@ -39,6 +31,18 @@ pub fn report_overlay_or_history(
         Document::Run(run) => text::format_json(&run.view(language))?,
     };
     Ok(Report { text, ..Report::default() })
+}
+
+/// Finishes the simulation that an overlay network's link requests, and shows its progress.
+pub fn finish_simulation(overlay: &mut OverlaySession, language: Language) {
+    let asked = overlay.view(language).title;
+    run_with_progress(&asked, |budget| {
+        overlay.advance(budget);
+        match overlay.view(language).work {
+            Some(work) => Progress { done: work.done, total: work.total.max(work.done + 1) },
+            None => Progress::default(),
+        }
+    });
 }
 
 fn format_history(view: &HistoryView, language: Language) -> String {

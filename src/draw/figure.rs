@@ -8,7 +8,7 @@ use super::layout::{DiagramInput, DiagramLayout, LayoutCache};
 use super::shape::{Point, Primitive, Shape, TextAnchor};
 use super::style::{ShapeRole, ShapeTone};
 use super::svg::{SvgDocument, render_svg};
-use super::wrap::wrap_text;
+use super::wrap::{max_text_width, wrap_text};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use bivalent_wire::{EventView, FigureOptions, RunView, StepNote, title_with_bugs};
@@ -66,11 +66,13 @@ pub fn render_run_svg(
     let mut shapes = draw_diagram(run, &camera, &marks);
     let mut size = camera.size;
     if !figure.small {
-        let heading = HEADER_HEIGHT + LINE_HEIGHT * view.broken_rules.len() as f64;
+        let (header, heading) = header(&view, size.0, language);
         shapes.splice(0..0, note_markers(run, &camera));
         size.1 += heading + FOOTER_HEIGHT;
         shapes.iter_mut().for_each(|shape| shift_down(&mut shape.form, heading));
-        shapes.extend(captions(&view, size, language));
+        shapes.extend(header);
+        let verdicts = view.lanes.iter().map(|it| (it.title.as_str(), it.verdict_title.as_str()));
+        size.1 += append_verdicts(verdicts, size, language, &mut shapes);
         size.1 += notes(&view, size, language, &mut shapes);
     }
     let heading = title_with_bugs(&view.title, &view.broken_rules);
@@ -123,29 +125,57 @@ fn shift_down(form: &mut Primitive, by: f64) {
     }
 }
 
-/// Returns the text around a full-size picture: title, deliberately enabled bugs, current step and
-/// property verdicts.
-fn captions(view: &RunView, size: Point, language: Language) -> Vec<Shape> {
-    let title = Primitive::Text {
+/// Returns the title, the injected bugs and the current step, with the height that they take.
+fn header(view: &RunView, width: f64, language: Language) -> (Vec<Shape>, f64) {
+    let wrap = |text: &str| wrap_text(text, FONT_SIZE, width - 2.0 * SIDE_PADDING);
+    let bugs = view.broken_rules.iter().flat_map(|rule| wrap(&rule.title));
+    let below = bugs.map(|text| (ShapeRole::Warning, text));
+    let below = below.chain([(ShapeRole::AxisLabel, describe_position(view, language))]);
+    let mut shapes = vec![title_shape(&view.title)];
+    shapes.extend(below.enumerate().map(|(nth, (role, text))| {
+        line(role, (SIDE_PADDING, 43.0 + LINE_HEIGHT * nth as f64), text)
+    }));
+    let height = HEADER_HEIGHT + LINE_HEIGHT * (shapes.len() - 2) as f64;
+    (shapes, height)
+}
+
+/// Returns the title at the top of a full-size picture.
+pub(super) fn title_shape(title: &str) -> Shape {
+    let form = Primitive::Text {
         at: (SIDE_PADDING, 24.0),
-        text: view.title.clone(),
+        text: title.to_owned(),
         size: 16.0,
         anchor: TextAnchor::Start,
         bold: true,
     };
-    let rules = view.broken_rules.iter().map(|rule| (ShapeRole::Warning, rule.title.clone()));
-    let below = rules.chain([(ShapeRole::AxisLabel, describe_position(view, language))]);
-    let below = below.enumerate().map(|(nth, (role, text))| {
-        line(role, (SIDE_PADDING, 43.0 + LINE_HEIGHT * nth as f64), text)
-    });
-    let mut shapes = vec![Shape { role: ShapeRole::Title, tone: ShapeTone::Plain, form: title }];
-    shapes.extend(below);
-    shapes.push(line(
-        ShapeRole::AxisLabel,
-        (SIDE_PADDING, size.1 - BOTTOM_PADDING),
-        describe_verdicts(view, language),
-    ));
-    shapes
+    Shape { role: ShapeRole::Title, tone: ShapeTone::Plain, form }
+}
+
+/// Appends pairs of a property and its verdict, starting on the last line of a picture of `size`.
+/// Returns the height that further lines add.
+pub(super) fn append_verdicts<'a>(
+    verdicts: impl Iterator<Item = (&'a str, &'a str)>,
+    size: Point,
+    language: Language,
+    shapes: &mut Vec<Shape>,
+) -> f64 {
+    let width = size.0 - 2.0 * SIDE_PADDING;
+    let mut lines: Vec<String> = Vec::new();
+    for (title, verdict) in verdicts {
+        let text = say!(language, "{title}: {verdict}", "{title}：{verdict}");
+        let more = format!(" · {text}");
+        let fits = |line: &str| max_text_width(&format!("{line}{more}"), FONT_SIZE) <= width;
+        match lines.last_mut().filter(|line| fits(line)) {
+            Some(line) => line.push_str(&more),
+            None => lines.extend(wrap_text(&text, FONT_SIZE, width)),
+        }
+    }
+    let added = LINE_HEIGHT * lines.len().saturating_sub(1) as f64;
+    shapes.extend(lines.into_iter().enumerate().map(|(nth, text)| {
+        let y = size.1 - BOTTOM_PADDING + LINE_HEIGHT * nth as f64;
+        line(ShapeRole::AxisLabel, (SIDE_PADDING, y), text)
+    }));
+    added
 }
 
 /// Returns a line of text in the default font size.
@@ -199,15 +229,6 @@ fn describe_position(view: &RunView, language: Language) -> String {
     let ms = view.now / 1000;
     let tenths = view.now % 1000 / 100;
     say!(language, "step {step}, {ms}.{tenths} ms", "第 {step} 步，{ms}.{tenths} 毫秒")
-}
-
-fn describe_verdicts(view: &RunView, language: Language) -> String {
-    let properties = view.lanes.iter().map(|property| {
-        let title = &property.title;
-        let verdict = &property.verdict_title;
-        say!(language, "{title}: {verdict}", "{title}：{verdict}")
-    });
-    properties.collect::<Vec<_>>().join(" · ")
 }
 
 /// Returns the picture's description, including the URL of the run.

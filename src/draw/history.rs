@@ -1,6 +1,7 @@
 //! A history of operations as SVG: a line per client, with an interval from each invocation to its
 //! response.
 
+use super::figure::{append_verdicts, title_shape};
 use super::shape::{Point, Primitive, Shape, TextAnchor, baseline_offset, value_shape};
 use super::style::{ShapeRole, ShapeTone};
 use super::svg::{SvgDocument, render_svg};
@@ -16,11 +17,12 @@ const ROW_HEIGHT: f64 = 64.0;
 /// The width of the column of client names in a full-size picture.
 const NAMES_WIDTH: f64 = 72.0;
 
-/// Renders a history of client operations as an SVG timeline.
+/// Renders a history of client operations as an SVG timeline, with its title and verdicts unless it
+/// is a thumbnail.
 pub fn render_history_svg(view: &HistoryView, figure: FigureOptions, language: Language) -> String {
     let clients = view.operations.iter().map(|it| it.client + 1).max().unwrap_or(1);
     let latest = view.operations.iter().map(|it| it.end.unwrap_or(it.start)).max();
-    let size = if figure.small {
+    let mut size = if figure.small {
         THUMBNAIL_SIZE
     } else {
         (FULL_WIDTH, ROW_HEIGHT * f64::from(clients + 1))
@@ -29,6 +31,13 @@ pub fn render_history_svg(view: &HistoryView, figure: FigureOptions, language: L
     let history = HistoryLayout { size, clients, objects, latest: latest.unwrap_or(0).max(1) };
     let description: Vec<&str> = view.operations.iter().map(|it| it.told.as_str()).collect();
     let verdicts = view.lanes.iter().map(|verdict| format!("{}: {}", verdict.title, verdict.why));
+    let mut shapes = history.shapes(view);
+    if !figure.small {
+        shapes.push(title_shape(&view.title));
+        let verdicts =
+            view.lanes.iter().map(|it| (it.title.as_str(), it.status.title().say(language)));
+        size.1 += append_verdicts(verdicts, size, language, &mut shapes);
+    }
     render_svg(&SvgDocument {
         size,
         title: &view.title,
@@ -39,7 +48,7 @@ pub fn render_history_svg(view: &HistoryView, figure: FigureOptions, language: L
         ),
         language: if language == Language::Chinese { "zh-Hans" } else { "en" },
         theme: figure.shade,
-        shapes: &history.shapes(view),
+        shapes: &shapes,
     })
 }
 

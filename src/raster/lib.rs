@@ -10,9 +10,11 @@
 //! (`main.rs`) on the first such export, because it is larger than the rest of the page.
 
 mod animation;
+mod encoder;
 mod palette;
 
-pub use animation::{GifEncoder, GifImage};
+pub use animation::{Animation, encode_gif};
+pub use encoder::GifImage;
 
 use resvg::tiny_skia::{Color, Pixmap, Transform};
 use resvg::usvg::fontdb::Source;

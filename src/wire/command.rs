@@ -235,10 +235,12 @@ pub enum ExportFormat {
     Html,
     /// The clients' operations as a Jepsen history.
     Edn,
+    /// The figure that the link describes, as an SVG that plays without scripts.
+    AnimatedSvg,
 }
 
 impl ExportFormat {
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::Html,
         Self::Svg,
         Self::Png,
@@ -247,6 +249,7 @@ impl ExportFormat {
         Self::Plantuml,
         Self::Json,
         Self::Edn,
+        Self::AnimatedSvg,
     ];
 
     /// True for the image formats, SVG and PNG. Overlay networks can be exported in these too.
@@ -265,6 +268,7 @@ impl ExportFormat {
             Self::Png => "png",
             Self::Html => "html",
             Self::Edn => "edn",
+            Self::AnimatedSvg => "animated-svg",
         }
     }
 
@@ -279,6 +283,7 @@ impl ExportFormat {
             Self::Png => "png",
             Self::Html => "html",
             Self::Edn => "edn",
+            Self::AnimatedSvg => "animated.svg",
         }
     }
 
@@ -287,7 +292,7 @@ impl ExportFormat {
         match self {
             Self::Json => "application/json",
             Self::Text | Self::Mermaid | Self::Plantuml | Self::Edn => "text/plain;charset=utf-8",
-            Self::Svg => "image/svg+xml",
+            Self::Svg | Self::AnimatedSvg => "image/svg+xml",
             Self::Png => "image/png",
             Self::Html => "text/html;charset=utf-8",
         }

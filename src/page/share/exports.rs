@@ -1,6 +1,7 @@
 //! Exports the open run, overlay network or history as a file: format selection, preview and
 //! download.
 
+use super::animation::{AnimationFormat, use_animation};
 use super::content::ShareTarget;
 use super::snapshot;
 use crate::context::use_page_context;
@@ -22,6 +23,8 @@ const COLOURS: Phrase = phrase!("Colours", "配色");
 const LIGHT: Phrase = phrase!("Light", "浅色");
 const DARK: Phrase = phrase!("Dark", "深色");
 const SAVE: Phrase = phrase!("Download", "下载");
+const CANCEL: Phrase = phrase!("Cancel", "取消");
+const RETRY: Phrase = phrase!("Make the file", "生成文件");
 const PREVIEW: Phrase = phrase!("Preview", "预览");
 const GENERATING: Phrase = phrase!("Making the file", "正在生成文件");
 /// The maximum number of lines in a text preview, and of characters per line.
@@ -35,16 +38,26 @@ const NO_STAGE: Phrase =
 #[derive(Clone, Copy)]
 struct ExportKind {
     format: ExportFormat,
-    /// True for a snapshot of the network view, false for an export of the whole run.
-    is_snapshot: bool,
+    source: Source,
     title: Phrase,
     about: Phrase,
 }
 
-const KINDS: [ExportKind; 10] = [
+/// The subject of an export.
+#[derive(Clone, Copy, PartialEq)]
+enum Source {
+    /// The open run, overlay network or history.
+    Document,
+    /// The network view as it is on the screen.
+    Stage,
+    /// The figure that the link describes.
+    Figure(AnimationFormat),
+}
+
+const KINDS: [ExportKind; 12] = [
     ExportKind {
         format: ExportFormat::Html,
-        is_snapshot: false,
+        source: Source::Document,
         title: phrase!("Web page", "网页"),
         about: phrase!(
             "A single file that works offline: play, pause, step, scrub.",
@@ -53,13 +66,13 @@ const KINDS: [ExportKind; 10] = [
     },
     ExportKind {
         format: ExportFormat::Svg,
-        is_snapshot: false,
+        source: Source::Document,
         title: phrase!("SVG", "SVG"),
         about: phrase!("The space-time diagram, sharp at every size.", "时空图，任意放大都清晰。"),
     },
     ExportKind {
         format: ExportFormat::Png,
-        is_snapshot: false,
+        source: Source::Document,
         title: phrase!("PNG", "PNG"),
         about: phrase!(
             "The space-time diagram in pixels. The first one downloads about 2 MB of drawing code and fonts.",
@@ -67,8 +80,26 @@ const KINDS: [ExportKind; 10] = [
         ),
     },
     ExportKind {
+        format: ExportFormat::AnimatedSvg,
+        source: Source::Figure(AnimationFormat::Gif),
+        title: phrase!("GIF", "GIF"),
+        about: phrase!(
+            "The figure as an animation, with the view, names and captions set under Embed. For sites that allow no scripts.",
+            "插图的动画，使用“嵌入”中设置的视图、名称和说明文字。适合不允许脚本的网站。"
+        ),
+    },
+    ExportKind {
+        format: ExportFormat::AnimatedSvg,
+        source: Source::Figure(AnimationFormat::Svg),
+        title: phrase!("Animated SVG", "SVG 动画"),
+        about: phrase!(
+            "The same animation as the GIF, sharp at every size. It needs no scripts.",
+            "与 GIF 相同的动画，任意放大都清晰，无需脚本。"
+        ),
+    },
+    ExportKind {
         format: ExportFormat::Svg,
-        is_snapshot: true,
+        source: Source::Stage,
         title: phrase!("Stage (SVG)", "舞台（SVG）"),
         about: phrase!(
             "The stage as you see it now, sharp at every size.",
@@ -77,7 +108,7 @@ const KINDS: [ExportKind; 10] = [
     },
     ExportKind {
         format: ExportFormat::Png,
-        is_snapshot: true,
+        source: Source::Stage,
         title: phrase!("Stage (PNG)", "舞台（PNG）"),
         about: phrase!(
             "The stage as you see it now, in pixels, for slides.",
@@ -86,13 +117,13 @@ const KINDS: [ExportKind; 10] = [
     },
     ExportKind {
         format: ExportFormat::Text,
-        is_snapshot: false,
+        source: Source::Document,
         title: phrase!("Text", "文本"),
         about: phrase!("One line per event, then the verdicts.", "每个事件一行，最后是各项判定。"),
     },
     ExportKind {
         format: ExportFormat::Mermaid,
-        is_snapshot: false,
+        source: Source::Document,
         title: phrase!("Mermaid", "Mermaid"),
         about: phrase!(
             "A sequence diagram for Markdown: GitHub, GitLab, Notion and others draw it.",
@@ -101,13 +132,13 @@ const KINDS: [ExportKind; 10] = [
     },
     ExportKind {
         format: ExportFormat::Plantuml,
-        is_snapshot: false,
+        source: Source::Document,
         title: phrase!("PlantUML", "PlantUML"),
         about: phrase!("A sequence diagram for PlantUML.", "用于 PlantUML 的时序图。"),
     },
     ExportKind {
         format: ExportFormat::Json,
-        is_snapshot: false,
+        source: Source::Document,
         title: phrase!("JSON", "JSON"),
         about: phrase!(
             "Everything, for scripts: scenario, events, verdicts. You can open it here again.",
@@ -116,7 +147,7 @@ const KINDS: [ExportKind; 10] = [
     },
     ExportKind {
         format: ExportFormat::Edn,
-        is_snapshot: false,
+        source: Source::Document,
         title: phrase!("Jepsen (EDN)", "Jepsen（EDN）"),
         about: phrase!(
             "The operations of the clients, for Jepsen, Porcupine and other checkers. You can open it here again.",
@@ -201,18 +232,36 @@ pub fn ExportPanel(props: &ExportPanelProps) -> Html {
     let given = &props.given;
     let fits = |kind: &ExportKind| match kind.format {
         ExportFormat::Edn => given.has_history,
-        format => given.run.is_some() || (format.is_picture() && !kind.is_snapshot),
+        ExportFormat::AnimatedSvg => true,
+        format => given.run.is_some() || (format.is_picture() && kind.source != Source::Stage),
     };
     let kinds: Vec<ExportKind> = KINDS.into_iter().filter(fits).collect();
     let kind = use_state_eq(|| 0_usize);
     let usual = use_resolved_theme(props.theme);
     let chosen = use_state_eq(|| None::<ColourTheme>);
     let shade = (*chosen).unwrap_or(usual);
-    let ExportKind { format, is_snapshot, about, .. } = kinds[*kind];
-    let of_run = use_exported_file(given, (!is_snapshot).then_some(format), shade);
-    let seen = use_snapshot(given, is_snapshot.then_some(format));
-    let made = if is_snapshot { seen } else { of_run };
-    let is_pending = made.is_none();
+    let ExportKind { format, source, about, .. } = kinds[*kind];
+    // The kind whose export the user stopped.
+    let stopped = use_state_eq(|| None::<usize>);
+    let is_stopped = *stopped == Some(*kind);
+    let animation = match source {
+        Source::Figure(format) if !is_stopped => Some(format),
+        _ => None,
+    };
+    let of_run = use_exported_file(given, (source == Source::Document).then_some(format), shade);
+    let seen = use_snapshot(given, (source == Source::Stage).then_some(format));
+    let (animated, percent) = use_animation(&given.link, animation, shade);
+    let made = match source {
+        Source::Document => of_run,
+        Source::Stage => seen,
+        Source::Figure(_) => animated,
+    };
+    let is_pending = made.is_none() && !is_stopped;
+    let toggle = {
+        let (stopped, next) = (stopped.setter(), (!is_stopped).then_some(*kind));
+        Callback::from(move |_: MouseEvent| stopped.set(next))
+    };
+    let is_animating = is_pending && animation.is_some();
     let (file, error) = match made {
         Some(Ok(file)) => (Some(file), None),
         Some(Err(error)) => (None, Some(error)),
@@ -226,8 +275,9 @@ pub fn ExportPanel(props: &ExportPanelProps) -> Html {
             }
         })
     };
-    let has_shade = matches!(format, ExportFormat::Svg | ExportFormat::Png | ExportFormat::Html)
-        && !is_snapshot;
+    let has_shade = source != Source::Stage
+        && (format.is_picture()
+            || matches!(format, ExportFormat::Html | ExportFormat::AnimatedSvg));
     html! {
         <section class="exports">
             <div class="chips" role="group" aria-label={KIND.say(language)}>
@@ -238,6 +288,15 @@ pub fn ExportPanel(props: &ExportPanelProps) -> Html {
                 <button type="button" class="deed primary" onclick={save} disabled={file.is_none()}>
                     { if is_pending { GENERATING } else { SAVE }.say(language) }
                 </button>
+                if is_animating || is_stopped {
+                    <button type="button" class="deed" onclick={toggle}>
+                        { if is_stopped { RETRY } else { CANCEL }.say(language) }
+                    </button>
+                }
+                if is_animating {
+                    <progress aria-label={GENERATING.say(language)} max="100"
+                        value={percent.unwrap_or(0).to_string()} />
+                }
                 if let Some(file) = &file {
                     <span class="quiet">
                         { &file.name }{ " · " }{ files::format_size(language, file.content.bytes().len()) }
@@ -292,6 +351,9 @@ fn preview(
         }
         (FileContent::Text(text), ExportFormat::Svg | ExportFormat::Html) => {
             image_preview(language, files::svg_data_url(svg_in(text)))
+        }
+        (FileContent::Text(text), ExportFormat::AnimatedSvg) => {
+            image_preview(language, files::svg_data_url(text))
         }
         (FileContent::Text(text), _) => text_preview(language, text),
     }

@@ -1,5 +1,6 @@
 //! The share dialog: shares whatever is open as a URL, question, embed or file, and opens files.
 
+mod animation;
 mod content;
 mod exports;
 mod snapshot;

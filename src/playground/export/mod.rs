@@ -9,6 +9,7 @@
 //! else together, so the caller passes it in: the CLI links it, and the page fetches it when a PNG
 //! is first requested.
 
+mod animation;
 mod figure;
 mod film;
 mod picture;
@@ -16,6 +17,7 @@ mod player;
 mod sequence;
 mod text;
 
+pub use animation::export_animation;
 pub use figure::{FigureFrame, Film, FilmError};
 pub use picture::{link_svg, session_svg};
 
@@ -26,8 +28,10 @@ use bivalent_overlay::open::OverlaySession;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{
-    EventView, ExportFormat, ExportedFile, FigureOptions, FileContent, RunView, title_with_bugs,
+    EventView, ExportFormat, ExportedFile, FigureOptions, FileContent, HistoryView, RunView,
+    title_with_bugs,
 };
+use sha2::{Digest, Sha256};
 
 /// The maximum number of events in an export. The latest ones are kept.
 const MAX_EVENTS: u32 = 10_000;
@@ -84,6 +88,9 @@ pub enum ExportError {
     /// The figure in the link does not fit its run.
     #[error(transparent)]
     Figure(#[from] FilmError),
+    /// An animation exceeds the size limit.
+    #[error("this animation would be larger than 20 MB: choose fewer steps")]
+    LongAnimation,
 }
 
 impl LocalizedError for ExportError {
@@ -97,6 +104,7 @@ impl LocalizedError for ExportError {
             Self::Raster(why) => format!("无法绘制这张 PNG（{why}）：请改用 SVG"),
             Self::NoHistory => "此运行没有操作历史：只有寄存器或存储的运行才有".to_owned(),
             Self::OnlyPictures => "这里只能导出为图片：请选择 SVG 或 PNG".to_owned(),
+            Self::LongAnimation => "此动画将超过 20 MB：请减少步数".to_owned(),
             Self::TooManyNodes(nodes) => {
                 format!("一张图最多显示 {MAX_NODES} 个节点，而这里有 {nodes} 个")
             }
@@ -128,6 +136,9 @@ pub fn export(
             FileContent::Text(sequence::render_plantuml(&RunReport::of(session, language)))
         }
         ExportFormat::Html => FileContent::Text(player::render_html(session, figure, language)),
+        ExportFormat::AnimatedSvg => {
+            return export_animation(&session.link().write(), figure.shade, language);
+        }
         ExportFormat::Edn => {
             let history = session.history();
             if history.is_empty() {
@@ -150,7 +161,7 @@ pub fn export(
     Ok(ExportedFile { name, media: format.media().to_owned(), content, remark: None })
 }
 
-/// Exports an overlay network as an SVG or PNG image.
+/// Exports an overlay network as an image or an animation.
 ///
 /// # Errors
 /// Returns an error if the format is not an image format, there are too many nodes, or rasterizing
@@ -162,6 +173,9 @@ pub fn export_overlay(
     language: Language,
     raster: Option<&Rasterizer>,
 ) -> Result<ExportedFile, ExportError> {
+    if format == ExportFormat::AnimatedSvg {
+        return export_animation(&overlay.link().write(), figure.shade, language);
+    }
     if !format.is_picture() {
         return Err(ExportError::OnlyPictures);
     }
@@ -173,7 +187,7 @@ pub fn export_overlay(
     image_file(svg, format!("{}.{}", view.name, format.extension()), format, language, raster)
 }
 
-/// Exports an operation history as an image, or as EDN for external consistency checkers.
+/// Exports an operation history as an image, an animation, or EDN for external consistency checkers.
 ///
 /// # Errors
 /// Returns an error if another format is requested or rasterizing fails.
@@ -184,7 +198,11 @@ pub fn export_history(
     language: Language,
     raster: Option<&Rasterizer>,
 ) -> Result<ExportedFile, ExportError> {
-    let name = format!("history.{}", format.extension());
+    let view = lab.view(language);
+    if format == ExportFormat::AnimatedSvg {
+        return export_animation(&view.link, figure.shade, language);
+    }
+    let name = format!("{}.{}", history_file_stem(&view), format.extension());
     if format == ExportFormat::Edn {
         let content = FileContent::Text(lab.record().edn());
         return Ok(ExportedFile { name, media: format.media().to_owned(), content, remark: None });
@@ -192,7 +210,7 @@ pub fn export_history(
     if !format.is_picture() {
         return Err(ExportError::OnlyPictures);
     }
-    let svg = draw::render_history_svg(&lab.view(language), figure, language);
+    let svg = draw::render_history_svg(&view, figure, language);
     image_file(svg, name, format, language, raster)
 }
 
@@ -230,6 +248,17 @@ fn missing_glyphs_warning(characters: usize, language: Language) -> Option<Strin
 fn file_name(view: &RunView, format: ExportFormat) -> String {
     let scenario = view.scenario.iter().map(|name| format!("-{name}")).collect::<String>();
     format!("{}{scenario}-step{}.{}", view.protocol, view.step, format.extension())
+}
+
+/// Names a history's file after its scenario, or else after its size and a hash of its link.
+fn history_file_stem(view: &HistoryView) -> String {
+    match &view.scenario {
+        Some(name) => format!("history-{name}"),
+        None => {
+            let hash = Sha256::digest(view.link.as_bytes());
+            format!("history-{}-operations-{:02x}{:02x}", view.operations.len(), hash[0], hash[1])
+        }
+    }
 }
 
 /// The input of the text-based exports: a run's current view and its events.
