@@ -1,89 +1,178 @@
-//! Tests the sample blog post: its runs open, and its images match what the program draws.
-//!
-//! `BIVALENT_BLESS=1` rewrites the images.
+//! Tests the sample post: its figures export, and what it says about their runs is true.
 
-use bivalent::export::link_svg;
-use bivalent::session::open;
-use bivalent::wire::VerdictStatus;
-use bivalent::wire::{ColourTheme, FigureOptions};
+use bivalent::export::Film;
+use bivalent::session::{Condition, Document, open};
+use bivalent::wire::overlay::{OverlayAnswer, OverlayView};
+use bivalent::wire::{Answer, ColourTheme, EventView};
 use bivalent::words::Language;
-use std::env;
 use std::fs;
-use std::path::{Path, PathBuf};
-
-/// The last step drawn: as many steps as stay legible in a column of text.
-const LAST_DRAWN_STEP: u32 = 24;
+use std::path::Path;
 
 const POSTS: [(&str, Language); 2] =
     [("index.html", Language::English), ("zh-Hans.html", Language::Chinese)];
 
-fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("www/post")
-}
+/// The post's statements about its runs: figure, step, condition.
+const CLAIMS: &[(&str, u32, &str)] = &[
+    ("clocks", 6, "clock(p0) = 1 and clock(p1) = 1"),
+    ("clocks", 7, "clock(p1) = 2 and past(p0 of p1) = 1"),
+    ("clocks", 14, "clock(p1) = 3"),
+    ("clocks", 15, "clock(p1) = 4 and past(p0 of p1) = 2"),
+    ("clocks", 24, "clock(p2) = 3 and clock(p0) = 4"),
+    ("clocks", 25, "clock(p2) = 5 and clock(p1) = 7 and clock-condition is holds"),
+    ("clocks", 25, "past(p0 of p2) = 4 and past(p1 of p2) = 1 and past(p2 of p1) = 3"),
+    ("bit-flip", 0, "no-fault is holds and no-error is holds"),
+    ("bit-flip", 1, "no-fault is violated and no-error is violated and no-failure is holds"),
+    ("bit-flip", 5, "no-failure is violated"),
+    ("naive-consensus", 5, "decision(p2) = 1 and delivered(value by p0 to p2) = 1"),
+    ("naive-consensus", 9, "decision(p1) = 2 and delivered(value by p0 to p1) = 0"),
+    ("naive-consensus", 9, "agreement is violated and validity is holds and termination is holds"),
+    ("crash-stop", 6, "p0 is stopped"),
+    ("crash-stop", 18, "decision(p1) = 2 and decision(p2) = 2 and termination is holds"),
+    ("omission", 3, "cuts = 2 and down = 0"),
+    ("omission", 8, "lost(prepare by p0) = 2"),
+    ("omission", 17, "decided = 3 and values = 1 and decision(p0) = 2"),
+    ("recovery", 11, "decision(p0) = 1 and decision(p1) = 1 and decided = 2 and cuts = 4"),
+    ("recovery", 12, "p1 is crashed"),
+    ("recovery", 21, "delivered(promise by p1 to p2) = 1 and sent(accept by p2) = 2"),
+    ("recovery", 25, "decision(p2) = 1 and agreement is holds"),
+    ("amnesia", 11, "decision(p0) = 1 and decision(p1) = 1 and decided = 2"),
+    ("amnesia", 25, "decision(p2) = 2 and decision(p0) = 1 and agreement is violated"),
+    ("byzantine", 1, "traitors = 1"),
+    ("byzantine", 25, "forged = 1 and delivered(reply) = 1 and delivered(reply by p0) = 1"),
+    ("byzantine", 28, "termination is pending"),
+    ("byzantine", 29, "delivered(reply) = 3 and termination is holds and replies is holds"),
+    ("replicated-log", 91, "order is holds and agreement is holds and validity is holds"),
+    ("flp", 9, "p1 is paused and sent(promise to p1) = 3"),
+    ("flp", 17, "paused = 0 and sent(accept by p0) = 3"),
+    ("flp", 42, "decided = 0 and down = 0 and losses = 0"),
+    ("flp", 200, "termination is holds and agreement is holds"),
+    ("pbft", 1, "sent(pre-prepare) = 3"),
+    ("pbft", 4, "times(prepare) = 3"),
+    ("pbft", 13, "times(commit) = 4"),
+    ("pbft", 27, "sent(pre-prepare) = 3 and sent(prepare) = 9 and sent(commit) = 12"),
+    ("pbft", 27, "delivered(reply) = 2 and termination is holds"),
+    ("three-replicas", 3, "traitors = 1 and delivered(request) = 2"),
+    ("three-replicas", 10, "agreement is violated"),
+];
 
-/// Returns the runs embedded in a post: (link, image file).
-fn runs(post: &str) -> Vec<(String, String)> {
-    let text = fs::read_to_string(folder().join(post)).expect("the post is there");
-    let embeds = text.split("<bivalent-run").skip(1);
+/// The steps whose descriptions support a caption: figure, step, parts of the description.
+const EVENTS: &[(&str, u32, &[&str])] = &[
+    ("bit-flip", 5, &["74"]),
+    ("recovery", 21, &["accepted 1"]),
+    ("amnesia", 13, &["empty disk"]),
+    ("amnesia", 21, &["nothing accepted"]),
+    ("replicated-log", 46, &["slot 1", "writes 3"]),
+    ("replicated-log", 54, &["slot 3", "writes 2"]),
+    ("replicated-log", 55, &["slot 2", "writes 1"]),
+    ("flp", 27, &["2.0", "ignored", "3.1"]),
+    ("flp", 42, &["3.1", "ignored", "4.0"]),
+    ("three-replicas", 7, &["executes 1", "a += 2"]),
+    ("three-replicas", 10, &["executes 1", "a := 10"]),
+];
+
+/// Returns the id and the link of each figure in a post.
+fn figures(post: &str) -> Vec<(String, String)> {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("www/post").join(post);
+    let text = fs::read_to_string(path).expect("the post exists");
     let attribute = |text: &str, name: &str| {
         let (_, rest) = text.split_once(name).expect("an attribute");
         rest.split_once('"').expect("a closed attribute").0.replace("&amp;", "&")
     };
-    embeds.map(|embed| (attribute(embed, " src=\""), attribute(embed, "<img src=\""))).collect()
+    let elements = text.split("<bivalent-run").skip(1);
+    elements.map(|element| (attribute(element, " id=\""), attribute(element, " src=\""))).collect()
+}
+
+fn link(id: &str) -> String {
+    figures("index.html").into_iter().find(|(name, _)| name == id).expect("a figure's id").1
+}
+
+fn assert_holds(link: &str, step: Option<u32>, condition: &str) {
+    let mut document = Document::open(link).expect("a valid link");
+    match (&mut document, step) {
+        (Document::Run(run), Some(step)) => run.seek(step),
+        (Document::Overlay(overlay), _) => {
+            while overlay.view(Language::English).work.is_some() {
+                overlay.advance(100_000);
+            }
+        }
+        _ => {}
+    }
+    let parsed: Condition = condition.parse().expect("a valid condition");
+    let facts = document.facts(Language::English);
+    assert!(parsed.holds(&facts), "{condition}, at step {step:?} of {link}");
+}
+
+fn event(id: &str, step: u32) -> EventView {
+    let mut run = open(&link(id)).expect("a valid link");
+    run.events(step, step + 1, Language::English).events.pop().expect("the step exists")
+}
+
+fn overlay(id: &str) -> Box<OverlayView> {
+    match Document::open(&link(id)).expect("a valid link").look(Language::English) {
+        Answer::Overlay(OverlayAnswer::View(view)) => view,
+        other => panic!("not an overlay: {other:?}"),
+    }
 }
 
 #[test]
-fn both_languages_have_the_same_five_runs() {
-    let [english, chinese] = POSTS.map(|(post, _)| runs(post));
-    let links = |runs: &[(String, String)]| runs.iter().map(|(link, _)| link.clone()).collect();
-    let (english, chinese): (Vec<String>, Vec<String>) = (links(&english), links(&chinese));
-    assert_eq!(english.len(), 5);
+fn both_languages_have_the_same_fifteen_figures() {
+    let untranslated = |(id, link): (String, String)| {
+        let (fields, notes) = link.split_once("&notes=").expect("captions");
+        let fields = fields.split('&').filter(|field| !field.starts_with("fig-names="));
+        let steps = notes.split(';').filter_map(|note| note.split(':').next());
+        format!("{id} {:?}", fields.chain(steps).collect::<Vec<_>>())
+    };
+    let [english, chinese] =
+        POSTS.map(|(post, _)| figures(post).into_iter().map(untranslated).collect::<Vec<_>>());
+    assert_eq!(english.len(), 15);
     assert_eq!(english, chinese);
 }
 
 #[test]
-fn every_run_opens_and_has_the_verdicts_that_the_post_claims() {
-    let at = |link: &str, step| {
-        let mut session = open(link).expect("a good link");
-        session.seek(step);
-        session.view(Language::English)
-    };
-    for (link, _) in runs("index.html") {
-        assert_eq!(at(&link, LAST_DRAWN_STEP).warnings, Vec::<String>::new(), "{link}");
-    }
-    let links: Vec<String> = runs("index.html").into_iter().map(|(link, _)| link).collect();
-    let [one, half, remembers, forgets, _] = &links[..] else { panic!("five runs") };
-    let verdict = |link: &str, step, property: &str| {
-        let view = at(link, step);
-        view.lanes.into_iter().find(|it| it.name == property).map(|it| it.verdict)
-    };
-    assert_eq!(verdict(one, 100, "termination").map(VerdictStatus::name), Some("holds"));
-    assert_eq!(verdict(half, 500, "termination").map(VerdictStatus::name), Some("pending"));
-    assert_eq!(verdict(half, 500, "agreement").map(VerdictStatus::name), Some("holds"));
-    let (before, after) = (at(remembers, 10).happened, at(remembers, 14).happened);
-    assert!(before.contains("p0") && before.contains("decides 1"), "{before}");
-    assert!(after.contains("accepted 1 in"), "{after}");
-    assert_eq!(verdict(remembers, 18, "agreement").map(VerdictStatus::name), Some("holds"));
-    assert_eq!(verdict(forgets, 17, "agreement").map(VerdictStatus::name), Some("holds"));
-    assert_eq!(verdict(forgets, 18, "agreement").map(VerdictStatus::name), Some("violated"));
-}
-
-#[test]
-fn images_match_the_current_drawings() {
+fn every_figure_shows_all_its_captions() {
     for (post, language) in POSTS {
-        for (link, light) in runs(post) {
-            let dark = light.replace(".svg", "-dark.svg");
-            for (file, theme) in [(light, ColourTheme::Light), (dark, ColourTheme::Dark)] {
-                let figure = FigureOptions { shade: theme, ..FigureOptions::default() };
-                let drawn =
-                    link_svg(&link, Some(LAST_DRAWN_STEP), figure, language).expect("a good link");
-                let path = folder().join(&file);
-                if env::var_os("BIVALENT_BLESS").is_some() {
-                    fs::write(&path, &drawn).expect("the picture can be written");
-                }
-                let saved = fs::read_to_string(&path).unwrap_or_default();
-                assert!(saved == drawn, "{file} is not what is drawn: BIVALENT_BLESS=1 writes it");
+        for (id, link) in figures(post) {
+            let film = Film::record(&link, language).expect("a valid figure");
+            let frames = (0..film.frame_count()).map(|index| film.frame(index, ColourTheme::Light));
+            let shown: Vec<String> = frames.map(|frame| frame.caption).collect();
+            for note in link.split_once("&notes=").expect("captions").1.split(';') {
+                let (_, text) = note.split_once(':').expect("a step and a text");
+                assert!(shown.iter().any(|caption| caption == text), "{id}: {text}");
             }
         }
     }
+}
+
+#[test]
+fn statements_about_runs_are_true() {
+    for (id, step, condition) in CLAIMS {
+        assert_holds(&link(id), Some(*step), condition);
+    }
+    for (id, step, parts) in EVENTS {
+        let text = event(id, *step).text;
+        assert!(parts.iter().all(|part| text.contains(part)), "{id}, step {step}: {text}");
+    }
+    assert_eq!([54, 55].map(|step| event("replicated-log", step).process), [Some(1); 2]);
+    assert_eq!([7, 10].map(|step| event("three-replicas", step).process), [Some(1), Some(2)]);
+    let corrected = link("bit-flip").replace("?", "?protection=ecc&");
+    assert_holds(&corrected, Some(6), "no-fault is violated and no-error is holds");
+    let run = |id| link(id).split("&fig-").next().map(str::to_owned);
+    assert_eq!(run("recovery").map(|link| link.replace("stable", "nothing")), run("amnesia"));
+}
+
+#[test]
+fn statements_about_the_history_and_the_overlays_are_true() {
+    let stale = link("stale-read");
+    assert_holds(&stale, None, "linearizable is violated and sequential is holds");
+    let overlapping = stale.replace("1.r0.15-25", "1.r0.5-25");
+    assert_holds(&overlapping, None, "linearizable is holds and sequential is holds");
+
+    let lookup = "nodes = 1000 and lookup is delivered and hops = 3 and known > 45 and known < 55";
+    assert_holds(&link("pastry"), None, lookup);
+    let hops = overlay("pastry").route.expect("a lookup").hops;
+    assert!(hops[0].why.contains("column d") && hops[1].why.contains("row 1, column 3"));
+    assert!(hops[2].why.contains("leaf set"));
+
+    assert_holds(&link("one-hop"), None, "owner is holds and once is holds");
+    assert_eq!(overlay("one-hop").live, 127);
 }

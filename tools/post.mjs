@@ -1,0 +1,55 @@
+// @ts-check
+// Called by tools/staged.sh: exports each figure of the sample post from its link, and completes its element to the lines that
+// Share offers. Without this step, as in a development build, the figures load the engine instead.
+//
+//   node tools/post.mjs FOLDER COMMAND...    COMMAND runs `bivalent`
+
+import { execFileSync } from "node:child_process";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+
+const [folder, program, ...options] = process.argv.slice(2);
+if (!folder || !program) throw new Error("node tools/post.mjs FOLDER COMMAND...");
+mkdirSync(join(folder, "figures"), { recursive: true });
+
+/**
+ * Returns the first value of an attribute in some markup, still escaped.
+ * @param {string} markup
+ * @param {string} name
+ */
+const attribute = (markup, name) => new RegExp(`\\s${name}="([^"]*)"`).exec(markup)?.[1] ?? "";
+
+/**
+ * Writes the files of a figure, and returns its complete element.
+ * @param {string} attributes
+ */
+function complete(attributes) {
+  const [id, language, source] = ["id", "lang", "src"].map((name) => attribute(attributes, name));
+  const stem = `figures/${id}.${language}`;
+  /** @param {string} file @param {string[]} format */
+  const write = (file, ...format) => {
+    const command = ["--lang", language, "export", source.replaceAll("&amp;", "&"), "--format", ...format];
+    const text = execFileSync(program, [...options, ...command], { encoding: "utf8", maxBuffer: 1 << 26 });
+    writeFileSync(join(folder, file), text);
+    return text;
+  };
+  write(`${stem}.html`, "player");
+  write(`${stem}.dark.svg`, "poster", "--theme", "dark");
+  const poster = write(`${stem}.svg`, "poster");
+  const [width, height] = ["width", "height"].map((name) => attribute(poster, name));
+  const description = /<desc>([^<]+)</.exec(poster)?.[1];
+  if (!description) throw new Error(`${stem}.svg has no description`);
+  const link = encodeURI(source);
+  return `<bivalent-run${attributes.replace(source, () => link)} player="${stem}.html" height="${height}">
+          <a href="../?lang=${language}${link}"><picture>
+            <source srcset="${stem}.dark.svg" media="(prefers-color-scheme: dark)" />
+            <img src="${stem}.svg" width="${width}" height="${height}" alt="${description}" loading="lazy" />
+          </picture></a>
+        </bivalent-run>`;
+}
+
+for (const page of ["index.html", "zh-Hans.html"]) {
+  const path = join(folder, page);
+  const html = readFileSync(path, "utf8");
+  writeFileSync(path, html.replace(/<bivalent-run([^>]*)><\/bivalent-run>/g, (_, attributes) => complete(attributes)));
+}
