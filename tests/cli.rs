@@ -657,3 +657,45 @@ fn program_prints_a_searchable_link_or_diagnostics() {
     assert_eq!(wrong.status.code(), Some(2));
     assert!(err(&wrong).contains("line 7"), "{}", err(&wrong));
 }
+
+#[test]
+fn histories_and_overlays_are_drawn_and_exported() {
+    let history = "#v1/history?name=stale-read";
+    for link in [history, "#v1/pastry?nodes=64&do=route.3.9f2c"] {
+        let drawn = out(&bivalent(&["draw", link, "--svg"]));
+        assert!(drawn.starts_with("<svg "), "{link}");
+        assert_eq!(out(&bivalent(&["export", link, "--format", "svg"])), drawn);
+        assert_rejected(&["export", link, "--format", "mermaid"], &["SVG or PNG"]);
+        assert_rejected(&["draw", link, "--svg", "--to", "3"], &["--to"]);
+    }
+    let drawn = out(&bivalent(&["draw", history, "--svg"]));
+    assert!(drawn.contains(">linearizable: violated · sequentially consistent: holds<"), "{drawn}");
+}
+
+#[test]
+fn figures_are_exported_under_their_own_names() {
+    let folder = std::env::temp_dir().join(format!("bivalent-figures-{}", std::process::id()));
+    std::fs::create_dir_all(&folder).expect("the folder can be created");
+    let export = |link: &str, format: &str| {
+        let output =
+            bivalent(&["export", link, "--format", format, "--out", &folder.to_string_lossy()]);
+        assert_eq!(output.status.code(), Some(0), "{}", err(&output));
+        err(&output)
+    };
+    let link = "#v1/history?name=stale-read&fig-names=北京,한";
+    assert!(export(link, "gif").contains("appear as boxes: 한;"));
+    for format in ["animated-svg", "player", "poster", "svg"] {
+        export(link, format);
+    }
+    let files = std::fs::read_dir(&folder).expect("the folder exists").flatten();
+    let mut names: Vec<String> = files.map(|it| it.file_name().to_string_lossy().into()).collect();
+    names.sort();
+    let stem = names[0].strip_suffix(".animated.svg").expect("the animation is first");
+    let others = [".gif", ".html", ".svg"].map(|extension| format!("{stem}{extension}"));
+    assert_eq!(names[1..], [&others[..], &["history-stale-read.svg".to_owned()]].concat());
+    assert!(std::fs::read(folder.join(&names[1])).expect("a file").starts_with(b"GIF89a"));
+    std::fs::remove_dir_all(&folder).expect("it can be removed");
+
+    assert_rejected(&["export", link, "--format", "gif"], &["--out"]);
+    assert_rejected(&["export", "#v1/paxos?fig-view=code", "--format", "poster"], &["view"]);
+}

@@ -2,10 +2,9 @@
 
 #[cfg(feature = "cli")]
 use bivalent::export::{ExportError, export, rasterize};
+use bivalent::export::{Film, export_animation};
 use bivalent::session::{Session, gallery, import, open};
-#[cfg(feature = "cli")]
-use bivalent::wire::{ColourTheme, ExportedFile};
-use bivalent::wire::{ExportFormat, FigureOptions, FileContent};
+use bivalent::wire::{ColourTheme, ExportFormat, ExportedFile, FigureOptions, FileContent};
 use bivalent::words::Language;
 use proptest::prelude::*;
 use serde_json::Value;
@@ -268,5 +267,59 @@ proptest! {
         let changed: String =
             good.chars().enumerate().map(|(i, c)| if i == change { '9' } else { c }).collect();
         let _ = import(&changed);
+    }
+}
+
+/// Figures of a run, a history and an overlay network.
+const FIGURES: [&str; 4] = [
+    "#v1/paxos?n=3&at=9&fig-view=stage&fig-names=北京,%3Cb%3E&notes=4:%3C/g%3E 你好",
+    "#v1/lamport?n=3&at=12&fig-view=diagram&fig-poster=5",
+    "#v1/history?ops=0.w1.0-10;1.r0.15-25",
+    "#v1/pastry?nodes=64&do=route.3.9f2c",
+];
+
+#[test]
+fn animated_svg_contains_exactly_the_frames_of_its_figure() {
+    let (theme, language) = (ColourTheme::Dark, Language::Chinese);
+    for link in FIGURES {
+        let film = Film::record(link, language).expect("a valid figure");
+        let file = export_animation(link, theme, language).expect("a valid figure");
+        let FileContent::Text(svg) = file.content else { panic!("SVG is text") };
+        assert!(!svg.contains("<script") && !svg.contains("<b>"), "{link}");
+        let animation = bivalent_raster::Animation::parse(&svg).expect("an animation");
+        assert_eq!(animation.durations.len(), film.frame_count());
+        let body = |svg: &str| svg.split_once('>').expect("a root tag").1.replace('\n', "");
+        for (index, duration) in animation.durations.iter().enumerate() {
+            let frame = film.frame(index, theme);
+            assert_eq!(body(&animation.frame(index)), body(&frame.svg), "{link}, frame {index}");
+            assert_eq!(*duration, frame.duration);
+        }
+    }
+}
+
+#[test]
+fn animated_svg_shows_its_poster_without_animations() {
+    let (link, theme, language) = (FIGURES[1], ColourTheme::Light, Language::English);
+    let pixels = |file: ExportedFile| {
+        let svg = String::from_utf8_lossy(file.content.bytes()).into_owned();
+        bivalent_raster::rasterize(&svg, 1.05).expect("a valid SVG").png
+    };
+    let poster = Film::record(link, language).expect("a valid figure").poster_file(theme);
+    let animation = export_animation(link, theme, language).expect("a valid figure");
+    assert!(pixels(animation) == pixels(poster));
+}
+
+#[test]
+fn verdicts_stay_inside_the_picture() {
+    for language in [Language::English, Language::Chinese] {
+        let mut session = run("#v1/pbft", 3);
+        let svg = file(session.as_mut(), ExportFormat::Svg, language);
+        let texts = svg.lines().filter_map(|line| line.strip_suffix("</text>")?.rsplit_once('>'));
+        let texts: Vec<&str> = texts.map(|(_, text)| text).collect();
+        assert!(svg.contains(" width=\"560\""));
+        for property in session.view(language).lanes {
+            let line = texts.iter().find(|text| text.contains(&property.title)).expect("a verdict");
+            assert!(bivalent::draw::max_text_width(line, 12.0) < 560.0, "{line}");
+        }
     }
 }

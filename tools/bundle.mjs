@@ -105,7 +105,7 @@ const version = sources.slice(0, 12);
 const editor = await bundle("editor", "www/editor.js");
 // A development build has the JSON translator inside the page; see src/web/json.rs.
 const json = isRelease ? (await program("json", "www/program.js")).script : "";
-const programs = { ENGINE: engine, SMALL_PROGRAMS: small, JSON_PROGRAM: json };
+const programs = { ENGINE: engine, SMALL_PROGRAMS: small, JSON_PROGRAM: json, RASTER: raster };
 const start = { ...programs, EDITOR: `./${editor}`, PAGE_VERSION: version, DEVELOPMENT: !isRelease, PLAY: isPlay };
 page("embed.html", template, await program("frame", "www/boot.js", start));
 page("index.html", template, await program("page", "www/boot.js", start));

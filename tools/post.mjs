@@ -2,14 +2,16 @@
 // Called by tools/staged.sh: exports each figure of the sample post from its link, and completes its element to the lines that
 // Share offers. Without this step, as in a development build, the figures load the engine instead.
 //
-//   node tools/post.mjs FOLDER COMMAND...    COMMAND runs `bivalent`
+//   node tools/post.mjs FOLDER
 
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-const [folder, program, ...options] = process.argv.slice(2);
-if (!folder || !program) throw new Error("node tools/post.mjs FOLDER COMMAND...");
+const [folder] = process.argv.slice(2);
+if (!folder) throw new Error("node tools/post.mjs FOLDER");
+const { BIVALENT } = process.env;
+const [program, ...options] = BIVALENT ? [BIVALENT] : ["cargo", "run", "--quiet", "--locked", "--bin", "bivalent", "--"];
 mkdirSync(join(folder, "figures"), { recursive: true });
 
 /**

@@ -11,6 +11,7 @@ if [ "$TRUNK_PROFILE" = release ]; then
     (bash tools/programs.sh && bash tools/raster.sh) &
     programs=$!
     bash tools/previews.sh
+    node tools/post.mjs "$TRUNK_STAGING_DIR/post"
     node tools/licenses.mjs "$TRUNK_STAGING_DIR/licenses.txt"
     wait "$programs"
 fi

@@ -107,6 +107,8 @@ globalThis.bivalentPage = Object.freeze({
       console.info(error);
     }
   },
+  /** Starts a worker that makes a GIF; see www/raster.js. Only a release build has one. */
+  gifEncoder: () => (RASTER ? new Worker(address(RASTER), { type: "module", name: "gif" }) : null),
   isUpdateWaiting,
   letUpdateIn,
   offer,
