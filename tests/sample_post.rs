@@ -33,7 +33,7 @@ const CLAIMS: &[(&str, u32, &str)] = &[
     ("omission", 17, "decided = 3 and values = 1 and decision(p0) = 2"),
     ("recovery", 11, "decision(p0) = 1 and decision(p1) = 1 and decided = 2 and cuts = 4"),
     ("recovery", 12, "p1 is crashed"),
-    ("recovery", 21, "delivered(promise by p1 to p2) = 1 and sent(accept by p2) = 2"),
+    ("recovery", 21, "delivered(promise by p1 to p2) = 1 and times(accept by p2) = 1"),
     ("recovery", 25, "decision(p2) = 1 and agreement is holds"),
     ("amnesia", 11, "decision(p0) = 1 and decision(p1) = 1 and decided = 2"),
     ("amnesia", 25, "decision(p2) = 2 and decision(p0) = 1 and agreement is violated"),
@@ -42,8 +42,8 @@ const CLAIMS: &[(&str, u32, &str)] = &[
     ("byzantine", 28, "termination is pending"),
     ("byzantine", 29, "delivered(reply) = 3 and termination is holds and replies is holds"),
     ("replicated-log", 91, "order is holds and agreement is holds and validity is holds"),
-    ("flp", 9, "p1 is paused and sent(promise to p1) = 3"),
-    ("flp", 17, "paused = 0 and sent(accept by p0) = 3"),
+    ("flp", 9, "p1 is paused and sent(promise by p0 to p1) = 1 and sent(promise by p2 to p1) = 1"),
+    ("flp", 17, "paused = 0 and times(accept by p0) = 1"),
     ("flp", 42, "decided = 0 and down = 0 and losses = 0"),
     ("flp", 200, "termination is holds and agreement is holds"),
     ("pbft", 1, "sent(pre-prepare) = 3"),
@@ -86,29 +86,33 @@ fn link(id: &str) -> String {
     figures("index.html").into_iter().find(|(name, _)| name == id).expect("a figure's id").1
 }
 
-fn assert_holds(link: &str, step: Option<u32>, condition: &str) {
+/// Opens a run at a step, or an overlay network at the end of its simulation.
+fn document(link: &str, step: Option<u32>) -> Document {
     let mut document = Document::open(link).expect("a valid link");
     match (&mut document, step) {
         (Document::Run(run), Some(step)) => run.seek(step),
         (Document::Overlay(overlay), _) => {
-            while overlay.view(Language::English).work.is_some() {
+            while !overlay.is_idle() {
                 overlay.advance(100_000);
             }
         }
         _ => {}
     }
-    let parsed: Condition = condition.parse().expect("a valid condition");
-    let facts = document.facts(Language::English);
-    assert!(parsed.holds(&facts), "{condition}, at step {step:?} of {link}");
+    document
+}
+
+fn holds(link: &str, step: Option<u32>, condition: &str) -> bool {
+    let condition: Condition = condition.parse().expect("a valid condition");
+    condition.holds(&document(link, step).facts(Language::English))
 }
 
 fn event(id: &str, step: u32) -> EventView {
-    let mut run = open(&link(id)).expect("a valid link");
+    let run = open(&link(id)).expect("a valid link");
     run.events(step, step + 1, Language::English).events.pop().expect("the step exists")
 }
 
 fn overlay(id: &str) -> Box<OverlayView> {
-    match Document::open(&link(id)).expect("a valid link").look(Language::English) {
+    match document(&link(id), None).look(Language::English) {
         Answer::Overlay(OverlayAnswer::View(view)) => view,
         other => panic!("not an overlay: {other:?}"),
     }
@@ -145,17 +149,17 @@ fn every_figure_shows_all_its_captions() {
 
 #[test]
 fn statements_about_runs_are_true() {
-    for (id, step, condition) in CLAIMS {
-        assert_holds(&link(id), Some(*step), condition);
-    }
+    let untrue = CLAIMS.iter().filter(|(id, step, claim)| !holds(&link(id), Some(*step), claim));
+    let untrue: Vec<_> = untrue.collect();
+    assert!(untrue.is_empty(), "{untrue:?}");
     for (id, step, parts) in EVENTS {
         let text = event(id, *step).text;
         assert!(parts.iter().all(|part| text.contains(part)), "{id}, step {step}: {text}");
     }
     assert_eq!([54, 55].map(|step| event("replicated-log", step).process), [Some(1); 2]);
     assert_eq!([7, 10].map(|step| event("three-replicas", step).process), [Some(1), Some(2)]);
-    let corrected = link("bit-flip").replace("?", "?protection=ecc&");
-    assert_holds(&corrected, Some(6), "no-fault is violated and no-error is holds");
+    let corrected = link("bit-flip").replace('?', "?protection=ecc&");
+    assert!(holds(&corrected, Some(6), "no-fault is violated and no-error is holds"));
     let run = |id| link(id).split("&fig-").next().map(str::to_owned);
     assert_eq!(run("recovery").map(|link| link.replace("stable", "nothing")), run("amnesia"));
 }
@@ -163,16 +167,16 @@ fn statements_about_runs_are_true() {
 #[test]
 fn statements_about_the_history_and_the_overlays_are_true() {
     let stale = link("stale-read");
-    assert_holds(&stale, None, "linearizable is violated and sequential is holds");
+    assert!(holds(&stale, None, "linearizable is violated and sequential is holds"));
     let overlapping = stale.replace("1.r0.15-25", "1.r0.5-25");
-    assert_holds(&overlapping, None, "linearizable is holds and sequential is holds");
+    assert!(holds(&overlapping, None, "linearizable is holds and sequential is holds"));
 
     let lookup = "nodes = 1000 and lookup is delivered and hops = 3 and known > 45 and known < 55";
-    assert_holds(&link("pastry"), None, lookup);
+    assert!(holds(&link("pastry"), None, lookup));
     let hops = overlay("pastry").route.expect("a lookup").hops;
     assert!(hops[0].why.contains("column d") && hops[1].why.contains("row 1, column 3"));
     assert!(hops[2].why.contains("leaf set"));
 
-    assert_holds(&link("one-hop"), None, "owner is holds and once is holds");
+    assert!(holds(&link("one-hop"), None, "owner is holds and once is holds"));
     assert_eq!(overlay("one-hop").live, 127);
 }
