@@ -159,7 +159,7 @@ fn statements_about_runs_are_true() {
     assert_eq!([54, 55].map(|step| event("replicated-log", step).process), [Some(1); 2]);
     assert_eq!([7, 10].map(|step| event("three-replicas", step).process), [Some(1), Some(2)]);
     let corrected = link("bit-flip").replace('?', "?protection=ecc&");
-    assert!(holds(&corrected, Some(6), "no-fault is violated and no-error is holds"));
+    assert!(holds(&corrected, Some(5), "no-fault is violated and no-error is holds"));
     let run = |id| link(id).split("&fig-").next().map(str::to_owned);
     assert_eq!(run("recovery").map(|link| link.replace("stable", "nothing")), run("amnesia"));
 }
@@ -174,9 +174,20 @@ fn statements_about_the_history_and_the_overlays_are_true() {
     let lookup = "nodes = 1000 and lookup is delivered and hops = 3 and known > 45 and known < 55";
     assert!(holds(&link("pastry"), None, lookup));
     let hops = overlay("pastry").route.expect("a lookup").hops;
-    assert!(hops[0].why.contains("column d") && hops[1].why.contains("row 1, column 3"));
-    assert!(hops[2].why.contains("leaf set"));
+    assert_eq!([hops[0].shared, hops[1].shared], [1, 2]);
+    assert_eq!(hops[2].rule, "leaf-set");
 
     assert!(holds(&link("one-hop"), None, "owner is holds and once is holds"));
-    assert_eq!(overlay("one-hop").live, 127);
+    let ring = overlay("one-hop");
+    assert_eq!(ring.live, 127);
+    let start = ring.wave.iter().map(|message| message.sent).min().expect("an event");
+    let end = ring.wave.iter().map(|message| message.arrived).max().expect("an event");
+    assert_eq!((end - start).div_ceil(1_000_000), 28);
+    // The figure has twelve steps of equal length.
+    let delivered = |step: u64| {
+        let wave = ring.wave.iter().filter(|it| it.arrived <= start + (end - start) * step / 12);
+        ["report", "across", "to unit", "keep-alive"]
+            .map(|kind| wave.clone().filter(|it| it.kind == kind).count())
+    };
+    assert_eq!([1, 4, 12].map(delivered), [[1, 0, 0, 0], [1, 1, 4, 39], [1, 3, 8, 115]]);
 }

@@ -119,10 +119,15 @@ impl HistoryLayout {
         let from = self.x(*start);
         let to = end.map_or(self.size.0 - 8.0, |end| self.x(end));
         let role = if end.is_some() { ShapeRole::ProcessUp } else { ShapeRole::Unknown };
-        let mut shapes = vec![
+        let mut shapes = Vec::new();
+        if !self.is_small() {
+            let interval = Primitive::Box((from, y - tip), (to - from, 2.0 * tip));
+            shapes.push(shape(ShapeRole::Partition, interval));
+        }
+        shapes.extend([
             shape(role, Primitive::Line((from, y), (to, y))),
             shape(ShapeRole::ProcessUp, Primitive::Line((from, y - tip), (from, y + tip))),
-        ];
+        ]);
         if end.is_some() {
             shapes.push(shape(ShapeRole::ProcessUp, Primitive::Line((to, y - tip), (to, y + tip))));
         }
@@ -133,21 +138,24 @@ impl HistoryLayout {
         if in_conflict {
             shapes.push(shape(ShapeRole::Witness, Primitive::Circle(middle, radius + 5.0)));
         }
-        let at = (middle.0 - radius - 8.0, y - 5.0);
         let object =
             if self.objects > 1 { format!(" {}", object_name(*of)) } else { String::new() };
-        let label = format!("{}{object}", short_label(operation));
-        shapes.push(text(ShapeRole::AxisLabel, at, label, TextAnchor::End));
+        let label = format!("{}{object}", label(operation, self.is_small()));
+        shapes.push(if self.is_small() {
+            text(ShapeRole::AxisLabel, (middle.0 - radius - 8.0, y - 5.0), label, TextAnchor::End)
+        } else {
+            text(ShapeRole::Name, (middle.0, y - radius - 10.0), label, TextAnchor::Middle)
+        });
         shapes
     }
 }
 
-/// Returns a short label for an operation, such as `r`, `w` or `enq`.
-fn short_label(operation: &OperationView) -> String {
+/// Returns the label of an operation, such as `read` or `enq`.
+fn label(operation: &OperationView, is_short: bool) -> String {
     let expected = &operation.expected;
     match operation.deed {
-        OperationKind::Read => "r".to_owned(),
-        OperationKind::Write => "w".to_owned(),
+        OperationKind::Read => if is_short { "r" } else { "read" }.to_owned(),
+        OperationKind::Write => if is_short { "w" } else { "write" }.to_owned(),
         OperationKind::Append | OperationKind::Add => "+".to_owned(),
         OperationKind::Swap => format!("{expected}→"),
         OperationKind::Miss => format!("≠{expected}"),
@@ -181,5 +189,6 @@ fn shape(role: ShapeRole, form: Primitive) -> Shape {
 }
 
 fn text(role: ShapeRole, at: Point, text: String, anchor: TextAnchor) -> Shape {
-    shape(role, Primitive::Text { at, text, size: 11.0, anchor, bold: false })
+    let size = if role == ShapeRole::Name { 13.0 } else { 11.0 };
+    shape(role, Primitive::Text { at, text, size, anchor, bold: false })
 }

@@ -6,7 +6,7 @@ use super::style::{ShapeRole, ShapeTone};
 use super::svg::{SvgDocument, render_svg};
 use bivalent_wire::overlay::{NodePositionsView, OverlayView};
 use bivalent_wire::words::Language;
-use bivalent_wire::{FigureOptions, title_with_bugs};
+use bivalent_wire::{FigureOptions, say, title_with_bugs};
 
 /// The size of a thumbnail, in pixels.
 const THUMBNAIL_SIZE: Point = (336.0, 168.0);
@@ -15,6 +15,10 @@ const FULL_SIZE: Point = (640.0, 640.0);
 const MAX_MESSAGES: usize = 400;
 /// Nodes are labelled only if there are at most this many.
 const MAX_LABELLED_NODES: usize = 64;
+/// The table of a lookup's prefixes: its digits per row, its most nodes, and the size of a cell.
+const PREFIX_DIGITS: u32 = 6;
+const MAX_PREFIX_ROWS: usize = 8;
+const CELL: Point = (15.0, 24.0);
 
 /// Renders an overlay network's identifier ring as SVG.
 pub fn ring_svg(
@@ -24,7 +28,7 @@ pub fn ring_svg(
     language: Language,
 ) -> String {
     let size = if figure.small { THUMBNAIL_SIZE } else { FULL_SIZE };
-    let ring = RingLayout { view, outline, size };
+    let ring = RingLayout { view, outline, size, language };
     let verdicts: Vec<&str> = view.lanes.iter().map(|property| property.why.as_str()).collect();
     render_svg(&SvgDocument {
         size,
@@ -37,14 +41,20 @@ pub fn ring_svg(
 }
 
 /// Draws an overlay network's identifier ring at any size.
-pub fn ring_shapes(view: &OverlayView, outline: &NodePositionsView, size: Point) -> Vec<Shape> {
-    RingLayout { view, outline, size }.shapes()
+pub fn ring_shapes(
+    view: &OverlayView,
+    outline: &NodePositionsView,
+    size: Point,
+    language: Language,
+) -> Vec<Shape> {
+    RingLayout { view, outline, size, language }.shapes()
 }
 
 struct RingLayout<'a> {
     view: &'a OverlayView,
     outline: &'a NodePositionsView,
     size: Point,
+    language: Language,
 }
 
 impl RingLayout<'_> {
@@ -52,18 +62,31 @@ impl RingLayout<'_> {
         let mut shapes =
             vec![shape(ShapeRole::Rule, Primitive::Circle(self.middle(), self.radius()))];
         shapes.extend(self.borders());
-        shapes.extend(self.dissemination());
         shapes.extend((0..self.outline.ids.len()).flat_map(|node| self.node(node)));
+        shapes.extend(self.dissemination());
         shapes.extend(self.route());
+        shapes.extend(self.prefixes().into_iter().flatten());
         shapes
     }
 
+    fn is_small(&self) -> bool {
+        self.size.1 < 200.0
+    }
+
+    /// True if the table of prefixes stands beside the ring, instead of inside it.
+    fn has_side_table(&self) -> bool {
+        let has_table = self.view.route.as_ref().is_some_and(|route| route.bits.is_some());
+        has_table && !self.is_small() && self.size.0 >= self.size.1 + 200.0
+    }
+
     fn middle(&self) -> Point {
-        (self.size.0 * 0.5, self.size.1 * 0.5)
+        let x =
+            if self.has_side_table() { self.size.0 - self.size.1 * 0.5 } else { self.size.0 * 0.5 };
+        (x, self.size.1 * 0.5)
     }
 
     fn radius(&self) -> f64 {
-        self.size.1 * 0.5 - if self.size.1 < 200.0 { 14.0 } else { 48.0 }
+        self.size.1 * 0.5 - if self.is_small() { 14.0 } else { 36.0 }
     }
 
     /// Returns the point for the highest 32 bits of an identifier, `out` pixels outside the ring.
@@ -85,10 +108,15 @@ impl RingLayout<'_> {
 
     fn node(&self, node: usize) -> Vec<Shape> {
         let id = self.outline.ids[node];
-        let dot = if self.size.1 < 200.0 { 2.0 } else { 4.0 };
-        let role = if self.is_up(node) { ShapeRole::Dot } else { ShapeRole::Hollow };
+        let dot = match self.outline.ids.len() {
+            _ if self.is_small() => 2.0,
+            count if count <= MAX_LABELLED_NODES => 4.0,
+            ..=400 => 2.0,
+            _ => 1.1,
+        };
+        let role = if self.is_up(node) { ShapeRole::Tick } else { ShapeRole::Hollow };
         let mut shapes = vec![shape(role, Primitive::Circle(self.at(id, 0.0), dot))];
-        if self.size.1 > 200.0 && self.outline.ids.len() <= MAX_LABELLED_NODES {
+        if !self.is_small() && self.outline.ids.len() <= MAX_LABELLED_NODES {
             let (x, y) = self.at(id, 20.0);
             let text = Primitive::Text {
                 at: (x, y + 4.0),
@@ -117,31 +145,82 @@ impl RingLayout<'_> {
         self.view.arcs.iter().filter_map(border).collect()
     }
 
+    /// Returns the messages about a membership event, and marks the nodes that received it.
     fn dissemination(&self) -> Vec<Shape> {
         let messages = self.view.wave.iter().take(MAX_MESSAGES);
-        let line = messages.map(|message| {
-            shape(
-                ShapeRole::ThinArrow,
-                Primitive::Line(self.node_position(message.from), self.node_position(message.to)),
-            )
-        });
-        line.collect()
+        let mut shapes: Vec<Shape> = messages.clone().map(|it| self.marker(it.to)).collect();
+        // Keep-alives go to a neighbour, which is too close for an arrow.
+        for message in messages.filter(|message| message.kind != "keep-alive") {
+            shapes.extend(self.arrow(message.from, message.to, ShapeRole::Cursor));
+        }
+        shapes
+    }
+
+    fn marker(&self, node: u32) -> Shape {
+        let radius = if self.is_small() { 2.5 } else { 4.5 };
+        shape(ShapeRole::CursorLabel, Primitive::Circle(self.node_position(node), radius))
+    }
+
+    fn arrow(&self, from: u32, to: u32, role: ShapeRole) -> Vec<Shape> {
+        let (gap, tip) = if self.is_small() { (3.0, 6.0) } else { (6.0, 10.0) };
+        let (from, to) = (self.node_position(from), self.node_position(to));
+        if (to.0 - from.0).abs().max((to.1 - from.1).abs()) < gap + tip {
+            return Vec::new();
+        }
+        let end = point_before_end(from, to, gap);
+        vec![
+            shape(role, Primitive::Line(from, point_before_end(from, end, tip * 0.5))),
+            shape(ShapeRole::CursorLabel, arrowhead_shape(from, end, tip)),
+        ]
+    }
+
+    /// Returns a table of the key and of the identifiers along a lookup, in which the digits that
+    /// match the key are highlighted.
+    fn prefixes(&self) -> Option<Vec<Shape>> {
+        let route = self.view.route.as_ref().filter(|_| !self.is_small())?;
+        let bits = route.bits.filter(|bits| (1..=4).contains(bits))?;
+        let mut rows = vec![(say!(self.language, "key", "键"), route.at, 0)];
+        let hops = route.hops.iter().map(|hop| (hop.to, hop.shared));
+        for (node, shared) in [(route.from, route.shared)].into_iter().chain(hops) {
+            rows.push((format!("#{node}"), *self.outline.ids.get(node as usize)?, shared));
+        }
+        rows.drain(1..rows.len().saturating_sub(MAX_PREFIX_ROWS).max(1));
+        let left = if self.has_side_table() { 100.0 } else { self.middle().0 - 25.0 };
+        let top = self.middle().1 - 2.5 * CELL.1;
+        let size = (70.0 + CELL.0 * f64::from(PREFIX_DIGITS + 1), CELL.1 * rows.len() as f64);
+        let mut shapes = vec![shape(ShapeRole::Margin, Primitive::Box((left - 66.0, top), size))];
+        for (row, (name, id, shared)) in (0..).zip(rows) {
+            let y = top + CELL.1 * f64::from(row);
+            let text = |x, text, anchor| Primitive::Text {
+                at: (x, y + 17.0),
+                text,
+                size: 14.0,
+                anchor,
+                bold: row == 0,
+            };
+            shapes.push(shape(ShapeRole::AxisLabel, text(left - 12.0, name, TextAnchor::End)));
+            let matched = (CELL.0 * f64::from(shared.min(PREFIX_DIGITS)), CELL.1 - 4.0);
+            shapes.push(shape(ShapeRole::CursorLabel, Primitive::Box((left, y + 2.0), matched)));
+            for column in 0..=PREFIX_DIGITS {
+                let is_digit = column < PREFIX_DIGITS;
+                let digit = id << (bits * column) >> (32 - bits);
+                let digit = if is_digit { format!("{digit:x}") } else { "…".to_owned() };
+                let is_matched = is_digit && column < shared;
+                let role = if is_matched { ShapeRole::CursorLabelText } else { ShapeRole::Name };
+                let x = left + CELL.0 * (f64::from(column) + 0.5);
+                shapes.push(shape(role, text(x, digit, TextAnchor::Middle)));
+            }
+        }
+        Some(shapes)
     }
 
     fn route(&self) -> Vec<Shape> {
         let Some(route) = &self.view.route else { return Vec::new() };
-        let small = self.size.1 < 200.0;
-        let (gap, tip) = if small { (3.0, 6.0) } else { (6.0, 10.0) };
-        let mut shapes = Vec::new();
+        let gap = if self.is_small() { 3.0 } else { 6.0 };
+        let mut shapes = vec![self.marker(route.from)];
         for hop in &route.hops {
-            let from = self.node_position(hop.from);
-            let to = self.node_position(hop.to);
-            let end = point_before_end(from, to, gap);
-            shapes.push(shape(
-                ShapeRole::Selected,
-                Primitive::Line(from, point_before_end(from, end, tip * 0.5)),
-            ));
-            shapes.push(shape(ShapeRole::CursorLabel, arrowhead_shape(from, end, tip)));
+            shapes.push(self.marker(hop.to));
+            shapes.extend(self.arrow(hop.from, hop.to, ShapeRole::Selected));
         }
         let role = if route.right { ShapeRole::Hovered } else { ShapeRole::Witness };
         shapes.push(shape(role, Primitive::Circle(self.node_position(route.end), gap + 2.0)));

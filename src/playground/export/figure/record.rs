@@ -296,7 +296,7 @@ fn record_overlay(
         let verdicts = figure.summarize(if step == end { &properties } else { &[] }, language);
         moments.push(Moment { duration, text, verdicts, ..Moment::default() });
         for canvas in &mut canvases {
-            canvas.still(shapes_element(&ring_shapes(&shown, &outline, canvas.size())));
+            canvas.still(shapes_element(&ring_shapes(&shown, &outline, canvas.size(), language)));
         }
     }
     Ok(Recording {
