@@ -107,7 +107,8 @@ fn holds(link: &str, step: Option<u32>, condition: &str) -> bool {
 }
 
 fn event(id: &str, step: u32) -> EventView {
-    let run = open(&link(id)).expect("a valid link");
+    let mut run = open(&link(id)).expect("a valid link");
+    run.seek(step);
     run.events(step, step + 1, Language::English).events.pop().expect("the step exists")
 }
 

@@ -92,8 +92,8 @@ fn lessons_and_post() -> Vec<String> {
     });
     let post = read("www/post/index.html");
     let embeds = post.split("src=\"#").skip(1).filter_map(|rest| rest.split('"').next());
-    let embeds: Vec<String> =
-        embeds.map(|link| format!("#{}", link.replace("&amp;", "&"))).collect();
+    let runs = embeds.filter(|link| link.contains("&amp;at="));
+    let embeds: Vec<String> = runs.map(|link| format!("#{}", link.replace("&amp;", "&"))).collect();
     [lessons.into_iter().flat_map(|links: Vec<String>| links).collect(), embeds].concat()
 }
 
