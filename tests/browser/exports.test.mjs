@@ -20,6 +20,9 @@ const KINDS = [
   ["Web page", "html"],
   ["SVG", "svg"],
   ["PNG", "png"],
+  // Animations have their own test.
+  ["GIF"],
+  ["Animated SVG"],
   // These show what the page shows, which the command does not know.
   ["Stage (SVG)"],
   ["Stage (PNG)"],
@@ -80,6 +83,35 @@ test("the page and the command write the same bytes, in both languages and both 
     }
     await page.release();
   }
+});
+
+test("animations can be cancelled and made again, and equal the command's", async (t) => {
+  const figure = "#v1/paxos?n=3&at=4&fig-view=stage&fig-names=北京,Paris&notes=2:你好 🎉";
+  const { open } = await chromium(t);
+  let allow;
+  const allowed = new Promise((resolve) => (allow = resolve));
+  const page = await open(`?lang=en${figure}`, {
+    before: (page) => page.context().route("**/raster*.wasm", (route) => allowed.then(() => route.continue()).catch(() => {})),
+  });
+  await sheet(page);
+  await choose(page, "GIF");
+  const panel = page.locator(".exports");
+  const isEncoder = (worker) => worker.url().includes("raster");
+  await until(() => page.workers().some(isEncoder), "the encoder to start");
+  await panel.getByRole("progressbar").waitFor();
+  await accessible(page);
+  await panel.getByRole("button", { name: "Cancel" }).click();
+  await until(() => !page.workers().some(isEncoder), "the encoder to end");
+  allow();
+  await panel.getByRole("button", { name: "Make the file" }).click();
+  await panel.getByRole("status").filter({ hasText: "appear as boxes: 🎉" }).waitFor();
+  const gif = await download(page);
+  assert.match(gif.name, /^paxos-\w+\.gif$/);
+  assert.ok(gif.bytes.equals(written(figure, "gif", "en", "light")));
+
+  await choose(page, "Animated SVG");
+  await page.locator('.export-preview img[src^="data:image/svg"]').waitFor();
+  assert.ok((await download(page)).bytes.equals(written(figure, "animated-svg", "en", "light")));
 });
 
 test("the stage is saved as it is seen, with its styles and without what only the page needs", async (t) => {
@@ -296,7 +328,7 @@ test("of an overlay there is a picture, as a file and in the lines for somebody'
   await page.locator(".overlay-picture canvas").first().waitFor();
   await page.keyboard.press("s");
   await page.locator(".share summary", { hasText: "Download a file" }).click();
-  assert.deepEqual(await page.locator(".exports > .chips .chip").allTextContents(), ["SVG", "PNG"]);
+  assert.deepEqual(await page.locator(".exports > .chips .chip").allTextContents(), ["SVG", "PNG", "GIF", "Animated SVG"]);
   const { name, bytes } = await download(page);
   assert.equal(name, "pastry.svg");
   assert.match(bytes.toString(), /^<svg [^]*Pastry/);

@@ -1,0 +1,76 @@
+// The sample post as it is built, and the ready folder of the packages.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { accessible } from "./axe.mjs";
+import { chromium, dist } from "./support.mjs";
+import { weblog } from "./weblog.mjs";
+
+const player = (figure) => figure.frameLocator(".plays .player");
+
+for (const [file, width, theme] of [
+  ["", 1280, "light"],
+  ["zh-Hans.html", 390, "dark"],
+]) {
+  test(`on another site, every figure of the post shows its player without the engine (${width} px)`, async (t) => {
+    const { open, asked } = await weblog(t);
+    const page = await open(file, { viewport: { width, height: 800 }, theme });
+    const height = () => page.evaluate(() => document.documentElement.scrollHeight);
+    await page.locator("bivalent-run:defined").first().waitFor();
+    const figures = await page.locator("bivalent-run").all();
+    const reserved = await height();
+    assert.equal(figures.length, 15);
+    for (const figure of figures) {
+      await figure.scrollIntoViewIfNeeded();
+      await player(figure).getByRole("slider").waitFor();
+    }
+    assert.deepEqual(asked, ["embed.js"]);
+    assert.equal(await height(), reserved, "no figure moves the text");
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
+  });
+}
+
+test("without scripts, the post shows pictures that link to their runs", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("post/", { scripts: false });
+  assert.equal(await page.locator('bivalent-run a[href*="#v1/"] img[alt*="."]').count(), 15);
+  await page.locator("#amnesia").scrollIntoViewIfNeeded();
+  const picture = await page.request.get(new URL(await page.locator("#amnesia img").getAttribute("src"), page.url()).href);
+  assert.match(await picture.text(), /agreement: violated/);
+});
+
+test("the post is accessible", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("post/", { before: (page) => page.route("**/embed.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" })) });
+  await accessible(page);
+});
+
+test("the archive and the npm package contain a site that embeds figures and opens them in full", async (t) => {
+  const out = mkdtempSync(join(tmpdir(), "bivalent-package-"));
+  t.after(() => rmSync(out, { recursive: true }));
+  execFileSync(process.execPath, ["tools/package.mjs", dist, out], { cwd: fileURLToPath(new URL("../..", import.meta.url)) });
+  const [npm, archive] = [".tgz", ".tar.gz"].map((end) => readdirSync(out).find((name) => name.endsWith(end)));
+  const list = (file, folder) =>
+    execFileSync("tar", ["-tzf", file], { cwd: out, encoding: "utf8" })
+      .split("\n")
+      .filter((path) => path.startsWith(folder) && !path.endsWith("/"))
+      .map((path) => path.slice(folder.length))
+      .sort();
+  const files = list(archive, "bivalent/");
+  assert.deepEqual(list(npm, "package/site/"), files);
+  assert.ok(files.includes("licenses.txt"));
+  assert.deepEqual(files.filter((path) => /^previews\/|\.(br|gz)$/.test(path)), []);
+
+  const { open } = await chromium(t, { root: join(out, "bivalent"), base: "/blog/bivalent/" });
+  const page = await open("post/#amnesia");
+  const figure = page.locator("#amnesia");
+  await player(figure).getByRole("button", { name: "Try it yourself" }).click();
+  const full = await figure.frameLocator(".there .engine").getByRole("link", { name: /full version/ }).getAttribute("href");
+  await page.goto(new URL(full, new URL("..", page.url())).href);
+  await page.locator('[data-process="0"]', { hasText: "Alice" }).waitFor();
+});
