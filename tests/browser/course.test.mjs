@@ -32,9 +32,8 @@ async function solved(student, name) {
   await student.locator(".menu").getByRole("button", { name: "Hold", exact: true }).click();
   await student.getByRole("button", { name: "Play", exact: true }).click();
   await question.getByText("3 of 3 done").waitFor();
-  await question.locator(".worksheet summary").click();
   await question.getByLabel("Your name or number").fill(name);
-  return question.locator(".worksheet .link-field").inputValue();
+  return question.locator(".hand-in .link-field").inputValue();
 }
 
 test("a sheet of three exercises is solved on a phone and on a desk, and marked with the usual mistakes", async (t) => {

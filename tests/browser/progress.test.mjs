@@ -127,17 +127,14 @@ test("two tabs merge their progress, and the link that is handed in restores it"
   await done(first, "3 of 3");
   await first.reload();
   await done(first, "3 of 3");
-  await first.locator(".worksheet summary").click();
   await first.getByLabel("Your name or number").fill("Ada");
-  const handedIn = await first.locator(".worksheet .link-field").inputValue();
+  const handedIn = await first.locator(".hand-in .link-field").inputValue();
 
   const elsewhere = await open(handedIn.slice(url.length));
-  await done(elsewhere, "3 of 3");
-  await elsewhere.getByText("Signed: Ada").waitFor();
+  await elsewhere.getByText("Solutions handed in by Ada: 3").waitFor();
   await button(elsewhere, "Exercise 3, done").click();
   await elsewhere.locator(".question .met").waitFor();
-  await elsewhere.locator(".worksheet summary").click();
-  assert.equal(await elsewhere.locator(".worksheet .link-field").inputValue(), handedIn);
+  assert.equal(await elsewhere.locator(".hand-in .link-field").inputValue(), handedIn);
   await done(await tab(elsewhere, url + SHEET), "3 of 3");
 });
 
@@ -204,5 +201,5 @@ test("on paper each task has a code that phones can read, or a sentence", async 
   for (const _ of tasks) await page.locator(".your-sheet").getByRole("button", { name: "Remove" }).first().click();
   const address = await page.locator(".your-sheet .link-field").inputValue();
   assert.ok(address.endsWith("?exercise=always-zero&title=Mine"), address);
-  await (await tab(page, address)).locator(".worksheet", { hasText: "Mine" }).waitFor();
+  await (await tab(page, address)).locator(".question-head", { hasText: "Mine" }).waitFor();
 });

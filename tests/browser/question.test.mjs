@@ -36,7 +36,7 @@ test("a teacher makes a question, and a student sees nothing of what follows bef
   const question = student.locator(".question");
   await question.getByRole("heading", { name: "Who decides <b>first</b>?" }).waitFor();
   await student.locator('[data-process="0"]').waitFor();
-  assert.equal((await question.boundingBox()).y, 0, "above everything else");
+  assert.ok((await question.locator(".answer").first().boundingBox()).y < phone.height, "the answers are in sight");
   assert.equal(await student.getByText("Two proposers, one value").count(), 0, "the run's name may tell the answer");
   assert.equal(await question.locator(".answer-mark").count(), 0);
   await accessible(student);

@@ -27,8 +27,8 @@ const NO_QUESTION: Phrase = phrase!(
     "这只是一次运行，没有题目。可能链接末尾丢失，也可能复制的是地址栏，而不是解答。"
 );
 const ONLY_TASK: Phrase = phrase!(
-    "This is the task, not a solution. Solve it, then click “Copy my solution”.",
-    "这是题目本身，不是解答。完成后点“复制我的解答”，得到的才是解答。"
+    "This is the task, not a solution. Solve it, then click “Copy the link to hand in”.",
+    "这是题目本身，不是解答。完成后点“复制要提交的链接”，得到的才是解答。"
 );
 const TOO_LONG: Phrase = phrase!(
     "The run exceeds the grading limit of 20,000 steps.",

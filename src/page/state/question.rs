@@ -62,6 +62,14 @@ impl OpenQuestion {
         places.collect::<Vec<_>>().join(" ")
     }
 
+    /// Returns the URL that submits the solution under the name `by`, or `None` if there is nothing
+    /// to hand in. An answer is handed in only if the question asks for a name.
+    pub fn submission_url(&self, by: &str) -> Option<String> {
+        let is_submitted = self.answer.is_some() && self.question.signed.is_some();
+        let run_link = self.solved.as_ref().or(is_submitted.then_some(&self.link))?;
+        Question::solution(&self.link, run_link, by, &self.submitted_answer())
+    }
+
     /// Returns true if this is a task that does not allow the counterexample search.
     pub fn forbids_search(&self) -> bool {
         matches!(&self.question.asks, QuestionKind::Task(task) if !task.means.search)

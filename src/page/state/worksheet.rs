@@ -96,7 +96,13 @@ impl OpenWorksheet {
         }
     }
 
-    /// Returns the URL that the student submits: all solutions, signed with the name `by`.
+    /// Returns the label of the name field, if a task requires a name.
+    pub fn name_label(&self) -> Option<String> {
+        self.worksheet.tasks.iter().find_map(|task| Question::of_link(task).ok()??.signed)
+    }
+
+    /// Returns the URL that the student submits: all solutions, signed with the name `by`. Returns
+    /// `None` if there is no solution yet.
     pub fn submission_url(&self, by: &str) -> Option<String> {
         let solved = |(index, TaskSolution { run_link, answer }): (&usize, &TaskSolution)| {
             let task = Question::unsolved_link(self.worksheet.tasks.get(*index)?)?;

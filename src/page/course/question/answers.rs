@@ -1,7 +1,6 @@
 //! The answer controls of a question. Once it is answered, they show the feedback and the run
 //! continues.
 
-use super::submission::Submission;
 use crate::components::{AnswerChoices as OneOf, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
@@ -66,10 +65,7 @@ pub fn AnswerSection(props: &AnswerSectionProps) -> Html {
             if let Some(chosen) = &asked.answer {
                 { feedback(page, answers, chosen, &asked.typed) }
                 if page.session.state().run_view().is_some() {
-                    <button type="button" class="deed primary" onclick={onplay}>{ WATCH.say(language) }</button>
-                }
-                if asked.question.signed.is_some() {
-                    <Submission asked={asked.clone()} way={asked.link.clone()} />
+                    <button type="button" class="deed" onclick={onplay}>{ WATCH.say(language) }</button>
                 }
             } else {
                 <p class="quiet">{ ANSWER_FIRST.say(language) }</p>

@@ -1,14 +1,18 @@
-//! The panel for the question or task in a scenario URL. It appears above the run, which waits for
-//! the answer.
+//! The panel for the question or task in a scenario URL. The page shows it in the side panel, and
+//! an embed above the run.
 
 mod answers;
-mod submission;
+mod hand_in;
 mod task;
 
 use self::answers::AnswerSection;
+use self::hand_in::HandIn;
 use self::task::TaskSection;
-use super::worksheet::render_worksheet_nav;
-use crate::context::{PageContext, use_page_context};
+use super::worksheet::{WorksheetNav, render_next_button};
+use crate::components::{IconButton, icons};
+use crate::context::use_page_context;
+use crate::platform::browser;
+use crate::state::worksheet::OpenWorksheet;
 use crate::state::{OpenQuestion, PageState};
 use crate::texts;
 use bivalent_wire::QuestionKind;
@@ -16,16 +20,18 @@ use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use yew::prelude::*;
 
+const TASK: Phrase = phrase!("Task", "任务");
 const AGAIN: Phrase = phrase!("Start again", "重新开始");
 const CLOSE: Phrase = phrase!("Close the question", "关闭问题");
 
 /// Renders the open question, if any.
 pub fn render_question_panel(state: &PageState) -> Html {
     let Some(asked) = state.course.open_question.clone() else { return html! {} };
-    let is_under_way = state.overlay_network().is_some_and(|overlay| overlay.view.work.is_some());
-    let link = state.scenario_url().filter(|_| !is_under_way).cloned();
+    let is_busy = state.overlay_network().is_some_and(|overlay| overlay.view.work.is_some());
+    let link = state.scenario_url().filter(|_| !is_busy).cloned().map(AttrValue::from);
     let key = asked.opened.clone();
-    html! { <QuestionPanel {key} {asked} link={link.map(AttrValue::from)} steps={render_worksheet_nav(state)} /> }
+    let worksheet = state.course.open_worksheet.clone();
+    html! { <QuestionPanel {key} {asked} {link} {worksheet} /> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -33,44 +39,52 @@ struct QuestionProps {
     asked: OpenQuestion,
     /// The URL of the open document, or `None` if there is none or it is still computing.
     link: Option<AttrValue>,
-    /// The navigation bar of the question's worksheet, if any.
-    steps: Html,
+    /// The worksheet that contains the question, if any.
+    worksheet: Option<OpenWorksheet>,
 }
 
 #[component]
 fn QuestionPanel(props: &QuestionProps) -> Html {
     let page = &use_page_context();
-    let asked = &props.asked;
-    let content = match &asked.question.asks {
-        QuestionKind::Answers(answers) => {
-            html! { <AnswerSection asked={asked.clone()} answers={answers.clone()} /> }
-        }
-        QuestionKind::Task(task) => {
-            html! { <TaskSection asked={asked.clone()} task={task.clone()} link={props.link.clone()} /> }
-        }
+    let language = page.language;
+    let QuestionProps { asked, link, worksheet } = props;
+    let (kind, content) = match &asked.question.asks {
+        QuestionKind::Answers(answers) => (
+            texts::QUESTION_TITLE,
+            html! { <AnswerSection asked={asked.clone()} answers={answers.clone()} /> },
+        ),
+        QuestionKind::Task(task) => (
+            TASK,
+            html! { <TaskSection asked={asked.clone()} task={task.clone()} link={link.clone()} /> },
+        ),
     };
-    let class = classes!("question", (!asked.is_unanswered()).then_some("answered"));
+    let title = worksheet.as_ref().map(|sheet| &*sheet.worksheet.title).filter(|it| !it.is_empty());
+    let session = page.session.clone();
+    let start = asked.link.clone();
+    let onagain = Callback::from(move |_: MouseEvent| session.open_single_scenario(&start, false));
+    let session = page.session.clone();
+    let onclose = Callback::from(move |()| session.close_question());
+    let is_started = !asked.is_unanswered();
+    let class = classes!("question", is_started.then_some("answered"));
     html! {
-        <section {class} aria-label={texts::QUESTION_TITLE.say(page.language)}>
-            { props.steps.clone() }
+        <section {class} aria-label={texts::QUESTION_TITLE.say(language)}>
+            <div class="question-head">
+                <span>{ title.unwrap_or(kind.say(language)) }</span>
+                // An embedded question cannot be opened again.
+                if is_started || !browser::is_embedded() {
+                    <IconButton icon={icons::close()} label={CLOSE.say(language)} onclick={onclose} />
+                }
+            </div>
+            if let Some(working) = worksheet.clone() { <WorksheetNav {working} /> }
             <h2>{ &asked.question.text }</h2>
             { content }
-            if !asked.is_unanswered() { { exit_buttons(page, asked) } }
+            { worksheet.as_ref().map(|sheet| render_next_button(page, sheet)) }
+            <HandIn asked={asked.clone()} worksheet={worksheet.clone()} />
+            if is_started {
+                <p class="ways-out">
+                    <button type="button" class="text-link" onclick={onagain}>{ AGAIN.say(language) }</button>
+                </p>
+            }
         </section>
-    }
-}
-
-/// The buttons that restart the question and that close it.
-fn exit_buttons(page: &PageContext, asked: &OpenQuestion) -> Html {
-    let session = page.session.clone();
-    let link = asked.link.clone();
-    let onagain = Callback::from(move |_: MouseEvent| session.open_single_scenario(&link, false));
-    let session = page.session.clone();
-    let onclose = Callback::from(move |_: MouseEvent| session.close_question());
-    html! {
-        <p class="ways-out">
-            <button type="button" class="text-link" onclick={onagain}>{ AGAIN.say(page.language) }</button>
-            <button type="button" class="text-link" onclick={onclose}>{ CLOSE.say(page.language) }</button>
-        </p>
     }
 }

@@ -1,6 +1,5 @@
-//! Shows a task's goals and rules with their status and, once it is solved, the URL to hand in.
+//! Shows a task's goals and rules with their status, until it is solved.
 
-use super::submission::Submission;
 use crate::components::{icons, render_success_status};
 use crate::context::use_page_context;
 use crate::state::{CourseAction, OpenQuestion};
@@ -42,9 +41,8 @@ pub fn TaskSection(props: &TaskSectionProps) -> Html {
     let note = if is_program { Some(EDIT) } else { (!task.means.search).then_some(NO_SEARCH) };
     html! {
         <>
-            if let Some(way) = &asked.solved {
+            if asked.solved.is_some() {
                 { render_success_status(language, true) }
-                <Submission asked={asked.clone()} way={way.clone()} />
             } else {
                 { checks(if is_program { PROGRAM_GOAL } else { GOAL }, &goals, language) }
                 { checks(RULES, &rules, language) }
