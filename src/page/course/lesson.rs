@@ -2,7 +2,7 @@
 //! question, an explanation and a task.
 
 use crate::components::{
-    AnswerChoices, HomeLink, IconButton, done_label, icons, render_goal, render_success_status,
+    AnswerChoices, IconButton, done_label, icons, render_goal, render_success_status,
     use_condition_results,
 };
 use crate::context::{PageContext, use_page_context};
@@ -25,9 +25,6 @@ use yew::prelude::*;
 const LESSON: Phrase = phrase!("Lesson", "课程");
 const LOADING: Phrase = phrase!("Loading the lesson", "正在加载课程");
 const LEAVE: Phrase = phrase!("Close the lesson; the run stays open", "关闭课程，保留当前运行");
-const GROW: Phrase = phrase!("Only the text", "只看文字");
-const SHRINK: Phrase = phrase!("The text and the run", "文字和运行都看");
-const MORE: Phrase = phrase!("More", "更多");
 const OPEN_IN_PLAYGROUND: Phrase = phrase!("Open in the playground", "离开课程，自由操作");
 const AGAIN: Phrase = phrase!("Restart this part", "重新开始这一节");
 const BACK: Phrase = phrase!("Back", "上一节");
@@ -101,10 +98,6 @@ pub fn LessonPanel(props: &LessonPanelProps) -> Html {
     // Progress is in `localStorage`, which does not trigger a render.
     let again = use_force_update();
     let onfinish = use_callback((), move |(), ()| again.force_update());
-    // On a small screen the text can be maximized, and rarely used controls are hidden behind
-    // "More".
-    let tall = use_state_eq(|| false);
-    let more = use_state_eq(|| false);
     let Some(lesson) = &props.reading.lesson else {
         return html! {
             <section class="panel lesson" aria-label={LESSON.say(language)}>
@@ -116,41 +109,25 @@ pub fn LessonPanel(props: &LessonPanelProps) -> Html {
     let key = format!("{}/{place}", lesson.id);
     let done = LessonProgress::load(&lesson.id).done;
     html! {
-        <section class={classes!("panel", "lesson", tall.then_some("tall"))} aria-label={LESSON.say(language)}>
-            { head(page, lesson, &tall, &more) }
+        <section class="panel lesson" aria-label={LESSON.say(language)}>
+            { head(page, lesson) }
             <BeatText {key} lesson={lesson.clone()} {place} answer={props.reading.current_answer()} {done}
                 beside={props.beside.clone()} {onfinish} />
         </section>
     }
 }
 
-fn head(
-    page: &PageContext,
-    lesson: &Lesson,
-    tall: &UseStateHandle<bool>,
-    more: &UseStateHandle<bool>,
-) -> Html {
+fn head(page: &PageContext, lesson: &Lesson) -> Html {
     let language = page.language;
     let session = page.session.clone();
     let onclick = Callback::from(move |()| lesson::close_lesson(&session));
     let minutes = lesson.minutes;
-    let (icon, word) = if **tall { (icons::restore(), SHRINK) } else { (icons::maximize(), GROW) };
-    let toggle = |state: &UseStateHandle<bool>| {
-        let state = state.clone();
-        move || state.set(!*state)
-    };
-    let grow = toggle(tall);
-    let unfold = toggle(more);
     html! {
         <header class="lesson-head">
-            <HomeLink />
             <p>
                 <span class="lesson-name">{ &lesson.title }</span>
                 <span class="quiet">{ say!(language, "· {minutes} minutes", "· {minutes} 分钟") }</span>
             </p>
-            <IconButton class="lesson-grow" {icon} label={word.say(language)} onclick={move |()| grow()} />
-            <button type="button" class="tool lesson-more" aria-expanded={more.to_string()}
-                onclick={move |_: MouseEvent| unfold()}>{ MORE.say(language) }</button>
             <IconButton icon={icons::close()} label={LEAVE.say(language)} {onclick} />
         </header>
     }
@@ -517,7 +494,7 @@ impl BeatSections<'_> {
                     <select aria-label={PROGRESS.say(language)} {onchange}>
                         { for lesson.beats.iter().enumerate().map(option) }
                     </select>
-                    <button type="button" class="deed lesson-next" onclick={onward}>
+                    <button type="button" class="deed primary lesson-next" onclick={onward}>
                         { if next.is_some() { NEXT } else { texts::LESSONS_LABEL }.say(language) }
                     </button>
                 </div>
