@@ -107,7 +107,8 @@ const editor = await bundle("editor", "www/editor.js");
 const json = isRelease ? (await program("json", "www/program.js")).script : "";
 const programs = { ENGINE: engine, SMALL_PROGRAMS: small, JSON_PROGRAM: json, RASTER: raster };
 const start = { ...programs, EDITOR: `./${editor}`, PAGE_VERSION: version, DEVELOPMENT: !isRelease, PLAY: isPlay };
-page("embed.html", template, await program("frame", "www/boot.js", start));
+const withoutHome = template.replace(/<!-- home -->[^]*<!-- \/home -->/, "");
+page("embed.html", withoutHome, await program("frame", "www/boot.js", start));
 page("index.html", template, await program("page", "www/boot.js", start));
 
 if (isRelease) await keepOffline();

@@ -17,6 +17,8 @@ const note = join(root, "target", "dist-inputs");
 const ignored = new Set([
   ".ci", ".git", ".github", ".tools", "benches", "dist", "docs", "node_modules", "target", "tests",
 ]);
+// The page shows its terms.
+const glossary = join(root, "docs", "glossary.md");
 
 function* files(folder, depth = 0) {
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
@@ -31,7 +33,7 @@ function sources() {
   const sum = createHash("sha256");
   // The previews name it; see tools/previews.sh.
   sum.update(`${process.env.BIVALENT_HOST ?? ""}\0`);
-  for (const path of [...files(root)].sort()) {
+  for (const path of [...files(root), glossary].sort()) {
     const bytes = readFileSync(path);
     sum.update(`${path.slice(root.length)}\0${bytes.length}\0`).update(bytes);
   }

@@ -84,12 +84,14 @@ export const SCREENS = [
   { name: "menu-arrow", link: RUN, steps: [panel(1), aim(".diagram-room"), press("m"), see(".arrow-menu")] },
 
   // Sheets
-  { name: "gallery", link: RUN, steps: [press("g")] },
-  { name: "gallery-whole", link: RUN, steps: [press("g")], height: 3000 },
-  { name: "gallery-found", link: RUN, steps: [press("g"), fill("dialog [type=search]", "2")] },
-  { name: "gallery-nothing", link: RUN, steps: [press("g"), fill("dialog [type=search]", "xyz")] },
-  { name: "lesson-list", link: RUN, steps: [click(".top-tools button >> nth=0"), see(".lesson-list li")] },
-  { name: "failures", link: RUN, steps: [click(".top-tools button >> nth=0"), click(".to-failures"),
+  { name: "switcher", link: RUN, steps: [press("/"), see(".algorithm-groups a >> nth=0")] },
+  { name: "search-found", link: RUN, steps: [press("/"), fill("dialog [type=search]", "quorum"), see(".term-result")] },
+  { name: "search-nothing", link: RUN, steps: [press("/"), fill("dialog [type=search]", "xyz")] },
+  { name: "tab-scenarios", link: "?tab=scenarios#v1/raft?name=first-leader", steps: [see(".scenario[aria-current]")] },
+  { name: "tab-bugs", link: "?tab=bugs#v1/raft?bug=forget-vote", steps: [see(".bug-list [aria-current]")] },
+  { name: "tab-exercises", link: "?tab=exercises#v1/raft", steps: [see(".tab-list .scenario >> nth=0")] },
+  { name: "lesson-list", link: RUN, steps: [press("/"), click(".switcher-more button >> nth=0"), see(".lesson-list li")] },
+  { name: "failures", link: RUN, steps: [press("/"), click(".switcher-more button >> nth=2"),
     see(".failures tbody tr >> nth=7")], height: 3800 },
   { name: "setup", link: RUN, steps: [click(".top-tools button >> nth=2")] },
   { name: "setup-open", link: CUT, steps: [click(".top-tools button >> nth=2"), unfold], height: 1600 },
@@ -124,7 +126,7 @@ export const SCREENS = [
   { name: "question-answered", link: ASKED, steps: [click(".answer >> nth=2"), see(".answer-mark")] },
   { name: "question-task", link: `#v1/attempts?n=3${asks("!Make two processes decide different values.", "agreement is violated")}` },
 
-  { name: "exercises", link: RUN, steps: [click(".top-tools button >> nth=0"), click("dialog .scenario >> nth=1"),
+  { name: "exercises", link: RUN, steps: [press("/"), click(".switcher-more button >> nth=1"),
     see(".exercise-list")] },
   { name: "sheet", link: "?exercise=receipt-number,always-zero,one-late-message" },
 

@@ -21,7 +21,7 @@ export async function smallEngineFor({ search, hash }) {
   const query = new URLSearchParams(search);
   // Only the full engine checks tasks. The encoded text of a task starts with "I".
   if (query.has("exercise") || /[?&]ask=I/.test(hash)) return undefined;
-  const name = query.get("lesson") ?? (await nameIn(hash).catch(() => "?"));
+  const name = query.get("lesson") ?? query.get("algorithm") ?? (await nameIn(hash).catch(() => "?"));
   return Object.entries(SMALL_ENGINES).find(([, names]) => names.includes(name))?.[0];
 }
 

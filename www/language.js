@@ -17,4 +17,7 @@
   const ours = asked.map((name) => name?.slice(0, 2).toLowerCase()).find((name) => name === "en" || name === "zh");
   document.documentElement.lang = ours === "zh" ? "zh-Hans" : "en";
   document.documentElement.toggleAttribute("data-embed", query.has("embed") || location.pathname.endsWith("/embed.html"));
+  const isElsewhere = ["lesson", "exercise", "algorithm", "tab", "embed"].some((name) => query.has(name));
+  const isHome = !isElsewhere && (query.has("home") || !location.hash) && !location.pathname.endsWith("/embed.html");
+  document.documentElement.toggleAttribute("data-not-home", !isHome);
 })();

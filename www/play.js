@@ -8,7 +8,7 @@ export function reloadOnChange() {
 
 /** Shows a notice while the lessons are still being built. Their arrival counts as a new build. */
 export async function announceMissingLessons() {
-  const { ok } = await fetch("lessons/index.en.bin", { method: "HEAD" });
+  const { ok } = await fetch("lessons/catalog.en.bin", { method: "HEAD" });
   if (ok) return;
   const notice = document.createElement("p");
   notice.role = "status";

@@ -23,8 +23,9 @@ export function counted(response, report) {
  * @param {number} fraction
  */
 export function advanceFirstPaint(fraction) {
-  const bar = document.getElementById("loaded");
-  if (bar instanceof HTMLProgressElement) bar.value += fraction;
+  for (const bar of document.querySelectorAll("#skeleton progress")) {
+    if (bar instanceof HTMLProgressElement) bar.value += fraction;
+  }
 }
 
 /** Shows a notice with a progress bar while the full engine is downloaded. */

@@ -1,11 +1,14 @@
-//! `lessons`: validates a folder of lessons and compiles them for the page.
+//! `lessons`: validates a folder of lessons and compiles them, and the catalog, for the page.
 
 use super::{CommandResult, Report};
 use bivalent_playground::exercises::{self, exercises};
+use bivalent_playground::export::link_svg;
 use bivalent_playground::lesson::{ParsedLesson, check, read};
+use bivalent_playground::{catalog, failure_tables, gallery, read_glossary, search_indexes};
 use bivalent_wire::words::Language;
-use bivalent_wire::{Lesson, LessonEntry, LessonList, pack};
+use bivalent_wire::{ColourTheme, FailureCell, FigureOptions, Lesson, LessonEntry, pack};
 use serde::Serialize;
+use std::collections::BTreeMap;
 use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -17,10 +20,13 @@ const LANGUAGES: [&str; 2] = ["en", "zh-Hans"];
 pub struct Arguments {
     /// A folder with one subfolder per lesson, each with en.md and zh-Hans.md
     folder: PathBuf,
-    /// Output folder for NAME.LANGUAGE.bin, index.LANGUAGE.bin and exercises.LANGUAGE.bin [default:
-    /// only validate]
+    /// Output folder for NAME.LANGUAGE.bin, the exercises, the catalog and the search index
+    /// [default: only validate]
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,
+    /// A Markdown file with the terms that the page explains, such as docs/glossary.md
+    #[arg(long, value_name = "FILE")]
+    glossary: Option<PathBuf>,
 }
 
 /// Validates the lessons and exercises and writes them. The error lists all problems found.
@@ -43,6 +49,10 @@ pub fn compile_lessons(arguments: &Arguments) -> CommandResult {
             let spoken = [Language::English, Language::Chinese][index];
             write(&out.join(format!("exercises.{language}.bin")), &exercises(spoken))?;
         }
+        let read = |path: &PathBuf| fs::read_to_string(path).map_err(|it| path_error(path, &it));
+        let glossary = arguments.glossary.as_ref().map(read).transpose()?.unwrap_or_default();
+        write_catalog(out, &lessons, &glossary)?;
+        write_failure_table(out)?;
     }
     let entry = |[english, _]: &[ParsedLesson; 2]| {
         let Lesson { id, title, beats, minutes, .. } = &english.lesson;
@@ -81,20 +91,72 @@ fn read_lesson(folder: &Path, language: &str) -> Result<ParsedLesson, Box<dyn Er
 fn write_all<'a>(
     out: &Path,
     language: &str,
-    lessons: impl Iterator<Item = &'a Lesson> + Clone,
+    lessons: impl Iterator<Item = &'a Lesson>,
 ) -> Result<(), Box<dyn Error>> {
-    for lesson in lessons.clone() {
+    for lesson in lessons {
         write(&out.join(format!("{}.{language}.bin", lesson.id)), lesson)?;
     }
-    let entry = |lesson: &Lesson| LessonEntry {
+    Ok(())
+}
+
+fn list_entry(lesson: &Lesson) -> LessonEntry {
+    LessonEntry {
         id: lesson.id.clone(),
         title: lesson.title.clone(),
         about: lesson.about.clone(),
         minutes: lesson.minutes,
         beats: lesson.beats.len() as u32,
-    };
-    let index = LessonList { lessons: lessons.map(entry).collect() };
-    write(&out.join(format!("index.{language}.bin")), &index)
+    }
+}
+
+/// Writes the catalog and the search index of each language, and `titles.json`, from which the
+/// build takes the titles that the page shows while it loads.
+fn write_catalog(
+    out: &Path,
+    lessons: &[[ParsedLesson; 2]],
+    glossary: &str,
+) -> Result<(), Box<dyn Error>> {
+    let glossary = read_glossary(glossary);
+    let mut sources = [(0, Language::English), (1, Language::Chinese)].map(|(index, language)| {
+        let lessons = lessons.iter().map(|drafts| list_entry(&drafts[index].lesson)).collect();
+        let gallery = gallery(language);
+        let catalog = catalog(&gallery, lessons, &glossary, language);
+        (gallery, catalog)
+    });
+    let indexes = search_indexes(&sources, &glossary);
+    for ((language, source), index) in LANGUAGES.iter().zip(&mut sources).zip(&indexes) {
+        // The topics are in the search index.
+        source.0.subjects.clear();
+        write(&out.join(format!("catalog.{language}.bin")), source)?;
+        write(&out.join(format!("search.{language}.bin")), index)?;
+    }
+    let [(english, _), (chinese, _)] = &sources;
+    let pairs = english.all().zip(chinese.all());
+    let titles: BTreeMap<_, _> = pairs.map(|(en, zh)| (&en.name, [&en.title, &zh.title])).collect();
+    let path = out.join("titles.json");
+    fs::write(&path, serde_json::to_string(&titles)?).map_err(|error| path_error(&path, &error))
+}
+
+/// Writes the fault-tolerance table of each language, and the thumbnails of its runs for each theme.
+fn write_failure_table(out: &Path) -> Result<(), Box<dyn Error>> {
+    const THUMBNAIL_STEPS: u32 = 30;
+    let tables = failure_tables();
+    for (language, table) in LANGUAGES.iter().zip(&tables) {
+        write(&out.join(format!("tolerance.{language}.bin")), table)?;
+    }
+    for (theme, shade) in [("light", ColourTheme::Light), ("dark", ColourTheme::Dark)] {
+        let draw = |cell: &FailureCell| {
+            let figure = FigureOptions { shade, small: true, ..FigureOptions::default() };
+            match cell.fate {
+                Some(_) => link_svg(&cell.link, Some(THUMBNAIL_STEPS), figure, Language::English),
+                None => Ok(String::new()),
+            }
+        };
+        let cells = tables[0].iter().flat_map(|row| &row.cells);
+        let pictures = cells.map(draw).collect::<Result<Vec<String>, _>>()?;
+        write(&out.join(format!("thumbnails.{theme}.bin")), &pictures)?;
+    }
+    Ok(())
 }
 
 fn write(path: &Path, what: &impl Serialize) -> Result<(), Box<dyn Error>> {

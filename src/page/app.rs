@@ -2,7 +2,9 @@
 
 use crate::components::bug_buttons;
 use crate::context::PageContext;
+use crate::glossary::TermDefinition;
 use crate::history::HistoryEditor;
+use crate::home::HomePage;
 use crate::overlay::{OverlayPage, has_variants};
 use crate::platform::browser;
 use crate::platform::viewport::use_is_narrow_layout;
@@ -29,6 +31,8 @@ pub fn App() -> Html {
         session: (*session).clone(),
         language: state.language,
         values: state.value_names(),
+        catalog: state.navigation.catalog.clone(),
+        is_catalog_unavailable: state.navigation.is_catalog_unavailable,
     };
     use_effect_with(page.session.clone(), |session| {
         keyboard::install_shortcuts(session);
@@ -49,6 +53,8 @@ pub fn App() -> Html {
     use_effect_with((page.session.clone(), has_cover), |(session, is)| {
         session.set_dialog_open(*is)
     });
+    let place = (state.layout.side_tab, state.layout.is_side_expanded, state.navigation.is_home);
+    use_effect_with((page.session.clone(), place), |(session, _)| session.write_tab_address());
     if !state.has_open_document() && state.toast.is_none() && state.failure.is_none() {
         return Html::from_html_unchecked(browser::placeholder_html().trim().to_owned().into());
     }
@@ -59,10 +65,15 @@ pub fn App() -> Html {
         <ContextProvider<PageContext> context={page}>
             <Header theme={state.theme} location={Location::of(&state)} />
             <UpdateBanner />
-            <main class={classes!("frame", state.layout.is_presenting().then_some("presenting"))}>
-                <SidePanel state={(*state).clone()} />
-                <>{ content }</>
-            </main>
+            <TermDefinition />
+            if state.shows_home() {
+                <HomePage state={(*state).clone()} />
+            } else {
+                <main class={classes!("frame", state.layout.is_presenting().then_some("presenting"))}>
+                    <SidePanel state={(*state).clone()} />
+                    <>{ content }</>
+                </main>
+            }
             if let Some(view) = state.run_view() {
                 <Narrator view={view.clone()} playing={state.playback.playing} speed={state.playback.speed} />
             }

@@ -1,6 +1,8 @@
 //! The Yew context that all components share.
 
 use crate::session::SessionHandle;
+use bivalent_wire::IdentityRc;
+use bivalent_wire::catalog::Catalog;
 use bivalent_wire::words::Language;
 use yew::prelude::*;
 
@@ -12,6 +14,9 @@ pub struct PageContext {
     /// The display names of the values that processes propose. Empty if values are shown as
     /// numbers.
     pub values: Vec<String>,
+    /// The catalog, once it is loaded. An embed has none.
+    pub catalog: Option<IdentityRc<Catalog>>,
+    pub is_catalog_unavailable: bool,
 }
 
 /// Returns the page context. The component re-renders when it changes.

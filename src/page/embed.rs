@@ -150,6 +150,8 @@ pub fn Embed() -> Html {
         session: session.clone(),
         language: state.language,
         values: state.value_names(),
+        catalog: None,
+        is_catalog_unavailable: false,
     };
     let title = state.run_view().map(|view| view.title.clone());
     let class = classes!("embed", format!("controls-{}", options.controls.name()));

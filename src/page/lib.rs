@@ -15,13 +15,15 @@
 //! | `session` | requests and responses, playback, the address bar, opening links, files and lessons |
 //! | `context` | the context that every component can read |
 //! | `components` | buttons, dialogs, tabs, icons and other widgets |
-//! | `gallery` | lists of scenarios, lessons and papers; the fault-tolerance table |
+//! | `glossary` | underlined terms and their definitions |
+//! | `gallery` | the switcher and search; lists of scenarios, bugs, lessons and papers; the fault-tolerance table |
 //! | `search` | the search for counterexamples |
 //! | `run` | the views of a simulation run |
 //! | `history` | the editor for histories of operations |
 //! | `share` | links, embed snippets, exported files |
 //! | `course` | lessons, questions, exercises, worksheets |
 //! | `overlay` | the views of an overlay network |
+//! | `home` | the home page |
 //! | `shell` | header, layout, dialogs, keyboard shortcuts |
 //! | `app` | the root component of the page |
 //! | `embed` | the root component of an embed |
@@ -32,7 +34,9 @@ mod context;
 mod course;
 mod embed;
 mod gallery;
+mod glossary;
 mod history;
+mod home;
 mod overlay;
 mod platform;
 mod run;

@@ -29,7 +29,6 @@ pub fn parse_language_tag(name: &str) -> Option<Language> {
     }
 }
 
-pub const GALLERY_LABEL: Phrase = phrase!("Gallery", "示例");
 pub const LESSONS_LABEL: Phrase = phrase!("Lessons", "课程");
 pub const EXERCISES_LABEL: Phrase = phrase!("Exercises", "练习");
 pub const SETTINGS_LABEL: Phrase = phrase!("Settings", "设置");

@@ -25,6 +25,8 @@ pub use course::task;
 #[cfg(feature = "cli")]
 pub use course::{exercises, lesson};
 pub use error::OpenError;
+#[cfg(feature = "cli")]
+pub use gallery::{catalog, failure_tables, read_glossary, search_indexes};
 pub use gallery::{failure_table_row, first_link, gallery};
 pub use opened::Document;
 pub use session::{

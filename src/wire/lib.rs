@@ -4,6 +4,7 @@
 //! back. The embed's script interface and the browser tests use the same types. The page learns
 //! about a run only through them.
 
+pub mod catalog;
 mod command;
 pub mod compact;
 mod curve;

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { command } from "./command.mjs";
+import { openList } from "./navigation.mjs";
 import { phone } from "./story.mjs";
 import { chromium } from "./support.mjs";
 
@@ -13,8 +14,7 @@ const EXERCISES = ["The timestamp of a receive event", "Always zero", "One late 
 
 /** Ticks exercises and gives the link of their sheet. */
 async function composed(teacher) {
-  await teacher.getByRole("button", { name: "Lessons" }).click();
-  await teacher.getByRole("button", { name: /^Exercises/ }).click();
+  await openList(teacher, "All exercises");
   for (const title of EXERCISES) await teacher.getByLabel(`Put on your sheet: ${title}`).click();
   await teacher.getByLabel("Title of the sheet").fill("Week 3");
   return teacher.locator(".your-sheet .link-field").first().inputValue();

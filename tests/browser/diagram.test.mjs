@@ -1,10 +1,11 @@
 // The space-time diagram as people use it: looked at, pointed at, taken hold of, by mouse, by touch
-// and by keyboard; with ten thousand events in it; and the gallery's pictures, which it draws too.
+// and by keyboard; with ten thousand events in it; and the thumbnails that it also draws.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { caption, events, fact, inView, isInView, opened, placeOf, point } from "./diagram.mjs";
+import { openList } from "./navigation.mjs";
 import { phone } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
@@ -276,19 +277,15 @@ test("while a run plays, however fast, its events are drawn and the present stay
   await until(async () => isInView(page, await step(page)), "the present to be in view");
 });
 
-test("the gallery draws its scenarios when they come into view, in the theme's colours", async (t) => {
+test("the fault tolerance table draws its runs in the theme's colours", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, crashed, 43);
-  await page.getByRole("button", { name: "Gallery" }).click();
-  const pictures = page.locator(".scenario img");
-  await until(async () => (await pictures.count()) > 2, "the first pictures");
-  const all = await page.locator(".scenario").count();
-  assert.ok((await pictures.count()) < all, "what is not in view is not drawn yet");
-  const source = async () => decodeURIComponent(await pictures.first().getAttribute("src"));
+  await openList(page, "Fault tolerance table");
+  await page.locator(".failures").getByRole("button", { name: "Paxos", exact: true }).click();
+  const picture = page.locator(".failures .scenario img").first();
+  const source = async () => decodeURIComponent(await picture.getAttribute("src"));
   assert.ok((await source()).includes("#ffffff"), "light");
-  assert.ok(await pictures.first().evaluate((picture) => picture.decode().then(() => picture.naturalWidth > 0)));
+  assert.ok(await picture.evaluate((image) => image.decode().then(() => image.naturalWidth > 0)));
   await page.emulateMedia({ colorScheme: "dark" });
-  await until(async () => (await source()).includes("#1c1f23"), "dark pictures");
-  await page.locator(".scenario").last().scrollIntoViewIfNeeded();
-  await page.locator(".scenario").last().locator("img").waitFor();
+  await until(async () => (await source()).includes("#15171a"), "dark pictures");
 });

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { openList } from "./navigation.mjs";
 import { crashed, handle, opened, phone } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
@@ -16,7 +17,7 @@ test("the way back leads from a lesson to the run that was open, with all that w
   const page = await opened(open, "#v1/paxos?n=3", { reducedMotion: "reduce" });
   await crashed(page, 1);
   const before = await link(page);
-  await page.getByRole("button", { name: "Lessons" }).click();
+  await openList(page, "All lessons");
   await page.locator(".lesson-list .scenario", { hasText: /^Lamport clocks/ }).click();
   await beat(page).waitFor();
   await page.locator(".lesson-next").click();
@@ -35,7 +36,6 @@ test("the way back leads from a lesson to the run that was open, with all that w
 test("the way back leads from a lesson to the first page, and closes a menu before it leads anywhere", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "", { panels: "", viewport: phone, touch: true });
-  await until(() => page.url().includes("#"), "the run's address");
   const start = page.url();
   await handle(page, 0).tap();
   await page.locator(".menu").waitFor();
@@ -43,23 +43,23 @@ test("the way back leads from a lesson to the first page, and closes a menu befo
   await page.locator(".menu").waitFor({ state: "detached" });
   assert.equal(page.url(), start);
 
-  await page.getByRole("button", { name: "Lessons" }).tap();
-  await page.locator(".lesson-list .scenario", { hasText: /^Consensus/ }).tap();
+  const puzzle = await link(page);
+  await page.getByRole("button", { name: "Start the consensus lesson" }).tap();
   await beat(page).waitFor();
   await back(page);
-  await page.locator(".prompt").first().waitFor();
+  await page.locator(".home").waitFor();
   assert.equal(await page.locator("dialog").count(), 0);
-  assert.equal(await link(page), start);
+  assert.equal(await link(page), puzzle);
 });
 
-test("the name of the page leads home, where the same buttons are whatever panels are open", async (t) => {
+test("the name of the page leads home, where two clicks violate agreement", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pbft?at=3");
   await page.getByRole("link", { name: "Bivalent" }).click();
   await page.getByRole("heading", { name: "Try to stop them." }).waitFor();
   await page.getByRole("button", { name: /^Delay p\d's message to p\d$/ }).click();
   await page.getByRole("button", { name: "Now play" }).click();
-  await until(async () => (await page.locator("h1").innerText()) === "You violated agreement.", "the outcome");
+  await page.getByRole("heading", { name: "You violated agreement. One slow message was enough." }).waitFor();
   await back(page);
   await page.locator('[data-process="3"]').waitFor();
   assert.match(page.url(), /#v1\/pbft/);

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { openScenario } from "./navigation.mjs";
 import { PAXOS, dialog, fragment, handle, menu, opened, rewritten, step, stepIs, steppedTo } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
@@ -25,10 +26,12 @@ test("a story by keyboard alone", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, PAXOS, { reducedMotion: "reduce" });
 
-  // A scenario from the gallery.
-  await page.keyboard.press("g");
-  await dialog(page).waitFor();
-  await tabTo(page, ".algorithms .scenario");
+  // A scenario from the search.
+  await page.keyboard.press("/");
+  await page.locator(".switcher input:focus").waitFor();
+  await page.keyboard.type("two proposers");
+  await page.locator(".results .scenario").first().waitFor();
+  await tabTo(page, ".results .scenario");
   const title = await page.evaluate(() =>
     document.activeElement.querySelector(".scenario-title").textContent);
   await page.keyboard.press("Enter");
@@ -154,12 +157,11 @@ test("the focus is never lost when a sheet closes", async (t) => {
   await until(isBack, "the focus to be back");
 });
 
-test("the space bar plays the run that was chosen in the gallery", async (t) => {
+test("the space bar plays the run that was chosen in the Scenarios tab", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, PAXOS, { reducedMotion: "reduce" });
-  await page.getByRole("button", { name: "Gallery" }).click();
-  await page.locator(".scenario").nth(1).click();
-  await dialog(page).waitFor({ state: "detached" });
+  await openScenario(page, "The shortest run");
+  await page.locator("h1", { hasText: "The shortest run" }).waitFor();
   assert.equal(await page.evaluate(() => document.activeElement.tagName), "H1");
   await stepIs(page, 0);
   await page.keyboard.press("Space");

@@ -6,6 +6,7 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { accessible } from "./axe.mjs";
+import { openList } from "./navigation.mjs";
 import { chromium, firefox, until } from "./support.mjs";
 
 const folder = join(dirname(fileURLToPath(import.meta.url)), "..", "..", "www", "lessons");
@@ -84,7 +85,7 @@ test("progress is kept, and the lesson goes on in the other language", async (t)
   await page.getByRole("button", { name: "离开课程，自由操作" }).click();
   await page.locator(".lesson").waitFor({ state: "detached" });
   await until(() => !page.url().includes("lesson="), "the address is the run's again");
-  await page.getByRole("button", { name: "课程", exact: true }).click();
+  await page.getByRole("tab", { name: "课程" }).click();
   await page.getByRole("button", { name: /Lamport 时钟.*先于关系、逻辑时间/ }).click();
   await beat(page, "沿着链条");
 });
@@ -240,7 +241,7 @@ test("the length of a lesson is seen, and what was finished is still finished an
   await page.reload();
   await beat(page, "Two events");
   assert.equal(await done.count(), 1);
-  await page.getByRole("button", { name: "Lessons" }).click();
+  await openList(page, "All lessons");
   const entry = page.locator(".lesson-list li", { hasText: "Lamport clocks" });
   await entry.locator(".scenario-expect", { hasText: "1 of 13 parts done, 12 minutes" }).waitFor();
   await page.locator(".lesson-list .scenario-expect", { hasText: /^14 parts, 14 minutes$/ }).waitFor();

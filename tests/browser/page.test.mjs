@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { openResult } from "./navigation.mjs";
 import { act, fragment, handle, menu, opened, phone, rewritten, step, stepIs } from "./story.mjs";
 import { chromium, slowly, until } from "./support.mjs";
 
@@ -231,13 +232,10 @@ test("everything by keyboard", async (t) => {
   await page.locator('.tool.primary[aria-label="Play"]').waitFor();
 });
 
-test("the gallery, and a lane that is violated with its proof", async (t) => {
+test("a scenario that violates a property stops there and shows the proof", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open);
-  await page.getByRole("button", { name: "Gallery" }).click();
-  const violated = page.locator(".scenario", { hasText: "agreement: violated" }).first();
-  await violated.click();
-  await page.locator("dialog").waitFor({ state: "detached" });
+  await openResult(page, "One message is slow");
   await page.locator(".speed select").selectOption({ label: "Fastest" });
   const lane = page.locator(".lane", { hasText: "agreement" });
   await until(
@@ -257,25 +255,15 @@ test("the gallery, and a lane that is violated with its proof", async (t) => {
   await page.locator(`.event.witness[data-step="${proof}"]`).waitFor();
 });
 
-test("the gallery shows one algorithm at a time, and finds scenarios of all", async (t) => {
+test("the Scenarios tab shows one algorithm, and the search finds scenarios of all", async (t) => {
   const { open } = await chromium(t);
-  const page = await opened(open, "#v1/pbft?name=one-request", { reducedMotion: "reduce" });
-  await page.getByRole("button", { name: "Gallery" }).click();
-  const dialog = page.locator("dialog");
-  await dialog.getByRole("tab", { name: "PBFT", selected: true }).waitFor();
-  await dialog.locator('.scenario[aria-current="true"]', { hasText: "One request" }).waitFor();
+  const page = await opened(open, "?tab=scenarios#v1/pbft?name=one-request", { reducedMotion: "reduce" });
+  await page.locator('.scenario[aria-current="true"]', { hasText: "One request" }).waitFor();
   await accessible(page);
-  await dialog.getByRole("tab", { name: "PBFT" }).press("Home");
-  await dialog.getByRole("tab", { name: "Paxos", selected: true }).waitFor();
-
-  const search = dialog.getByRole("searchbox");
-  await search.fill("nonsense");
-  await dialog.getByRole("status").filter({ hasText: "Nothing found for “nonsense”" }).waitFor();
-  assert.equal(await dialog.locator(".scenario").count(), 0);
-  await search.fill("forgets vote");
-  await dialog.getByRole("status").filter({ hasText: /\d scenarios? found/ }).waitFor();
-  await dialog.locator(".scenario", { hasText: /A forgotten vote.*An acceptor restarts/s }).click();
-  await page.locator("h1", { hasText: "A forgotten vote" }).waitFor();
+  await page.getByRole("searchbox").fill("acceptor");
+  await page.getByRole("status").filter({ hasText: "No scenario of this algorithm matches" }).waitFor();
+  await openResult(page, "An acceptor restarts");
+  await page.locator(".crumb.algorithm", { hasText: "Paxos" }).waitFor();
 });
 
 test("a run that is picked while another plays plays too, however late the other is heard of", async (t) => {
@@ -284,9 +272,7 @@ test("a run that is picked while another plays plays too, however late the other
   await page.evaluate(() => { globalThis.late = 300; });
   await page.keyboard.press("Space");
   await until(async () => (await step(page)) > 3, "the first run to play");
-  await page.getByRole("button", { name: "Gallery" }).click();
-  await page.locator(".scenario", { hasText: "agreement: violated" }).first().click();
-  await page.locator("dialog").waitFor({ state: "detached" });
+  await openResult(page, "One message is slow");
   await rewritten(page, /rule=.*&at=([4-9]|[1-9]\d)\b/);
 });
 

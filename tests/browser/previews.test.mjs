@@ -13,10 +13,8 @@ const MOST = 10_500_000;
 test("every scenario and every lesson has a page with title, description and picture in both languages", () => {
   const names = readdirSync(folder);
   const pictures = names.filter((name) => name.endsWith(".png")).map((name) => name.slice(0, -4));
-  const lessons = readdirSync(join(dist, "lessons")).map((name) => name.split(".")[0]);
-  for (const lesson of new Set(lessons)) {
-    if (!["index", "exercises"].includes(lesson)) assert.ok(pictures.includes(`lesson-${lesson}`), lesson);
-  }
+  const lessons = readdirSync(new URL("../../www/lessons", import.meta.url));
+  for (const lesson of lessons) assert.ok(pictures.includes(`lesson-${lesson}`), lesson);
   assert.ok(pictures.length > 40, `${pictures.length} pictures`);
   for (const name of pictures) {
     const png = readFileSync(join(folder, `${name}.png`));

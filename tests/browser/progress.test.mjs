@@ -187,7 +187,6 @@ test("on paper each task has a code that phones can read, or a sentence", async 
   const tasks = [task("#v1/paxos?n=3", "a".repeat(300)), task(`#v1/paxos?do=${"pause.0;resume.0;".repeat(200)}join`, "Long")];
   const before = (page) => page.addInitScript((sheet) => (localStorage["bivalent.sheet"] ??= sheet), ["Mine", ...tasks].join("\n"));
   const page = await open("", { before });
-  await button(page, "Lessons").click();
   await page.getByRole("button", { name: /^Exercises/ }).click();
   await page.getByLabel("Put on your sheet: Always zero").click();
   await page.getByText("On paper", { exact: true }).click();

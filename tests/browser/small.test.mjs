@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { openScenario } from "./navigation.mjs";
 import { opened } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
@@ -85,8 +86,7 @@ for (const viewport of SIZES.slice(0, 2)) {
   test(`a prepared run with more processes says once what was left out, and can be read (${viewport.width} px)`, async (t) => {
     const { open } = await chromium(t);
     const page = await opened(open, "#v1/paxos", options);
-    await page.getByRole("button", { name: "Gallery" }).tap();
-    await page.locator(".scenario", { hasText: "A forgotten promise" }).tap();
+    await openScenario(page, "A forgotten promise");
     await page.locator("h1", { hasText: "A forgotten promise" }).waitFor();
     await page.getByRole("button", { name: "Settings" }).tap();
     await page.locator("#parameter-n").fill("5");

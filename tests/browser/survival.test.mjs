@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { openScenario } from "./navigation.mjs";
 import { chromium, slowly, until } from "./support.mjs";
 
 const step = (page) =>
@@ -58,8 +59,7 @@ test("the way back leads from another scenario to the run that was open", async 
   const { open } = await chromium(t);
   const page = await branched(open);
   const [at, rows] = [await step(page), await branches(page)];
-  await page.getByRole("button", { name: "Gallery" }).click();
-  await page.locator("dialog .scenario").nth(2).click();
+  await openScenario(page, "The shortest run");
   await page.locator('[data-process="1"].status-up').waitFor();
   await page.goBack();
   await page.locator('[data-process="1"].status-crashed').waitFor();

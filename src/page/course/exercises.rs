@@ -4,10 +4,13 @@
 use super::print::{PrintableWorksheet, short_worksheet_url};
 use crate::components::{Collapsible, IconButton, LinkField, icons};
 use crate::context::{PageContext, use_page_context};
+use crate::gallery::data::{catalog_notice, use_data};
+use crate::gallery::scenarios::{exercise_button, list_button};
+use crate::gallery::switcher::{ALL_EXERCISES, dialog_link};
 use crate::platform::browser;
 use crate::session::lesson;
 use crate::state::worksheet::WorksheetDraft;
-use crate::state::{LayoutAction, progress};
+use crate::state::{Dialog, progress};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -20,10 +23,11 @@ const ABOUT: Phrase = phrase!(
     "Choose an exercise to solve it. Tick several to make a sheet that you can share as one link or print.",
     "选一题来做。勾选几题，就能组成一份练习：一个链接，也可以打印。"
 );
-const LOADING: Phrase = phrase!("Loading the exercises", "正在加载练习");
-const LOAD_FAILED: Phrase = phrase!(
-    "The exercises could not be loaded. Check the connection and try again.",
-    "无法加载练习。请检查网络连接后重试。"
+const NO_EXERCISES: Phrase =
+    phrase!("This algorithm has no exercises yet.", "这个算法还没有练习。");
+const ABOUT_SHEETS: Phrase = phrase!(
+    "To make a sheet that you can share or print, open all exercises.",
+    "要组成一份可以分享或打印的练习，请打开全部练习。"
 );
 const YOUR_SHEET: Phrase = phrase!("Your sheet", "你的练习卷");
 const NAME: Phrase = phrase!("Title of the sheet", "练习卷的标题");
@@ -32,16 +36,65 @@ const ON_PAPER: Phrase = phrase!("On paper", "打印");
 const MOVE_UP: Phrase = phrase!("Move up", "上移");
 const REMOVE: Phrase = phrase!("Remove", "移除");
 
+#[derive(PartialEq, Properties)]
+pub struct AlgorithmExercisesProps {
+    pub protocol: AttrValue,
+}
+
+/// The Exercises tab while no exercise is open: an algorithm's exercises and the user's progress.
+#[component]
+pub fn AlgorithmExercises(props: &AlgorithmExercisesProps) -> Html {
+    let page = &use_page_context();
+    let language = page.language;
+    let loaded = use_data::<ExerciseList>("exercises", texts::language_tag(language));
+    let algorithm = page.catalog.as_ref().and_then(|catalog| catalog.algorithm(&props.protocol));
+    let (algorithm, all) = match (algorithm, loaded) {
+        (Some(algorithm), Ok(all)) => (algorithm, all),
+        (None, _) => return catalog_notice(page),
+        (_, Err(notice)) => return notice,
+    };
+    let exercises = algorithm.exercises.iter().filter_map(|name| all.named(name));
+    let done = exercises.clone().filter(|it| progress::is_exercise_done(it)).count();
+    let summary = match algorithm.exercises.len() {
+        0 => NO_EXERCISES.say(language).to_owned(),
+        count => say!(language, "{done} of {count} done", "共 {count} 题，已完成 {done} 题"),
+    };
+    let state = page.session.state();
+    let protocol =
+        state.gallery.as_ref().and_then(|all| all.all().find(|it| props.protocol == it.name));
+    html! {
+        <div class="tab-list">
+            <p class="quiet list-note">{ summary }</p>
+            <ul class="plain lesson-list">{ for exercises.map(|it| html! { <li>{ open_button(page, it) }</li> }) }</ul>
+            { for protocol.map(|protocol| exercise_button(page, protocol)) }
+            <p class="quiet list-note">{ ABOUT_SHEETS.say(language) }</p>
+            <p>{ dialog_link(page, ALL_EXERCISES, Dialog::Exercises) }</p>
+        </div>
+    }
+}
+
+/// A button that opens an exercise, and shows its duration or that it is done.
+fn open_button(page: &PageContext, exercise: &ExerciseView) -> Html {
+    let (session, opened) = (page.session.clone(), exercise.clone());
+    let onclick = Callback::from(move |_| lesson::open_exercise(&session, &opened));
+    let minutes = exercise.minutes;
+    let status = html! {
+        <span class="scenario-expect">
+            if progress::is_exercise_done(exercise) {
+                <span class="expected is-done">{ icons::done() }{ say!(page.language, "Done", "已完成") }</span>
+            }
+            { say!(page.language, "{minutes} minutes", "约 {minutes} 分钟") }
+        </span>
+    };
+    list_button(&exercise.title, &exercise.text, status, false, onclick)
+}
+
 /// Lists all exercises by topic, and shows the worksheet that the user is composing from them.
 #[component]
 pub fn ExerciseIndex() -> Html {
     let page = &use_page_context();
     let language = page.language;
-    let loaded = use_state(|| None::<Option<ExerciseList>>);
-    use_effect_with(language, {
-        let loaded = loaded.setter();
-        move |language| lesson::fetch_exercise_list(*language, move |all| loaded.set(Some(all)))
-    });
+    let loaded = use_data::<ExerciseList>("exercises", texts::language_tag(language));
     let composed = use_state_eq(WorksheetDraft::load);
     let onchange = {
         let composed = composed.setter();
@@ -50,10 +103,9 @@ pub fn ExerciseIndex() -> Html {
             composed.set(now);
         })
     };
-    let all = match &*loaded {
-        None => return html! { <p role="status">{ LOADING.say(language) }</p> },
-        Some(None) => return html! { <p role="alert">{ LOAD_FAILED.say(language) }</p> },
-        Some(Some(all)) => all,
+    let all: &ExerciseList = match &loaded {
+        Ok(all) => all,
+        Err(notice) => return notice.clone(),
     };
     let topic = |ExerciseTopic { title, exercises }: &ExerciseTopic| {
         html! {
@@ -98,15 +150,7 @@ fn exercise(
     onchange: &Callback<WorksheetDraft>,
 ) -> Html {
     let language = page.language;
-    let ExerciseView { name, title, text, minutes, link, .. } = exercise;
-    let session = page.session.clone();
-    let opened = exercise.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        progress::migrate_exercise_progress(&opened);
-        browser::close_open_dialog();
-        session.dispatch(LayoutAction::Close);
-        session.navigate_to(&opened.link, false);
-    });
+    let ExerciseView { name, title, link, .. } = exercise;
     let is_on = composed.tasks.contains(link);
     let ontick = {
         let composed = composed.clone();
@@ -120,11 +164,7 @@ fn exercise(
                 <input type="checkbox" checked={is_on} aria-label={label} onchange={ontick}
                     disabled={!is_on && composed.tasks.len() >= MAX_TASKS} />
             </label>
-            <button type="button" class="scenario" {onclick}>
-                <span class="scenario-title">{ title }</span>
-                <span class="scenario-about">{ text }</span>
-                <span class="scenario-expect">{ say!(language, "{minutes} minutes", "约 {minutes} 分钟") }</span>
-            </button>
+            { open_button(page, exercise) }
         </li>
     }
 }
@@ -223,13 +263,12 @@ pub fn AddToWorksheet(props: &AddToWorksheetProps) -> Html {
 }
 
 fn toggle_label(language: Language, is_on: bool, count: usize) -> String {
-    let lessons = texts::LESSONS_LABEL.say(language);
-    let exercises = texts::EXERCISES_LABEL.say(language);
+    let exercises = ALL_EXERCISES.say(language);
     match is_on {
         true => say!(
             language,
-            "On your sheet of {count}, which is at {lessons}, {exercises}. Take it off",
-            "已加入你的练习（共 {count} 题，在“{lessons}”的“{exercises}”里）。移除"
+            "On your sheet of {count}, which is under {exercises}. Take it off",
+            "已加入你的练习（共 {count} 题，在“{exercises}”里）。移除"
         ),
         false => say!(language, "Put it on an exercise sheet", "加入练习卷"),
     }

@@ -1,22 +1,22 @@
-//! The table of which protocol tolerates which failure model. It is computed row by row, and each
-//! cell links to a run.
+//! The table of which protocol tolerates which failure model. Each cell links to a run.
 
-use super::scenarios::{Thumbnail, open_scenario};
+use super::data::use_data;
+use super::scenarios::open_scenario;
 use crate::components::icons;
 use crate::context::{PageContext, use_page_context};
-use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
+use crate::platform::{browser, files};
 use crate::state::{Dialog, LayoutAction};
+use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Answer, ColourTheme, Command, FailureCell, FailureRow, VerdictStatus};
-use std::cell::Cell;
-use std::rc::Rc;
+use bivalent_wire::{ColourTheme, FailureCell, FailureRow, VerdictStatus};
 use yew::prelude::*;
 
 pub const FAULT_TABLE_TITLE: Phrase =
     phrase!("Which protocol tolerates which fault?", "哪种协议能容忍哪种故障？");
+pub const FAULT_TABLE_LABEL: Phrase = phrase!("Fault tolerance table", "容错能力表");
 const ABOUT: Phrase = phrase!(
     "One process of each protocol fails, in many runs, from the most severe fault to the mildest. Click a symbol to see such a run, or a protocol to see all its runs side by side.",
     "让每个协议的一个进程发生各种故障，从最严重的到最轻微的，各运行多次。点击符号，查看一次这样的运行；点击协议，并排查看它的全部运行。"
@@ -35,60 +35,32 @@ const WAITS: Phrase = phrase!("the others may block forever", "其余进程可�
 const BREAKS: Phrase = phrase!("a property can be violated", "可能违反性质");
 const NOT_APPLICABLE: Phrase = phrase!("not designed for it", "不考虑这种故障");
 
-/// Requests the rows one by one until the table is complete or closed.
-#[derive(Clone)]
-struct RowLoader {
-    page: PageContext,
-    is_wanted: Rc<Cell<bool>>,
-    rows: UseStateSetter<Vec<FailureRow>>,
-}
-
-impl RowLoader {
-    fn load_next(self, mut known: Vec<FailureRow>) {
-        self.rows.set(known.clone());
-        let fail = Command::Fail { row: known.len() as u32 };
-        self.page.session.clone().send_request_then(fail, move |answer| {
-            if let Answer::Failures(Some(row)) = answer
-                && self.is_wanted.get()
-            {
-                known.push(row.clone());
-                self.load_next(known);
-            }
-        });
-    }
-}
-
-/// The number of steps shown in each run's thumbnail.
-const THUMBNAIL_STEPS: u32 = 30;
-
 #[derive(PartialEq, Properties)]
 pub struct FailureTableProps {
     pub theme: Theme,
 }
 
-/// The table of which protocol tolerates which fault. It grows as rows are computed.
+/// The table of which protocol tolerates which fault.
 #[component]
 pub fn FailureTable(props: &FailureTableProps) -> Html {
     let page = &use_page_context();
     let shade = use_resolved_theme(props.theme);
     let language = page.language;
-    let rows = use_state_eq(Vec::new);
     let chosen = use_state_eq(|| None::<usize>);
-    use_effect_with((), {
-        let is_wanted = Rc::new(Cell::new(true));
-        let loader =
-            RowLoader { page: page.clone(), is_wanted: is_wanted.clone(), rows: rows.setter() };
-        move |()| {
-            loader.load_next(Vec::new());
-            move || is_wanted.set(false)
-        }
-    });
+    let theme = if shade == ColourTheme::Dark { "dark" } else { "light" };
+    let thumbnails = use_data::<Vec<String>>("thumbnails", theme);
+    let thumbnails = thumbnails.as_ref().map_or(&[][..], |all| all.as_slice());
+    let rows = use_data::<Vec<FailureRow>>("tolerance", texts::language_tag(language));
+    let rows = match rows {
+        Ok(rows) => rows,
+        Err(notice) => return notice,
+    };
     html! {
         <section class="failures">
             <p class="quiet">{ ABOUT.say(language) }</p>
             { table(page, &rows, &chosen) }
             { legend(page) }
-            { for chosen.map(|column| side_by_side((page, shade), &rows, column)) }
+            { for chosen.map(|column| side_by_side(page, &rows, thumbnails, column)) }
             <p class="quiet">{ SOURCE.say(language) }</p>
         </section>
     }
@@ -126,12 +98,12 @@ fn table(page: &PageContext, rows: &[FailureRow], chosen: &UseStateHandle<Option
         }
     };
     html! {
-        <table aria-busy={rows.is_empty().to_string()}>
+        <table>
             <thead>
                 <tr>
                     <td></td>
                     { for names.iter().enumerate().map(name) }
-                    if !rows.is_empty() { <th scope="col">{ NEEDED.say(page.language) }</th> }
+                    <th scope="col">{ NEEDED.say(page.language) }</th>
                 </tr>
             </thead>
             <tbody>{ for rows.iter().map(|row| line(page, row)) }</tbody>
@@ -139,14 +111,17 @@ fn table(page: &PageContext, rows: &[FailureRow], chosen: &UseStateHandle<Option
     }
 }
 
-/// Thumbnails of one protocol's runs, one per failure model.
+/// Shows one protocol's runs, one per failure model. `thumbnails` has an SVG for each cell, row by
+/// row.
 fn side_by_side(
-    (page, shade): (&PageContext, ColourTheme),
+    page: &PageContext,
     rows: &[FailureRow],
+    thumbnails: &[String],
     column: usize,
 ) -> Html {
-    let run = |row: &FailureRow| {
+    let run = |(index, row): (usize, &FailureRow)| {
         let cell = &row.cells[column];
+        let thumbnail = thumbnails.get(index * row.cells.len() + column);
         let verdict = cell.fate?;
         let session = page.session.clone();
         let link = cell.link.clone();
@@ -154,7 +129,11 @@ fn side_by_side(
         Some(html! {
             <li key={cell.link.clone()}>
                 <button type="button" class="scenario" {onclick}>
-                    <Thumbnail {shade} link={cell.link.clone()} step={THUMBNAIL_STEPS} />
+                    <span class="figure">
+                        if let Some(svg) = thumbnail {
+                            <img class="figure-drawing" src={files::svg_data_url(svg)} alt="" width="336" height="168" />
+                        }
+                    </span>
                     <span class="scenario-title">{ icons::verdict(verdict) }{ " " }{ &row.title }</span>
                     <span class="scenario-about">{ &cell.told }</span>
                 </button>
@@ -165,7 +144,7 @@ fn side_by_side(
     html! {
         <section class="side-by-side">
             <h3>{ protocol }</h3>
-            <ul class="plain figures">{ for rows.iter().filter_map(run) }</ul>
+            <ul class="plain figures">{ for rows.iter().enumerate().filter_map(run) }</ul>
         </section>
     }
 }

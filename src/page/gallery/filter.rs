@@ -1,102 +1,135 @@
-//! Keyword search in the gallery. It uses no browser APIs.
+//! Matches a query against the search index. It uses no browser APIs.
 
-use bivalent_wire::{Gallery, LessonEntry, ProtocolView, ScenarioView, SearchTopic};
+use bivalent_wire::catalog::{EntryKind, SearchEntry, SearchIndex, normalize};
 
-#[derive(Debug, Default, PartialEq)]
-pub struct GalleryMatches<'a> {
-    /// A notice that the gallery does not cover the searched topic, so that the results are only
-    /// related to it.
-    pub missing: Option<&'a str>,
-    pub lessons: Vec<&'a LessonEntry>,
-    /// The matching scenarios, grouped by protocol.
-    pub runs: Vec<(&'a ProtocolView, Vec<&'a ScenarioView>)>,
+/// The ways in which an entry can match, best first.
+#[derive(Clone, Copy, PartialEq)]
+enum Match {
+    /// The query is one of the entry's names.
+    Name,
+    /// The entry's names contain every word.
+    PartOfName,
+    /// The query names a topic that the entry illustrates.
+    Topic,
+    /// The entry's names and descriptions contain every word.
+    Text,
+    /// The query names the scenario's algorithm, or a topic of it.
+    Algorithm,
 }
 
-/// Returns the lessons and scenarios whose text contains every word of `query`, and those listed
-/// under a topic that `query` names. Returns `None` if the query is blank.
-pub fn search_gallery<'a>(
-    gallery: &'a Gallery,
-    lessons: &'a [LessonEntry],
-    query: &str,
-) -> Option<GalleryMatches<'a>> {
-    let query = normalize(query);
-    if query.is_empty() {
-        return None;
+pub struct Query(String);
+
+impl Query {
+    /// Returns `None` if `text` has no words.
+    pub fn new(text: &str) -> Option<Self> {
+        Some(Self(normalize(text))).filter(|query| !query.0.is_empty())
     }
-    let occurs = |texts: &[&str]| {
-        let texts = normalize(&texts.join(" "));
-        query.split(' ').all(|word| texts.contains(word))
-    };
-    let subjects: Vec<&SearchTopic> = gallery
-        .subjects
-        .iter()
-        .filter(|subject| subject.names.iter().any(|name| matches_name(&normalize(name), &query)))
-        .collect();
-    let leads_to = |protocol: &ProtocolView, scenario: &ScenarioView| {
-        let run = format!("{}/{}", protocol.name, scenario.name);
-        subjects.iter().flat_map(|it| &it.runs).any(|it| *it == protocol.name || *it == run)
-    };
-    let of = |protocol: &'a ProtocolView| {
-        let fits = |scenario: &&ScenarioView| {
-            let ScenarioView { title, about, idea, .. } = scenario;
-            occurs(&[&protocol.title, &protocol.paper, title, about, idea])
-                || leads_to(protocol, scenario)
-        };
-        let scenarios: Vec<_> = protocol.scenarios.iter().filter(fits).collect();
-        (!scenarios.is_empty()).then_some((protocol, scenarios))
-    };
-    let is_read = |lesson: &&LessonEntry| {
-        occurs(&[&lesson.title, &lesson.about])
-            || subjects.iter().any(|subject| subject.lessons.contains(&lesson.id))
-    };
-    Some(GalleryMatches {
-        missing: subjects.iter().find_map(|subject| subject.missing.as_deref()),
-        lessons: lessons.iter().filter(is_read).collect(),
-        runs: gallery.all().filter_map(of).collect(),
-    })
-}
 
-/// Converts to lower case, replaces hyphens with spaces and collapses whitespace.
-fn normalize(text: &str) -> String {
-    let text = text.to_lowercase().replace(['-', '‑'], " ");
-    text.split_whitespace().collect::<Vec<_>>().join(" ")
-}
-
-/// Returns true if the query equals `name`, is a prefix of it, or contains it as whole words.
-/// Chinese has no spaces, so it is matched by substring.
-fn matches_name(name: &str, sought: &str) -> bool {
-    const MIN_PREFIX_LEN: usize = 3;
-    if !name.is_ascii() {
-        let is_part = sought.chars().count() > 1 && name.contains(sought);
-        return is_part || sought.contains(name);
+    /// Returns the matching entries, best first.
+    pub fn search<'a>(&self, index: &'a SearchIndex) -> Vec<&'a SearchEntry> {
+        // An algorithm precedes its scenarios in the index.
+        let mut is_algorithm_named = false;
+        let mut matches = Vec::new();
+        for entry in &index.entries {
+            let found = self.classify(entry);
+            if entry.kind == EntryKind::Algorithm {
+                is_algorithm_named = found.is_some_and(|found| found != Match::Text);
+            }
+            let inherits = is_algorithm_named && entry.kind == EntryKind::Scenario;
+            matches.extend(found.or(inherits.then_some(Match::Algorithm)).map(|it| (it, entry)));
+        }
+        let mut entries = Vec::new();
+        for rank in [Match::Name, Match::PartOfName, Match::Topic, Match::Text, Match::Algorithm] {
+            entries.extend(matches.iter().filter(|it| it.0 == rank).map(|it| it.1));
+        }
+        entries
     }
-    let has = || format!(" {sought} ").contains(&format!(" {name} "));
-    name == sought || has() || (sought.len() >= MIN_PREFIX_LEN && name.starts_with(sought))
+
+    /// Returns a note if the query names a topic that is not covered.
+    pub fn missing_topic<'a>(&self, index: &'a SearchIndex) -> Option<&'a str> {
+        index.missing.iter().find(|(names, _)| self.names_topic(names)).map(|(_, note)| &**note)
+    }
+
+    fn classify(&self, entry: &SearchEntry) -> Option<Match> {
+        let SearchEntry { names, keywords, text, .. } = entry;
+        Some(match () {
+            () if names.split('|').any(|name| name == self.0) => Match::Name,
+            () if self.occurs_in(&[names]) => Match::PartOfName,
+            () if self.names_topic(keywords) => Match::Topic,
+            () if self.occurs_in(&[names, text]) => Match::Text,
+            () => return None,
+        })
+    }
+
+    /// Returns true if every word of the query begins a word in one of the normalized `texts`.
+    pub fn occurs_in(&self, texts: &[&str]) -> bool {
+        self.0.split(' ').all(|word| {
+            let word = word.strip_suffix('s').filter(|stem| stem.len() > 3).unwrap_or(word);
+            texts.iter().any(|text| {
+                let is_start =
+                    |at: usize| !text[..at].ends_with(|it: char| it.is_ascii_alphabetic());
+                text.match_indices(word).any(|(at, _)| !word.is_ascii() || is_start(at))
+            })
+        })
+    }
+
+    /// Returns true if the query begins one of `names`, or contains one as whole words. Chinese has
+    /// no spaces, so it is matched by substring.
+    fn names_topic(&self, names: &str) -> bool {
+        const MIN_PREFIX_LEN: usize = 3;
+        let query = &self.0;
+        let padded = format!(" {query} ");
+        names.split('|').filter(|name| !name.is_empty()).any(|name| match name.is_ascii() {
+            true => {
+                padded.contains(&format!(" {name} "))
+                    || (query.len() >= MIN_PREFIX_LEN && name.starts_with(query))
+            }
+            false => query.contains(name) || (query.chars().count() > 1 && name.contains(query)),
+        })
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use bivalent_playground::{catalog, gallery, read_glossary, search_indexes};
+    use bivalent_wire::LessonEntry;
+    use bivalent_wire::fragment::LinkFragment;
     use bivalent_wire::words::Language::{Chinese, English};
+    use std::sync::LazyLock;
 
-    /// Searches the real gallery. Returns whether the subject is reported missing, and the matching
-    /// lessons and runs.
-    fn found(language: bivalent_wire::words::Language, sought: &str) -> (bool, Vec<String>) {
-        let gallery = bivalent_playground::gallery(language);
-        let lessons =
-            ["paxos", "log", "liars", "adversary", "registers", "keys", "clocks", "failures"];
-        let lessons = lessons.map(|id| LessonEntry { id: id.to_owned(), ..LessonEntry::default() });
-        let found = search_gallery(&gallery, &lessons, sought).expect("something is sought");
-        let runs = found.runs.iter().flat_map(|(protocol, scenarios)| {
-            scenarios.iter().map(|scenario| format!("{}/{}", protocol.name, scenario.name))
+    static INDEXES: LazyLock<[SearchIndex; 2]> = LazyLock::new(|| {
+        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/glossary.md");
+        let glossary = read_glossary(&std::fs::read_to_string(path).unwrap());
+        let ids = ["paxos", "log", "liars", "adversary", "registers", "keys", "clocks", "failures"];
+        let lessons = ids.map(|id| LessonEntry { id: id.to_owned(), ..LessonEntry::default() });
+        let sources = [English, Chinese].map(|language| {
+            let gallery = gallery(language);
+            let catalog = catalog(&gallery, lessons.to_vec(), &glossary, language);
+            (gallery, catalog)
         });
-        let lessons = found.lessons.iter().map(|lesson| lesson.id.clone());
-        (found.missing.is_some(), lessons.chain(runs).collect())
+        search_indexes(&sources, &glossary)
+    });
+
+    /// Returns the results as `Kind name`. A term is named by both its titles.
+    fn found(index: &SearchIndex, query: &str) -> Vec<String> {
+        let describe = |entry: &SearchEntry| {
+            let name = match LinkFragment::read(&entry.target) {
+                Ok(link) => {
+                    let name = link.fields().find(|(key, _)| *key == "name").unwrap_or_default();
+                    format!("{}/{}", link.name(), name.1)
+                }
+                Err(_) if entry.kind == EntryKind::Term => entry.names.clone(),
+                Err(_) => entry.target.clone(),
+            };
+            format!("{:?} {name}", entry.kind)
+        };
+        Query::new(query).unwrap().search(index).into_iter().map(describe).collect()
     }
 
     #[test]
-    fn syllabus_terms_find_lessons_and_runs_in_both_languages() {
-        for (sought, lesson, run) in [
+    fn standard_names_find_lessons_and_scenarios_in_both_languages() {
+        for (query, lesson, scenario) in [
             ("2pc", "adversary", "commit/blocked"),
             ("Two-phase commit", "adversary", "commit/blocked"),
             ("FLP", "adversary", "paxos/undecided"),
@@ -111,41 +144,65 @@ mod tests {
             ("etcd", "log", "raft/figure-8"),
             ("Lamport", "clocks", "lamport/happened-before"),
             ("neighbour", "keys", "pastry/half-the-leaf-set"),
+            ("AppendEntries", "log", "raft/lab-backup"),
+            ("ABD", "registers", "register/majority"),
+            ("liveness", "adversary", "paxos/duel"),
+            ("partition", "failures", "raft/old-leader"),
+            ("split vote", "log", "raft/split-votes"),
+            ("view change", "liars", "pbft/gap"),
+            ("fail-stop", "failures", "raft/too-few"),
+            ("健忘", "failures", "paxos/vote-amnesia"),
+            ("遗漏", "failures", "mutex/lost-message"),
             ("拜占庭", "liars", "pbft/three-replicas"),
             ("拜占庭将军问题", "liars", "pbft/three-replicas"),
             ("脑裂", "failures", "paxos/partition"),
             ("选主", "paxos", "paxos/distinguished"),
             ("两阶段提交", "adversary", "commit/blocked"),
         ] {
-            for language in [English, Chinese] {
-                let (is_missing, all) = found(language, sought);
-                assert!(!is_missing, "{sought}");
-                assert!(all.iter().any(|it| it == lesson), "{sought}: {all:?}");
-                assert!(all.iter().any(|it| it == run), "{sought}: {all:?}");
+            for index in &*INDEXES {
+                let all = found(index, query);
+                assert_eq!(Query::new(query).unwrap().missing_topic(index), None, "{query}");
+                assert!(all.contains(&format!("Lesson {lesson}")), "{query}: {all:?}");
+                assert!(all.contains(&format!("Scenario {scenario}")), "{query}: {all:?}");
             }
         }
     }
 
     #[test]
-    fn missing_subject_is_reported_with_closest_matches() {
-        for (sought, closest) in
-            [("Redis", "primary-backup"), ("哨兵", "primary-backup"), ("gossip", "primary-backup")]
-        {
-            for language in [English, Chinese] {
-                let (is_missing, all) = found(language, sought);
-                assert!(is_missing, "{sought}");
-                assert!(all.iter().any(|run| run.starts_with(closest)), "{sought}: {all:?}");
+    fn an_exact_name_comes_first_whatever_its_kind() {
+        for (query, first) in [
+            ("raft", "Algorithm raft"),
+            ("2PC", "Algorithm commit"),
+            ("两阶段提交", "Algorithm commit"),
+            ("AppendEntries", "Term appendentries"),
+            ("健忘", "Term amnesia"),
+            ("membership change", "Term membership change"),
+            ("forget-vote", "Bug raft/forget-vote"),
+            ("write the acceptor", "Exercise write-the-acceptor"),
+        ] {
+            for index in &*INDEXES {
+                let all = found(index, query);
+                assert!(all[0].starts_with(first), "{query}: {all:?}");
             }
         }
     }
 
     #[test]
-    fn search_requires_all_words() {
-        assert_eq!(found(English, "forgotten VOTE").1, found(English, "vote forgotten").1);
-        assert!(!found(English, "forgotten vote").1.is_empty());
-        assert_eq!(found(English, "vote xyzzy"), (false, Vec::new()));
-        assert_eq!(found(Chinese, "前缀路由").1, ["pastry/one-route"]);
-        let nothing = bivalent_playground::gallery(English);
-        assert_eq!(search_gallery(&nothing, &[], "  "), None, "nothing is sought");
+    fn a_missing_topic_is_reported_with_the_closest_matches() {
+        for query in ["Redis", "哨兵", "gossip"] {
+            for index in &*INDEXES {
+                assert!(Query::new(query).unwrap().missing_topic(index).is_some(), "{query}");
+                assert!(found(index, query).contains(&"Algorithm primary-backup".to_owned()));
+            }
+        }
+    }
+
+    #[test]
+    fn every_word_must_begin_a_word_of_the_entry() {
+        let index = &INDEXES[0];
+        assert_eq!(found(index, "forgotten VOTES"), found(index, "vote forgotten"));
+        assert!(!found(index, "forgotten vote").is_empty());
+        assert!(found(index, "vote xyzzy").is_empty() && found(index, "axos").is_empty());
+        assert!(Query::new(" ? ").is_none());
     }
 }

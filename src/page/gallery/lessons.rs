@@ -1,71 +1,89 @@
-//! The list of lessons, with the user's progress in each.
+//! The lists of an algorithm's lessons and of all lessons, with the user's progress in each.
 
+use super::data::catalog_notice;
 use super::fault_tolerance;
-use super::lesson_entry::{lesson_entry, use_lessons};
-use super::papers::PaperList;
+use super::papers::paper_list;
+use super::scenarios::list_button;
+use super::switcher::{ALL_EXERCISES, ALL_LESSONS, dialog_link};
 use crate::context::{PageContext, use_page_context};
-use crate::state::{Dialog, IdentityRc, LayoutAction};
-use crate::texts;
-use bivalent_wire::Gallery;
-use bivalent_wire::phrase;
+use crate::platform::browser;
+use crate::session::SessionHandle;
+use crate::session::lesson::{self, LessonProgress};
+use crate::state::Dialog;
 use bivalent_wire::words::Phrase;
+use bivalent_wire::{LessonEntry, phrase, say};
 use yew::prelude::*;
 
-const LOADING: Phrase = phrase!("Loading the lessons", "正在加载课程");
-const LOAD_FAILED: Phrase = phrase!(
-    "The lessons could not be loaded. Check the connection and try again.",
-    "无法加载课程。请检查网络连接后重试。"
-);
-const ABOUT_EXERCISES: Phrase = phrase!(
-    "Typical course questions and tasks, to solve or to hand out as a sheet.",
-    "课程里常出的问题和任务：可以自己做，也可以组成一份练习发给别人。"
-);
 const ABOUT: Phrase = phrase!(
     "One idea at a time, next to a live run: guess, watch what happens, then break it yourself.",
     "每次只讲一个想法，旁边就是真实的运行：先猜，再看，然后亲手弄坏它。"
 );
+const NO_LESSON: Phrase = phrase!(
+    "This algorithm has no lesson yet. Its scenarios show how it works.",
+    "这个算法还没有课程。它的场景展示了它的工作方式。"
+);
 
 #[derive(PartialEq, Properties)]
-pub struct LessonIndexProps {
-    /// The catalogue of protocols, whose papers are listed below the lessons. `None` until it is
-    /// loaded.
-    pub gallery: Option<IdentityRc<Gallery>>,
+pub struct AlgorithmLessonsProps {
+    pub protocol: AttrValue,
 }
 
-/// The lessons in their recommended order.
+/// The Lesson tab while no lesson is open.
 #[component]
-pub fn LessonIndex(props: &LessonIndexProps) -> Html {
+pub fn AlgorithmLessons(props: &AlgorithmLessonsProps) -> Html {
     let page = &use_page_context();
-    let language = page.language;
-    let list = match use_lessons(language) {
-        None => html! { <p role="status">{ LOADING.say(language) }</p> },
-        Some(None) => html! { <p role="alert">{ LOAD_FAILED.say(language) }</p> },
-        Some(Some(lessons)) => {
-            let entries = lessons.lessons.iter().map(|lesson| lesson_entry(page, lesson));
-            html! { <ol class="plain lesson-list">{ for entries }</ol> }
-        }
-    };
+    let Some(catalog) = &page.catalog else { return catalog_notice(page) };
+    let ids = catalog.algorithm(&props.protocol).map_or(&[][..], |algorithm| &algorithm.lessons);
+    let lessons = ids.iter().filter_map(|id| catalog.lesson(id));
+    let note = if ids.is_empty() { NO_LESSON } else { ABOUT };
     html! {
-        <>
-            <p class="quiet">{ ABOUT.say(language) }</p>
-            { fault_tolerance::open_table_button(page) }
-            { exercises_entry(page) }
-            { list }
-            if let Some(gallery) = &props.gallery { <PaperList gallery={gallery.clone()} /> }
-        </>
+        <div class="tab-list">
+            <p class="quiet list-note">{ note.say(page.language) }</p>
+            <ol class="plain lesson-list">{ for lessons.map(|lesson| entry(page, lesson)) }</ol>
+            <p class="list-note">{ dialog_link(page, ALL_LESSONS, Dialog::Lessons) }</p>
+        </div>
     }
 }
 
-/// The button that opens the list of exercises.
-fn exercises_entry(page: &PageContext) -> Html {
-    let session = page.session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        session.dispatch(LayoutAction::OpenDialog(Dialog::Exercises))
-    });
+/// All lessons in their recommended order, and the papers behind them.
+#[component]
+pub fn LessonIndex() -> Html {
+    let page = &use_page_context();
+    let Some(catalog) = &page.catalog else { return catalog_notice(page) };
+    let state = page.session.state();
     html! {
-        <button type="button" class="scenario" {onclick}>
-            <span class="scenario-title">{ texts::EXERCISES_LABEL.say(page.language) }</span>
-            <span class="scenario-about">{ ABOUT_EXERCISES.say(page.language) }</span>
-        </button>
+        <div class="lesson-index">
+            <p class="quiet">{ ABOUT.say(page.language) }</p>
+            <ol class="plain lesson-list">{ for catalog.lessons.iter().map(|lesson| entry(page, lesson)) }</ol>
+            { fault_tolerance::open_table_button(page) }
+            <p class="list-note">{ dialog_link(page, ALL_EXERCISES, Dialog::Exercises) }</p>
+            { for state.gallery.as_ref().map(|gallery| paper_list(page, gallery)) }
+        </div>
     }
+}
+
+/// Opens a lesson at the section that the user read last.
+pub fn resume_lesson(session: &SessionHandle, id: &str) {
+    browser::close_open_dialog();
+    lesson::open_lesson(session, id, LessonProgress::load(id).last_beat.unwrap_or(0));
+}
+
+fn entry(page: &PageContext, lesson: &LessonEntry) -> Html {
+    let language = page.language;
+    let LessonProgress { last_beat, done, .. } = LessonProgress::load(&lesson.id);
+    let (minutes, beats, done) = (lesson.minutes, lesson.beats, done.len());
+    let length = match last_beat {
+        None => {
+            say!(language, "{beats} parts, {minutes} minutes", "{beats} 小节，约 {minutes} 分钟")
+        }
+        Some(_) => say!(
+            language,
+            "{done} of {beats} parts done, {minutes} minutes",
+            "{beats} 小节已完成 {done} 小节，约 {minutes} 分钟",
+        ),
+    };
+    let (session, id) = (page.session.clone(), lesson.id.clone());
+    let onclick = Callback::from(move |_| resume_lesson(&session, &id));
+    let length = html! { <span class="scenario-expect">{ length }</span> };
+    html! { <li>{ list_button(&lesson.title, &lesson.about, length, false, onclick) }</li> }
 }

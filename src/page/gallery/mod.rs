@@ -1,9 +1,13 @@
-//! The catalogues: scenarios, lessons, papers and the fault-tolerance table.
+//! Navigation: the switcher with its search, an algorithm's lists, all lessons, the papers and the
+//! fault-tolerance table.
 
+pub mod bugs;
 pub mod counterexample;
+pub mod data;
 pub mod fault_tolerance;
 mod filter;
-mod lesson_entry;
 pub mod lessons;
 mod papers;
+mod results;
 pub mod scenarios;
+pub mod switcher;

@@ -1,10 +1,9 @@
 //! A chronological list of the papers behind the protocols, each with a lesson or a run.
 
-use super::scenarios::open_scenario;
-use crate::context::{PageContext, use_page_context};
+use super::scenarios::{list_button, open_scenario};
+use crate::context::PageContext;
 use crate::platform::browser;
 use crate::session::lesson;
-use crate::state::IdentityRc;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Gallery, MilestoneTarget, MilestoneView};
@@ -12,16 +11,9 @@ use yew::prelude::*;
 
 const TITLE: Phrase = phrase!("The field, paper by paper", "从论文看这个领域的历史");
 
-#[derive(PartialEq, Properties)]
-pub struct PaperListProps {
-    pub gallery: IdentityRc<Gallery>,
-}
-
 /// Lists the papers behind the protocols by year. Each entry opens a lesson or a run.
-#[component]
-pub fn PaperList(props: &PaperListProps) -> Html {
-    let page = &use_page_context();
-    let mut stops: Vec<_> = props.gallery.all().flat_map(|one| &one.milestones).collect();
+pub fn paper_list(page: &PageContext, gallery: &Gallery) -> Html {
+    let mut stops: Vec<_> = gallery.all().flat_map(|one| &one.milestones).collect();
     stops.sort_by_key(|stop| stop.year);
     html! {
         <section class="tour">
@@ -41,13 +33,6 @@ fn entry(page: &PageContext, stop: &MilestoneView) -> Html {
         }
         MilestoneTarget::Link(link) => open_scenario(&session, link),
     });
-    html! {
-        <li key={paper.clone()}>
-            <button type="button" class="scenario" {onclick}>
-                <span class="scenario-title">{ year }</span>
-                <span class="scenario-about">{ idea }</span>
-                <span class="scenario-expect" lang="en">{ paper }</span>
-            </button>
-        </li>
-    }
+    let paper = html! { <span class="scenario-expect" lang="en">{ paper }</span> };
+    html! { <li>{ list_button(&year.to_string(), &idea, paper, false, onclick) }</li> }
 }

@@ -1,10 +1,11 @@
 //! Keeps the address bar and the browser history in sync with the open run or lesson, and saves the
 //! run's branches under its scenario URL.
 
+use super::catalog::ALGORITHM;
 use super::{SessionHandle, layout, lesson};
 use crate::platform::browser;
 use crate::state::reading::lesson_from_url;
-use crate::state::{CourseAction, OpenLesson};
+use crate::state::{CourseAction, LayoutAction, NavigationAction, OpenLesson, SideTab};
 use bivalent_wire::{Answer, Command};
 use std::cell::{Cell, RefCell};
 
@@ -15,8 +16,28 @@ const URL_DEBOUNCE_MS: i32 = 300;
 /// The query parameters that name a lesson and the page within it.
 const LESSON: &str = "lesson";
 const BEAT: &str = "beat";
-const NO_LESSON: [(&str, Option<&str>); 4] =
-    [(LESSON, None), (BEAT, None), ("exercise", None), ("title", None)];
+/// The query parameter that names a tab of the side panel.
+const TAB: &str = "tab";
+const TAB_NAMES: [(SideTab, &str); 5] = [
+    (SideTab::Play, "play"),
+    (SideTab::Lesson, "lesson"),
+    (SideTab::Scenarios, "scenarios"),
+    (SideTab::Bugs, "bugs"),
+    (SideTab::Exercises, "exercises"),
+];
+/// The query parameter that shows a link's run on the home page.
+const HOME: &str = "home";
+
+/// Removes the query parameters that say what to show.
+const NO_LESSON: [(&str, Option<&str>); 7] = [
+    (LESSON, None),
+    (BEAT, None),
+    ("exercise", None),
+    ("title", None),
+    (ALGORITHM, None),
+    (TAB, None),
+    (HOME, None),
+];
 
 /// The state of the address bar and the browser history.
 ///
@@ -27,12 +48,13 @@ const NO_LESSON: [(&str, Option<&str>); 4] =
 pub(super) struct UrlState {
     /// The URL fragment that the page wrote or opened last.
     pub written: RefCell<String>,
-    /// The scenario URL of the fallback run that is shown because the requested URL could not be
-    /// opened.
+    /// The scenario URL of the unchanged default run, which is not written to the address bar.
     pub fallback_link: RefCell<String>,
     /// Counts scheduled writes to the address bar. Only the latest one takes effect.
     writes: Cell<u32>,
     entry: Cell<u32>,
+    /// True if the current history entry is the home page's.
+    is_home: Cell<bool>,
 }
 
 impl SessionHandle {
@@ -74,10 +96,66 @@ impl SessionHandle {
         }
         // While a lesson is open, the URL stays that of the lesson.
         if state.course.open_lesson.is_none() && link != browser::url_fragment() {
-            browser::replace_url(link, self.address.entry.get());
-            self.remember_fragment();
+            self.replace_address(link);
         }
         self.save_branches();
+    }
+
+    /// Writes `fragment` to the address bar, with the query that selects the home page or the tab.
+    fn replace_address(&self, fragment: &str) {
+        let state = self.state();
+        let is_visible = state.layout.is_side_expanded || !browser::is_narrow_layout();
+        let tab =
+            TAB_NAMES[1..].iter().find(|(tab, _)| is_visible && *tab == state.layout.side_tab);
+        let mut changes = NO_LESSON;
+        changes[5..].copy_from_slice(&[
+            (TAB, tab.map(|(_, name)| *name)),
+            (HOME, state.navigation.is_home.then_some("1")),
+        ]);
+        browser::replace_url(
+            &browser::url_with_changes(&changes, fragment),
+            self.address.entry.get(),
+        );
+        self.remember_fragment();
+    }
+
+    /// Updates the address bar after the user has selected a tab or left the home page.
+    pub fn write_tab_address(&self) {
+        let state = self.state();
+        let is_busy = self.client.borrow().is_opening_document();
+        let is_free = state.reading_tab().is_none() && !state.navigation.is_home && !is_busy;
+        let Some(link) = state.scenario_url().filter(|_| is_free) else { return };
+        // Back returns to the home page.
+        if self.address.is_home.take() {
+            self.push_opened(link);
+        }
+        self.address.fallback_link.borrow_mut().clear();
+        self.replace_address(link);
+    }
+
+    /// Selects the tab that the address names, unless a lesson or question has selected its own.
+    pub(super) fn show_addressed_tab(&self) {
+        let state = self.state();
+        let name = browser::query_parameter(TAB).unwrap_or_default();
+        let tab = TAB_NAMES.iter().find(|it| it.1 == name).map_or(SideTab::Play, |it| it.0);
+        if state.reading_tab().is_none() && tab != state.layout.side_tab {
+            self.dispatch(LayoutAction::ShowSideTab(tab));
+        }
+    }
+
+    /// Decides whether the document that `answer` opens is shown as the home page.
+    pub(super) fn update_home(&self, answer: &Answer, is_default_run: bool) {
+        if !matches!(answer, Answer::Error { .. }) {
+            self.set_home(is_default_run);
+        }
+    }
+
+    fn set_home(&self, is_default_run: bool) {
+        let has = |name| browser::query_parameter(name).is_some();
+        let is_home =
+            (is_default_run || has(HOME)) && !has(TAB) && self.state().reading_tab().is_none();
+        self.address.is_home.set(is_home);
+        self.dispatch(NavigationAction::SetHome(is_home));
     }
 
     /// Records the current URL fragment as that of the open run.
@@ -138,7 +216,8 @@ impl SessionHandle {
     /// one history entry.
     pub fn write_lesson_url(&self, lesson: &str, beat: usize) {
         let number = (beat + 1).to_string();
-        let changes = [(LESSON, Some(lesson)), (BEAT, Some(&*number))];
+        let mut changes = NO_LESSON;
+        changes[..2].copy_from_slice(&[(LESSON, Some(lesson)), (BEAT, Some(&*number))]);
         let address = browser::url_with_changes(&changes, "");
         match browser::query_parameter(LESSON).as_deref() == Some(lesson) {
             true => browser::replace_url(&address, self.address.entry.get()),
@@ -152,6 +231,13 @@ impl SessionHandle {
     pub fn write_run_url(&self) {
         let link = self.state().scenario_url().cloned().unwrap_or_default();
         let address = browser::url_with_changes(&NO_LESSON, &link);
+        browser::replace_url(&address, self.address.entry.get());
+        self.remember_fragment();
+    }
+
+    /// Replaces the name of an algorithm in the address bar with the link of its page.
+    pub(super) fn replace_algorithm_address(&self, link: &str) {
+        let address = browser::url_with_changes(&[(ALGORITHM, None)], link);
         browser::replace_url(&address, self.address.entry.get());
         self.remember_fragment();
     }
@@ -216,11 +302,13 @@ impl SessionHandle {
         }
         let fragment = browser::url_fragment();
         if state.course.open_lesson.is_none() && fragment == *self.address.written.borrow() {
-            return;
+            self.set_home(fragment.is_empty());
+        } else {
+            self.dispatch(CourseAction::SetLesson(None));
+            self.remember_fragment();
+            self.open_fragment(fragment);
         }
-        self.dispatch(CourseAction::SetLesson(None));
-        self.remember_fragment();
-        self.open_fragment(fragment);
+        self.show_addressed_tab();
     }
 
     /// Returns the scenario URL of whatever is open, or the address bar's fragment if nothing is

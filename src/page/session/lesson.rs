@@ -1,24 +1,19 @@
 //! Loads lessons, navigates between their sections and saves the user's progress.
 
 use super::SessionHandle;
+use super::catalog::fetch_data;
 use crate::platform::browser;
 use crate::state::worksheet::import_legacy_progress;
-use crate::state::{CourseAction, IdentityRc, OpenLesson, progress};
+use crate::state::{CourseAction, IdentityRc, LayoutAction, OpenLesson, progress};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ExerciseList, ExerciseView, Lesson, LessonList, Worksheet, unpack};
-use serde::de::DeserializeOwned;
+use bivalent_wire::{ExerciseList, ExerciseView, Lesson, Worksheet};
 use std::collections::{BTreeMap, BTreeSet};
 
-const NO_LESSON: Phrase = phrase!(
-    "This lesson could not be loaded. Check the connection and try again.",
-    "无法加载这一课。请检查网络连接后重试。"
-);
-
 const NO_EXERCISE: Phrase = phrase!(
-    "This exercise does not exist or could not be loaded. All exercises are listed under Lessons, Exercises.",
-    "没有这个名称的练习，或者无法加载。全部练习在“课程”的“练习”里。"
+    "This exercise does not exist or could not be loaded. All exercises are listed under Search, All exercises.",
+    "没有这个名称的练习，或者无法加载。全部练习在“搜索”的“全部练习”里。"
 );
 
 /// The user's progress in a lesson, as saved in `localStorage`.
@@ -108,13 +103,11 @@ pub fn reload_in_language(session: &SessionHandle, language: Language, id: &str)
 
 /// Fetches a lesson and, if the section index `beat` is given, opens that section's run.
 fn fetch(session: &SessionHandle, language: Language, id: &str, beat: Option<usize>) {
-    let session = session.clone();
-    fetch_lesson_file(language, id, move |lesson: Option<Lesson>| {
+    let (session, name) = (session.clone(), id.to_owned());
+    fetch_data(id, texts::language_tag(language), move |lesson: Option<Lesson>| {
         let lesson = lesson.filter(|lesson| !lesson.beats.is_empty());
         let Some(lesson) = lesson else {
-            session.dispatch(CourseAction::SetLesson(None));
-            session.report_error(NO_LESSON.say(language).to_owned());
-            return session.open_fallback_run();
+            return session.open_lesson_by_alias(&name, beat.unwrap_or(0));
         };
         let lesson = IdentityRc::new(lesson);
         let answers = LessonProgress::load(&lesson.id).answers_in(&lesson);
@@ -125,12 +118,25 @@ fn fetch(session: &SessionHandle, language: Language, id: &str, beat: Option<usi
     });
 }
 
-pub fn fetch_lesson_list(language: Language, then: impl FnOnce(Option<LessonList>) + 'static) {
-    fetch_lesson_file(language, "index", then);
+pub fn fetch_exercise_list(language: Language, then: impl FnOnce(Option<ExerciseList>) + 'static) {
+    fetch_data("exercises", texts::language_tag(language), then);
 }
 
-pub fn fetch_exercise_list(language: Language, then: impl FnOnce(Option<ExerciseList>) + 'static) {
-    fetch_lesson_file(language, "exercises", then);
+/// Opens a built-in exercise in a new history entry.
+pub fn open_exercise(session: &SessionHandle, exercise: &ExerciseView) {
+    progress::migrate_exercise_progress(exercise);
+    browser::close_open_dialog();
+    session.dispatch(LayoutAction::Close);
+    session.navigate_to(&exercise.link, false);
+}
+
+/// Opens the built-in exercise with this name in a new history entry.
+pub fn go_to_exercise(session: &SessionHandle, name: &str) {
+    let (session, name, language) = (session.clone(), name.to_owned(), session.state().language);
+    fetch_exercise_list(language, move |all| match all.as_ref().and_then(|all| all.named(&name)) {
+        Some(exercise) => open_exercise(&session, exercise),
+        None => session.report_error(NO_EXERCISE.say(language).to_owned()),
+    });
 }
 
 /// Returns the comma-separated exercise names in the URL, unless the URL also has a fragment.
@@ -170,18 +176,6 @@ pub fn open_exercises(session: &SessionHandle, names: &str, then: fn(&SessionHan
             session.open_fallback_run();
         }
         then(&session);
-    });
-}
-
-fn fetch_lesson_file<T: DeserializeOwned>(
-    language: Language,
-    name: &str,
-    then: impl FnOnce(Option<T>) + 'static,
-) {
-    let code = texts::language_tag(language);
-    let version = browser::version();
-    browser::fetch(&format!("lessons/{name}.{code}.bin?{version}"), move |bytes| {
-        then(bytes.and_then(|bytes| unpack(&bytes)));
     });
 }
 

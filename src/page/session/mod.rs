@@ -5,6 +5,7 @@
 
 mod address;
 mod api;
+pub mod catalog;
 pub mod import;
 pub mod layout;
 pub mod lesson;
@@ -99,7 +100,6 @@ impl SessionHandle {
             api::register_script_api(&session);
             session.open_on_page_load();
         }
-        session.send_request(Command::List);
         session
     }
 
@@ -230,7 +230,6 @@ impl SessionHandle {
             }
             Answer::Ran { view, met } => self.continue_run_until(view, news, met),
             Answer::Events(events) => self.dispatch(PageAction::Events(events)),
-            Answer::Gallery(gallery) => self.dispatch(PageAction::Gallery(gallery)),
             Answer::Comparison(comparison) => self.dispatch(PageAction::SetComparison(comparison)),
             Answer::Matrix(matrix) => self.dispatch(PageAction::Matrix(matrix)),
             Answer::Overlay(answer) => self.handle_overlay_response(answer),
@@ -245,6 +244,7 @@ impl SessionHandle {
             | Answer::Searched(_)
             | Answer::Outlook(_)
             | Answer::Retried { .. }
+            | Answer::Gallery(_)
             | Answer::Failures(_)
             | Answer::SideBySide(_)
             | Answer::Kept(_)
@@ -454,7 +454,7 @@ impl SessionHandle {
         }
         self.dispatch(PageAction::SetLanguage(language));
         self.send_request(Command::Speak { language });
-        self.send_request(Command::List);
+        self.load_catalog(language);
         if let Some(reading) = &self.state().course.open_lesson {
             lesson::reload_in_language(self, language, &reading.id);
         }

@@ -1,6 +1,7 @@
 //! Opens runs from URLs, browser storage and files, falls back to the default run, and restarts a
 //! failed worker.
 
+use super::catalog::{ALGORITHM, bare_name};
 use super::{SessionHandle, api, lesson};
 use crate::platform::browser;
 use crate::state::worksheet::OpenWorksheet;
@@ -22,10 +23,19 @@ impl SessionHandle {
     /// Opens the lesson or scenario named in the address bar, or else the default run.
     pub(super) fn open_on_page_load(&self) {
         self.begin_history();
+        let session = self.clone();
+        // The catalog must not compete with the first run for the connection.
+        browser::add_permanent_listener(super::SHOWN_EVENT, move |_: web_sys::Event| {
+            let state = session.state();
+            if state.navigation.catalog.is_none() {
+                session.load_catalog(state.language);
+            }
+        });
         match &self.state().course.open_lesson {
             Some(reading) => lesson::open_lesson(self, &reading.id, reading.beat),
             None => self.open_fragment(browser::url_fragment()),
         }
+        self.show_addressed_tab();
     }
 
     /// Opens the scenario in an embedded page's URL or reports an error, then enables the scripting
@@ -48,7 +58,13 @@ impl SessionHandle {
         if let Some(names) = lesson::exercises_from_url() {
             return lesson::open_exercises(self, &names, |_| {});
         }
+        if let Some(name) = bare_name(&fragment, "#") {
+            return self.open_algorithm(name);
+        }
         if fragment.len() <= 1 {
+            if let Some(name) = browser::query_parameter(ALGORITHM) {
+                return self.open_algorithm(&name);
+            }
             return self.open_scenario_url(DEFAULT_SCENARIO_URL, false);
         }
         let saved = self.saved_runs.borrow().branch_tree(&fragment).map(str::to_owned);
@@ -70,6 +86,7 @@ impl SessionHandle {
         self.leave_run(false);
         let session = self.clone();
         self.send_request_then(Command::Restore { kept: saved }, move |answer| {
+            session.update_home(answer, false);
             if matches!(answer, Answer::Error { .. }) {
                 session.open_scenario_url(&link, false);
             }
@@ -82,6 +99,7 @@ impl SessionHandle {
         self.push_run(link);
         self.leave_lesson();
         self.open_scenario_url(link, autoplay);
+        self.show_addressed_tab();
     }
 
     fn leave_lesson(&self) {
@@ -107,6 +125,7 @@ impl SessionHandle {
             browser::close_open_dialog();
             session.dispatch(LayoutAction::Close);
             session.push_opened(link);
+            session.update_home(answer, false);
             session.leave_lesson();
         });
     }
@@ -161,10 +180,10 @@ impl SessionHandle {
             let settings: Vec<_> = settings.map(|(key, value)| format!("{key}={value}")).collect();
             return Some(fragment::write(LinkEncoding::Readable, link.name(), &settings));
         }
-        let gallery = state.gallery.as_ref()?;
-        let protocol = gallery.protocols.iter().find(|one| one.name == view.protocol)?;
-        let scenario =
-            protocol.scenarios.iter().find(|one| Some(&one.name) == view.scenario.as_ref());
+        let protocols = state.gallery.iter().flat_map(|gallery| &gallery.protocols);
+        let mut scenarios =
+            protocols.filter(|one| one.name == view.protocol).flat_map(|one| &one.scenarios);
+        let scenario = scenarios.find(|one| Some(&one.name) == view.scenario.as_ref());
         Some(scenario.map_or_else(|| format!("#v1/{}", view.protocol), |one| one.link.clone()))
     }
 
@@ -188,7 +207,6 @@ impl SessionHandle {
         self.dispatch(PageAction::Recover);
         let language = self.state().language;
         self.send_request(Command::Speak { language });
-        self.send_request(Command::List);
     }
 
     /// Opens a scenario or worksheet URL, skipping any parts that cannot be parsed. With
@@ -231,21 +249,28 @@ impl SessionHandle {
             }
         }
         if link == DEFAULT_SCENARIO_URL {
-            self.send_request(Command::Open { link: DEFAULT_SCENARIO_URL.to_owned() });
-            return;
+            return self.open_default_run();
         }
         let session = self.clone();
         let link = link.to_owned();
-        self.send_request_then(Command::Mend { link: link.clone() }, move |answer| match answer {
-            Answer::View(view) => {
-                let program = view.program.as_ref().map(|program| program.source.clone());
-                session.dispatch(CourseAction::QuestionStarted(
-                    link,
-                    QuestionStart { step: view.step, program },
-                ));
+        self.send_request_then(Command::Mend { link: link.clone() }, move |answer| {
+            session.update_home(answer, false);
+            match answer {
+                Answer::View(view) => {
+                    let program = view.program.as_ref().map(|program| program.source.clone());
+                    session.dispatch(CourseAction::QuestionStarted(
+                        link,
+                        QuestionStart { step: view.step, program },
+                    ));
+                }
+                // The name may be an alias. Wait for the engine's error, so that it can be replaced.
+                Answer::Error { .. } if let Some(name) = bare_name(&link, "#v1/") => {
+                    let name = name.to_owned();
+                    browser::next_frame(move |_| session.open_algorithm(&name));
+                }
+                Answer::Error { .. } => session.open_fallback_run(),
+                _ => {}
             }
-            Answer::Error { .. } => session.open_fallback_run(),
-            _ => {}
         });
     }
 
@@ -271,15 +296,19 @@ impl SessionHandle {
     /// URL stays in the address bar. Does nothing in an embedded page.
     pub fn open_fallback_run(&self) {
         if !self.state().has_open_document() && !browser::is_embedded() {
-            let session = self.clone();
-            self.send_request_then(
-                Command::Open { link: DEFAULT_SCENARIO_URL.to_owned() },
-                move |answer| {
-                    if let Answer::View(view) = answer {
-                        session.address.fallback_link.borrow_mut().clone_from(&view.link);
-                    }
-                },
-            );
+            self.open_default_run();
         }
+    }
+
+    /// Opens the home page's run. The address bar stays as it is until the run changes.
+    fn open_default_run(&self) {
+        let session = self.clone();
+        let link = DEFAULT_SCENARIO_URL.to_owned();
+        self.send_request_then(Command::Open { link }, move |answer| {
+            if let Answer::View(view) = answer {
+                session.address.fallback_link.borrow_mut().clone_from(&view.link);
+            }
+            session.update_home(answer, true);
+        });
     }
 }

@@ -9,7 +9,7 @@ use crate::course::authoring::QuestionForm;
 use crate::course::exercises::ExerciseIndex;
 use crate::gallery::fault_tolerance::{self, FailureTable};
 use crate::gallery::lessons::LessonIndex;
-use crate::gallery::scenarios::GalleryList;
+use crate::gallery::switcher::{SWITCHER_TITLE, Switcher};
 use crate::run::branches::Branches;
 use crate::run::note::NoteForm;
 use crate::run::side_by_side::{self, ProtocolComparison};
@@ -48,7 +48,7 @@ pub fn ActiveDialog(props: &LayoutProps) -> Html {
         dialog,
         Dialog::Branches
             | Dialog::Help
-            | Dialog::Gallery
+            | Dialog::Lessons
             | Dialog::Share
             | Dialog::FaultTolerance
             | Dialog::Exercises
@@ -71,19 +71,8 @@ fn title_and_content(
     let theme = state.theme;
     let run = state.run_view().cloned();
     Some(match dialog {
-        Dialog::Gallery => {
-            let gallery = state.gallery.clone()?;
-            let protocol = protocol(state);
-            let scenario = state.document.as_ref().and_then(Document::scenario_name);
-            let scenario = scenario.map(|name| AttrValue::from(name.to_owned()));
-            (
-                texts::GALLERY_LABEL,
-                html! { <GalleryList {theme} {gallery} {protocol} {scenario} /> },
-            )
-        }
-        Dialog::Lessons => {
-            (texts::LESSONS_LABEL, html! { <LessonIndex gallery={state.gallery.clone()} /> })
-        }
+        Dialog::Gallery => (SWITCHER_TITLE, html! { <Switcher protocol={protocol(state)} /> }),
+        Dialog::Lessons => (texts::LESSONS_LABEL, html! { <LessonIndex /> }),
         Dialog::Exercises => (texts::EXERCISES_LABEL, html! { <ExerciseIndex /> }),
         Dialog::FaultTolerance => {
             (fault_tolerance::FAULT_TABLE_TITLE, html! { <FailureTable {theme} /> })

@@ -2,6 +2,7 @@
 
 use crate::components::{HomeLink, IconButton, Popover, icons};
 use crate::context::{PageContext, use_page_context};
+use crate::gallery::switcher::ALGORITHMS;
 use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_is_narrow_layout;
@@ -13,6 +14,8 @@ use bivalent_wire::words::{Language, Phrase};
 use yew::prelude::*;
 
 const SEARCH: Phrase = phrase!("Search", "搜索");
+const TAGLINE: Phrase =
+    phrase!("Break distributed algorithms in your browser", "在浏览器里破坏分布式算法");
 const MORE: Phrase = phrase!("More", "更多");
 const COUNTEREXAMPLE: Phrase = phrase!("Counterexample", "反例");
 const HISTORIES: Phrase = phrase!("Linearizability", "线性一致性");
@@ -23,6 +26,7 @@ pub struct Location {
     algorithm: String,
     /// The title of the scenario, lesson or question. Empty if it would repeat the algorithm.
     detail: String,
+    is_home: bool,
 }
 
 impl Location {
@@ -30,6 +34,9 @@ impl Location {
     /// may give away an answer.
     pub fn of(state: &PageState) -> Self {
         let language = state.language;
+        if state.shows_home() {
+            return Self { is_home: true, ..Self::default() };
+        }
         let Some(document) = &state.document else { return Self::default() };
         let algorithm = match document {
             Document::Run(view) => &view.algorithm,
@@ -46,7 +53,7 @@ impl Location {
             None => document.title(),
         };
         let detail = if detail == algorithm { "" } else { detail };
-        Self { algorithm: algorithm.to_owned(), detail: detail.to_owned() }
+        Self { algorithm: algorithm.to_owned(), detail: detail.to_owned(), is_home: false }
     }
 
     /// Returns the title of the browser's tab.
@@ -77,9 +84,14 @@ pub fn Header(props: &HeaderProps) -> Html {
             document.set_title(title);
         }
     });
-    let Location { algorithm, detail } = &props.location;
+    let Location { algorithm, detail, is_home } = &props.location;
     let settings = dialog_button(page, icons::setup(), texts::SETTINGS_LABEL, Dialog::Setup);
     let share = dialog_button(page, icons::share(), texts::SHARE_LABEL, Dialog::Share);
+    let search = search_button(page);
+    let (visible, tools) = match is_home {
+        true => (search, home_links(page)),
+        false => (share, html! { <>{ search }{ settings }</> }),
+    };
     let preferences = html! {
         <>
             { language_button(&page.session, language) }
@@ -93,29 +105,33 @@ pub fn Header(props: &HeaderProps) -> Html {
     html! {
         <header class="top">
             <HomeLink />
-            <div class="crumbs">
-                if !detail.is_empty() {
-                    { algorithm_crumb(page, algorithm) }
-                    { icons::step_forward() }
-                }
-                <h1 tabindex="-1">
+            if *is_home {
+                <p class="tagline">{ TAGLINE.say(language) }</p>
+            } else {
+                <div class="crumbs">
                     if !detail.is_empty() {
-                        { scenario_crumb(page, detail) }
-                    } else if algorithm.is_empty() {
-                        <span class="hidden">{ "Bivalent" }</span>
-                    } else {
                         { algorithm_crumb(page, algorithm) }
+                        { icons::step_forward() }
                     }
-                </h1>
-            </div>
+                    <h1 tabindex="-1">
+                        if !detail.is_empty() {
+                            { scenario_crumb(page, detail) }
+                        } else if algorithm.is_empty() {
+                            <span class="hidden">{ "Bivalent" }</span>
+                        } else {
+                            { algorithm_crumb(page, algorithm) }
+                        }
+                    </h1>
+                </div>
+            }
             <div class="top-tools">
                 if is_narrow {
-                    { share }
+                    { visible }
                     <Popover class="tool" icon={icons::more()} label={MORE.say(language)} {is_open} {ontoggle}>
-                        <div class="more-tools" {onclick}>{ search_button(page) }{ settings }{ preferences }</div>
+                        <div class="more-tools" {onclick}>{ tools }{ preferences }</div>
                     </Popover>
                 } else {
-                    { search_button(page) }{ settings }{ share }{ preferences }
+                    { tools }{ visible }{ preferences }
                 }
             </div>
         </header>
@@ -130,6 +146,21 @@ fn algorithm_crumb(page: &PageContext, title: &str) -> Html {
 /// The scenario's title, which opens the list of scenarios.
 fn scenario_crumb(page: &PageContext, title: &str) -> Html {
     crumb(page, "detail", title, || LayoutAction::ShowSideTab(SideTab::Scenarios))
+}
+
+/// The home page's buttons that open the lists of all algorithms, lessons and exercises.
+fn home_links(page: &PageContext) -> Html {
+    let link = |(label, dialog): (Phrase, Dialog)| {
+        let session = page.session.clone();
+        let onclick = move |_: MouseEvent| session.dispatch(LayoutAction::OpenDialog(dialog));
+        html! { <button type="button" class="tool worded" {onclick}>{ label.say(page.language) }</button> }
+    };
+    let links = [
+        (ALGORITHMS, Dialog::Gallery),
+        (texts::LESSONS_LABEL, Dialog::Lessons),
+        (texts::EXERCISES_LABEL, Dialog::Exercises),
+    ];
+    links.into_iter().map(link).collect()
 }
 
 fn search_button(page: &PageContext) -> Html {

@@ -39,7 +39,7 @@ pub const GLOBAL_SHORTCUTS: [(Phrase, Phrase); 17] = [
         phrase!("B, full stop", "B、句点"),
         phrase!("while presenting: a black screen, and back", "演示时：黑屏，再按恢复"),
     ),
-    (phrase!("G, S", "G、S"), phrase!("gallery, share", "示例，分享")),
+    (phrase!("/, S", "/、S"), phrase!("search, share", "搜索，分享")),
     (phrase!("?", "?"), phrase!("this help", "本帮助")),
     (
         phrase!("Esc", "Esc"),
@@ -151,11 +151,11 @@ fn handle_run_dialog_key(session: &SessionHandle, key: &str) -> bool {
     open(session, dialog)
 }
 
-/// Handles the keys that open the help, gallery and share dialogs.
+/// Handles the keys that open the help, search and share dialogs.
 fn handle_global_dialog_key(session: &SessionHandle, key: &str) -> bool {
     let dialog = match key {
         "?" => Dialog::Help,
-        "g" | "G" => Dialog::Gallery,
+        "/" | "g" | "G" => Dialog::Gallery,
         "s" | "S" => Dialog::Share,
         _ => return false,
     };

@@ -7,11 +7,12 @@ use super::model::model_summary;
 use super::run_layout::LayoutProps;
 use crate::components::{IconButton, Tabs, icons};
 use crate::context::{PageContext, use_page_context};
-use crate::course::exercises::ExerciseIndex;
+use crate::course::exercises::AlgorithmExercises;
 use crate::course::lesson::{LessonPanel, LessonSubject};
 use crate::course::question::render_question_panel;
-use crate::gallery::lessons::LessonIndex;
-use crate::gallery::scenarios::GalleryList;
+use crate::gallery::bugs::{BugList, injected_bugs};
+use crate::gallery::lessons::AlgorithmLessons;
+use crate::gallery::scenarios::ScenarioList;
 use crate::platform::throttle::{THROTTLE_MS, use_throttle};
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::flp_game::is_flp_game;
@@ -130,7 +131,7 @@ fn play_tab(state: &PageState) -> Html {
 
 fn lesson_tab(state: &PageState) -> Html {
     let Some(reading) = state.course.open_lesson.clone() else {
-        return html! { <LessonIndex gallery={state.gallery.clone()} /> };
+        return html! { <AlgorithmLessons protocol={protocol(state)} /> };
     };
     let beside = match &state.document {
         Some(Document::Run(view)) => LessonSubject::from_run(view),
@@ -141,22 +142,23 @@ fn lesson_tab(state: &PageState) -> Html {
     html! { <LessonPanel {reading} {beside} /> }
 }
 
+fn protocol(state: &PageState) -> String {
+    state.document.as_ref().map_or("", Document::protocol_name).to_owned()
+}
+
 fn scenarios_tab(state: &PageState) -> Html {
-    let (Some(gallery), Some(document)) = (state.gallery.clone(), &state.document) else {
-        return Html::default();
-    };
-    let protocol = document.protocol_name().to_owned();
-    let scenario = document.scenario_name().map(|name| AttrValue::from(name.to_owned()));
-    html! { <GalleryList theme={state.theme} {gallery} {protocol} {scenario} /> }
+    let current = state.document.as_ref().and_then(Document::scenario_name).unwrap_or_default();
+    html! { <ScenarioList key={protocol(state)} protocol={protocol(state)} current={current.to_owned()} /> }
 }
 
 fn bugs_tab(state: &PageState) -> Html {
-    scenarios_tab(state)
+    let injected = state.document.as_ref().map(injected_bugs).unwrap_or_default();
+    html! { <BugList key={protocol(state)} protocol={protocol(state)} {injected} /> }
 }
 
 fn exercises_tab(state: &PageState) -> Html {
     match state.course.open_question {
         Some(_) => render_question_panel(state),
-        None => html! { <ExerciseIndex /> },
+        None => html! { <AlgorithmExercises protocol={protocol(state)} /> },
     }
 }

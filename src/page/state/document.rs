@@ -41,12 +41,13 @@ impl Document {
         }
     }
 
-    /// Returns the name of the built-in scenario that is open, if any. Always `None` for an overlay
-    /// network.
+    /// Returns the name of the built-in scenario that is open, if any.
     pub fn scenario_name(&self) -> Option<&str> {
         match self {
             Self::Run(view) => view.scenario.as_deref(),
-            Self::Overlay(_) => None,
+            Self::Overlay(overlay) => {
+                overlay.view.link.split(['?', '&']).find_map(|field| field.strip_prefix("name="))
+            }
             Self::History(view) => view.scenario.as_deref(),
         }
     }

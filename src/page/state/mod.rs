@@ -5,6 +5,7 @@ mod course;
 mod document;
 pub mod event_log;
 mod layout;
+mod navigation;
 pub mod outcome;
 pub mod overlay;
 pub mod pacing;
@@ -19,6 +20,7 @@ pub mod worksheet;
 pub use self::course::{CourseAction, CourseState};
 pub use self::document::Document;
 pub use self::layout::{Dialog, LayoutAction, LayoutState, Pane, SideTab};
+pub use self::navigation::{NavigationAction, NavigationState};
 use self::overlay::OverlayState;
 pub use self::panes::Panel;
 pub use self::playback::{PlaybackAction, PlaybackState};
@@ -28,6 +30,7 @@ pub use self::selection::{PropertyHighlight, SelectionAction, SelectionState};
 use crate::platform::browser;
 use crate::platform::theme::Theme;
 use bivalent_draw::EventCache;
+use bivalent_wire::catalog::Catalog;
 use bivalent_wire::overlay::OverlayAnswer;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
@@ -68,6 +71,7 @@ pub struct PageState {
     pub selection: SelectionState,
     pub playback: PlaybackState,
     pub course: CourseState,
+    pub navigation: NavigationState,
     /// The catalogue of built-in protocols and scenarios, once loaded.
     pub gallery: Option<IdentityRc<Gallery>>,
     /// The events of the run that have been fetched.
@@ -105,7 +109,8 @@ pub enum PageAction {
     /// Sets a new view of the operation history.
     History(Box<HistoryView>),
     Events(EventBatch),
-    Gallery(Gallery),
+    Catalog(Gallery, IdentityRc<Catalog>),
+    Navigation(NavigationAction),
     /// Records for each user action why it is impossible, or `None` if it is possible.
     AddRefusals(Vec<(String, Option<String>)>),
     /// Sets the comparison of two branches.
@@ -157,6 +162,12 @@ impl From<CourseAction> for PageAction {
     }
 }
 
+impl From<NavigationAction> for PageAction {
+    fn from(action: NavigationAction) -> Self {
+        Self::Navigation(action)
+    }
+}
+
 impl PageState {
     /// Creates the initial state, with no document open.
     pub fn new(language: Language, theme: Theme) -> Self {
@@ -168,6 +179,7 @@ impl PageState {
             selection: SelectionState::default(),
             playback: PlaybackState::default(),
             course: CourseState::from_url(),
+            navigation: NavigationState::new(),
             gallery: None,
             log: IdentityRc::new(EventCache::default()),
             shortcuts: browser::load_local(SHORTCUTS_STORAGE_KEY)
@@ -216,6 +228,11 @@ impl PageState {
     pub fn current_counterexample(&self) -> Option<&Counterexample> {
         let (place, finding) = self.found.as_ref()?;
         (current_branch_id(self.run_view()?) == *place).then_some(&**finding)
+    }
+
+    /// Returns true if the open run is shown as the home page.
+    pub fn shows_home(&self) -> bool {
+        self.navigation.is_home && self.run_view().is_some() && !self.layout.is_presenting()
     }
 
     /// Returns true if a run, overlay network or operation history is open.
@@ -326,6 +343,9 @@ impl Reducible for PageState {
         match action {
             PageAction::Layout(action) => {
                 state.selection.is_menu_open &= !action.closes_menu();
+                // The home page has neither the side panel nor other views.
+                state.navigation.is_home &=
+                    !matches!(action, LayoutAction::ShowSideTab(_) | LayoutAction::ShowPanel(_));
                 state.layout.apply(action);
             }
             PageAction::Selection(action) => {
@@ -376,7 +396,11 @@ impl Reducible for PageState {
             PageAction::Shortcuts(on) => state.shortcuts = on,
             PageAction::ClearComparison => state.comparison = None,
             PageAction::Events(events) => state.add_events(events),
-            PageAction::Gallery(gallery) => state.gallery = Some(IdentityRc::new(gallery)),
+            PageAction::Catalog(gallery, catalog) => {
+                state.gallery = Some(IdentityRc::new(gallery));
+                state.navigation.catalog = Some(catalog);
+            }
+            PageAction::Navigation(action) => state.navigation.apply(action),
             PageAction::ResetSelection => state.reset_selection(),
             PageAction::ShowToast(message) => state.show_toast(message),
             PageAction::DismissToast(number) => {

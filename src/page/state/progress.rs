@@ -75,6 +75,13 @@ pub fn migrate_exercise_progress(exercise: &ExerciseView) {
     save(&key, &link);
 }
 
+/// Returns true if a solution of a built-in exercise is stored, in any language or version.
+pub fn is_exercise_done(exercise: &ExerciseView) -> bool {
+    let last_opened = load(&format!("bivalent.exercise.{}", exercise.name));
+    last_opened.is_some_and(|link| load(&format!("bivalent.solution.{link}")).is_some())
+        || load_solution(&exercise.link).is_some()
+}
+
 /// Retries failed writes, and returns true if all of the student's work is stored and
 /// `localStorage` accepts more.
 pub fn is_all_work_saved() -> bool {

@@ -205,18 +205,39 @@ const MODELS: [FailureMode; 8] = [
 /// model. Returns `None` after the last row.
 pub fn failure_table_row(row: u32, language: Language) -> Option<FailureRow> {
     let model = MODELS.get(row as usize)?;
-    let words = |phrase: Phrase| phrase.say(language).to_owned();
-    Some(FailureRow {
-        title: words(model.title),
-        about: words(model.about),
-        needed: words(model.needed),
-        cells: COLUMNS.iter().map(|column| cell(model, column, language)).collect(),
+    Some(describe_row(model, &COLUMNS.each_ref().map(|column| sample(model, column)), language))
+}
+
+/// Computes the whole table, in English and in Chinese.
+#[cfg(feature = "cli")]
+pub fn failure_tables() -> [Vec<FailureRow>; 2] {
+    use rayon::prelude::*;
+    let row = |model: &FailureMode| COLUMNS.each_ref().map(|column| sample(model, column));
+    let samples: Vec<_> = MODELS.par_iter().map(row).collect();
+    [Language::English, Language::Chinese].map(|language| {
+        MODELS.iter().zip(&samples).map(|(model, row)| describe_row(model, row, language)).collect()
     })
 }
 
-fn cell(model: &FailureMode, column: &Column, language: Language) -> FailureCell {
-    let runs: Vec<(String, VerdictStatus)> =
-        (0..RUNS).filter_map(|seed| simulate(model, column, seed)).collect();
+/// The link and the result of each random run of one cell.
+type Sample = Vec<(String, VerdictStatus)>;
+
+fn sample(model: &FailureMode, column: &Column) -> Sample {
+    (0..RUNS).filter_map(|seed| simulate(model, column, seed)).collect()
+}
+
+fn describe_row(model: &FailureMode, samples: &[Sample], language: Language) -> FailureRow {
+    let words = |phrase: Phrase| phrase.say(language).to_owned();
+    let columns = COLUMNS.iter().zip(samples);
+    FailureRow {
+        title: words(model.title),
+        about: words(model.about),
+        needed: words(model.needed),
+        cells: columns.map(|(column, runs)| cell(model, column, runs, language)).collect(),
+    }
+}
+
+fn cell(model: &FailureMode, column: &Column, runs: &Sample, language: Language) -> FailureCell {
     let count = |outcome| runs.iter().filter(|(_, other)| *other == outcome).count();
     let broken = count(VerdictStatus::Violated);
     let waiting = count(VerdictStatus::Pending);
@@ -266,7 +287,8 @@ fn cell(model: &FailureMode, column: &Column, language: Language) -> FailureCell
             (Some(VerdictStatus::Holds), text)
         }
     };
-    let example = runs.into_iter().find(|(_, other)| Some(*other) == outcome).map(|(link, _)| link);
+    let example =
+        runs.iter().find(|(_, other)| Some(*other) == outcome).map(|(link, _)| link.clone());
     let link = example.or(found).unwrap_or_default();
     FailureCell { protocol: column.title.say(language).to_owned(), fate: outcome, told: text, link }
 }

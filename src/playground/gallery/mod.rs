@@ -1,9 +1,19 @@
 //! The gallery: the list of all protocols and overlay networks with their example scenarios.
 
+#[cfg(feature = "cli")]
+mod catalog;
 mod failures;
+#[cfg(feature = "cli")]
+mod glossary;
+#[cfg(feature = "cli")]
+mod index;
 mod topics;
 
 pub use failures::failure_table_row;
+#[cfg(feature = "cli")]
+pub use {
+    catalog::catalog, failures::failure_tables, glossary::read_glossary, index::search_indexes,
+};
 
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{BuiltInScenario, Milestone, Protocol, ProtocolInfo};

@@ -58,6 +58,42 @@ const TOPICS: &[Topic] = &[
         &["log"],
     ),
     covered(
+        "appendentries|append entries|consistency check|nextindex|matchindex|追加条目|一致性检查",
+        &["raft", "raft/first-leader", "raft/lab-backup", "raft/exam-three-requests"],
+        &["log"],
+    ),
+    covered(
+        "requestvote|request vote|election timeout|split vote|请求投票|选举超时|选票瓜分|瓜分选票|平票",
+        &["raft/first-leader", "raft/split-votes"],
+        &["log"],
+    ),
+    covered(
+        "membership change|reconfiguration|configuration change|joint consensus|成员变更|配置变更",
+        &["raft/new-members", "raft/members-too-soon", "raft/alone"],
+        &[],
+    ),
+    covered(
+        "liveness|termination|progress|活性|可终止性|终止性",
+        &["paxos/duel", "paxos/undecided", "raft/split-votes", "commit/blocked"],
+        &["adversary", "consensus"],
+    ),
+    covered(
+        "view change|new-view|视图切换|视图变更|视图更换",
+        &[
+            "pbft/view-change",
+            "pbft/gap",
+            "pbft/two-bad-primaries",
+            "pbft/liar-in-view-change",
+            "pbft/not-highest-view",
+            "pbft/drop-prepared",
+            "pbft/no-recompute",
+            "pbft/no-join",
+            "pbft/no-null",
+        ],
+        &["liars"],
+    ),
+    covered("abd|attiya bar-noy dolev|atomic register|原子寄存器", &["register"], &["registers"]),
+    covered(
         "multi-paxos|multipaxos|multi paxos|chubby|spanner",
         &["multi-paxos", "raft/figure-8"],
         &["log", "paxos"],
@@ -93,7 +129,17 @@ const TOPICS: &[Topic] = &[
     ),
     covered(
         "split brain|split-brain|network partition|partition|脑裂|网络分区|分区",
-        &["paxos/partition", "attempts/split-vote"],
+        &["raft/old-leader", "raft/lab-reelection", "raft/bridges", "paxos/partition"],
+        &["failures", "log"],
+    ),
+    covered(
+        "omission|omission failure|send omission|receive omission|message loss|遗漏|遗漏故障|丢包",
+        &["mutex/lost-message", "raft/bridges"],
+        &["failures"],
+    ),
+    covered(
+        "fail-stop|crash-stop|failure model|fault model|崩溃-停止|故障停止|故障模型",
+        &["paxos/no-majority", "raft/too-few"],
         &["failures"],
     ),
     covered(
@@ -102,7 +148,7 @@ const TOPICS: &[Topic] = &[
         &["paxos", "failures"],
     ),
     covered(
-        "crash|crash-stop|crash-recovery|宕机|崩溃",
+        "crash|crash-recovery|fail-recover|宕机|崩溃|崩溃-恢复",
         &["paxos/crash-and-recover"],
         &["failures"],
     ),

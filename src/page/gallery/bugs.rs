@@ -1,0 +1,126 @@
+//! The Bugs tab: the bugs that can be injected into an algorithm.
+
+use super::data::catalog_notice;
+use super::filter::Query;
+use super::scenarios::open_scenario;
+use super::switcher::search_field;
+use crate::context::{PageContext, use_page_context};
+use crate::state::{Document, LayoutAction};
+use bivalent_wire::catalog::{Bug, normalize};
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{Command, ScenarioView, SeededBug, phrase, say};
+use yew::prelude::*;
+
+const ABOUT: Phrase = phrase!(
+    "Inject a bug and look for a counterexample, or watch a prepared scenario.",
+    "注入一个缺陷并寻找反例，或者观看准备好的场景。"
+);
+const NO_BUGS: Phrase = phrase!(
+    "This algorithm has no bugs to inject. Its scenarios show what can go wrong.",
+    "这个算法没有可注入的缺陷。它的场景展示了可能出现的问题。"
+);
+const FILTER: Phrase = phrase!("Filter the bugs", "筛选缺陷");
+const NO_MATCH: Phrase = phrase!("No bug matches.", "没有匹配的缺陷。");
+const INJECT: Phrase = phrase!("Inject", "注入");
+const REMOVE: Phrase = phrase!("Remove", "移除");
+const WATCH: Phrase = phrase!("Open its scenario", "打开场景");
+
+/// Longer lists have a filter.
+const UNFILTERED_BUGS: usize = 6;
+
+#[derive(PartialEq, Properties)]
+pub struct BugListProps {
+    pub protocol: AttrValue,
+    /// The injected bugs: the parameter, its value, and the value that removes the bug.
+    pub injected: Vec<[String; 3]>,
+}
+
+#[component]
+pub fn BugList(props: &BugListProps) -> Html {
+    let page = &use_page_context();
+    let language = page.language;
+    let typed = use_state_eq(String::new);
+    let state = page.session.state();
+    let protocol =
+        state.gallery.as_ref().and_then(|all| all.all().find(|it| props.protocol == it.name));
+    let algorithm = page.catalog.as_ref().and_then(|catalog| catalog.algorithm(&props.protocol));
+    let (Some(protocol), Some(algorithm)) = (protocol, algorithm) else {
+        return catalog_notice(page);
+    };
+    let query = Query::new(&typed);
+    let row = |bug: &Bug| {
+        let scenario = protocol.scenarios.iter().find(|it| Some(&it.name) == bug.scenario.as_ref());
+        let about = scenario.map_or("", |it| &it.about);
+        let text = normalize(&format!("{} {} {about}", bug.title, bug.value));
+        let injected =
+            props.injected.iter().find(|it| it[0] == bug.parameter && it[1] == bug.value);
+        let is_shown = query.as_ref().is_none_or(|query| query.occurs_in(&[&text]));
+        is_shown.then(|| entry(page, bug, scenario, injected.map(|it| &it[2])))
+    };
+    let rows: Vec<Html> = algorithm.bugs.iter().filter_map(row).collect();
+    let note = match (algorithm.bugs.is_empty(), rows.is_empty()) {
+        (true, _) => NO_BUGS,
+        (false, true) => NO_MATCH,
+        (false, false) => ABOUT,
+    };
+    html! {
+        <div class="tab-list bug-list">
+            if algorithm.bugs.len() > UNFILTERED_BUGS { { search_field(FILTER.say(language), typed.setter()) } }
+            <p class="quiet list-note">{ note.say(language) }</p>
+            <ul class="plain">{ for rows }</ul>
+        </div>
+    }
+}
+
+/// Returns the value of [`BugListProps::injected`] for a document.
+pub fn injected_bugs(document: &Document) -> Vec<[String; 3]> {
+    let (bugs, parameters) = match document {
+        Document::Run(view) => (&view.broken_rules, &view.parameters),
+        Document::Overlay(overlay) => (&overlay.view.broken_rules, &overlay.view.parameters),
+        Document::History(_) => return Vec::new(),
+    };
+    let setting = |bug: &SeededBug| {
+        let parameter = parameters.iter().find(|it| it.name == bug.parameter)?;
+        Some([bug.parameter.clone(), parameter.value.clone(), bug.restored.clone()])
+    };
+    bugs.iter().filter_map(setting).collect()
+}
+
+/// A bug's row. If the bug is injected, `restored` is the parameter value that removes it.
+fn entry(
+    page: &PageContext,
+    bug: &Bug,
+    scenario: Option<&ScenarioView>,
+    restored: Option<&String>,
+) -> Html {
+    let language = page.language;
+    let title = &bug.title;
+    let button = |label: Phrase, onclick: Callback<MouseEvent>| {
+        let label = label.say(language);
+        let name = say!(language, "{label}: {title}", "{label}：{title}");
+        html! { <button type="button" class="text-link" aria-label={name} {onclick}>{ label }</button> }
+    };
+    let (session, parameter) = (page.session.clone(), bug.parameter.clone());
+    let value = restored.unwrap_or(&bug.value).clone();
+    let toggle = Callback::from(move |_| {
+        session
+            .execute_command(Command::Set { parameter: parameter.clone(), value: value.clone() });
+        session.dispatch(LayoutAction::Close);
+    });
+    let watch = |scenario: &ScenarioView| {
+        let (session, link) = (page.session.clone(), scenario.link.clone());
+        button(WATCH, Callback::from(move |_| open_scenario(&session, &link)))
+    };
+    html! {
+        <li key={bug.value.clone()} aria-current={restored.map(|_| "true")}>
+            <p class="scenario-title">{ title }</p>
+            if let (Some(_), Some(scenario)) = (restored, scenario) {
+                <p class="scenario-about">{ crate::glossary::text(page, &scenario.about) }</p>
+            }
+            <p class="bug-actions">
+                { button(if restored.is_some() { REMOVE } else { INJECT }, toggle) }
+                { for scenario.map(watch) }
+            </p>
+        </li>
+    }
+}

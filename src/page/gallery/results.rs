@@ -1,0 +1,116 @@
+//! The search results, grouped by kind.
+
+use super::data::use_data;
+use super::filter::Query;
+use super::lessons::resume_lesson;
+use super::scenarios::{list_button, open_scenario};
+use crate::context::{PageContext, use_page_context};
+use crate::session::lesson;
+use crate::texts;
+use bivalent_wire::catalog::{EntryKind, SearchEntry, SearchIndex};
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{phrase, say};
+use yew::prelude::*;
+
+/// The number of results of each kind that are shown at first.
+const FIRST_RESULTS: usize = 6;
+
+#[derive(PartialEq, Properties)]
+pub struct SearchResultsProps {
+    pub query: AttrValue,
+}
+
+/// Lists the matches of the query. It is mounted before the user types, so that the index loads.
+#[component]
+pub fn SearchResults(props: &SearchResultsProps) -> Html {
+    let page = &use_page_context();
+    let language = page.language;
+    let index = use_data::<SearchIndex>("search", texts::language_tag(language));
+    let expanded = use_state_eq(|| None::<EntryKind>);
+    let (query, index) = match (Query::new(&props.query), index) {
+        (None, _) => return html! { <div class="results"><p class="found" role="status" /></div> },
+        (_, Err(notice)) => return html! { <div class="results">{ notice }</div> },
+        (Some(query), Ok(index)) => (query, index),
+    };
+    let found = query.search(&index);
+    let (typed, count) = (props.query.trim(), found.len());
+    let summary = match (query.missing_topic(&index), count) {
+        (Some(note), _) => note.to_owned(),
+        (None, 0) => say!(
+            language,
+            "Nothing found for “{typed}”. Try another word, or the name of an algorithm.",
+            "没有找到“{typed}”。请换一个词，或输入算法的名称。"
+        ),
+        (None, 1) => say!(language, "1 result", "1 个结果"),
+        (None, _) => say!(language, "{count} results", "{count} 个结果"),
+    };
+    // The kind with the best match comes first.
+    let mut kinds = Vec::new();
+    for entry in &found {
+        if !kinds.contains(&entry.kind) {
+            kinds.push(entry.kind);
+        }
+    }
+    let section = |kind: EntryKind| {
+        let entries = found.iter().filter(|entry| entry.kind == kind);
+        let count = entries.clone().count();
+        let shown = if *expanded == Some(kind) { count } else { FIRST_RESULTS };
+        let expanded = expanded.setter();
+        let onclick = move |_: MouseEvent| expanded.set((count > shown).then_some(kind));
+        html! {
+            <section>
+                <h3>{ heading(kind).say(language) }</h3>
+                <ul class="plain">{ for entries.take(shown).map(|entry| result(page, entry)) }</ul>
+                if count > FIRST_RESULTS {
+                    <button type="button" class="text-link" {onclick}>
+                        { match count > shown {
+                            true => say!(language, "Show all {count}", "显示全部 {count} 个"),
+                            false => say!(language, "Show fewer", "收起"),
+                        } }
+                    </button>
+                }
+            </section>
+        }
+    };
+    html! {
+        <div class="results">
+            <p class="found" role="status">{ summary }</p>
+            { for kinds.into_iter().map(section) }
+        </div>
+    }
+}
+
+fn heading(kind: EntryKind) -> Phrase {
+    match kind {
+        EntryKind::Algorithm => super::switcher::ALGORITHMS,
+        EntryKind::Term => phrase!("Terms", "术语"),
+        EntryKind::Lesson => texts::LESSONS_LABEL,
+        EntryKind::Scenario => phrase!("Scenarios", "场景"),
+        EntryKind::Bug => phrase!("Bugs", "缺陷"),
+        EntryKind::Exercise => texts::EXERCISES_LABEL,
+    }
+}
+
+fn result(page: &PageContext, entry: &SearchEntry) -> Html {
+    let SearchEntry { kind, target, title, context, about, .. } = entry;
+    let (kind, session, target) = (*kind, page.session.clone(), target.clone());
+    let onclick = Callback::from(move |_| match kind {
+        EntryKind::Algorithm => session.go_to_algorithm(&target),
+        EntryKind::Lesson => resume_lesson(&session, &target),
+        EntryKind::Exercise => lesson::go_to_exercise(&session, &target),
+        EntryKind::Scenario | EntryKind::Bug | EntryKind::Term => open_scenario(&session, &target),
+    });
+    let context = html! { <span class="scenario-of">{ context }</span> };
+    html! {
+        <li>
+            if kind == EntryKind::Term {
+                <div class="term-result">
+                    <span class="scenario-title">{ title }</span>{ context }
+                    <span class="scenario-about">{ about }</span>
+                </div>
+            } else {
+                { list_button(title, about, context, false, onclick) }
+            }
+        </li>
+    }
+}

@@ -1,0 +1,142 @@
+//! The switcher: a search field above all algorithms in their groups.
+
+use super::data::catalog_notice;
+use super::fault_tolerance::FAULT_TABLE_LABEL;
+use super::filter::Query;
+use super::results::SearchResults;
+use crate::components::icons;
+use crate::context::{PageContext, use_page_context};
+use crate::platform::browser;
+use crate::state::{Dialog, LayoutAction};
+use bivalent_wire::catalog::Algorithm;
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, HtmlInputElement};
+use yew::prelude::*;
+
+pub const SWITCHER_TITLE: Phrase = phrase!("Algorithms and search", "算法与搜索");
+pub const ALGORITHMS: Phrase = phrase!("Algorithms", "算法");
+pub const ALL_LESSONS: Phrase = phrase!("All lessons", "全部课程");
+pub const ALL_EXERCISES: Phrase = phrase!("All exercises", "全部练习");
+const PLACEHOLDER: Phrase = phrase!(
+    "Search algorithms, scenarios and terms: split vote, view change, FLP …",
+    "搜索算法、场景和术语：选举超时、视图切换、FLP……"
+);
+
+#[derive(PartialEq, Properties)]
+pub struct SwitcherProps {
+    /// The name of the algorithm whose page is open.
+    pub protocol: AttrValue,
+}
+
+#[component]
+pub fn Switcher(props: &SwitcherProps) -> Html {
+    let page = &use_page_context();
+    let language = page.language;
+    let query = use_state_eq(String::new);
+    // The dialog opens after this effect. On a touch screen, the keyboard would cover the list.
+    use_effect_with((), |()| {
+        if !browser::has_coarse_pointer() {
+            browser::next_frame(|_| browser::focus(".switcher input"));
+        }
+    });
+    let algorithms = page.catalog.as_ref().map_or(&[][..], |catalog| &catalog.algorithms);
+    let link = |algorithm: &Algorithm| algorithm_link(page, algorithm, &props.protocol);
+    let groups = algorithms.chunk_by(|a, b| a.group == b.group);
+    let group = |members: &[Algorithm]| {
+        html! {
+            <section>
+                <h3>{ &members[0].group }</h3>
+                { for members.iter().map(link) }
+            </section>
+        }
+    };
+    html! {
+        <div class="switcher" onkeydown={handle_key}>
+            { search_field(PLACEHOLDER.say(language), query.setter()) }
+            <div class="switcher-body">
+                <SearchResults query={(*query).clone()} />
+                if Query::new(&query).is_none() {
+                    if algorithms.is_empty() { { catalog_notice(page) } }
+                    <nav class="algorithm-groups" aria-label={ALGORITHMS.say(language)}>
+                        { for groups.filter(|members| !members[0].group.is_empty()).map(group) }
+                    </nav>
+                }
+            </div>
+            <div class="switcher-more">
+                { for algorithms.iter().filter(|it| it.group.is_empty()).map(link) }
+                { dialog_link(page, ALL_LESSONS, Dialog::Lessons) }
+                { dialog_link(page, ALL_EXERCISES, Dialog::Exercises) }
+                { dialog_link(page, FAULT_TABLE_LABEL, Dialog::FaultTolerance) }
+            </div>
+        </div>
+    }
+}
+
+/// A field for a search or a filter.
+pub fn search_field(label: &'static str, query: UseStateSetter<String>) -> Html {
+    let oninput = move |event: InputEvent| {
+        if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
+            query.set(field.value());
+        }
+    };
+    html! {
+        <label class="search-field">
+            { icons::search() }
+            <input type="search" aria-label={label} placeholder={label} maxlength="100" {oninput} />
+        </label>
+    }
+}
+
+/// A button that opens a dialog and looks like a link.
+pub fn dialog_link(page: &PageContext, label: Phrase, dialog: Dialog) -> Html {
+    let session = page.session.clone();
+    let onclick = move |_: MouseEvent| session.dispatch(LayoutAction::OpenDialog(dialog));
+    html! { <button type="button" class="text-link" {onclick}>{ label.say(page.language) }</button> }
+}
+
+/// Returns true, and cancels the navigation, unless a click asks for a new tab or window.
+pub fn intercept_click(event: &MouseEvent) -> bool {
+    let is_plain = !(event.ctrl_key() || event.meta_key() || event.shift_key());
+    if is_plain {
+        event.prevent_default();
+    }
+    is_plain
+}
+
+fn algorithm_link(page: &PageContext, algorithm: &Algorithm, current: &str) -> Html {
+    let (session, name) = (page.session.clone(), algorithm.name.clone());
+    let href = format!("?algorithm={name}");
+    let is_current = name == current;
+    let onclick = move |event: MouseEvent| {
+        if intercept_click(&event) {
+            session.go_to_algorithm(&name);
+        }
+    };
+    html! {
+        <a {href} {onclick} aria-current={is_current.then_some("page")}>
+            { &algorithm.title }
+            if is_current { { icons::done() } }
+        </a>
+    }
+}
+
+/// Moves the focus with the up and down arrow keys. Enter in the field opens the first result.
+fn handle_key(event: KeyboardEvent) {
+    let stops = ".switcher input, .switcher-body :is(a, button)";
+    let stops = browser::document().and_then(|page| page.query_selector_all(stops).ok());
+    let (Some(stops), Some(target)) = (stops, event.target_dyn_into::<Element>()) else { return };
+    let at = (0..stops.length()).find(|index| target.is_same_node(stops.get(*index).as_ref()));
+    let Some(at) = at.filter(|_| !event.is_composing()) else { return };
+    let stop = |index| stops.get(index).and_then(|it| it.dyn_into::<HtmlElement>().ok());
+    match event.key().as_str() {
+        "ArrowDown" => stop(at + 1).iter().for_each(|next| browser::focus_on(next)),
+        "ArrowUp" => stop(at.saturating_sub(1)).iter().for_each(|next| browser::focus_on(next)),
+        "Enter" if at == 0 && browser::has_element(".results .scenario") => {
+            stop(1).iter().for_each(HtmlElement::click);
+        }
+        _ => return,
+    }
+    event.prevent_default();
+}

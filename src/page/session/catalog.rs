@@ -1,0 +1,153 @@
+//! Loads the catalog and other static data, and opens algorithms and lessons by any of their names.
+
+use super::{SessionHandle, lesson};
+use crate::platform::browser;
+use crate::state::{CourseAction, IdentityRc, LayoutAction, NavigationAction, PageAction};
+use crate::texts;
+use bivalent_wire::catalog::Catalog;
+use bivalent_wire::words::{Language, Phrase, clip};
+use bivalent_wire::{Answer, Command, Gallery, phrase, say, unpack};
+use serde::de::DeserializeOwned;
+
+pub const CATALOG_UNAVAILABLE: Phrase = phrase!(
+    "The catalog could not be loaded. Check the connection and try again.",
+    "无法加载目录。请检查网络连接后重试。"
+);
+const LESSON_UNAVAILABLE: Phrase = phrase!(
+    "This lesson could not be loaded. Check the connection and try again.",
+    "无法加载这一课。请检查网络连接后重试。"
+);
+
+/// The query parameter that names an algorithm.
+pub(super) const ALGORITHM: &str = "algorithm";
+
+/// Fetches the file `NAME.VARIANT.bin` that the build writes beside the lessons.
+pub fn fetch_data<T: DeserializeOwned>(
+    name: &str,
+    variant: &str,
+    then: impl FnOnce(Option<T>) + 'static,
+) {
+    let version = browser::version();
+    let then: Box<dyn FnOnce(Option<Vec<u8>>)> =
+        Box::new(move |bytes| then(bytes.and_then(|bytes| unpack(&bytes))));
+    browser::fetch(&format!("lessons/{name}.{variant}.bin?{version}"), then);
+}
+
+type CatalogCallback = Box<dyn FnOnce(&SessionHandle, Option<&Catalog>)>;
+
+impl SessionHandle {
+    /// Loads the catalog into the page's state, unless the page is embedded.
+    pub fn load_catalog(&self, language: Language) {
+        if !browser::is_embedded() {
+            self.fetch_catalog(language, Box::new(|_, _| {}));
+        }
+    }
+
+    fn fetch_catalog(&self, language: Language, then: CatalogCallback) {
+        self.dispatch(NavigationAction::CatalogUnavailable(false));
+        let session = self.clone();
+        fetch_data("catalog", texts::language_tag(language), move |file| {
+            let Some((gallery, catalog)): Option<(Gallery, Catalog)> = file else {
+                session.dispatch(NavigationAction::CatalogUnavailable(true));
+                return then(&session, None);
+            };
+            let catalog = IdentityRc::new(catalog);
+            // The user may have switched the language again.
+            if session.state().language == language {
+                session.dispatch(PageAction::Catalog(gallery, catalog.clone()));
+            }
+            then(&session, Some(&catalog));
+        });
+    }
+
+    fn with_catalog(&self, then: CatalogCallback) {
+        let state = self.state();
+        match &state.navigation.catalog {
+            Some(catalog) => then(self, Some(catalog)),
+            None => self.fetch_catalog(state.language, then),
+        }
+    }
+
+    /// Opens the page of an algorithm, given any of its names, in a new history entry.
+    pub fn go_to_algorithm(&self, name: &str) {
+        self.find_algorithm(name, |session, link| {
+            browser::close_open_dialog();
+            session.dispatch(LayoutAction::Close);
+            session.navigate_to(link, false);
+        });
+    }
+
+    /// Opens the page of the algorithm that the address names, and corrects the address.
+    pub(super) fn open_algorithm(&self, name: &str) {
+        self.find_algorithm(name, |session, link| {
+            if let Some((toast, _)) = session.state().toast {
+                session.dispatch(PageAction::DismissToast(toast));
+            }
+            session.replace_algorithm_address(link);
+            session.open_scenario_url(link, false);
+        });
+    }
+
+    /// Passes the link of an algorithm's page to `open`, and then plays the run.
+    fn find_algorithm(&self, name: &str, open: fn(&SessionHandle, &str)) {
+        let name = name.to_owned();
+        self.with_catalog(Box::new(move |session, catalog| {
+            let language = session.state().language;
+            let Some(catalog) = catalog else {
+                return session.fall_back(CATALOG_UNAVAILABLE.say(language).to_owned());
+            };
+            let Some(algorithm) = catalog.algorithm(&name) else {
+                let name = clip(&name);
+                return session.fall_back(say!(
+                    language,
+                    "There is no algorithm named “{name}”. Open Search to see all algorithms.",
+                    "没有名为“{name}”的算法。打开“搜索”可以看到全部算法。"
+                ));
+            };
+            open(session, &algorithm.link);
+            let player = session.clone();
+            // The worker answers in order, so the run is open when this answer arrives.
+            session.send_request_then(Command::Look, move |answer| {
+                let can_play =
+                    matches!(answer, Answer::View(view) if !view.quiescent && !view.by_hand);
+                if can_play && !browser::prefers_reduced_motion() {
+                    browser::next_frame(move |_| player.play());
+                }
+            });
+        }));
+    }
+
+    /// Handles a lesson whose file could not be loaded: `name` may be an algorithm's.
+    pub(super) fn open_lesson_by_alias(&self, name: &str, beat: usize) {
+        let name = name.to_owned();
+        self.with_catalog(Box::new(move |session, catalog| {
+            let language = session.state().language;
+            let message = match catalog.map(|catalog| catalog.lesson(&name)) {
+                Some(Some(found)) if found.id != name => {
+                    session.set_query_parameter("lesson", &found.id);
+                    return lesson::open_lesson(session, &found.id, beat);
+                }
+                Some(None) => say!(
+                    language,
+                    "There is no lesson named “{name}”. Open Search and choose All lessons.",
+                    "没有名为“{name}”的课程。请打开“搜索”，选择“全部课程”。"
+                ),
+                _ => LESSON_UNAVAILABLE.say(language).to_owned(),
+            };
+            session.dispatch(CourseAction::SetLesson(None));
+            session.fall_back(message);
+        }));
+    }
+
+    fn fall_back(&self, message: String) {
+        self.report_error(message);
+        self.open_fallback_run();
+    }
+}
+
+/// Returns the name in a fragment that consists of nothing else, such as `#raft` or `#v1/2pc`.
+pub(super) fn bare_name<'a>(fragment: &'a str, prefix: &str) -> Option<&'a str> {
+    let name = fragment.strip_prefix(prefix)?.trim_matches('/');
+    let is_plain = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
+    (is_plain && !name.is_empty() && !browser::is_embedded()).then_some(name)
+}

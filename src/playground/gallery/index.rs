@@ -1,0 +1,107 @@
+//! Builds the search index. Each entry can be found in both languages.
+
+use super::glossary::GlossaryEntry;
+use crate::exercises::exercises;
+use bivalent_wire::catalog::{Catalog, EntryKind, SearchEntry, SearchIndex, normalize};
+use bivalent_wire::words::Language;
+use bivalent_wire::{Gallery, SearchTopic};
+
+/// Returns the English and the Chinese index, given the galleries and catalogs in that order.
+pub fn search_indexes(
+    sources: &[(Gallery, Catalog); 2],
+    glossary: &[GlossaryEntry],
+) -> [SearchIndex; 2] {
+    let [mut english, mut chinese] =
+        [(&sources[0], Language::English), (&sources[1], Language::Chinese)]
+            .map(|((gallery, catalog), language)| index(gallery, catalog, glossary, language));
+    for (english, chinese) in english.entries.iter_mut().zip(&mut chinese.entries) {
+        english.names = format!("{}|{}", english.names, chinese.names);
+        english.text = format!("{} {}", english.text, chinese.text);
+        chinese.names.clone_from(&english.names);
+        chinese.text.clone_from(&english.text);
+    }
+    [english, chinese]
+}
+
+/// Returns an index with the texts of one language. The order of its entries is the same in both.
+fn index(
+    gallery: &Gallery,
+    catalog: &Catalog,
+    glossary: &[GlossaryEntry],
+    language: Language,
+) -> SearchIndex {
+    let mut entries = protocol_entries(gallery, catalog);
+    for term in glossary.iter().map(|entry| entry.term(language)) {
+        let entry = entry(EntryKind::Term, "", &term.title, &term.translation, &term.meaning);
+        entries.push(SearchEntry { names: join(&term.names), text: String::new(), ..entry });
+    }
+    for lesson in &catalog.lessons {
+        let mut entry = entry(EntryKind::Lesson, &lesson.id, &lesson.title, "", &lesson.about);
+        entry.keywords = keywords(gallery, |topic| topic.lessons.contains(&lesson.id));
+        for algorithm in catalog.algorithms.iter().filter(|it| it.lessons.contains(&lesson.id)) {
+            entry.text += &format!(" {}", normalize(&algorithm.title));
+        }
+        entries.push(entry);
+    }
+    for exercise in exercises(language).topics.iter().flat_map(|topic| &topic.exercises) {
+        let algorithm = catalog.algorithms.iter().find(|it| it.exercises.contains(&exercise.name));
+        let context = algorithm.map_or("", |it| &it.title);
+        let (name, title) = (&exercise.name, &exercise.title);
+        entries.push(entry(EntryKind::Exercise, name, title, context, &exercise.text));
+    }
+    let missing = |topic: &SearchTopic| Some((join(&topic.names), topic.missing.clone()?));
+    SearchIndex { entries, missing: gallery.subjects.iter().filter_map(missing).collect() }
+}
+
+/// Returns the entries of all algorithms, scenarios and bugs.
+fn protocol_entries(gallery: &Gallery, catalog: &Catalog) -> Vec<SearchEntry> {
+    let mut entries = Vec::new();
+    for algorithm in &catalog.algorithms {
+        let (name, title) = (&algorithm.name, &algorithm.title);
+        let Some(protocol) = gallery.all().find(|it| it.name == *name) else { continue };
+        let mut own = entry(EntryKind::Algorithm, name, title, &algorithm.group, &protocol.about);
+        own.names += &format!("|{}", join(&algorithm.aliases));
+        own.keywords = keywords(gallery, |topic| topic.runs.contains(name));
+        own.text += &format!(" {}", normalize(&protocol.paper));
+        entries.push(own);
+        for scenario in &protocol.scenarios {
+            let run = format!("{name}/{}", scenario.name);
+            let mut entry =
+                entry(EntryKind::Scenario, &scenario.link, &scenario.title, title, &scenario.about);
+            entry.keywords = keywords(gallery, |topic| topic.runs.contains(&run));
+            entry.text += &format!(" {}", normalize(&scenario.idea));
+            entries.push(entry);
+        }
+        for bug in &algorithm.bugs {
+            let shown =
+                protocol.scenarios.iter().find(|it| Some(&it.name) == bug.scenario.as_ref());
+            let plain = format!("#v1/{name}?{}={}", bug.parameter, bug.value);
+            let (link, about) = shown.map_or((&plain, ""), |it| (&it.link, &it.about));
+            let mut entry = entry(EntryKind::Bug, link, &bug.title, title, about);
+            entry.names += &format!("|{}", normalize(&bug.value));
+            entries.push(entry);
+        }
+    }
+    entries
+}
+
+fn entry(kind: EntryKind, target: &str, title: &str, context: &str, about: &str) -> SearchEntry {
+    SearchEntry {
+        kind,
+        target: target.to_owned(),
+        title: title.to_owned(),
+        context: context.to_owned(),
+        about: about.to_owned(),
+        names: normalize(title),
+        keywords: String::new(),
+        text: normalize(&format!("{context} {about}")),
+    }
+}
+
+fn keywords(gallery: &Gallery, is_related: impl Fn(&SearchTopic) -> bool) -> String {
+    join(gallery.subjects.iter().filter(|topic| is_related(topic)).flat_map(|topic| &topic.names))
+}
+
+fn join<'a>(names: impl IntoIterator<Item = &'a String>) -> String {
+    names.into_iter().map(|name| normalize(name)).collect::<Vec<_>>().join("|")
+}

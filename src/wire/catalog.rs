@@ -1,0 +1,136 @@
+//! The catalog of algorithms and the search index. Both are generated at build time, and fetched by
+//! the page on demand.
+
+use super::lesson::LessonEntry;
+use serde::{Deserialize, Serialize};
+
+/// The page's navigation data. Its file also holds the [`Gallery`](crate::Gallery), which has the
+/// scenarios.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Catalog {
+    /// The algorithms, group by group.
+    pub algorithms: Vec<Algorithm>,
+    /// The lessons in reading order.
+    pub lessons: Vec<LessonEntry>,
+    /// The terms that are underlined in texts.
+    pub terms: Vec<Term>,
+}
+
+impl Catalog {
+    /// Finds an algorithm by its name in links or by an alias, ignoring case and punctuation.
+    pub fn algorithm(&self, name: &str) -> Option<&Algorithm> {
+        self.algorithms.iter().find(|it| it.name == name).or_else(|| {
+            let name = compact(name);
+            self.algorithms.iter().find(|it| it.aliases.contains(&name))
+        })
+    }
+
+    /// Finds a lesson by its identifier, or by a name of the algorithm that it teaches.
+    pub fn lesson(&self, name: &str) -> Option<&LessonEntry> {
+        let with_id = |id: &str| self.lessons.iter().find(|it| it.id.eq_ignore_ascii_case(id));
+        with_id(name).or_else(|| with_id(self.algorithm(name)?.lessons.first()?))
+    }
+}
+
+/// A protocol, an overlay network or the history editor.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Algorithm {
+    /// The identifier in links.
+    pub name: String,
+    pub title: String,
+    /// The title of the algorithm's group in the switcher. Empty for user-written protocols.
+    pub group: String,
+    /// The names that an address may use, in the form that [`compact`] returns.
+    pub aliases: Vec<String>,
+    /// The link that the algorithm's page opens with.
+    pub link: String,
+    /// The identifiers of its lessons, most relevant first.
+    pub lessons: Vec<String>,
+    pub bugs: Vec<Bug>,
+    /// The names of its exercises.
+    pub exercises: Vec<String>,
+}
+
+/// A bug that can be injected by setting a parameter.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Bug {
+    pub parameter: String,
+    pub value: String,
+    pub title: String,
+    /// The name of a scenario that shows the bug's effect.
+    pub scenario: Option<String>,
+}
+
+/// An entry of the glossary.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Term {
+    /// The spellings to look for in texts, in lower case.
+    pub names: Vec<String>,
+    pub title: String,
+    /// The title in the other language.
+    pub translation: String,
+    pub meaning: String,
+}
+
+/// The entries that the search can find.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct SearchIndex {
+    pub entries: Vec<SearchEntry>,
+    /// Topics that are not covered: their normalized names, separated by `|`, and a note.
+    pub missing: Vec<(String, String)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum EntryKind {
+    Algorithm,
+    Term,
+    Lesson,
+    Scenario,
+    Bug,
+    Exercise,
+}
+
+/// A search result. `names`, `keywords` and `text` are [normalized](normalize) and hold both
+/// languages.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct SearchEntry {
+    pub kind: EntryKind,
+    /// The link of a scenario or bug, or the name of an algorithm, lesson or exercise. Empty for a
+    /// term.
+    pub target: String,
+    pub title: String,
+    /// The title of the entry's algorithm, or the translation of a term.
+    pub context: String,
+    pub about: String,
+    /// The titles and aliases, separated by `|`.
+    pub names: String,
+    /// The names of related topics, separated by `|`.
+    pub keywords: String,
+    /// The descriptions.
+    pub text: String,
+}
+
+/// Converts to lower case, and replaces each run of spaces and punctuation with one space.
+pub fn normalize(text: &str) -> String {
+    let mut normal = String::new();
+    for word in text.split(is_separator).filter(|word| !word.is_empty()) {
+        if !normal.is_empty() {
+            normal.push(' ');
+        }
+        normal.push_str(word);
+    }
+    normal.make_ascii_lowercase();
+    normal
+}
+
+/// Converts to lower case, and removes spaces and punctuation.
+pub fn compact(name: &str) -> String {
+    normalize(name).replace(' ', "")
+}
+
+fn is_separator(character: char) -> bool {
+    match character.is_ascii() {
+        true => !character.is_ascii_alphanumeric(),
+        false => "‑–’“”　，。：；、？！（）".contains(character),
+    }
+}

@@ -1,0 +1,124 @@
+// The home page, an algorithm's page with its tabs and addresses, the search, and looking up a term.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { openScenario } from "./navigation.mjs";
+import { chromium, ready, until } from "./support.mjs";
+
+const back = (page) => page.evaluate(() => history.back());
+const selected = (page, name) => page.getByRole("tab", { name, selected: true }).waitFor();
+const at = (page, pattern) => until(() => pattern.test(page.url()), `the address ${pattern}`);
+
+test("the home page shows every tile without scrolling, and Raft is one click away", async (t) => {
+  const { open, url } = await chromium(t);
+  const page = await open("", { viewport: { width: 1280, height: 720 } });
+  await ready(page);
+  for (const viewport of [{ width: 1440, height: 900 }, { width: 1280, height: 720 }]) {
+    await page.setViewportSize(viewport);
+    const { y, height } = await page.locator(".tiles a").last().boundingBox();
+    assert.ok(y + height <= viewport.height, `the tiles end at ${y + height}`);
+  }
+  await page.getByRole("link", { name: /^Raft/ }).click();
+  await page.getByRole("button", { name: "Pause" }).waitFor();
+  await page.getByRole("button", { name: "Crash leader" }).click();
+  await page.locator("[data-process].status-crashed").waitFor();
+  await back(page);
+  await page.getByRole("heading", { name: "Try to stop them." }).waitFor();
+  assert.equal(page.url(), url);
+});
+
+test("a changed puzzle survives a reload, and can be inspected like any run", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open();
+  await page.getByRole("button", { name: "Crash p0" }).click();
+  await at(page, /\?home=1#v1\/attempts.*crash/);
+  await page.reload();
+  await page.locator('.home [data-process="0"].status-crashed').waitFor();
+  await page.getByRole("button", { name: "Inspect this run" }).click();
+  await selected(page, "Play");
+  await at(page, /\/#v1\/attempts/);
+  await back(page);
+  await page.locator(".home").waitFor();
+});
+
+test("tabs have addresses, and Back returns to the list from which a scenario was opened", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?algorithm=raft&tab=bugs", { reducedMotion: "reduce" });
+  await selected(page, "Bugs");
+  await page.getByRole("searchbox", { name: "Filter the bugs" }).fill("forget-vote");
+  await page.getByRole("button", { name: /^Inject:/ }).first().click();
+  await at(page, /\?tab=bugs#v1\/raft.*bug=forget-vote/);
+  await page.getByRole("button", { name: /^Remove:/ }).waitFor();
+  await accessible(page);
+  await openScenario(page, "Split vote");
+  await selected(page, "Play");
+  await at(page, /\/#v1\/raft.*name=split-votes/);
+  await back(page);
+  await selected(page, "Scenarios");
+  await page.getByRole("tab", { name: "Exercises" }).click();
+  await page.getByText(/^0 of \d+ done$/).waitFor();
+  await at(page, /\?tab=exercises#/);
+});
+
+test("natural guesses open the algorithm or its lesson, and an unknown name is explained", async (t) => {
+  const { open } = await chromium(t);
+  for (const [guess, outcome] of [
+    ["#raft", /\/#v1\/raft/],
+    ["#v1/2pc", /\/#v1\/commit/],
+    ["?lesson=pbft", /\?lesson=liars&beat=1$/],
+    ["?algorithm=nonesuch", "no algorithm named “nonesuch”"],
+    ["?lesson=nonesuch", "no lesson named “nonesuch”"],
+  ]) {
+    const page = await open(guess, { reducedMotion: "reduce" });
+    if (typeof outcome === "string") await page.locator(".toast", { hasText: outcome }).waitFor();
+    else await at(page, outcome);
+    await page.locator('[data-process="0"], .lesson-beat').first().waitFor();
+    if (typeof outcome !== "string") assert.equal(await page.locator(".toast").count(), 0, guess);
+    // A lesson's file is tried before the catalog.
+    page.faults.splice(0, Infinity, ...page.faults.filter((fault) => !fault.includes("404")));
+    await page.release();
+  }
+});
+
+test("the search works by keyboard, also with a term of the other language", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/paxos");
+  await ready(page);
+  await page.keyboard.press("/");
+  await page.locator('.switcher a[aria-current="page"]', { hasText: "Paxos" }).waitFor();
+  const field = page.locator(".switcher input:focus");
+  await field.fill("健忘");
+  await page.locator(".term-result", { hasText: "Amnesia" }).waitFor();
+  await accessible(page);
+  await field.fill("xyzzy");
+  await page.getByText("Nothing found for “xyzzy”").waitFor();
+  await field.fill("2pc");
+  await page.locator(".results .scenario").first().waitFor();
+  await page.keyboard.press("Enter");
+  await at(page, /#v1\/commit/);
+});
+
+test("an underlined term is explained by click and by keyboard", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open();
+  const term = page.locator(".lead .glossary-term", { hasText: "consensus" });
+  const definition = page.locator(".definition", { hasText: "deciding on one of the proposed values" });
+  await term.click();
+  await definition.waitFor();
+  await accessible(page);
+  await page.keyboard.press("Escape");
+  await definition.waitFor({ state: "detached" });
+  await term.press("Space");
+  await definition.waitFor();
+  await page.getByText("Step 3").waitFor();
+});
+
+test("a catalog that did not load can be requested again", async (t) => {
+  const { open } = await chromium(t, { fresh: true });
+  const before = (page) => page.route("**/catalog.*", (route) => route.abort(), { times: 1 });
+  const page = await open("?tab=scenarios#v1/raft", { before });
+  await page.getByRole("alert").getByRole("button", { name: "Try again" }).click();
+  await page.locator(".scenario", { hasText: "Split vote" }).waitFor();
+  page.faults.length = 0;
+});
