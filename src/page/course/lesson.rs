@@ -285,7 +285,7 @@ fn BeatText(props: &BeatProps) -> Html {
 
 /// Renders HTML that the build generated from Markdown without raw HTML.
 fn text(html: &str) -> Html {
-    html! { <div class="prose">{ markup(html) }</div> }
+    html! { <crate::glossary::Prose html={html.to_owned()} /> }
 }
 
 fn markup(html: &str) -> Html {

@@ -5,7 +5,7 @@ mod marking;
 
 pub use definition::TermDefinition;
 
-use crate::context::PageContext;
+use crate::context::{PageContext, use_page_context};
 use marking::{Marker, TERM_CLASS};
 use yew::prelude::*;
 
@@ -19,9 +19,17 @@ pub fn text(page: &PageContext, text: &str) -> Html {
     }
 }
 
-/// Renders trusted HTML, such as a lesson's, with its terms underlined.
-pub fn html(page: &PageContext, html: &str) -> Html {
-    Html::from_html_unchecked(mark(page, html).into())
+#[derive(PartialEq, Properties)]
+pub struct ProseProps {
+    /// Trusted HTML, such as a lesson's.
+    pub html: AttrValue,
+}
+
+/// A block of text with its terms underlined.
+#[component]
+pub fn Prose(props: &ProseProps) -> Html {
+    let marked = mark(&use_page_context(), &props.html);
+    html! { <div class="prose">{ Html::from_html_unchecked(marked.into()) }</div> }
 }
 
 fn mark(page: &PageContext, html: &str) -> String {

@@ -4,6 +4,7 @@ use super::avoidability::Avoidability;
 use super::flp_game::{ValenceSummary, is_flp_game};
 use crate::components::{IconButton, VerdictStrip, icons};
 use crate::context::{PageContext, use_page_context};
+use crate::glossary;
 use crate::platform::browser;
 use crate::state::{IdentityRc, PropertyHighlight, SelectionAction, current_branch_id};
 use crate::texts;
@@ -77,7 +78,7 @@ pub fn PropertySummary(props: &PropertyListProps) -> Html {
                     if let Some(highlight) = highlight {
                         { explanation(page, props, property, highlight) }
                     } else if *is_open {
-                        <p class="lane-why">{ &property.why }</p>
+                        <p class="lane-why">{ glossary::text(page, &property.why) }</p>
                     }
                 </>
             };
@@ -189,7 +190,7 @@ fn explanation(
         <div class="explanation" key={property.name.clone()}>
             <IconButton class="explanation-close" icon={icons::close()}
                 label={texts::CLOSE_LABEL.say(page.language)} {onclick} />
-            <p class="lane-why">{ &property.why }</p>
+            <p class="lane-why">{ glossary::text(page, &property.why) }</p>
             { evidence(page, highlight) }
             if let Some(history) = &property.history {
                 <p><a href={history.clone()}>{ HISTORY.say(page.language) }</a></p>

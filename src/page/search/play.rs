@@ -3,6 +3,7 @@
 use super::form::{SearchForm, explain_counterexample};
 use crate::components::icons;
 use crate::context::{PageContext, use_page_context};
+use crate::glossary;
 use crate::run::track::stop_class;
 use crate::session::SessionHandle;
 use crate::state::outcome::RunOutcome;
@@ -63,7 +64,7 @@ pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Htm
                         <p class="violation">{ icons::close() }{ &verdict }</p>
                     }
                     <h2 class="headline">{ title }</h2>
-                    <p class="about">{ about }</p>
+                    <p class="about">{ glossary::text(page, about) }</p>
                 </div>
             }
             if let Some(value) = &script.allow_restarts { { restart_offer(page, value) } }
@@ -139,7 +140,7 @@ fn stop_list(page: &PageContext, view: &RunView, is_violated: bool, playing: boo
                     <span class="stop-title">{ title }</span>
                     <span class="count">{ texts::format_step_number(language, step) }</span>
                 </button>
-                if is_current && !stop.caption.is_empty() { <p>{ &stop.caption }</p> }
+                if is_current && !stop.caption.is_empty() { <p>{ glossary::text(page, &stop.caption) }</p> }
             </li>
         }
     };

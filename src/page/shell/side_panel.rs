@@ -13,6 +13,7 @@ use crate::course::question::render_question_panel;
 use crate::gallery::bugs::{BugList, injected_bugs};
 use crate::gallery::lessons::AlgorithmLessons;
 use crate::gallery::scenarios::ScenarioList;
+use crate::glossary;
 use crate::platform::throttle::{THROTTLE_MS, use_throttle};
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::run::flp_game::is_flp_game;
@@ -90,7 +91,7 @@ pub fn SidePanel(props: &LayoutProps) -> Html {
 fn content(page: &PageContext, state: &PageState, tab: SideTab) -> Html {
     match tab {
         SideTab::Play => {
-            html! { <><>{ play_tab(state) }</>{ below_play(page, state) }</> }
+            html! { <><>{ play_tab(page, state) }</>{ below_play(page, state) }</> }
         }
         SideTab::Lesson => lesson_tab(state),
         SideTab::Scenarios => scenarios_tab(state),
@@ -115,7 +116,7 @@ fn below_play(page: &PageContext, state: &PageState) -> Html {
 }
 
 /// The title and description of the open document, or the result of a run.
-fn play_tab(state: &PageState) -> Html {
+fn play_tab(page: &PageContext, state: &PageState) -> Html {
     // The title may give away the answer.
     let is_concealed = state.course.has_unanswered_question() || state.course.awaits_prediction();
     let (title, about) = match &state.document {
@@ -126,7 +127,7 @@ fn play_tab(state: &PageState) -> Html {
         Some(Document::History(view)) if !is_concealed => (&view.title, &view.about),
         _ => return Html::default(),
     };
-    html! { <><h2 class="headline">{ title }</h2><p class="about">{ about }</p></> }
+    html! { <><h2 class="headline">{ title }</h2><p class="about">{ glossary::text(page, about) }</p></> }
 }
 
 fn lesson_tab(state: &PageState) -> Html {
