@@ -4,7 +4,7 @@
 
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
 import { build } from "esbuild";
 import { lower } from "./css.mjs";
@@ -58,23 +58,28 @@ async function program(name, source, define) {
   const wasm = `${stem}-${digest(module).digest("hex").slice(0, 8).toUpperCase()}.wasm`;
   writeFileSync(join(folder, wasm), module);
   rmSync(linked);
-  const constants = { ...define, PROGRAM: wasm, PROGRAM_BYTES: bytes };
-  const script = await bundle(stem, source, { define: constants, alias: { program: glue } });
+  const script = await bundle(stem, source, { define: { ...define, PROGRAM: wasm }, alias: { program: glue } });
   rmSync(glue);
   return { script, wasm, bytes };
 }
 
-/** Writes a page that starts a program. */
-function page(name, template, { script, wasm }) {
-  const preload = (file) => `<link rel="preload" href="${file}" as="fetch" type="application/wasm" crossorigin>`;
+/** Writes the HTML file that starts the program `name`, or its light variant if that was built. */
+async function page(file, template, name) {
+  const hasLight = existsSync(join(folder, `${name}_light_bg.wasm`));
+  const define = {
+    ...start,
+    IS_EMBED: name === "frame",
+    PROGRAM: await program(name, "www/program.js"),
+    LIGHT_PROGRAM: hasLight && (await program(`${name}_light`, "www/program.js")),
+  };
+  const script = await bundle(`${name}-boot`, "www/boot.js", { define });
   const head = [
     `<link rel="stylesheet" href="${sheet}" integrity="${integrity(sheet)}">`,
     // Its name stays, so that an old page whose other files are gone still finds it.
     '<script defer src="guard.js"></script>',
     `<script type="module" src="${script}" integrity="${integrity(script)}"></script>`,
-    preload(wasm),
   ];
-  writeFileSync(join(folder, name), template.replace(/<link rel="stylesheet"[^>]*>/, head.join("")));
+  writeFileSync(join(folder, file), template.replace(/<link rel="stylesheet"[^>]*>/, head.join("")));
 }
 
 let template = readFileSync(join(folder, "index.html"), "utf8");
@@ -108,8 +113,8 @@ const json = isRelease ? (await program("json", "www/program.js")).script : "";
 const programs = { ENGINE: engine, SMALL_PROGRAMS: small, JSON_PROGRAM: json, RASTER: raster };
 const start = { ...programs, EDITOR: `./${editor}`, PAGE_VERSION: version, DEVELOPMENT: !isRelease, PLAY: isPlay };
 const withoutHome = template.replace(/<!-- home -->[^]*<!-- \/home -->/, "");
-page("embed.html", withoutHome, await program("frame", "www/boot.js", start));
-page("index.html", template, await program("page", "www/boot.js", start));
+await page("embed.html", withoutHome, "frame");
+await page("index.html", template, "page");
 
 if (isRelease) await keepOffline();
 // A service worker that an earlier visit left would go on showing what it keeps.
@@ -118,8 +123,8 @@ else writeFileSync(join(folder, "sw.js"), "skipWaiting(); registration.unregiste
 /** Writes the service worker, which keeps all that the page itself needs. */
 async function keepOffline() {
   // The PNG renderer and the editor are large and seldom needed, previews are for programs that follow links, and posts and
-  // embeds for other people's pages. The full engine stands in for the small ones.
-  const others = /^(embed\.(js|html)|engine-[a-z]+-.*|frame-.*|raster-.*|editor-.*|(previews|post)\/.*)$/;
+  // embeds for other people's pages. The full page and engine stand in for the small ones.
+  const others = /^(embed\.(js|html)|engine-[a-z]+-.*|page-light-.*|frame-.*|raster-.*|editor-.*|(previews|post)\/.*)$/;
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll("\\", "/"))

@@ -1,9 +1,9 @@
-// Starts the page, or a run in somebody else's page, and the engine in a worker. The build bundles this
-// file with the glue of the program that it starts.
+// Starts the page or an embed, and the engine in a worker. A first visit gets the smallest programs that
+// can show its link.
 
-import start from "program";
-import { smallEngineFor, UpgradingWorker } from "./engines.js";
-import { offer, tell } from "./script.js";
+import { smallEngineFor, unpacked, UpgradingWorker } from "./engines.js";
+import { FULL_PROGRAM, isLightEnough, reloadWithFullProgram } from "./light.js";
+import { lastScriptCall, offer, tell } from "./script.js";
 import { announceMissingLessons, reloadOnChange } from "./play.js";
 import { advanceFirstPaint, counted, showEngineNotice } from "./progress.js";
 import { isUpdateWaiting, keepForLater, letUpdateIn } from "./update.js";
@@ -31,11 +31,17 @@ async function needed(name, loading) {
   }
 }
 
-// The service worker has stored the full engine.
-const hasFullEngine = window === top && navigator.serviceWorker?.controller;
-const small = hasFullEngine ? undefined : SMALL_PROGRAMS[await smallEngineFor(location)];
+// The service worker has stored the full page and the full engine.
+const isStored = !IS_EMBED && navigator.serviceWorker?.controller;
+const link = await unpacked(location.hash);
+const engineName = isStored ? undefined : smallEngineFor(location.search, link);
+const small = SMALL_PROGRAMS[engineName];
+const isLight = window.name !== FULL_PROGRAM && isLightEnough(link, engineName, IS_EMBED);
+const program = (isLight && LIGHT_PROGRAM) || PROGRAM;
 const firstEngine = small ?? ENGINE;
-const advance = (bytes) => advanceFirstPaint(bytes / (PROGRAM_BYTES + firstEngine.bytes));
+const advance = (bytes) => advanceFirstPaint(bytes / (program.bytes + firstEngine.bytes));
+const programModule = needed(program.wasm, compile(program.wasm, advance));
+const programScript = needed(program.script, import(address(program.script).href));
 const firstModule = needed(firstEngine.wasm, compile(firstEngine.wasm, advance));
 let isEngineThere = false;
 firstModule.then(() => (isEngineThere = true));
@@ -109,6 +115,7 @@ globalThis.bivalentPage = Object.freeze({
   },
   /** Starts a worker that makes a GIF; see www/raster.js. Only a release build has one. */
   gifEncoder: () => (RASTER ? new Worker(address(RASTER), { type: "module", name: "gif" }) : null),
+  loadFullProgram: (link) => reloadWithFullProgram(link, lastScriptCall),
   isUpdateWaiting,
   letUpdateIn,
   offer,
@@ -121,4 +128,5 @@ if (PLAY) {
 }
 if (!DEVELOPMENT) addEventListener("bivalent-shown", keepForLater, { once: true });
 
-await needed(PROGRAM, compile(PROGRAM, advance).then((module) => start({ module_or_path: module })));
+const { default: start } = await programScript;
+await needed(program.wasm, start(await programModule));

@@ -6,37 +6,40 @@ export const SMALL_ENGINES = {
   paxos: ["", "attempts", "paxos"],
   raft: ["raft", "multi-paxos"],
   pbft: ["pbft"],
-  others: [
-    "lamport", "mutex", "total-order", "physical-clocks", "diagram", "commit", "ring", "initially-dead",
-    "ben-or", "chandra-toueg", "dls", "register", "primary-backup", "memory",
-  ],
+  consensus: ["commit", "initially-dead", "ben-or", "chandra-toueg", "dls"],
+  others: ["lamport", "mutex", "total-order", "physical-clocks", "diagram", "ring", "register", "primary-backup", "memory"],
   overlays: ["pastry", "one-hop", "chord", "kademlia"],
 };
 
 /**
  * Returns the small engine that opens an address, if there is one. A wrong guess only costs a download.
- * @param {{ search: string, hash: string }} address
+ * @param {string} search
+ * @param {string} link The result of `unpacked`.
  */
-export async function smallEngineFor({ search, hash }) {
+export function smallEngineFor(search, link) {
   const query = new URLSearchParams(search);
   // Only the full engine checks tasks. The encoded text of a task starts with "I".
-  if (query.has("exercise") || /[?&]ask=I/.test(hash)) return undefined;
-  const name = query.get("lesson") ?? query.get("algorithm") ?? (await nameIn(hash).catch(() => "?"));
+  if (query.has("exercise") || /[?&]ask=I/.test(link)) return undefined;
+  const name = query.get("lesson") ?? query.get("algorithm") ?? /^#v1\/([\w-]+)/.exec(link)?.[1] ?? link;
   return Object.entries(SMALL_ENGINES).find(([, names]) => names.includes(name))?.[0];
 }
 
-/** @param {string} hash */
-async function nameIn(hash) {
-  if (hash.length <= 1) return "";
-  const [, isPacked, text] = /^#v1(z?)\/([\w-]+)/.exec(hash) ?? [];
-  if (!text) throw new Error("not a link");
-  if (!isPacked) return text;
-  const bytes = Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (it) => it.charCodeAt(0));
-  // The first chunk is enough, and a link may expand to any size.
-  const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw")).getReader();
-  const { value } = await reader.read();
-  reader.cancel().catch(() => {});
-  return new TextDecoder().decode(value).split("?")[0];
+/**
+ * Returns a link in readable form. Of a very long packed link, only the beginning is unpacked.
+ * @param {string} link
+ */
+export async function unpacked(link) {
+  const [, packed, question] = /^#v1z\/([\w-]+)(.*)/.exec(link) ?? [];
+  if (!packed) return link;
+  try {
+    const bytes = Uint8Array.from(atob(packed.replaceAll("-", "+").replaceAll("_", "/")), (it) => it.charCodeAt(0));
+    const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw")).getReader();
+    const { value } = await reader.read();
+    reader.cancel().catch(() => {});
+    return `#v1/${new TextDecoder().decode(value)}${question}`;
+  } catch {
+    return link;
+  }
 }
 
 /**

@@ -1,4 +1,4 @@
-// Starts a program that is loaded on demand. The build bundles this file with the glue of that program.
+// Starts a program. The build bundles this file with the glue of that program.
 
 import start from "program";
 

@@ -33,6 +33,10 @@ const CALLS = {
 };
 
 let ask = null;
+let lastCall = -Infinity;
+
+/** Returns the time of the latest call. */
+export const lastScriptCall = () => lastCall;
 
 /** A run, as scripts see it; its events are `step`, `verdict`, `decided` and `error`. */
 class Run extends EventTarget {
@@ -80,6 +84,7 @@ export function tell(event, detail) {
 
 async function call(name, argument) {
   if (!ask) throw new Error("the run is not there yet");
+  lastCall = performance.now();
   const checked = CALLS[name](argument);
   const isCommand = typeof checked === "string";
   const json = await translator(isCommand);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deflateRawSync } from "node:zlib";
-import { smallEngineFor } from "../../www/engines.js";
+import { smallEngineFor, unpacked } from "../../www/engines.js";
 import { accessible } from "./axe.mjs";
 import { chromium, until } from "./support.mjs";
 
@@ -16,6 +16,7 @@ test("an address selects its engine", async () => {
     "#v1/multi-paxos?n=3": "raft",
     [packed]: "pbft",
     "?lesson=raft": "raft",
+    "?algorithm=dls": "consensus",
     "#v1/pastry": "overlays",
     "#v1/own": undefined,
     "#v1/paxos?ask=IVRhc2s": undefined,
@@ -23,7 +24,8 @@ test("an address selects its engine", async () => {
     "?exercise=any": undefined,
   };
   for (const [address, engine] of Object.entries(expected)) {
-    assert.equal(await smallEngineFor(new URL(address, "http://localhost/")), engine, address);
+    const { search, hash } = new URL(address, "http://localhost/");
+    assert.equal(smallEngineFor(search, await unpacked(hash)), engine, address);
   }
 });
 

@@ -87,10 +87,10 @@ for (const [name, browser] of Object.entries({ Chromium: chromium, Firefox: fire
         return asking.map(([kind, link]) => ({ ...one, kind, link }));
       }
       // A sample: each file of the home page with every other fault, and the kinds of links in turn.
-      if (!/^(index|page|engine-paxos|guard|style)/.test(one.file)) return [];
+      if (!/^(index|page-boot|page-light|engine-paxos|guard|style)/.test(one.file)) return [];
       const isChosen = (files.indexOf(one.file) + faults.indexOf(one.fault)) % 2 === 0;
       if (name === "Firefox" ? one.fault !== "missing" : !isChosen) return [];
-      const [kind, link] = one.file.startsWith("engine") ? kinds[0] : kinds[nth % kinds.length];
+      const [kind, link] = /^(engine|page-light)/.test(one.file) ? kinds[0] : kinds[nth % kinds.length];
       return [{ ...one, kind, link }];
     });
     for (const { file, fault, kind, link } of chosen) {

@@ -20,8 +20,8 @@ function publish(folder) {
     const text = changes.reduce((text, [from, to]) => text.replaceAll(from, to), readFileSync(path(name), "utf8"));
     writeFileSync(path(name), text);
   };
-  const old = readdirSync(folder).find((name) => /^page-.*\.js$/.test(name));
-  const script = "page-00000000.js";
+  const old = readdirSync(folder).find((name) => /^page-boot-.*\.js$/.test(name));
+  const script = "page-boot-00000000.js";
   const was = [integrity(old), integrity("index.html")];
   const oldVersion = /version:"([0-9a-f]{12})"/.exec(readFileSync(path("sw.js"), "utf8"))[1];
   const newVersion = "0".repeat(12);

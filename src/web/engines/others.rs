@@ -9,12 +9,7 @@ fn main() {
     protocols::total_order::PART.link();
     protocols::physical_clocks::PART.link();
     protocols::diagram::PART.link();
-    protocols::commit::PART.link();
     protocols::ring::PART.link();
-    protocols::initially_dead::PART.link();
-    protocols::ben_or::PART.link();
-    protocols::chandra_toueg::PART.link();
-    protocols::dls::PART.link();
     protocols::register::PART.link();
     protocols::primary_backup::PART.link();
     protocols::memory::PART.link();

@@ -1,0 +1,39 @@
+// @ts-check
+// Chooses between the light program, which shows only plain runs of built-in protocols, and the full one.
+// See src/page/components/full_only.rs.
+
+/** The name of a window that needs the full program. Unlike storage, it is available in every frame. */
+export const FULL_PROGRAM = "bivalent-full";
+
+/** A reload would lose a script's next call, so it waits until scripts have been quiet for this long. */
+const QUIET_MS = 500;
+
+/**
+ * Tells whether the light program can show a link. A wrong guess only costs a reload.
+ * @param {string} link The link's text, unpacked.
+ * @param {string | undefined} engine The small engine that opens it.
+ * @param {boolean} isEmbed
+ */
+export function isLightEnough(link, engine, isEmbed) {
+  if (!engine || engine === "overlays" || /[?&]ask=/.test(link)) return false;
+  return !isEmbed || !/[?&]fig-view=(?!stage|logs)/.test(link);
+}
+
+let wanted = "";
+let timer = 0;
+
+/**
+ * Reloads the page with the full program.
+ * @param {string} link The link to open then, or "" to keep the address.
+ * @param {() => number} lastScriptCall
+ */
+export function reloadWithFullProgram(link, lastScriptCall) {
+  wanted = link;
+  timer ||= window.setInterval(() => {
+    if (performance.now() - lastScriptCall() < QUIET_MS) return;
+    clearInterval(timer);
+    window.name = FULL_PROGRAM;
+    if (wanted) history.replaceState(history.state, "", wanted);
+    location.reload();
+  }, 50);
+}
