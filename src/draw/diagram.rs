@@ -15,6 +15,7 @@ use super::shape::{
 };
 use super::style::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
 use super::wrap::max_text_width;
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::{DiagramAxis, EventKind, EventView, ProcessView, StatusChange};
 use std::collections::BTreeMap;
 
@@ -206,7 +207,7 @@ impl<'a> DiagramPainter<'a> {
             }
         }
         // Group shapes of the same style, so that they are drawn in one batch.
-        self.shapes[first..].sort_by_key(|shape| shape.role);
+        self.shapes[first..].compact_sort_by_key(|shape| shape.role);
     }
 
     /// Returns the x coordinates at which each process crashed, recovered, paused or resumed.
@@ -312,7 +313,7 @@ impl<'a> DiagramPainter<'a> {
                 self.message_arrow(&arrow, tone, is_chosen, &mut arrows);
             }
         }
-        arrows.sort_by_key(|shape: &Shape| (shape.tone, shape.role));
+        arrows.compact_sort_by_key(|shape: &Shape| (shape.tone, shape.role));
         self.shapes.append(&mut arrows);
     }
 
@@ -430,7 +431,7 @@ impl<'a> DiagramPainter<'a> {
                 event_symbol(event, at, self.layout.detail.dot, &mut add);
             }
         }
-        dots.sort_by_key(|shape| (shape.tone, shape.role));
+        dots.compact_sort_by_key(|shape| (shape.tone, shape.role));
         self.shapes.append(&mut dots);
     }
 
@@ -459,7 +460,7 @@ impl<'a> DiagramPainter<'a> {
                 },
             );
         }
-        badges.sort_by_key(|shape| shape.tone);
+        badges.compact_sort_by_key(|shape| shape.tone);
         self.shapes.append(&mut badges);
     }
 

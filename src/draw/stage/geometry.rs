@@ -5,6 +5,7 @@ use crate::ring::unit_circle_point;
 use crate::shape::{Point, vector_length};
 use crate::visible_range;
 use bivalent_wire::ProcessView;
+use bivalent_wire::compact::CompactSort;
 
 /// The side length of the square in which processes are positioned.
 const WORLD_SIZE: i32 = 1000;
@@ -360,7 +361,7 @@ pub fn extend_line(from: Point, to: Point, (width, height): (f64, f64)) -> (Poin
 /// Returns the corners of the convex hull of the points, in order.
 pub fn convex_hull(points: &[Point]) -> Vec<Point> {
     let mut sorted = points.to_vec();
-    sorted.sort_by(|a, b| a.0.total_cmp(&b.0).then(a.1.total_cmp(&b.1)));
+    sorted.compact_sort_by(|a, b| a.0.total_cmp(&b.0).then(a.1.total_cmp(&b.1)));
     let mut corners = half_hull(sorted.iter());
     corners.pop();
     let mut lower = half_hull(sorted.iter().rev());

@@ -13,6 +13,7 @@ use super::placement::Spot;
 use super::process_label::ProcessLabel;
 use super::scale::link_legend_area;
 use crate::shape::Point;
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::Language;
 use bivalent_wire::{IdentityRc, MessageView, ProcessView, RunView};
 use std::collections::{BTreeMap, BTreeSet};
@@ -433,7 +434,7 @@ impl StageLayout {
         let timers = self.view.processes.iter().flat_map(|process| &process.timers);
         let mut dues: Vec<u64> = messages.iter().filter(|m| !m.held).map(|m| m.due).collect();
         dues.extend(timers.map(|timer| timer.due));
-        dues.sort_unstable();
+        dues.compact_sort();
         let turn = |message: &MessageView| dues.partition_point(|due| *due < message.due) as f64;
         messages.iter().map(turn).collect()
     }
@@ -486,7 +487,7 @@ pub fn partition_groups(view: &RunView) -> Vec<Vec<u32>> {
             apart = far;
             next += 1;
         }
-        group.sort_unstable();
+        group.compact_sort();
         groups.push(group);
     }
     if groups.len() > 1 { groups } else { Vec::new() }
@@ -499,7 +500,9 @@ fn messages_by_link(view: &RunView) -> Vec<Vec<usize>> {
         links.entry((message.from, message.to)).or_default().push(index);
     }
     let sorted = |mut link: Vec<usize>| {
-        link.sort_by_key(|&index| (view.messages[index].held, view.messages[index].due, index));
+        link.compact_sort_by_key(|&index| {
+            (view.messages[index].held, view.messages[index].due, index)
+        });
         link
     };
     links.into_values().map(sorted).collect()

@@ -3,6 +3,7 @@
 use super::geometry::{Rect, Track, point_at_turn};
 use super::layout::{MessageToken, StageLayout};
 use crate::shape::{Point, vector_length};
+use bivalent_wire::compact::CompactSort;
 
 /// The radius of a message's click target.
 pub const HIT_RADIUS: f64 = 15.0;
@@ -31,7 +32,7 @@ impl StageLayout {
         // Circles that must not contain the centre of a message.
         let mut taken: Vec<(Point, f64)> = Vec::new();
         if !self.is_crowded() {
-            tokens.sort_by_key(|(_, it)| {
+            tokens.compact_sort_by_key(|(_, it)| {
                 (self.view.messages[it.message_index].sent_step, it.message_index)
             });
             taken.extend(self.points.iter().map(|at| (*at, self.viewport.radius + 1.0)));

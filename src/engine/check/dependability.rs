@@ -3,6 +3,7 @@
 use super::verdict::{Monitor, PropertyVerdict};
 use crate::sim::{GlobalState, LocalState, Process, ProcessId, ProcessStatus, digest_of};
 use bivalent_wire::VerdictStatus;
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 
@@ -117,7 +118,7 @@ impl DependabilityMonitor {
         let steps = [self.fault.map(|(step, ..)| step), error, failure];
         let mut steps: Vec<u32> =
             steps.into_iter().take(self.stage as usize + 1).flatten().collect();
-        steps.sort_unstable();
+        steps.compact_sort();
         steps.dedup();
         steps
     }

@@ -5,6 +5,7 @@ use super::verdict::PropertyVerdict;
 use crate::sim::{ProcessId, digest_of};
 use bivalent_consistency::{IncrementalChecker, Operation, OrderConstraint, RegisterAction, Value};
 use bivalent_history::{self as history, RecordedHistory};
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{HistoryValue, OperationKind, OperationView, VerdictStatus};
 use bivalent_wire::{phrase, say};
@@ -140,7 +141,7 @@ impl RegisterHistory {
         };
         let all = conflict.operations.iter().map(|index| self.steps_of(*index));
         let mut steps: Vec<u32> = all.flat_map(|(from, to)| [from, to]).collect();
-        steps.sort_unstable();
+        steps.compact_sort();
         steps.dedup();
         steps
     }

@@ -12,6 +12,7 @@ use crate::sim::{
     GlobalState, LocalState, Process, ProcessId, ProcessSet, ProcessStatus, Recovery, digest_of,
 };
 use bivalent_consistency::{OrderConstraint, RegisterAction};
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{OperationView, VerdictStatus};
@@ -226,7 +227,7 @@ impl RegisterTermination {
         let text = text.collect::<Vec<_>>().join(&say!(language, "; ", "；"));
         let gone = reasons.iter().flat_map(|(_, it)| it.crashed.iter());
         let mut steps: Vec<u32> = gone.filter_map(|p| self.stopped.get(&p).copied()).collect();
-        steps.sort_unstable();
+        steps.compact_sort();
         steps.dedup();
         (say!(language, "{text}.", "{text}。"), steps)
     }

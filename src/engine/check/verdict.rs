@@ -2,6 +2,7 @@
 
 use super::value::Value;
 use crate::sim::{GlobalState, LocalState, MessageId, Process, ProcessId, ProcessSet, digest_of};
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{OperationView, TimeSeriesView, VerdictStatus};
@@ -37,7 +38,7 @@ impl PropertyVerdict {
         let Self { status, why, witness } = self;
         let why = say!(language, "{why} {cause}.", "{why}{cause}。");
         let mut witness = [witness, steps].concat();
-        witness.sort_unstable();
+        witness.compact_sort();
         witness.dedup();
         Self { status, why, witness }
     }

@@ -22,6 +22,7 @@ pub use crate::{RecordedHistory, is_history};
 pub use gallery::gallery;
 
 use crate::{HistoryError, read};
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::{
     FragmentError, LinkEncoding, LinkFragment, PARTIAL_LINK_WARNING, shareable_link, write,
@@ -153,7 +154,7 @@ impl DrawnHistory {
             (one.client, one.start, one.end.unwrap_or(u32::MAX))
         };
         let mut all: Vec<usize> = (0..self.operations.len()).collect();
-        all.sort_by_key(key);
+        all.compact_sort_by_key(key);
         let overlaps = |pair: &&[usize]| {
             let one = &self.operations[pair[0]];
             let other = &self.operations[pair[1]];
@@ -171,7 +172,7 @@ impl DrawnHistory {
         let others = others.filter(|(at, one)| *at != index && one.client == now.client);
         let mut taken: Vec<(u32, u32)> =
             others.map(|(_, one)| (one.start, one.end.unwrap_or(one.start))).collect();
-        taken.sort_unstable();
+        taken.compact_sort();
         let mut start = now.start;
         let mut end = now.end;
         let previous = previous.filter(|previous| previous.client == now.client);

@@ -4,6 +4,7 @@ use super::scenarios::{list_button, open_scenario};
 use crate::context::PageContext;
 use crate::platform::browser;
 use crate::session::lesson;
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Gallery, MilestoneTarget, MilestoneView};
@@ -14,7 +15,7 @@ const TITLE: Phrase = phrase!("The field, paper by paper", "从论文看这个�
 /// Lists the papers behind the protocols by year. Each entry opens a lesson or a run.
 pub fn paper_list(page: &PageContext, gallery: &Gallery) -> Html {
     let mut stops: Vec<_> = gallery.all().flat_map(|one| &one.milestones).collect();
-    stops.sort_by_key(|stop| stop.year);
+    stops.compact_sort_by_key(|stop| stop.year);
     html! {
         <section class="tour">
             <h3>{ TITLE.say(page.language) }</h3>

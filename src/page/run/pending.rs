@@ -5,6 +5,7 @@ use crate::components::ValueBadge;
 use crate::context::{PageContext, use_page_context};
 use crate::state::{IdentityRc, Selection, SelectionAction};
 use crate::texts;
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::intervention::{Action, MessageId, TimerId};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{MessageView, ProcessView, RunView, TimerView};
@@ -80,7 +81,7 @@ fn pending_events(view: &RunView) -> Vec<PendingEvent<'_>> {
         process.timers.iter().map(move |timer| PendingEvent::Timer(process, timer))
     });
     let mut all: Vec<_> = view.messages.iter().map(PendingEvent::Message).chain(timers).collect();
-    all.sort_by_key(|event| (event.is_held(), event.due()));
+    all.compact_sort_by_key(|event| (event.is_held(), event.due()));
     all
 }
 

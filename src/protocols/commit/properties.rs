@@ -7,6 +7,7 @@ use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{
     GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, Schedule, digest_of,
 };
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::property::{AGREEMENT, ASSUMPTIONS};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -61,7 +62,7 @@ impl Monitor<CommitProcess> for Agreement {
         let status = self.status(engine);
         let both = self.committed.iter().chain(&self.aborted);
         let mut witness: Vec<u32> = both.map(|(step, _)| *step).collect();
-        witness.sort_unstable();
+        witness.compact_sort();
         witness.dedup();
         let why = match (self.committed, self.aborted) {
             (Some((at, p)), Some((then, q))) => {
@@ -350,7 +351,7 @@ impl Monitor<CommitProcess> for Assumptions {
         };
         let forgotten = engine.storage_losses().iter().map(|(step, _)| *step);
         let mut witness: Vec<u32> = self.steps.iter().copied().chain(forgotten).collect();
-        witness.sort_unstable();
+        witness.compact_sort();
         witness.dedup();
         PropertyVerdict { status, why, witness }
     }

@@ -3,6 +3,7 @@
 use bivalent_engine::run::{LogReader, LoggedEffect, ProtocolText, describe_action};
 use bivalent_engine::sim::{Action, Event, HONEST_BEHAVIOUR, LossReason, MessageId, ProcessId};
 use bivalent_protocols::{AnyInput, AnyMessage, AnyProcess, AnyProtocol};
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, Phrase, list};
@@ -115,7 +116,7 @@ fn causes(log: LogReader<'_, AnyProtocol>, step: u32, event: &Event<AnyProcess>)
         _ => None,
     };
     let mut causes: Vec<u32> = log.previous_step_of_process(step).into_iter().chain(sent).collect();
-    causes.sort_unstable();
+    causes.compact_sort();
     causes.dedup();
     causes.retain(|cause| *cause < step);
     causes

@@ -22,6 +22,7 @@ use bivalent_engine::sim::{
 };
 use bivalent_history::lab;
 use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::fragment::{self, FragmentError};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
@@ -249,7 +250,7 @@ impl OpenRun {
         if listed.len() <= MAX_MESSAGES {
             return buffer.iter().map(show).collect();
         }
-        listed.sort_unstable();
+        listed.compact_sort();
         listed.truncate(MAX_MESSAGES);
         let keys: BTreeSet<u32> = listed.into_iter().map(|(_, _, key)| key).collect();
         buffer.iter().filter(|(key, _)| keys.contains(key)).map(show).collect()

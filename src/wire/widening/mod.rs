@@ -15,6 +15,7 @@ pub use report::{
 };
 pub use tuning::{SEARCHES_PER_PROGRAM_CHECK, SEARCHES_PER_TASK_CHECK};
 
+use crate::compact::CompactSort;
 use crate::words::{Language, Phrase, list};
 use crate::{Counterexample, FaultBudget, RoundResult, SearchRound, SearchScope, SearchTarget};
 use crate::{phrase, say};
@@ -174,7 +175,7 @@ impl FaultBudget {
             })
             .filter(|faults| faults.sum() <= most)
             .collect();
-        all.sort_by_key(|faults| faults.sum());
+        all.compact_sort_by_key(|faults| faults.sum());
         all
     }
 }

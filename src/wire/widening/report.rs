@@ -1,6 +1,7 @@
 //! Describes the result and bounds of a search that found no counterexample.
 
 use super::{SearchPortfolio, UNLIMITED};
+use crate::compact::CompactSort;
 use crate::words::{Language, Phrase, group_digits, list, one_of};
 use crate::{SearchBounds, SearchScope, SearchTarget};
 use crate::{phrase, say};
@@ -162,7 +163,7 @@ impl SearchPortfolio {
         }
         let properties = &self.properties;
         let mut excluded = self.verified.clone();
-        excluded.sort_by_key(|faults| std::cmp::Reverse(faults.sum()));
+        excluded.compact_sort_by_key(|faults| std::cmp::Reverse(faults.sum()));
         let all = excluded.iter().take(MAX_LISTED).map(|faults| faults.describe_limits(language));
         let all = one_of(language, all.filter(|description| !description.is_empty()));
         let all = match (all.is_empty(), language) {

@@ -7,6 +7,7 @@ use super::{Ballot, Consensus, ConsensusEvent, Value};
 use crate::check::verdict::describe_storage_losses;
 use crate::check::{Monitor, PropertyVerdict, VerdictClaim};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::property::AGREEMENT;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -190,7 +191,7 @@ impl<P: Consensus> Monitor<P> for Agreement {
                 }
             }
         };
-        witness.sort_unstable();
+        witness.compact_sort();
         witness.dedup();
         PropertyVerdict { status: Monitor::<P>::status(self, engine), why, witness }
     }

@@ -4,6 +4,7 @@ use super::{Consensus, ConsensusEvent, DecisionProspect, ProgressObstacle, Value
 use crate::check::waits::{append_blocking_faults, can_hear_from};
 use crate::check::{MessageWait, Monitor, PropertyVerdict, VerdictClaim, VerdictStatus};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, digest_of};
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, list, one_of};
 use bivalent_wire::{phrase, say};
@@ -357,7 +358,7 @@ impl<P: Consensus> Monitor<P> for Termination {
             VerdictStatus::Impossible => self.impossible(engine, language),
             _ => (self.pending(engine, language), decisions()),
         };
-        witness.sort_unstable();
+        witness.compact_sort();
         witness.dedup();
         PropertyVerdict { status, why, witness }
     }

@@ -3,6 +3,7 @@
 use super::{FaultTolerance, Replication, ReplicationEvent, RequestId, tolerance};
 use crate::check::{Monitor, PropertyVerdict, VerdictClaim, VerdictStatus};
 use crate::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus, digest_of};
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -136,7 +137,7 @@ impl<P: Replication> Monitor<P> for RequestTermination {
         let waiting: Vec<RequestId> = self.waiting(engine).collect();
         if status == VerdictStatus::Impossible {
             let (why, mut witness) = self.impossible(engine, language);
-            witness.sort_unstable();
+            witness.compact_sort();
             witness.dedup();
             return PropertyVerdict { status, why, witness };
         }

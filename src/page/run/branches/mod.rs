@@ -9,6 +9,7 @@ use crate::context::{PageContext, use_page_context};
 use crate::platform::viewport::{use_element_size, use_is_narrow_layout};
 use crate::state::{IdentityRc, LayoutAction, PageAction};
 use crate::texts;
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{BranchComparison, BranchView, Command, RunView};
 use bivalent_wire::{phrase, say};
@@ -171,7 +172,7 @@ fn add_with_children<'a>(
     order.push(branch);
     let mut children: Vec<_> =
         branches.iter().filter(|child| child.parent == Some(branch.id)).collect();
-    children.sort_by_key(|child| (std::cmp::Reverse(child.at), child.id));
+    children.compact_sort_by_key(|child| (std::cmp::Reverse(child.at), child.id));
     for child in children {
         add_with_children(child, branches, order);
     }

@@ -6,6 +6,7 @@ use crate::components::format_tenths;
 use crate::context::use_page_context;
 use crate::state::IdentityRc;
 use crate::texts;
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::{BranchView, Command, RunView};
 use yew::prelude::*;
 
@@ -64,7 +65,7 @@ pub fn BranchStrip(props: &BranchStripProps) -> Html {
 fn visible_branches(branches: &[BranchView]) -> Vec<&BranchView> {
     let mut latest: Vec<u32> = branches.iter().map(|branch| branch.id).collect();
     let is_current = |id: u32| branches.iter().any(|branch| branch.id == id && branch.current);
-    latest.sort_by_key(|id| (!is_current(*id), std::cmp::Reverse(*id)));
+    latest.compact_sort_by_key(|id| (!is_current(*id), std::cmp::Reverse(*id)));
     latest.truncate(MAX_BRANCHES);
     sort_in_tree_order(branches).into_iter().filter(|branch| latest.contains(&branch.id)).collect()
 }
