@@ -92,3 +92,25 @@ test("a link of another protocol opens in the same page", async (t) => {
   await page.evaluate(() => void (location.hash = "#v1/raft"));
   await until(() => page.evaluate(async () => (await bivalent.view()).protocol === "raft"), "Raft");
 });
+
+test("the light page reloads as the full one for an overlay, and Back returns to the run", async (t) => {
+  const { open } = await chromium(t, { fresh: true });
+  const page = await open("#v1/paxos?n=3&at=6", { light: true });
+  await page.locator('[data-process="0"]').waitFor();
+  const programs = () =>
+    page.evaluate(() => performance.getEntriesByType("resource").flatMap((it) => it.name.match(/page-.*wasm/) ?? []));
+  assert.match((await programs()).join(), /^page-light-\w+\.wasm$/);
+  await page.evaluate(() => void (location.hash = "#v1/pastry?nodes=64"));
+  await page.locator("canvas.over").waitFor();
+  assert.match((await programs()).join(), /^page-\w+\.wasm$/);
+  await page.goBack();
+  await until(() => page.evaluate(async () => (await bivalent.view())?.step === 6).catch(() => false), "the run");
+});
+
+test("the light frame reloads as the full one when a script opens a history", async (t) => {
+  const { open } = await chromium(t, { fresh: true });
+  const page = await open("embed.html?embed=1#v1/paxos");
+  await page.locator('[data-process="0"]').waitFor();
+  assert.ok((await page.evaluate(() => bivalent.command({ open: { link: "#v1/history" } }))).lab);
+  await page.locator(".lab").waitFor();
+});

@@ -37,7 +37,7 @@ const settled = (page) => until(() => outcome(page), "the run or a reason");
 
 /** Opens a link while a file is spoiled, and again once the server is well. */
 async function visit(open, link, trouble) {
-  const page = await open(link);
+  const page = await open(link, { light: true });
   const found = await settled(page);
   page.faults.length = 0;
   trouble.file = null;
@@ -107,7 +107,7 @@ const opened = (page) => until(async () => (await outcome(page)) === "open", "th
 
 test("a first visit opens another protocol after the network is lost", async (t) => {
   const { open } = await chromium(t, { server: { revalidate: true } });
-  const page = await open("", { serviceWorkers: "allow" });
+  const page = await open("", { serviceWorkers: "allow", light: true });
   await opened(page);
   await until(() => page.evaluate(() => Boolean(navigator.serviceWorker.controller)), "the service worker");
   await page.context().setOffline(true);
@@ -119,7 +119,7 @@ test("a first visit opens another protocol after the network is lost", async (t)
 test("who was here before finds every kind of run without a network, in a new tab and after F5", async (t) => {
   // A server that has files asked for anew is one whose cache time is over.
   const { open } = await chromium(t, { server: { revalidate: true } });
-  const page = await open("", { serviceWorkers: "allow" });
+  const page = await open("", { serviceWorkers: "allow", light: true });
   await opened(page);
   await kept(page);
   const home = page.url().replace(/#.*/, "");

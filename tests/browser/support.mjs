@@ -13,6 +13,7 @@ import puppeteer from "puppeteer-core";
 import { launch } from "../../tools/chromium.mjs";
 import { serve } from "../../tools/serve.mjs";
 import { SHARE_PROCESS, borrow, create } from "./profiles.mjs";
+import { FULL_PROGRAM } from "../../www/light.js";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
 export const dist = process.env.BIVALENT_DIST ?? join(root, "dist");
@@ -75,6 +76,8 @@ export async function ready(page) {
  * be emptied by a test that provokes faults on purpose.  With `card` the browser draws with a graphics card; `letters` is how high its letters
  * are, in pixels. `server` goes to `serve`.
  *
+ * With `light`, the page may start as the light program, as it does on a first visit.
+ *
  * Profiles come from a pool (profiles.mjs), unless the test is about loading or sets `fresh`. `page.release()` closes a page
  * early and returns its profile to the pool.
  */
@@ -124,6 +127,7 @@ export async function chromium(t, { base = "/", root = dist, friends = [], card 
         // A frame may be kept from keeping anything.
       }
     }, options.panels ?? "diagram inspector tabs");
+    if (!options.light) await page.addInitScript(useFullPage, FULL_PROGRAM);
     await page.exposeFunction("bivalentTestFault", (text) => page.faults.push(text));
     await page.addInitScript(() => {
       addEventListener("securitypolicyviolation", ({ violatedDirective, blockedURI }) =>
@@ -161,10 +165,11 @@ export async function firefox(t, { base = "/", root = dist, friends = [], server
     for (const page of pages) assert.deepEqual(page.faults, []);
   });
 
-  async function open(hash = "", { viewport } = {}) {
+  async function open(hash = "", { viewport, light } = {}) {
     const page = await profile.newPage();
     page.setDefaultTimeout(patience);
     if (viewport) await page.setViewport(viewport);
+    if (!light) await page.evaluateOnNewDocument(useFullPage, FULL_PROGRAM);
     page.faults = [];
     pages.push(page);
     page.on("console", (message) => {
@@ -184,6 +189,11 @@ function watch(page, requested, served) {
   const isServed = served.some((url) => new URL(url).origin === origin);
   const inside = isServed || ["data:", "blob:", "file:"].includes(protocol);
   if (!inside) page.faults.push(`request to another host: ${requested}`);
+}
+
+/** The light page reloads when it meets an overlay or a question, which would interrupt a test. */
+function useFullPage(name) {
+  if (window === top && !location.pathname.endsWith("embed.html")) window.name = name;
 }
 
 /** Has the worker's answers reach the page `late`, as on a slow machine. */
