@@ -1,7 +1,7 @@
 //! A minimal `wasm-bindgen` command, for machines that cannot download the official binary.
 //!
 //! It calls the same library as the official command and compiles in a third of the time. It
-//! accepts only the options that Trunk and `tools/raster.sh` pass.
+//! accepts only the options that Trunk and the scripts in `tools/` pass.
 
 use std::env;
 use std::error::Error;
