@@ -93,11 +93,13 @@ pub fn App() -> Html {
 fn document(page: &PageContext, state: &PageState) -> Html {
     let course = &state.course;
     match &state.document {
-        Some(Document::Overlay(overlay)) => html! {
-            <OverlayPage key={lesson_section_key(state)} theme={state.theme} overlay={overlay.clone()}
-                reading={course.open_lesson.clone()} layout={state.layout.clone()}
-                bugs={bug_buttons(page, state, &overlay.view.broken_rules, has_variants(&overlay.view))} />
-        },
+        Some(Document::Overlay(overlay)) => crate::components::full_only(state, || {
+            html! {
+                <OverlayPage key={lesson_section_key(state)} theme={state.theme} overlay={overlay.clone()}
+                    reading={course.open_lesson.clone()} layout={state.layout.clone()}
+                    bugs={bug_buttons(page, state, &overlay.view.broken_rules, has_variants(&overlay.view))} />
+            }
+        }),
         Some(Document::History(view)) => html! {
             <div class="places lab-places">
                 <HistoryEditor view={view.clone()} waits={course.has_unanswered_question() || course.awaits_prediction()} />

@@ -48,6 +48,7 @@ mod shell;
 mod state;
 mod texts;
 
+pub use components::link_all_views;
 pub use state::pacing;
 
 use platform::browser;

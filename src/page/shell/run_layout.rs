@@ -169,9 +169,10 @@ impl PanelRenderer<'_> {
                 None => None,
             };
         let key = task.as_ref().map(|task| task.link.clone()).unwrap_or_default();
-        Some(
-            html! { <ProgramPanel {key} {program} {task} restarts={self.page.session.worker_restart_count()} /> },
-        )
+        Some(crate::components::full_only(
+            self.state,
+            || html! { <ProgramPanel {key} {program} {task} restarts={self.page.session.worker_restart_count()} /> },
+        ))
     }
 
     fn game(&self) -> Html {

@@ -31,7 +31,10 @@ pub fn render_question_panel(state: &PageState) -> Html {
     let link = state.scenario_url().filter(|_| !is_busy).cloned().map(AttrValue::from);
     let key = asked.opened.clone();
     let worksheet = state.course.open_worksheet.clone();
-    html! { <QuestionPanel {key} {asked} {link} {worksheet} /> }
+    crate::components::full_only(
+        state,
+        || html! { <QuestionPanel {key} {asked} {link} {worksheet} /> },
+    )
 }
 
 #[derive(PartialEq, Properties)]
