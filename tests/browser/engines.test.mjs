@@ -101,7 +101,7 @@ test("the light page reloads as the full one for an overlay, and Back returns to
     page.evaluate(() => performance.getEntriesByType("resource").flatMap((it) => it.name.match(/page-.*wasm/) ?? []));
   assert.match((await programs()).join(), /^page-light-\w+\.wasm$/);
   await page.evaluate(() => void (location.hash = "#v1/pastry?nodes=64"));
-  await page.locator("canvas.over").waitFor();
+  await page.locator("canvas.ring").waitFor();
   assert.match((await programs()).join(), /^page-\w+\.wasm$/);
   await page.goBack();
   await until(() => page.evaluate(async () => (await bivalent.view())?.step === 6).catch(() => false), "the run");
