@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 const MAIN_VIEWS: Phrase = phrase!("Main views", "主要视图");
 const OTHER_VIEWS: Phrase = phrase!("Other views", "其他视图");
+const VIEWS: Phrase = phrase!("Views", "切换视图");
 const DIVIDER: Phrase = phrase!("Divider between the two panes", "两个窗格之间的分隔线");
 const SIDE_BY_SIDE: Phrase = phrase!("Show both pictures side by side", "并排显示两幅图");
 const RESTORE: Phrase = phrase!("Restore all views", "还原所有视图");
@@ -96,8 +97,10 @@ pub fn Panes(props: &PanesProps) -> Html {
     let language = use_page_context().language;
     let room = use_node_ref();
     let alone = if props.second.is_some() { props.alone } else { Some(Pane::First) };
+    let shows_tabs = use_state_eq(|| false);
+    let has_tabs = *shows_tabs;
     html! {
-        <div class={classes!("places", props.class.clone())} data-alone={alone.map(Pane::name)}>
+        <div class={classes!("places", props.class.clone(), has_tabs.then_some("with-tabs"))} data-alone={alone.map(Pane::name)}>
             <div ref={room.clone()} class="panes">
                 { props.first.clone() }
                 if let Some(second) = &props.second {
@@ -107,6 +110,9 @@ pub fn Panes(props: &PanesProps) -> Html {
                 }
             </div>
             { props.status.clone() }
+            // Only a phone has this button, and it shows the tabs on demand.
+            <button type="button" class="text-link views-toggle" aria-expanded={has_tabs.to_string()}
+                onclick={move |_| shows_tabs.set(!has_tabs)}>{ VIEWS.say(language) }</button>
         </div>
     }
 }

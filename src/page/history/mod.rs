@@ -104,29 +104,31 @@ pub fn HistoryEditor(props: &HistoryEditorProps) -> Html {
     }
     let operation = chosen.and_then(|place| Some((place, view.operations.get(place)?.clone())));
     html! {
-        <div class="lab">
-            <section ref={room} class="lab-room" aria-label={OPERATIONS.say(language)}>
-                { rows(view, &line, *chosen, !props.waits) }
-            </section>
-            <div class="lab-tools">
-                { object_select(page, view) }
-                { for view.object.deeds()[..2].iter().map(|kind| add_operation_button(page, view, &choose, *kind)) }
-                <button type="button" class="deed" aria-pressed={is_picking.to_string()} onclick={propose}>
-                    { PROPOSE.say(language) }
-                </button>
-                <span class="lab-undo">
-                    { tool(page, icons::undo(), texts::UNDO_LABEL, Command::Undo, view.can_undo) }
-                    { tool(page, icons::redo(), texts::REDO_LABEL, Command::Redo, view.can_redo) }
-                </span>
+        <div class="lab drawn">
+            <div class="lab-board">
+                <section ref={room} class="lab-room" aria-label={OPERATIONS.say(language)}>
+                    { rows(view, &line, *chosen, !props.waits) }
+                </section>
+                <div class="lab-tools">
+                    { object_select(page, view) }
+                    { for view.object.deeds()[..2].iter().map(|kind| add_operation_button(page, view, &choose, *kind)) }
+                    <button type="button" class="deed" aria-pressed={is_picking.to_string()} onclick={propose}>
+                        { PROPOSE.say(language) }
+                    </button>
+                    <span class="lab-undo">
+                        { tool(page, icons::undo(), texts::UNDO_LABEL, Command::Undo, view.can_undo) }
+                        { tool(page, icons::redo(), texts::REDO_LABEL, Command::Redo, view.can_redo) }
+                    </span>
+                </div>
+                if let Some((place, operation)) = operation.filter(|_| !is_picking) {
+                    <OperationForm {place} {operation} onremove={move |()| choose.set(None)} />
+                } else {
+                    <p class="quiet lab-about">
+                        if is_picking { { ORDER_HINT.say(language) } } else { { initial_state_text(view, language) }{ DRAG_HINT.say(language) } }
+                    </p>
+                }
             </div>
-            if let Some((place, operation)) = operation.filter(|_| !is_picking) {
-                <OperationForm {place} {operation} onremove={move |()| choose.set(None)} />
-            } else {
-                <p class="quiet lab-about">
-                    if is_picking { { ORDER_HINT.say(language) } } else { { initial_state_text(view, language) }{ DRAG_HINT.say(language) } }
-                </p>
-            }
-            { judged }
+            <div class="lab-verdicts">{ judged }</div>
         </div>
     }
 }

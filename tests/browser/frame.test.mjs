@@ -1,0 +1,84 @@
+// The frame that all algorithms share: what opens first, the row of actions, the status line.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { showView } from "./frame.mjs";
+import { handle, menu, opened, rewritten } from "./story.mjs";
+import { chromium, until } from "./support.mjs";
+
+const FIRST_VISIT = { panels: "", reducedMotion: "reduce" };
+const action = (page, name) => page.locator(".actions").getByRole("button", { name, exact: true });
+
+test("each algorithm opens with the views it is known by, and names itself", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/raft?name=leader-crashes", FIRST_VISIT);
+  await until(async () => (await page.title()) === "Raft › Leader crash · Bivalent", "the tab's title");
+  const tabs = page.locator('.place [role=tab][aria-selected="true"]');
+  for (const [name, expected] of [
+    ["pbft", "Diagram,Log"],
+    ["paxos", "Network,Processes"],
+    ["lamport", "Diagram,Events"],
+    ["physical-clocks", "Skew,Network"],
+    ["diagram", "Diagram"],
+    ["own", "Program,Network"],
+    ["raft", "Network,Log"],
+  ]) {
+    await page.evaluate((name) => { location.hash = `#v1/${name}`; }, name);
+    await until(async () => (await tabs.allTextContents()).join() === expected, `${name} to open with ${expected}`);
+  }
+});
+
+test("one click sends a request to the leader or crashes it; without a leader, a process is chosen", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "#v1/raft?at=30", FIRST_VISIT);
+  await action(page, "Client request").click();
+  await rewritten(page, /31:ask\.3\.command\.\d/);
+  await action(page, "Crash leader").click();
+  await page.locator('[data-process="3"].status-crashed').waitFor();
+
+  await action(page, "Crash leader").press("Enter");
+  await menu(page).getByText("There is no leader now.").waitFor();
+  await accessible(page);
+  await page.keyboard.press("Enter");
+  await page.locator('[data-process="0"].status-crashed').waitFor();
+  assert.equal(await page.evaluate(() => document.activeElement.textContent), "Crash leader");
+
+  await action(page, "Partition").click();
+  await menu(page).getByLabel("p1").check();
+  await menu(page).getByRole("button", { name: "Partition", exact: true }).click();
+  await rewritten(page, /split\.1/);
+});
+
+test("an injected bug stays in the row of actions until it is removed", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "#v1/raft?bug=forget-vote", FIRST_VISIT);
+  await action(page, "Remove the bug").click();
+  await action(page, "Inject a bug").click();
+  await page.getByRole("tab", { name: "Bugs", selected: true }).waitFor();
+  await rewritten(page, /^(?!.*bug=)/);
+});
+
+test("menus, reasons and other tabs neither move nor cover the network", async (t) => {
+  const { open } = await chromium(t);
+  const link = "#v1/paxos?do=split.0-4;31:crash.3;recover.3.nothing;split.1-2;join;split.1-2&at=52";
+  const page = await opened(open, link, FIRST_VISIT);
+  const stage = () => page.locator(".stage-room").boundingBox();
+  const before = await stage();
+  const isBeside = async (locator) => {
+    const { x, width } = await locator.boundingBox();
+    return x >= before.x + before.width - 1 || x + width <= before.x + 1;
+  };
+  assert.deepEqual(await page.locator(".lane-title:visible").allTextContents(), ["agreement"]);
+  await page.locator(".lane-head:visible").click();
+  assert.ok(await isBeside(page.locator(".explanation")), "the reason");
+  await page.locator(".verdict-counts").click();
+  assert.ok(await isBeside(page.locator(".verdicts > ul")), "the list of properties");
+  await page.keyboard.press("Escape");
+  await handle(page, 1).click();
+  await until(() => isBeside(menu(page)), "the menu to be beside the network");
+  await page.keyboard.press("Escape");
+  await showView(page, "Events");
+  await page.getByRole("tab", { name: "Scenarios" }).click();
+  assert.deepEqual(await stage(), before);
+});
