@@ -8,6 +8,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "no
 import { basename, join, relative, resolve } from "node:path";
 import { build } from "esbuild";
 import { lower } from "./css.mjs";
+import { titlesBlock } from "./titles.mjs";
 import { withoutCustomSections } from "./wasm.mjs";
 
 const folder = resolve(process.env.TRUNK_STAGING_DIR);
@@ -114,7 +115,7 @@ const programs = { ENGINE: engine, SMALL_PROGRAMS: small, JSON_PROGRAM: json, RA
 const start = { ...programs, EDITOR: `./${editor}`, PAGE_VERSION: version, DEVELOPMENT: !isRelease, PLAY: isPlay };
 const withoutHome = template.replace(/<!-- home -->[^]*<!-- \/home -->/, "");
 await page("embed.html", withoutHome, "frame");
-await page("index.html", template, "page");
+await page("index.html", template.replace("<!-- titles.json -->", titlesBlock), "page");
 
 if (isRelease) await keepOffline();
 // A service worker that an earlier visit left would go on showing what it keeps.

@@ -34,12 +34,29 @@ const ASKED = `${RUN}${asks(`?${QUESTION}`, "-p0", "+p1", "-p3", "-nobody 没有
 const PBFT = "#v1/pbft?requests=3&do=13:crash.0;58:recover.0&at=65";
 const PASTRY = "#v1/pastry?nodes=64&seed=7&do=fail.100;lookups.500;route.3.9f";
 
-/** A panel, which opens beside the stage where there is room, and by a tab where there is not. */
-const panel = (nth) => click(`.panel-buttons button:nth-child(${nth}), nav.tabs .tab:nth-child(${nth})`);
+/** A tab of a pane. A phone shows the tabs on demand. */
+const view = (name) => async (page) => {
+  const toggle = page.locator('.views-toggle[aria-expanded="false"]');
+  if (await toggle.isVisible()) await toggle.click();
+  await page.locator(".place").getByRole("tab", { name }).click();
+};
+const diagram = view(/^(Diagram|时空图)$/);
+const inspector = view(/^(Inspector|详情)$/);
+/** The settings. A phone has them in the header's menu. */
+const settings = async (page) => {
+  const more = page.locator(".top-tools > .popover-anchor > button");
+  if (await more.isVisible()) await more.click();
+  await page.locator(".top-tools").getByRole("button", { name: /^(Settings|设置)$/ }).click();
+};
+/** Opens the side panel, which on a phone is a strip. */
+const expand = async (page) => {
+  if (await page.locator(".side-toggle").isVisible()) await page.locator(".side-toggle").click();
+};
+const action = (nth) => click(`.actions .action >> nth=${nth}`);
 /** A part of the share sheet. */
 const part = (nth) => click(`.share summary >> nth=${nth}`);
 const group = (nth) => click(`.menu summary >> nth=${nth}`);
-const overlayTab = (nth) => click(`.overlay-side [role=tab] >> nth=${nth}`);
+const overlayTab = (nth) => click(`.place-second [role=tab] >> nth=${nth}`);
 
 export const SCREENS = [
   // Runs
@@ -52,7 +69,7 @@ export const SCREENS = [
   { name: "attempts", link: "#v1/attempts?at=8" },
   { name: "pbft", link: PBFT },
   { name: "raft", link: "#v1/raft?at=40" },
-  { name: "side-by-side", link: "#v1/raft?name=figure-8", steps: [click(".prompt >> nth=0"), see(".telling >> nth=1")] },
+  { name: "side-by-side", link: "#v1/raft?name=figure-8", steps: [expand, click(".prompt >> nth=0"), see(".telling >> nth=1")] },
   { name: "multi-paxos", link: "#v1/multi-paxos?at=40" },
   { name: "mutex", link: "#v1/mutex?n=3&at=30" },
   { name: "physical-clocks", link: "#v1/physical-clocks?at=30" },
@@ -60,18 +77,21 @@ export const SCREENS = [
   { name: "traitor", link: "#v1/pbft?n=6&clients=2&do=turn.0-1.collude&at=12" },
 
   // Views
-  { name: "diagram", link: RUN, steps: [panel(1)] },
-  { name: "properties", link: RUN, steps: [click(".lane-head")] },
-  { name: "inspector", link: RUN, steps: [panel(2)] },
-  { name: "inspector-process", link: RUN, steps: [enter('[data-process="1"] [role=button]'), press("Escape"), panel(2)] },
-  { name: "inspector-message", link: RUN, steps: [enter(".token [role=button]"), press("Escape"), panel(2)] },
-  { name: "inspector-event", link: RUN, steps: [press("/"), click(".event"), panel(2)] },
+  { name: "diagram", link: RUN, steps: [diagram] },
+  { name: "properties", link: RUN, steps: [click(".verdict-counts"), click(".lane-head")] },
+  { name: "inspector", link: RUN, steps: [inspector] },
+  { name: "inspector-process", link: RUN, steps: [enter('[data-process="1"] [role=button]'), press("Escape"), inspector] },
+  { name: "inspector-message", link: RUN, steps: [enter(".token [role=button]"), press("Escape"), inspector] },
+  { name: "inspector-event", link: RUN, steps: [press("/"), click(".event"), inspector] },
   { name: "events", link: RUN, steps: [press("/")] },
   { name: "next", link: RUN, steps: [press("x")] },
   { name: "messages", link: RUN, steps: [press("m")] },
   { name: "log", link: PBFT, steps: [press("l")] },
 
   // Menus
+  { name: "action-request", link: RUN, steps: [action(0)] },
+  { name: "action-crash", link: RUN, steps: [action(1)] },
+  { name: "action-partition", link: RUN, steps: [action(2)] },
   { name: "menu-process", link: RUN, steps: [enter('[data-process="1"] [role=button]')] },
   { name: "menu-process-open", link: RUN, steps: [enter('[data-process="1"] [role=button]'), group(0), group(1), group(2)] },
   { name: "menu-traitor", link: "#v1/pbft?at=3", steps: [enter('[data-process="1"] [role=button]'), group(0)] },
@@ -81,7 +101,7 @@ export const SCREENS = [
   { name: "menu-forge", link: "#v1/pbft?do=turn.0.hand&at=3", steps: [enter('[data-message="0-3"] [role=button]')] },
   { name: "menu-link", link: CUT, steps: [enter('[data-link="0-1"] [role=button]'), group(0)] },
   { name: "menu-network", link: RUN, steps: [click(".network-button"), group(0), group(1)] },
-  { name: "menu-arrow", link: RUN, steps: [panel(1), aim(".diagram-room"), press("m"), see(".arrow-menu")] },
+  { name: "menu-arrow", link: RUN, steps: [diagram, aim(".diagram-room"), press("m"), see(".arrow-menu")] },
 
   // Sheets
   { name: "switcher", link: RUN, steps: [press("/"), see(".algorithm-groups a >> nth=0")] },
@@ -93,9 +113,9 @@ export const SCREENS = [
   { name: "lesson-list", link: RUN, steps: [press("/"), click(".switcher-more button >> nth=0"), see(".lesson-list li")] },
   { name: "failures", link: RUN, steps: [press("/"), click(".switcher-more button >> nth=2"),
     see(".failures tbody tr >> nth=7")], height: 3800 },
-  { name: "setup", link: RUN, steps: [click(".top-tools button >> nth=2")] },
-  { name: "setup-open", link: CUT, steps: [click(".top-tools button >> nth=2"), unfold], height: 1600 },
-  { name: "setup-broken-rule", link: FORGETS, steps: [click(".top-tools button >> nth=2"), see(".provoked")] },
+  { name: "setup", link: RUN, steps: [settings] },
+  { name: "setup-open", link: CUT, steps: [settings, unfold], height: 1600 },
+  { name: "setup-broken-rule", link: FORGETS, steps: [settings, see(".provoked")] },
   { name: "share", link: RUN, steps: [press("s")] },
   { name: "share-question", link: RUN, steps: [press("s"), part(1), fill(".ask-text textarea", QUESTION),
     fill(".ask-answer >> nth=0 >> input[type=text] >> nth=0", "p0"), fill(".ask-answer >> nth=1 >> input[type=text] >> nth=0", "p1"),
@@ -136,7 +156,7 @@ export const SCREENS = [
   { name: "pastry-do", link: PASTRY, steps: [overlayTab(2)] },
   { name: "pastry-measures", link: PASTRY, steps: [overlayTab(3)] },
   { name: "pastry-compare", link: PASTRY, steps: [overlayTab(4)] },
-  { name: "pastry-setup", link: PASTRY, steps: [click(".top-tools button >> nth=2")] },
+  { name: "pastry-setup", link: PASTRY, steps: [settings] },
   { name: "pastry-share", link: PASTRY, steps: [press("s")] },
   { name: "one-hop", link: "#v1/one-hop?nodes=100&seed=4&do=kill.20;lookups.100" },
   { name: "chord", link: "#v1/chord?nodes=200&do=route.3.9f2c" },

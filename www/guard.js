@@ -36,23 +36,11 @@
     show(await causeOf(address), details);
   }
 
-  /** Whether the reader left panels open, beside which the stage is smaller. */
-  function hasPanels() {
-    try {
-      return !!localStorage["bivalent.panels"];
-    } catch {
-      return false;
-    }
-  }
-
   globalThis.bivalentGuard = Object.freeze({ fail });
   // Embeds had the page's own address before they had a program of their own.
   if (new URLSearchParams(location.search).has("embed") && !location.pathname.endsWith("/embed.html")) {
     location.replace(`embed.html${location.search}${location.hash}`);
   }
-  // The first picture stands where a newcomer's run will stand.
-  const isOther = location.hash || location.search || hasPanels();
-  if (isOther) document.getElementById("skeleton")?.classList.add("other");
   document.getElementById("failure-again").addEventListener("click", () => location.reload());
 
   // A script or a style sheet that does not load tells only its own element, on the way down.

@@ -1,5 +1,5 @@
 // @ts-check
-// Chooses the language of the first picture before anything is drawn, as the program does once it is there.
+// Chooses the language of the first paint, as the program does later, and names the algorithm or lesson that is opening.
 
 (() => {
   const query = new URLSearchParams(location.search);
@@ -20,4 +20,13 @@
   const isElsewhere = ["lesson", "exercise", "algorithm", "tab", "embed"].some((name) => query.has(name));
   const isHome = !isElsewhere && (query.has("home") || !location.hash) && !location.pathname.endsWith("/embed.html");
   document.documentElement.toggleAttribute("data-not-home", !isHome);
+
+  const titles = new Map(Object.entries(JSON.parse(document.getElementById("titles")?.textContent ?? "{}")));
+  const lesson = query.get("lesson");
+  const algorithm = lesson ?? /^#v1\/([^?&]+)/.exec(location.hash)?.[1] ?? query.get("algorithm") ?? "";
+  const title = (titles.get(`lesson=${lesson}`) ?? titles.get(algorithm))?.[ours === "zh" ? 1 : 0];
+  if (isHome || !title) return;
+  document.title = `${title} · Bivalent`;
+  const name = () => document.getElementById("opening")?.replaceChildren(title);
+  document.addEventListener("readystatechange", name, { once: true });
 })();

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { openMore } from "./frame.mjs";
 import { chromium, until } from "./support.mjs";
 
 test("a flipped bit is a fault, an error and a failure, one after the other", async (t) => {
@@ -30,6 +31,7 @@ test("how a process may fail is chosen in its menu, and what is forbidden then s
   const menu = page.locator(".menu");
   const look = () => page.locator('[data-process="0"] .body-of').click();
   await look();
+  await openMore(page);
   await menu.getByText("Failure model").click();
   await menu.getByRole("button", { name: /^crash-stop/ }).click();
   await until(async () => /fails\.0\.stop/.test(await page.evaluate(() => location.hash)), "the address to say so");

@@ -60,6 +60,21 @@ test("the first picture speaks the reader's language, and stays until the engine
   assert.equal(await page.locator("#skeleton").count(), 0);
 });
 
+test("the first paint of an algorithm or a lesson names it, and not the home page", async (t) => {
+  const { open } = await chromium(t, { fresh: true });
+  for (const [address, language, title] of [
+    ["#v1/raft?at=10", "en", "Raft"],
+    ["?lesson=mutex", "en", "Mutual exclusion"],
+    ["?lesson=mutex", "zh-CN", "互斥"],
+  ]) {
+    const page = await open(address, { language, before: (page) => page.route("**/*.wasm", () => {}) });
+    await page.locator("#skeleton").getByRole("heading", { name: title }).waitFor();
+    assert.ok((await page.title()).includes(title));
+    assert.doesNotMatch(await page.locator("#app").innerText(), /Three computers|三台计算机/);
+    await page.release();
+  }
+});
+
 test("where the program cannot come, the page says so", async (t) => {
   const { open } = await chromium(t, { fresh: true });
   for (const theme of ["light", "dark"]) {

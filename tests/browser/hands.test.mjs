@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { openMore } from "./frame.mjs";
 import { PAXOS } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
 
@@ -350,20 +351,24 @@ test("every verb on a process, by menu; what is impossible says why", async (t) 
     await menu(page).waitFor();
   };
   await handle(page, 1).click();
+  await openMore(page);
   await reason(/^Recover with its disk/, /p1 is not down/);
   await reason(/^Resume/, /p1 is not paused/);
   await deed(page, "Pause").click();
   await page.locator('[data-process="1"].status-paused').waitFor();
   await handle(page, 1).click();
+  await openMore(page);
   await reason(/^Crash/, /p1 is paused/);
   await deed(page, "Resume").click();
   await written(page, /resume\.1/);
 
   await handle(page, 1).click();
+  await openMore(page);
   await group(page, "Fire a timer");
-  await menu(page).locator("details[open] .deed").first().click();
+  await menu(page).locator("details details[open] .deed").first().click();
   await written(page, /fire\.1-\d/);
   await handle(page, 1).click();
+  await openMore(page);
   await group(page, "Set its clock");
   await menu(page).getByLabel("ahead by (ms)").fill("-15");
   await menu(page).getByLabel("ahead by (ms)").press("Enter");
@@ -372,11 +377,13 @@ test("every verb on a process, by menu; what is impossible says why", async (t) 
   await deed(page, "start a ballot").click();
   await written(page, /ask\.1\.ballot/);
   await handle(page, 1).click();
+  await openMore(page);
   await group(page, "Crash in the middle");
   await menu(page).getByLabel("after this many actions").fill("0");
-  await menu(page).locator("details[open]").getByRole("button", { name: "Crash" }).click();
+  await menu(page).locator("details details[open]").getByRole("button", { name: "Crash" }).click();
   await page.locator('[data-process="1"].doomed').waitFor();
   await handle(page, 1).click();
+  await openMore(page);
   await group(page, "Its links");
   await deed(page, "p1 — p2").click();
   await menu(page).locator("h2", { hasText: "p1 — p2" }).waitFor();
@@ -445,6 +452,7 @@ test("a phone: sheets with words, targets for a thumb, and a line by finger", as
 
   // By finger: armed first, since up and down is scrolling otherwise.
   await page.getByRole("button", { name: "Partition", exact: true }).tap();
+  await deed(page, "Draw the line in the network").tap();
   const room = await page.locator(".stage-drawing").boundingBox();
   const touch = await page.context().newCDPSession(page);
   const finger = (type, x, y) =>
@@ -459,5 +467,5 @@ test("a phone: sheets with words, targets for a thumb, and a line by finger", as
   await page.locator(".cut-words", { hasText: /^Partitions/ }).waitFor();
   await finger("touchEnd");
   await written(page, /split\.3-4/);
-  assert.equal(await page.getByRole("button", { name: "Partition", exact: true }).getAttribute("aria-pressed"), "false");
+  assert.equal(await page.locator(".stage-drawing.armed").count(), 0);
 });

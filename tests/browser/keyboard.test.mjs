@@ -62,13 +62,16 @@ test("a story by keyboard alone", async (t) => {
   await until(async () => (await step(page)) > 11, "the run to go on");
 
   // A lane says why, and leads to what proves it.
-  await tabTo(page, ".lane-head");
+  await tabTo(page, ".verdict-counts");
+  await page.keyboard.press("Enter");
+  await tabTo(page, ".lane-head", "Shift+Tab");
   await page.keyboard.press("Enter");
   await page.locator(".lane.lit").waitFor();
   assert.equal(
     await page.evaluate(() => document.activeElement.getAttribute("aria-expanded")),
     "true",
   );
+  await page.keyboard.press("Escape");
 
   // An event is found, and its causes.
   await page.keyboard.press("/");
@@ -81,6 +84,8 @@ test("a story by keyboard alone", async (t) => {
   await page.keyboard.press("Home");
   await page.keyboard.press("Enter");
   await stepIs(page, 11);
+  await tabTo(page, ".place-second [role=tab]", "Shift+Tab");
+  await page.keyboard.press("ArrowLeft");
   await until(
     async () => /What led to it/.test(await page.locator(".inspector").innerText()),
     "the event's causes",
@@ -102,7 +107,7 @@ test("a story by keyboard alone", async (t) => {
   await page.keyboard.type("p1 falls here");
   await tabTo(page, ".deed.primary");
   await page.keyboard.press("Enter");
-  await page.locator(".stage .note").waitFor();
+  await page.locator(".notices .note").waitFor();
 
   // The link that says it all.
   await rewritten(page, /p1.falls.here/);
@@ -123,15 +128,15 @@ test("a story by keyboard alone", async (t) => {
 test("a view is made alone, and a division moved, by keyboard", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, PAXOS, { reducedMotion: "reduce" });
-  await tabTo(page, ".place-stage .alone-button");
+  await tabTo(page, ".place-first .alone-button");
   await page.keyboard.press("Enter");
-  await page.locator('.places[data-alone="stage"]').waitFor();
+  await page.locator('.presenting').waitFor();
   await page.keyboard.press("Escape");
   await until(async () => (await page.locator(".places[data-alone]").count()) === 0, "all views");
-  await tabTo(page, ".divider.level");
+  await tabTo(page, ".divider");
   const value = () => page.evaluate(() => Number(document.activeElement.ariaValueNow));
   const before = await value();
-  await page.keyboard.press("ArrowUp");
+  await page.keyboard.press("ArrowLeft");
   await until(async () => (await value()) === before - 1, "the line to move");
   await page.keyboard.press("Enter");
   await until(async () => (await value()) === before, "the line to be put back");
@@ -192,7 +197,7 @@ test("while a run is presented, a remote makes the screen black and back", async
   const { open } = await chromium(t);
   const page = await opened(open, PAXOS, { reducedMotion: "reduce" });
   await page.keyboard.press("f");
-  await page.locator('.places[data-alone="stage"]').waitFor();
+  await page.locator('.presenting').waitFor();
   for (const key of ["b", "."]) {
     await page.keyboard.press(key);
     await page.locator(".black").waitFor();

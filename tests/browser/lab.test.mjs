@@ -8,7 +8,7 @@ const HISTORY = "#v1/history?name=new-then-old";
 
 const verdicts = (page) =>
   page.evaluate(() => {
-    const words = document.querySelectorAll(".lab > .lab-lanes .verdict-word");
+    const words = document.querySelectorAll(":is(.lab, .lab-verdicts) > .lab-lanes .verdict-word");
     return [...words].map((word) => word.textContent).join();
   });
 

@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { openMore, showView } from "./frame.mjs";
 import { openResult } from "./navigation.mjs";
 import { act, fragment, handle, menu, opened, phone, rewritten, step, stepIs } from "./story.mjs";
 import { chromium, slowly, until } from "./support.mjs";
@@ -68,25 +69,25 @@ for (const [viewport, touch] of [[{ width: 1440, height: 900 }, false], [phone, 
   });
 }
 
-test("panels open on demand, and are still open another day", async (t) => {
+test("the diagram opens beside the network on demand, also on the next visit", async (t) => {
   const { open } = await chromium(t);
-  const page = await opened(open, "", { panels: "" });
-  assert.equal(await page.locator(".place").count(), 1, "the stage alone");
-  for (const name of ["Diagram", "Inspector", "Events"]) {
-    await page.locator(".panel-buttons").getByRole("button", { name }).click();
-  }
-  await until(async () => (await page.locator(".place").count()) === 4, "three panels");
+  const page = await opened(open, undefined, { panels: "" });
+  const diagram = page.locator(".place-second .diagram");
+  const toggle = page.getByRole("button", { name: "Show both pictures side by side" });
+  assert.equal(await diagram.count(), 0);
+  await toggle.click();
+  await diagram.waitFor();
   await page.reload();
-  await until(async () => (await page.locator(".place").count()) === 4, "the same panels");
-  await page.locator(".panel-buttons").getByRole("button", { name: "Inspector" }).click();
-  await page.locator(".place-inspector").waitFor({ state: "detached" });
+  await diagram.waitFor();
+  await toggle.click();
+  await diagram.waitFor({ state: "detached" });
 });
 
 test("a run fills the screen to present it, and is led by the keys of a clicker", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, undefined, { viewport: { width: 1280, height: 720 } });
   await page.keyboard.press("f");
-  await page.locator('.places[data-alone="stage"]').waitFor();
+  await page.locator('.presenting').waitFor();
   const { width, height } = await page.locator(".stage-drawing").boundingBox();
   assert.ok(width >= 1200 && height >= 540, `${width} × ${height} px`);
   await page.keyboard.press("PageDown");
@@ -107,7 +108,7 @@ test("a run of Paxos plays to its end, and its promises are judged", async (t) =
   const first = await place();
   await until(async () => (await place()) !== first, "a message to travel");
   await until(async () => (await step(page)) >= 12, "twelve steps");
-  const lanes = (await page.locator(".lane-title").allInnerTexts()).map((title) => title.trim());
+  const lanes = (await page.locator(".lane-title").allTextContents()).map((title) => title.trim());
   for (const lane of ["agreement", "validity", "termination"]) assert.ok(lanes.includes(lane), lane);
   const drawn = () => page.locator(".diagram-drawing").getAttribute("aria-label");
   await until(async () => Number(/\d+/.exec(await drawn())[0]) > 12, "events drawn");
@@ -120,9 +121,9 @@ test("a run of Paxos plays to its end, and its promises are judged", async (t) =
     async () => (await words.allTextContents()).every((word) => word === "holds"),
     "every lane to hold",
   );
-  for (const lane of await page.locator(".lane-head").all()) {
-    await lane.click();
-    await until(async () => (await page.locator(".lane-why").innerText()) !== "", "the reason");
+  await page.locator(".verdict-counts").click();
+  for (const lane of await page.locator(".lane").all()) {
+    await until(async () => (await lane.locator(".lane-why").innerText()) !== "", "the reason");
   }
 });
 
@@ -155,7 +156,8 @@ test("a process is dragged, a message dropped, a process crashed; the link says 
 
   // What cannot be done now says why, and does nothing.
   await handle(page, 1).click();
-  const crash = menu(page).getByRole("button", { name: /^Crash/ }).first();
+  await openMore(page);
+  const crash = menu(page).locator(".rest").getByRole("button", { name: /^Crash/ }).first();
   await until(async () => /p1 is down/.test(await crash.innerText()), "the reason");
   assert.equal(await crash.getAttribute("aria-disabled"), "true");
   await page.keyboard.press("Escape");
@@ -252,6 +254,7 @@ test("a scenario that violates a property stops there and shows the proof", asyn
   await until(async () => (await step(page)) === proof, "the step of the proof");
   const lit = () => page.locator(".diagram-drawing").getAttribute("data-lit");
   await until(async () => (await lit()).split(" ").includes(String(proof)), "the proof to be lit");
+  await showView(page, "Events");
   await page.locator(`.event.witness[data-step="${proof}"]`).waitFor();
 });
 
@@ -304,7 +307,7 @@ test("the language is asked for, kept, and everywhere", async (t) => {
   }
   await page.getByRole("button", { name: "EN" }).click();
   await until(async () => (await page.evaluate(() => document.documentElement.lang)) === "en", "en");
-  await page.locator(".lane-title", { hasText: "agreement" }).waitFor();
+  await page.locator(".lane-title", { hasText: "agreement" }).waitFor({ state: "attached" });
 });
 
 test("the space bar plays on from where the timeline was pressed", async (t) => {
@@ -325,6 +328,7 @@ test("with letters twice as large a phone shows all that is asked for, and nothi
     touch: true,
     reducedMotion: "reduce",
   });
+  await showView(page, "Network");
   await page.locator('[data-process="0"]').waitFor();
   const box = (selector) => page.locator(selector).first().boundingBox();
   const process = await box('[data-process="0"] .body');
@@ -333,12 +337,13 @@ test("with letters twice as large a phone shows all that is asked for, and nothi
     const beside = x + width <= process.x || x >= process.x + process.width;
     assert.ok(beside || y + height <= process.y, "a tool covers the uppermost process");
   }
-  await page.getByRole("button", { name: "Inspector" }).click();
-  const panel = page.locator(".drawer .inspector");
-  await panel.waitFor();
-  const [top, tabs] = [(await panel.boundingBox()).y, (await box("nav.tabs")).y];
-  assert.ok(tabs - top >= 120, `${tabs - top} px of what was asked for are in sight`);
-  await page.getByRole("button", { name: "Diagram" }).click();
+  await showView(page, "Inspector");
+  const panel = page.locator(".inspector");
+  await panel.scrollIntoViewIfNeeded();
+  const { y, height } = await panel.boundingBox();
+  const seen = Math.min(y + height, phone.height) - Math.max(y, 0);
+  assert.ok(seen >= 120, `${seen} px of the inspector are visible`);
+  await showView(page, "Diagram");
   const canvas = page.locator(".diagram-drawing");
   await canvas.waitFor();
   await until(async () => (await canvas.boundingBox()).height >= 60, "the diagram to have room");

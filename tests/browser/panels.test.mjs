@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { showView, useTool } from "./frame.mjs";
 import {
   PAXOS, act, closed, crashed, dialog, fragment, handle, menu, opened, phone, rewritten, step, stepIs,
   steppedTo,
@@ -34,6 +35,7 @@ test("the inspector tells what a step changed, and what was there before", async
   }
   await handle(page, Number(changed.slice(1))).click();
   await page.keyboard.press("Escape");
+  await showView(page, "Inspector");
   const field = page.locator(".inspector .stable .field.changed");
   await says(field.first(), /promised\s+before:\s+(–|\d+\.\d+)\s+→\s+now:\s+\d+\.\d+/);
 });
@@ -43,6 +45,8 @@ test("a message leads to its cause and to its effect", async (t) => {
   const page = await steppedTo(open, 20);
   await tab(page, "Next").click();
   await page.locator(".chance .text-link").first().click();
+  await showView(page, "Inspector");
+  await page.locator("h1").focus();
   const inspector = page.locator(".inspector");
   await says(inspector, /Its cause[\s\S]*step \d+[\s\S]*Its effect[\s\S]*still in flight/);
   await page.keyboard.press("ArrowRight");
@@ -58,8 +62,10 @@ test("a message leads to its cause and to its effect", async (t) => {
 test("an ignored message says why it was ignored", async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 30);
+  await showView(page, "Events");
   await page.getByLabel("What happened").selectOption({ label: "ignored messages" });
   await page.locator(".event").first().click();
+  await showView(page, "Inspector");
   const inspector = page.locator(".inspector");
   await says(inspector, /receives prepare.*: ignored, because it has promised/);
   // The message itself says so too, found from what sent it.
@@ -81,6 +87,7 @@ test("an ignored message says why it was ignored", async (t) => {
 test("the list of events is filtered, searched, and walked by keyboard", async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 30);
+  await showView(page, "Events");
   await page.getByLabel("Process", { exact: true }).selectOption("1");
   const texts = () => page.locator(".event-text").allInnerTexts();
   await until(async () => (await texts()).every((text) => text.startsWith("p1")), "only p1");
@@ -111,6 +118,8 @@ test("the list of events is filtered, searched, and walked by keyboard", async (
 test("a key in the list leads where it leads, also before the list has gone to the present", async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 60, "#v1/paxos?n=9");
+  await showView(page, "Events");
+  await page.locator(".event").first().waitFor();
   // All of it between two pictures: the list is drawn at once, and goes to the present with the next.
   const scrolled = await page.evaluate(async () => {
     const list = document.querySelector(".event-list");
@@ -139,6 +148,7 @@ test("ten thousand events are listed, and only those in view are in the document
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/lamport?n=5&at=10000", { reducedMotion: "reduce" });
   await until(async () => (await step(page)) === 10_000, "the ten thousandth step");
+  await showView(page, "Events");
   await page.locator('.event[data-step="10000"]').waitFor();
   assert.ok((await page.locator(".event").count()) < 80, "a few rows are enough");
   const list = page.locator(".event-list");
@@ -268,31 +278,31 @@ test("a note is written, read at its step, changed, and removed", async (t) => {
   await page.keyboard.press("n");
   await dialog(page).locator("textarea").fill("Here <b>both</b> have begun");
   await page.getByRole("button", { name: "Save" }).click();
-  await says(page.locator(".stage .note"), /Here <b>both<\/b> have begun/);
+  await says(page.locator(".notices .note"), /Here <b>both<\/b> have begun/);
   await rewritten(page, /notes=|v1z/);
   const second = await opened(open, await fragment(page));
-  await says(second.locator(".stage .note"), /Here <b>both<\/b> have begun/);
+  await says(second.locator(".notices .note"), /Here <b>both<\/b> have begun/);
   await page.keyboard.press("n");
   const written = dialog(page).locator("textarea");
   await until(async () => (await written.inputValue()) === "Here <b>both</b> have begun", "the note");
   await page.getByRole("button", { name: "Remove" }).click();
-  await page.locator(".stage .note").waitFor({ state: "detached" });
+  await page.locator(".notices .note").waitFor({ state: "detached" });
   await page.keyboard.press("Control+z");
-  await page.locator(".stage .note").waitFor();
+  await page.locator(".notices .note").waitFor();
 });
 
 test("divisions are moved by pointer and by keyboard, put back, and kept", async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 1);
-  const line = page.locator(".divider.upright");
-  const before = await size(page, ".reasons");
+  const line = page.locator(".divider");
+  const before = await size(page, ".place-second");
   const { x, y, height } = await line.boundingBox();
   await page.mouse.move(x, y + height / 2);
   await page.mouse.down();
   await page.mouse.move(x - 100, y + height / 2);
   await page.mouse.move(x - 200, y + height / 2);
   await page.mouse.up();
-  const after = await size(page, ".reasons");
+  const after = await size(page, ".place-second");
   assert.ok(Math.abs(after.width - before.width - 200) < 15, `${before.width} to ${after.width}`);
   await line.focus();
   const value = async () => Number(await line.getAttribute("aria-valuenow"));
@@ -301,22 +311,33 @@ test("divisions are moved by pointer and by keyboard, put back, and kept", async
   await until(async () => (await value()) === at + 1, "the line to move");
   assert.equal(await step(page), 10, "the arrow key did nothing else");
   await page.reload();
-  await page.locator(".divider.upright").waitFor();
+  await page.locator(".divider").waitFor();
   assert.equal(await value(), at + 1);
+
+  // A cancelled drag restores the position, and later movements of the pointer are ignored.
+  await line.hover();
+  await page.mouse.down();
+  await page.mouse.move(x + 100, y + height / 2);
+  await until(async () => (await value()) > at + 1, "the line to follow the pointer");
+  await line.dispatchEvent("pointercancel");
+  await page.mouse.move(x + 120, y + height / 2);
+  await page.mouse.up();
+  await until(async () => (await value()) === at + 1, "the position before the drag");
   await line.dblclick();
-  await until(async () => (await size(page, ".reasons")).width === before.width, "the old place");
+  await until(async () => (await size(page, ".place-second")).width === before.width, "the old place");
 });
 
 test("a view can be alone, and comes back", async (t) => {
   const { open } = await chromium(t);
   const page = await steppedTo(open, 10);
-  for (const name of ["Space-time diagram", "Inspector", "Lists"]) {
+  for (const name of ["Diagram", "Inspector", "Events"]) {
+    await showView(page, name);
     await page.getByRole("button", { name: `Maximize ${name}` }).click();
     const seen = page.locator(".places .place:visible");
     await until(async () => (await seen.count()) === 1, `${name} alone`);
-    assert.ok((await seen.boundingBox()).width > 1400);
+    assert.equal((await seen.boundingBox()).width, (await size(page, ".places")).width);
     await page.keyboard.press("Escape");
-    await until(async () => (await seen.count()) === 4, "all views");
+    await until(async () => (await seen.count()) === 2, "all views");
   }
 });
 
@@ -332,6 +353,8 @@ test("what is read is not drawn anew with every frame while a run plays", async 
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/lamport?n=5&seed=3");
   await page.locator(".speed select").selectOption({ label: "Very fast" });
+  await showView(page, "Inspector");
+  await page.locator("h1").focus();
   await page.evaluate(() => {
     globalThis.changes = [];
     new MutationObserver(() => globalThis.changes.push(performance.now())).observe(
@@ -391,26 +414,26 @@ test("everything that is pressed is as large as a finger", async (t) => {
           `${element.className || element.tagName} "${element.textContent.slice(0, 20)}" ${width}x${height}`);
     });
   assert.deepEqual(await small(), []);
-  await page.locator(".lane-head").first().tap();
+  await page.locator(".verdict-counts").tap();
   assert.deepEqual(await small(), []);
-  for (const [place, view] of [".diagram", ".inspector", ".events", ".pending", ".matrix"].entries()) {
-    await page.locator(".tabs .tab").nth(place).tap();
-    await page.locator(`.drawer ${view}`).waitFor();
-    if (view === ".inspector") await page.locator(".inspector .row").first().tap();
-    assert.deepEqual(await small(), [], view);
+  await page.locator(".verdict-counts").tap();
+  for (const name of ["Diagram", "Inspector", "Events", "Next", "Messages"]) {
+    await showView(page, name);
+    await page.getByRole("tabpanel", { name, exact: true }).locator(".panel").waitFor();
+    if (name === "Inspector") await page.locator(".inspector .row").first().tap();
+    assert.deepEqual(await small(), [], name);
   }
-  for (const place of [0, 1, 2, 3, 6]) {
-    await page.locator(".top-tools button").nth(place).tap();
-    await dialog(page).waitFor();
-    assert.deepEqual(await small(), [], `sheet ${place}`);
-    await closed(page);
-  }
-  // These come with the first view that is opened.
-  for (const name of ["Run until", "Branches", "Note"]) {
-    if (!(await page.locator(".drawer > *").count())) await page.locator(".tabs .tab").first().tap();
-    await page.locator(".timeline").getByRole("button", { name }).tap();
+  for (const name of ["Search", "Settings", "Share", "Help"]) {
+    await useTool(page, name);
     await dialog(page).waitFor();
     assert.deepEqual(await small(), [], name);
+    await closed(page);
+  }
+  // Run until, the branches and the note.
+  for (const key of ["u", "b", "n"]) {
+    await page.locator("h1").press(key);
+    await dialog(page).waitFor();
+    assert.deepEqual(await small(), [], key);
     await closed(page);
   }
 });
@@ -488,6 +511,7 @@ test("what is being typed stays while the run plays on", async (t) => {
   };
   await handle(page, 1).click();
   await page.keyboard.press("Escape");
+  await showView(page, "Inspector");
   await page.locator("details.clock summary").click();
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await kept(page.locator("details.clock input").first(), "250");
@@ -539,14 +563,15 @@ test("a phone that is turned has the stage beside what is read, and controls in 
   await page.setViewportSize({ width: 844, height: 390 });
   const box = (selector) => page.locator(selector).first().boundingBox();
   await until(async () => (await box(".stage-room")).width < 500, "the stage to be beside");
-  const [stage, lanes, tabs, timeline] =
-    await Promise.all([".stage-room", ".verdicts", ".tabs", ".timeline"].map(box));
+  const [stage, lanes, text, timeline] =
+    await Promise.all([".stage-room", ".verdicts", ".side-sheet", ".timeline"].map(box));
   assert.ok(stage.height > 200, `the stage is ${stage.height} px high`);
-  assert.ok(lanes.x >= stage.x + stage.width && lanes.y + lanes.height <= tabs.y, "the lanes are seen");
+  assert.ok(text.x >= stage.x + stage.width, "the text is beside the stage");
+  assert.ok(lanes.y + lanes.height <= 390, "the properties are visible");
   assert.ok(timeline.height < 64 && timeline.y + timeline.height <= 391, "one line");
-  await page.locator(".tabs .tab").first().tap();
-  await page.locator(".drawer .diagram").waitFor();
+  await showView(page, "Diagram");
   assert.ok((await box(".diagram-room")).height > 100, "the diagram can be read");
+  await showView(page, "Network");
   await handle(page, 1).tap();
   await menu(page).waitFor();
   const [sheet, chosen] = [await box(".menu"), await handle(page, 1).boundingBox()];
@@ -561,6 +586,8 @@ test("with letters twice as large no line lies on another, and everything can be
     document.adoptedStyleSheets = [sheet];
   });
   const page = await steppedTo(open, 20, PAXOS, { before: large });
+  await showView(page, "Events");
+  await page.locator(".event").nth(3).waitFor();
   const rows = await page.locator(".event").evaluateAll((all) =>
     all.map((row) => {
       const text = row.querySelector(".event-text").getBoundingClientRect();

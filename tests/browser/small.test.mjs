@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { useTool } from "./frame.mjs";
 import { openScenario } from "./navigation.mjs";
 import { opened } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
@@ -33,7 +34,7 @@ for (const viewport of SIZES) {
       };
       const text = await box(".lesson-beat");
       assert.ok(text.height >= LEAST * height, `${lesson}: ${text.height} px for the text`);
-      for (const selector of [".lesson-beat h2", ".lesson-next", ".lesson-more"]) {
+      for (const selector of [".lesson-beat h2", ".lesson-next", ".side-toggle"]) {
         const { x, y, right, bottom } = await box(selector);
         assert.ok(x >= 0 && y >= 0 && right <= width && bottom <= height, `${lesson}: ${selector} is in sight`);
       }
@@ -61,13 +62,12 @@ test("what is still to be done stays in sight, and what is seldom pressed shows 
   const foot = await page.locator(".lesson-foot").boundingBox();
   assert.ok(y + height <= foot.y + 1, "above the way on");
 
-  const tabs = page.locator("nav.tabs");
-  assert.equal(await tabs.isVisible(), false);
-  await page.getByRole("button", { name: "More" }).tap();
-  await tabs.waitFor();
-  await page.getByRole("button", { name: "Gallery" }).waitFor();
-  await page.getByRole("button", { name: "More" }).tap();
-  await tabs.waitFor({ state: "hidden" });
+  const tab = page.getByRole("tab", { name: "Scenarios" });
+  assert.equal(await tab.isVisible(), false);
+  await page.getByRole("button", { name: "Show the whole panel" }).tap();
+  await tab.waitFor();
+  await page.getByRole("button", { name: "Collapse the panel" }).tap();
+  await tab.waitFor({ state: "hidden" });
 });
 
 /** Whether there are so many processes, large enough for their names, and nothing lies over any. */
@@ -88,7 +88,7 @@ for (const viewport of SIZES.slice(0, 2)) {
     const page = await opened(open, "#v1/paxos", options);
     await openScenario(page, "A forgotten promise");
     await page.locator("h1", { hasText: "A forgotten promise" }).waitFor();
-    await page.getByRole("button", { name: "Settings" }).tap();
+    await useTool(page, "Settings");
     await page.locator("#parameter-n").fill("5");
     await page.keyboard.press("Enter");
     await page.locator("dialog .sheet-head button").tap();

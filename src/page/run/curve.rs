@@ -8,8 +8,8 @@ use bivalent_wire::words::Language;
 use yew::prelude::*;
 
 /// The size of the chart, in SVG user units.
-const WIDTH: f64 = 640.0;
-const HEIGHT: f64 = 110.0;
+const WIDTH: f64 = 420.0;
+const HEIGHT: f64 = 260.0;
 /// The margins above the highest value and below the time axis.
 const TOP_MARGIN: f64 = 14.0;
 const BOTTOM_MARGIN: f64 = 16.0;

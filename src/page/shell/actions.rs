@@ -12,6 +12,7 @@ use bivalent_wire::{RunView, phrase, say};
 use yew::prelude::*;
 
 const CRASH: Phrase = phrase!("Crash a process", "使进程崩溃");
+const NO_SEARCH: Phrase = phrase!("This task does not allow the search.", "本题不允许使用搜索。");
 const PARTITION: Phrase = phrase!("Partition", "网络分区");
 
 /// A form that a button of the row opens.
@@ -27,6 +28,8 @@ pub struct RunActionsProps {
     pub view: IdentityRc<RunView>,
     /// The buttons that inject and remove bugs.
     pub bugs: Html,
+    /// False in a task that must be solved without the search.
+    pub can_search: bool,
 }
 
 /// The row of actions. A button acts at once if its target is clear, and otherwise opens a form.
@@ -74,7 +77,8 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
             { button(Form::Crash, icons::crash(), crash, leader) }
             { button(Form::Partition, icons::cut_link(), PARTITION.say(language).to_owned(), None) }
             { props.bugs.clone() }
-            <button type="button" class="deed action primary" onclick={move |_| find_counterexample(&session)}>
+            <button type="button" class="deed action primary" disabled={!props.can_search}
+                title={(!props.can_search).then(|| NO_SEARCH.say(language))} onclick={move |_| find_counterexample(&session)}>
                 { icons::explore() }<span>{ texts::FIND_COUNTEREXAMPLE_LABEL.say(language) }</span>
             </button>
         </>

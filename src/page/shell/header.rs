@@ -16,6 +16,7 @@ use yew::prelude::*;
 const SEARCH: Phrase = phrase!("Search", "搜索");
 const TAGLINE: Phrase =
     phrase!("Break distributed algorithms in your browser", "在浏览器里破坏分布式算法");
+const LESSON: Phrase = phrase!("Lesson", "课程");
 const MORE: Phrase = phrase!("More", "更多");
 const COUNTEREXAMPLE: Phrase = phrase!("Counterexample", "反例");
 const HISTORIES: Phrase = phrase!("Linearizability", "线性一致性");
@@ -52,7 +53,11 @@ impl Location {
             None if state.current_counterexample().is_some() => COUNTEREXAMPLE.say(language),
             None => document.title(),
         };
-        let detail = if detail == algorithm { "" } else { detail };
+        let detail = match detail == algorithm {
+            true if state.course.open_lesson.is_some() => LESSON.say(language),
+            true => "",
+            false => detail,
+        };
         Self { algorithm: algorithm.to_owned(), detail: detail.to_owned(), is_home: false }
     }
 
@@ -145,7 +150,7 @@ fn algorithm_crumb(page: &PageContext, title: &str) -> Html {
 
 /// The scenario's title, which opens the list of scenarios.
 fn scenario_crumb(page: &PageContext, title: &str) -> Html {
-    crumb(page, "detail", title, || LayoutAction::ShowSideTab(SideTab::Scenarios))
+    crumb(page, "subject", title, || LayoutAction::ShowSideTab(SideTab::Scenarios))
 }
 
 /// The home page's buttons that open the lists of all algorithms, lessons and exercises.

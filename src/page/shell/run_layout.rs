@@ -19,7 +19,7 @@ use crate::run::stage::render_network_view;
 use crate::run::status::{StatusLine, notices};
 use crate::run::timeline::Timeline;
 use crate::state::panes::{Arrangement, PaneTabs, arrange};
-use crate::state::{IdentityRc, LayoutAction, PageState, Pane, Panel};
+use crate::state::{IdentityRc, LayoutAction, OpenQuestion, PageState, Pane, Panel};
 use crate::texts;
 use bivalent_draw::EventCache;
 use bivalent_wire::RunView;
@@ -70,7 +70,8 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
     let bugs = bug_buttons(page, state, &view.broken_rules, view.actions.has_bugs);
     html! {
         <>
-            <RunActions view={view.clone()} {bugs} />
+            <RunActions view={view.clone()} {bugs}
+                can_search={!state.course.open_question.as_ref().is_some_and(OpenQuestion::forbids_search)} />
             <Panes class={classes!(is_network_second.then_some("network-second"))}
                 first={first.map(|tabs| renderer.pane(Pane::First, tabs, can_split)).unwrap_or_default()}
                 second={second.map(|tabs| renderer.pane(Pane::Second, tabs, false))}
