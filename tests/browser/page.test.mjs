@@ -30,8 +30,6 @@ async function digest(page) {
   return digest;
 }
 
-/** The buttons that say what to do next. */
-const prompts = (page) => page.locator(".prompt").allInnerTexts();
 const title = (page) => page.locator("h1").innerText();
 
 for (const [viewport, touch] of [[{ width: 1440, height: 900 }, false], [phone, true]]) {
@@ -40,7 +38,6 @@ for (const [viewport, touch] of [[{ width: 1440, height: 900 }, false], [phone, 
     const page = await opened(open, "", { panels: "", viewport, touch });
     assert.match(await title(page), /^Three computers must agree/);
     assert.equal(await page.locator(".process").count(), 3);
-    const at = await step(page);
     const press = async (words) => {
       const prompt = page.getByRole("button", { name: words });
       const { y, height } = await prompt.boundingBox();
@@ -48,10 +45,10 @@ for (const [viewport, touch] of [[{ width: 1440, height: 900 }, false], [phone, 
       await prompt.click();
     };
     await press(/^Delay p\d's message to p\d$/);
-    await press("Now play");
-    await until(async () => (await title(page)) === "You violated agreement.", "the end of the story");
-    assert.match(await page.locator(".lane-why").innerText(), /p\d decided \d.*p\d decided \d/s);
-    await page.locator(".about", { hasText: /^p\d has not received .* you are holding it back/ }).waitFor();
+    await page.locator(".hero-actions .primary", { hasText: /play/i }).click();
+    await until(async () => (await title(page)).startsWith("You violated agreement."), "the end of the story");
+    assert.match(await page.locator(".about").innerText(), /p\d decided \d.*p\d decided \d/s);
+    await page.locator(".about", { hasText: /p\d has not received .* you are holding it back/ }).waitFor();
     await page.locator('.tool.primary[aria-label="Play"]').waitFor();
     const inSight = (processes) =>
       processes.filter((process) => {
@@ -59,13 +56,12 @@ for (const [viewport, touch] of [[{ width: 1440, height: 900 }, false], [phone, 
         return process.contains(document.elementFromPoint((left + right) / 2, bottom - 2)) && top > 0;
       }).length;
     await until(async () => (await page.locator(".process").evaluateAll(inSight)) === 3, "all processes in sight");
-    assert.equal((await prompts(page))[0], "Is there an algorithm you cannot break?");
-    await page.getByRole("button", { name: "Undo", exact: true }).first().click();
-    await stepIs(page, at);
-    assert.match(await title(page), /^Three computers must agree/, "one press takes it back");
+    await page.keyboard.press("Control+z");
+    await until(async () => (await title(page)).startsWith("Three computers must agree"), "one undo to take it back");
     await page.keyboard.press("Control+y");
-    await page.getByRole("button", { name: "Is there an algorithm you cannot break?" }).click();
-    await until(async () => (await title(page)) === "Two proposers, one value", "Paxos");
+    await until(async () => (await title(page)).startsWith("You violated agreement."), "the violation again");
+    await page.locator(".hero-actions .primary").click();
+    await page.locator(".crumb.algorithm", { hasText: "Paxos" }).waitFor();
   });
 }
 
