@@ -4,6 +4,7 @@
 //   node tools/package.mjs [DIST [OUT]]    default: dist target/package
 
 import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
 import { cpSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 
@@ -18,6 +19,7 @@ const archive = `bivalent-site-${version}.tar.gz`;
 
 for (const folder of [site, npm]) rmSync(folder, { recursive: true, force: true });
 cpSync(dist, site, { recursive: true, filter: (path) => !OPTIONAL.test(relative(dist, path)) });
+removePreviewTags();
 execFileSync("tar", ["-czf", archive, "bivalent"], { cwd: out });
 
 cpSync("embed", npm, { recursive: true });
@@ -30,4 +32,14 @@ execFileSync("npm", ["pack", "--silent", "--pack-destination", resolve(out)], { 
 
 for (const file of [archive, `${name}-${version}.tgz`]) {
   console.log(`${join(out, file)}: ${(statSync(join(out, file)).size / 1e6).toFixed(1)} MB`);
+}
+
+/** Removes the page's tags for its preview image, so that Share offers no previews either. */
+function removePreviewTags() {
+  const [page, worker] = [join(site, "index.html"), join(site, "sw.js")];
+  const hash = () => createHash("sha256").update(readFileSync(page)).digest("base64");
+  const before = hash();
+  writeFileSync(page, readFileSync(page, "utf8").replace(/<meta property="og:image[^>]*>\n?/g, ""));
+  // The service worker checks the integrity of each file that it stores.
+  writeFileSync(worker, readFileSync(worker, "utf8").replaceAll(before, hash()));
 }

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -65,6 +66,9 @@ test("the archive and the npm package contain a site that embeds figures and ope
   assert.deepEqual(list(npm, "package/site/"), files);
   assert.ok(files.includes("licenses.txt"));
   assert.deepEqual(files.filter((path) => /^previews\/|\.(br|gz)$/.test(path)), []);
+  const [index, worker] = ["index.html", "sw.js"].map((name) => readFileSync(join(out, "bivalent", name), "utf8"));
+  assert.doesNotMatch(index, /previews\//);
+  assert.ok(worker.includes(createHash("sha256").update(index).digest("base64")), "the page can be stored for offline use");
 
   const { open } = await chromium(t, { root: join(out, "bivalent"), base: "/blog/bivalent/" });
   const page = await open("post/#amnesia");

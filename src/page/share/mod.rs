@@ -140,7 +140,7 @@ fn ShareLink(props: &ShareLinkProps) -> Html {
                         <code class="digest">{ &view.digest }</code></span>
                 }
             </div>
-            if let Some(scenario) = &given.scenario {
+            if let Some(scenario) = given.scenario.as_ref().filter(|_| has_previews()) {
                 <p><a target="_blank" href={preview(scenario, language)}>
                     { PREVIEW.say(language) }
                 </a></p>
@@ -150,6 +150,11 @@ fn ShareLink(props: &ShareLinkProps) -> Html {
             }
         </section>
     }
+}
+
+/// True if this copy of the app has link-preview pages. The packaged site has none.
+fn has_previews() -> bool {
+    browser::has_element("meta[property='og:image']")
 }
 
 /// Returns the path of a scenario's link-preview page, which the build generates.
