@@ -33,8 +33,8 @@ pub fn placeholder_svg(view: &RunView) -> String {
         }
     }
     format!(
-        "<svg viewBox=\"{} {} {width} {height}\"><path class=\"link\" d=\"{links}\"/>\
-         <path class=\"dot\" d=\"{dots}\"/></svg>\n",
+        "<svg viewBox=\"{} {} {width} {height}\" preserveAspectRatio=\"none\">\
+         <path class=\"link\" d=\"{links}\"/><path class=\"dot\" d=\"{dots}\"/></svg>\n",
         format_number(west),
         format_number(north)
     )

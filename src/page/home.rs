@@ -5,7 +5,6 @@ use crate::context::{PageContext, use_page_context};
 use crate::gallery::switcher::intercept_click;
 use crate::glossary;
 use crate::platform::browser;
-use crate::run::properties::PropertySummary;
 use crate::run::stage::render_network_view;
 use crate::session::{SessionHandle, lesson};
 use crate::state::outcome::RunOutcome;
@@ -14,7 +13,9 @@ use crate::texts;
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::intervention::{Action, MessageId, ProcessId};
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{Command, MessageView, ProcessStatus, RunView, VerdictStatus, phrase, say};
+use bivalent_wire::{
+    Command, MessageView, ProcessStatus, PropertyStatus, RunView, VerdictStatus, phrase, say,
+};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -72,12 +73,26 @@ pub fn HomePage(props: &HomePageProps) -> Html {
                         { play_button(&page.session, language, view, playing) }
                         { step_button(icons::step_forward(), texts::STEP_FORWARD_LABEL, Command::Step { steps: 1 }, view.quiescent) }
                         <span class="quiet">{ say!(language, "Step {step}", "第 {step} 步") }</span>
-                        <PropertySummary view={view.clone()} highlight={state.selection.highlight.clone()} />
+                        <ul class="plain puzzle-verdicts" aria-label={texts::PROPERTIES_TITLE.say(language)}>
+                            { for view.lanes.iter().map(|property| verdict(property, language)) }
+                        </ul>
                     </div>
                 </div>
             </div>
             <div class="algorithm-tiles" onclick={move |event| open_tile(&session, &event)}>{ (*tiles).clone() }</div>
         </main>
+    }
+}
+
+fn verdict(property: &PropertyStatus, language: Language) -> Html {
+    let PropertyStatus { name, title, verdict, why, .. } = property;
+    let has_failed = matches!(verdict, VerdictStatus::Violated | VerdictStatus::Impossible);
+    html! {
+        <li class={classes!(has_failed.then_some("is-violated"))} title={why.clone()}>
+            { icons::verdict(*verdict) }
+            <span class="property-name">{ title }</span>
+            <span class="hidden">{ " " }{ verdict.title_on(name).say(language) }</span>
+        </li>
     }
 }
 

@@ -74,7 +74,7 @@ test("a story by keyboard alone", async (t) => {
   await page.keyboard.press("Escape");
 
   // An event is found, and its causes.
-  await page.keyboard.press("/");
+  await page.keyboard.press("v");
   await until(() => page.evaluate(() => document.activeElement.matches(".event-search")), "a field");
   await page.keyboard.type("crashes");
   // The run is another one since the crash, and its events are fetched anew.

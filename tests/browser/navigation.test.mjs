@@ -59,6 +59,10 @@ test("tabs have addresses, and Back returns to the list from which a scenario wa
   await page.getByRole("tab", { name: "Exercises" }).click();
   await page.getByText(/^0 of \d+ done$/).waitFor();
   await at(page, /\?tab=exercises#/);
+  await page.locator(".tab-list .scenario").first().click();
+  await page.locator(".question .answer").first().click();
+  await back(page);
+  await page.getByText(/^1 of \d+ done$/).waitFor();
 });
 
 test("natural guesses open the algorithm or its lesson, and an unknown name is explained", async (t) => {

@@ -94,7 +94,7 @@ test("the list of events is filtered, searched, and walked by keyboard", async (
   await page.getByLabel("Process", { exact: true }).selectOption("");
   await page.keyboard.press("Escape");
   await page.locator("h1").click();
-  await page.keyboard.press("/");
+  await page.keyboard.press("v");
   await page.keyboard.type("PROMISE");
   await until(async () => {
     const all = await texts();

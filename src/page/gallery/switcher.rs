@@ -92,7 +92,11 @@ pub fn search_field(label: &'static str, query: UseStateSetter<String>) -> Html 
 /// A button that opens a dialog and looks like a link.
 pub fn dialog_link(page: &PageContext, label: Phrase, dialog: Dialog) -> Html {
     let session = page.session.clone();
-    let onclick = move |_: MouseEvent| session.dispatch(LayoutAction::OpenDialog(dialog));
+    let onclick = move |_: MouseEvent| {
+        session.dispatch(LayoutAction::OpenDialog(dialog));
+        // The button disappears if it is in another dialog.
+        browser::next_frame(|_| browser::focus("dialog[open] button"));
+    };
     html! { <button type="button" class="text-link" {onclick}>{ label.say(page.language) }</button> }
 }
 

@@ -22,7 +22,7 @@ pub const GLOBAL_SHORTCUTS: [(Phrase, Phrase); 17] = [
     (phrase!("Ctrl + Z, Ctrl + Y", "Ctrl + Z、Ctrl + Y"), phrase!("undo, redo", "撤销，重做")),
     (phrase!("B", "B"), phrase!("branches, and how they differ", "分支，以及它们的区别")),
     (phrase!("N", "N"), phrase!("write a note at this step", "在这一步写备注")),
-    (phrase!("/", "/"), phrase!("search the events", "搜索事件")),
+    (phrase!("V", "V"), phrase!("search the events", "搜索事件")),
     (
         phrase!("X, M", "X、M"),
         phrase!("what may happen next, the message matrix", "待处理的事件，消息矩阵"),
@@ -39,7 +39,7 @@ pub const GLOBAL_SHORTCUTS: [(Phrase, Phrase); 17] = [
         phrase!("B, full stop", "B、句点"),
         phrase!("while presenting: a black screen, and back", "演示时：黑屏，再按恢复"),
     ),
-    (phrase!("/, S", "/、S"), phrase!("search, share", "搜索，分享")),
+    (phrase!("/, S", "/、S"), phrase!("search everything, share", "全站搜索，分享")),
     (phrase!("?", "?"), phrase!("this help", "本帮助")),
     (
         phrase!("Esc", "Esc"),
@@ -104,7 +104,7 @@ fn handle_plain_key(session: &SessionHandle, state: &PageState, event: &Keyboard
         "b" | "B" | "." if is_presented => session.dispatch(LayoutAction::Blackout(true)),
         "f" | "F" => set_presentation_mode(session, !is_presented),
         "e" | "E" => find_counterexample(session),
-        "/" => show_panel(session, Panel::Events, ".event-search"),
+        "v" | "V" => show_panel(session, Panel::Events, ".event-search"),
         "x" | "X" => show_panel(session, Panel::Pending, ".pending button"),
         "m" | "M" => show_panel(session, Panel::Matrix, ".matrix select"),
         "l" | "L" if state.run_view().is_some_and(|view| view.ledger.is_some()) => {

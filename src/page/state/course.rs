@@ -1,5 +1,6 @@
 //! The open lesson, question and worksheet.
 
+use super::progress;
 use super::question::{OpenQuestion, QuestionStart};
 use super::reading::{self, OpenLesson};
 use super::worksheet::OpenWorksheet;
@@ -105,6 +106,7 @@ impl CourseState {
     fn answer_question(&mut self, chosen: Vec<usize>, typed: String) {
         if let Some(asked) = &mut self.open_question {
             (asked.answer, asked.typed) = (Some(chosen), typed);
+            progress::mark_done(&asked.link);
             if let Some(working) = &mut self.open_worksheet {
                 working.record_solution(&asked.link, &asked.link, asked.submitted_answer());
             }
@@ -117,6 +119,7 @@ impl CourseState {
             if let Some(working) = &mut self.open_worksheet {
                 working.record_solution(task, &run_link, String::new());
             }
+            progress::mark_done(task);
             asked.solved = Some(run_link);
         }
     }

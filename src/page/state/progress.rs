@@ -65,7 +65,7 @@ pub fn migrate_exercise_progress(exercise: &ExerciseView) {
     let key = format!("bivalent.exercise.{}", exercise.name);
     let link = fnv1a_hex(&exercise.link);
     if let Some(before) = load(&key).filter(|before| *before != link) {
-        for kind in ["solution", "draft"] {
+        for kind in ["solution", "draft", "done"] {
             let [from, to] = [&before, &link].map(|link| format!("bivalent.{kind}.{link}"));
             if load(&to).is_none() && load(&from).is_some_and(|value| save(&to, &value)) {
                 browser::remove_local(&from);
@@ -75,11 +75,17 @@ pub fn migrate_exercise_progress(exercise: &ExerciseView) {
     save(&key, &link);
 }
 
-/// Returns true if a solution of a built-in exercise is stored, in any language or version.
+/// Records that the question with this URL was answered, or the task solved.
+pub fn mark_done(task: &str) {
+    browser::save_local(&format!("bivalent.done.{}", fnv1a_hex(task)), "1");
+}
+
+/// Returns true if a built-in exercise was done, alone or on a worksheet, in either language.
 pub fn is_exercise_done(exercise: &ExerciseView) -> bool {
     let last_opened = load(&format!("bivalent.exercise.{}", exercise.name));
-    last_opened.is_some_and(|link| load(&format!("bivalent.solution.{link}")).is_some())
-        || load_solution(&exercise.link).is_some()
+    let has = |kind: &str, link: &str| load(&format!("bivalent.{kind}.{link}")).is_some();
+    let mut links = last_opened.into_iter().chain([fnv1a_hex(&exercise.link)]);
+    links.any(|link| has("done", &link) || has("solution", &link))
 }
 
 /// Retries failed writes, and returns true if all of the student's work is stored and

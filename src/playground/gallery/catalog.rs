@@ -88,6 +88,13 @@ const OPENING_LINKS: [(&str, &str); 2] = [
     ("attempts", "#v1/attempts?name=appointed"),
 ];
 
+/// Titles for algorithms whose own title does not say what people look for.
+const TITLES: [(&str, Phrase); 3] = [
+    ("history", phrase!("Linearizability and weaker models", "线性一致性及更弱的模型")),
+    ("initially-dead", phrase!("Initially dead processes (FLP)", "从未启动的进程（FLP）")),
+    ("lamport", phrase!("Lamport and vector clocks", "Lamport 时钟与向量时钟")),
+];
+
 /// Exercises about an algorithm that run on another protocol: (exercise, algorithm).
 const RELATED_EXERCISES: [(&str, &str); 9] = [
     ("write-the-acceptor", "paxos"),
@@ -116,9 +123,10 @@ pub fn catalog(
             let Some(protocol) = gallery.all().find(|it| it.name == *name) else { continue };
             let title = english.all().find(|it| it.name == *name).map(|it| it.title.as_str());
             let aliases = aliases.split_whitespace().chain([*name]).chain(title);
+            let special = TITLES.iter().find(|it| it.0 == *name).map(|it| it.1.say(language));
             algorithms.push(Algorithm {
                 name: protocol.name.clone(),
-                title: protocol.title.clone(),
+                title: special.unwrap_or(&protocol.title).to_owned(),
                 group: group.say(language).to_owned(),
                 aliases: aliases.map(compact).collect(),
                 link: opening_link(protocol),
@@ -157,13 +165,22 @@ fn bugs(protocol: &ProtocolView, language: Language) -> Vec<Bug> {
             continue;
         }
         for (value, title) in options.into_iter().filter(|(value, _)| *value != usual) {
-            let setting = (name.clone(), value);
+            let (setting, title) = ((name.clone(), value), capitalize(title));
             let with_bug = protocol.scenarios.iter().filter(|it| it.broken.contains(&setting));
             let scenario = with_bug.min_by_key(|it| all_hold(it)).map(|it| it.name.clone());
             bugs.push(Bug { parameter: setting.0, value: setting.1, title, scenario });
         }
     }
     bugs
+}
+
+/// Capitalizes the first word, unless it is an identifier such as `votedFor`.
+fn capitalize(mut title: String) -> String {
+    let is_plain = title.split(' ').next().is_some_and(|word| !word.contains(char::is_uppercase));
+    if let Some(first) = title.get_mut(..1).filter(|_| is_plain) {
+        first.make_ascii_uppercase();
+    }
+    title
 }
 
 fn all_hold(scenario: &ScenarioView) -> bool {

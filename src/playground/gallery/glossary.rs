@@ -18,15 +18,19 @@ pub struct GlossaryEntry {
 impl GlossaryEntry {
     pub(super) fn term(&self, language: Language) -> Term {
         let index = usize::from(language == Language::Chinese);
-        let names = self.titles[index].split([',', '，', '（', '）']).map(str::trim);
+        let names = self.titles[index].split([',', '(', ')', '，', '（', '）']).map(str::trim);
         Term {
             // A single Chinese character also occurs within unrelated words.
             names: names.filter(|it| it.chars().count() > 1).map(str::to_ascii_lowercase).collect(),
-            title: self.titles[index].clone(),
-            translation: self.titles[1 - index].clone(),
+            title: without_inflections(&self.titles[index]),
+            translation: without_inflections(&self.titles[1 - index]),
             meaning: self.meanings[index].clone(),
         }
     }
+}
+
+fn without_inflections(title: &str) -> String {
+    title.split_once(" (").map_or(title, |(term, _)| term).to_owned()
 }
 
 /// Reads all table rows with four columns: the term, its meaning, and both again in Chinese.

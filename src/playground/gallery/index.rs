@@ -60,7 +60,7 @@ fn protocol_entries(gallery: &Gallery, catalog: &Catalog) -> Vec<SearchEntry> {
         let (name, title) = (&algorithm.name, &algorithm.title);
         let Some(protocol) = gallery.all().find(|it| it.name == *name) else { continue };
         let mut own = entry(EntryKind::Algorithm, name, title, &algorithm.group, &protocol.about);
-        own.names += &format!("|{}", join(&algorithm.aliases));
+        own.names += &format!("|{}|{}", normalize(&protocol.title), join(&algorithm.aliases));
         own.keywords = keywords(gallery, |topic| topic.runs.contains(name));
         own.text += &format!(" {}", normalize(&protocol.paper));
         entries.push(own);
