@@ -28,7 +28,7 @@ for (const [name, viewport] of [["desk", { width: 1440, height: 900 }], ["phone"
         const { x, y, width, height } = one.getBoundingClientRect();
         return [x + width / 2, y + height / 2].map(Math.round);
       }));
-    const [before] = await places("#skeleton .stage-room");
+    const [before] = await places("#skeleton .puzzle .stage-room");
 
     release();
     await page.locator('[data-process="0"]').waitFor();
