@@ -12,7 +12,7 @@ import { gzip } from "node:zlib";
 import { compress } from "./sizes.mjs";
 
 /** Pictures in pixels are compressed already. */
-const KINDS = new Set([".css", ".html", ".js", ".json", ".svg", ".txt", ".wasm", ".webmanifest"]);
+const KINDS = new Set([".bin", ".css", ".html", ".js", ".json", ".svg", ".txt", ".wasm", ".webmanifest"]);
 /** The least that it saves, in bytes: what fits into one packet all the same is not worth a file. */
 const LEAST = 2000;
 

@@ -93,7 +93,7 @@ test("copies of the page on one origin leave each other alone", async (t) => {
   }
   await page.context().setOffline(true);
   for (const copy of ["stable", "preview"]) {
-    await page.goto(`${url}${copy}/#v1/lamport`);
+    await page.goto(`${url}${copy}/#v1/raft`);
     await shown(page);
   }
   page.faults.length = 0;
