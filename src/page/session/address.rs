@@ -60,12 +60,12 @@ pub(super) struct UrlState {
 impl SessionHandle {
     /// Writes the scenario URL `link` to the address bar once it has stopped changing.
     pub(crate) fn schedule_url_update(&self, link: String) {
+        let turn = self.next_write();
         // An embed has no visible address bar and no storage.
         if browser::is_embedded() || link == *self.address.fallback_link.borrow() {
             return;
         }
         self.address.fallback_link.borrow_mut().clear();
-        let turn = self.next_write();
         let session = self.clone();
         let before = browser::url_fragment();
         browser::set_timeout(URL_DEBOUNCE_MS, move || {
