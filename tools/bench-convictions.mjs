@@ -39,9 +39,9 @@ for (const [protocol, bug] of variants) {
   await page.locator(".broken-rule").waitFor();
   await page.keyboard.press("Escape");
   await page.locator("dialog").waitFor({ state: "detached" });
-  await page.locator(".prompts").getByRole("button", { name: "Find a counterexample" }).click();
+  await page.locator(".actions").getByRole("button", { name: "Find a counterexample" }).click();
   const start = performance.now();
-  const found = page.waitForFunction(() => document.querySelector("h1")?.textContent?.startsWith("Counterexample"), null, { timeout, polling: 50 });
+  const found = page.waitForFunction(() => document.querySelector(".explore.shown"), null, { timeout, polling: 50 });
   const seconds = await found.then(() => (performance.now() - start) / 1000, () => Infinity);
   console.log(`${protocol.padEnd(16)}${bug.padEnd(30)}${seconds.toFixed(2).padStart(9)} s`);
   times.push(seconds);

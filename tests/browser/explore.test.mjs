@@ -1,94 +1,106 @@
-// "Find a counterexample": the page searches for a run that violates a property, by itself, and shows it.
+// "Find a counterexample": the page searches for a run that violates a property, and explains it in the Play tab.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { chromium, until } from "./support.mjs";
 
-test("the computer breaks the first run without being told how, plays it, and leads back", async (t) => {
+const hash = (page) => page.evaluate(() => location.hash);
+const find = (page) => page.getByRole("button", { name: "Find a counterexample" }).click();
+const search = (page) => page.getByRole("region", { name: "Find a counterexample" });
+
+test("a counterexample without a known cause leads with its violation, and can be left again", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("", { panels: "", reducedMotion: "reduce" });
+  const page = await open("#v1/attempts?n=3&rule=all-but-one&values=odd-one-out", { panels: "", reducedMotion: "reduce" });
   await page.locator('[data-process="0"]').waitFor();
   await page.keyboard.press("e");
-  await page.getByRole("heading", { name: /Counterexample: agreement is violated in/ }).waitFor();
-  await page.locator(".lane", { hasText: "agreement" }).getByText("violated").waitFor();
-  const hash = () => page.evaluate(() => location.hash);
-  await until(async () => /do=/.test(await hash()), "the run in the address");
+  const heading = page.getByRole("heading", { name: /Counterexample: agreement is violated in/ });
+  await heading.waitFor();
+  await until(async () => /do=/.test(await hash(page)), "the run in the address");
   await page.getByRole("button", { name: "Back to my run" }).click();
-  await until(async () => !/next|crash/.test(await hash()), "the run as it was");
-  await page.getByRole("heading", { name: /Counterexample/ }).waitFor({ state: "detached" });
+  await until(async () => !/next|crash/.test(await hash(page)), "the run as it was");
+  await heading.waitFor({ state: "detached" });
+  await search(page).getByRole("button", { name: "Show it" }).click();
+  await heading.waitFor();
 });
 
-test("a broken rule of Paxos is found, with what it takes and that the rule would have helped", async (t) => {
+test("a bug that crash-stop rules out is found once restarts are allowed, and is explained by its cause", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("#v1/paxos?bug=wrong-pick");
-  await page.locator('[data-process="0"]').waitFor();
-  await page.keyboard.press("e");
-  await page.getByRole("heading", { name: /Counterexample: agreement is violated in/ }).waitFor();
-  await page.locator(".about", { hasText: /timer fires.*Without the bug/ }).waitFor();
+  const page = await open("#v1/raft?n=3&crashes=stop&bug=forget-vote", { panels: "" });
+  await find(page);
+  await page.locator(".bounds li", { hasText: "safe" }).first().waitFor();
+  await page.getByRole("button", { name: "Allow restarts" }).click();
+  await page.getByRole("heading", { name: /^p\d voted twice in term 1$/ }).waitFor();
+  await page.getByRole("tab", { name: /diagram/i, selected: true }).waitFor();
+  const steps = await page.getByRole("list", { name: "Key steps" }).locator(".stop-title").allInnerTexts();
+  assert.equal(steps.filter((title) => /votes for/.test(title)).length, 2, steps.join());
+  assert.equal(steps.filter((title) => /restarts/.test(title)).length, 1, steps.join());
+  await page.getByText("Without the bug, the same steps violate no property").waitFor();
+  await accessible(page);
+
+  const end = await page.locator(".where").innerText();
+  await page.locator(".speed select").selectOption({ label: "Very fast" });
+  await page.getByRole("button", { name: "Replay without the bug" }).click();
+  await page.getByRole("heading", { name: "Replay without the bug" }).waitFor();
+  await page.locator(".where").getByText(end, { exact: true }).waitFor();
+  assert.equal(await page.locator(".lane .verdict-violated").count(), 0);
 });
 
 test("a search ends where everything is excluded, and is limited or stopped at any time", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/attempts?n=2&rule=two-phase");
-  await page.locator('[data-process="0"]').waitFor();
-  await page.keyboard.press("e");
-  const dialog = page.getByRole("dialog", { name: "Find a counterexample" });
-  await dialog.getByText(/No run with at most 2 crashes.* violates agreement/).waitFor();
-  await dialog.getByRole("button", { name: "Watch it get stuck" }).waitFor();
-  await dialog.getByText("Limit the faults").click();
-  await dialog.getByLabel("crashes").fill("0");
-  await dialog.getByLabel("timeouts").fill("0");
-  await dialog.getByRole("button", { name: "Search", exact: true }).click();
-  await dialog.getByText(/No run without crashes.* violates agreement/).waitFor();
+  await find(page);
+  await search(page).getByText(/No run with at most 2 crashes.* violates agreement/).waitFor();
+  await search(page).getByRole("button", { name: "Watch it get stuck" }).waitFor();
+  await search(page).getByRole("button", { name: "Change" }).click();
+  await search(page).getByLabel("crashes").fill("0");
+  await search(page).getByLabel("timeouts").fill("0");
+  await search(page).getByRole("button", { name: "Search", exact: true }).click();
+  await search(page).getByText(/No run without crashes.* violates agreement/).waitFor();
 
   const correct = await open("#v1/paxos?n=5");
-  await correct.locator('[data-process="0"]').waitFor();
-  await correct.keyboard.press("e");
-  await correct.getByText(/states explored so far/).waitFor();
-  await correct.getByRole("button", { name: "Stop" }).click();
+  const stop = search(correct).getByRole("button", { name: "Stop" });
+  await find(correct);
+  await stop.click();
+  await correct.getByText(/^Stopped\..*not a proof/).waitFor();
   await correct.getByRole("button", { name: "Search from a later step" }).click();
-  await until(async () => /at=\d\d/.test(await correct.evaluate(() => location.hash)), "a later step");
-  await correct.getByRole("button", { name: "Stop" }).click();
+  await correct.getByText("Searching from step 10").waitFor();
+  await stop.click();
   await correct.getByRole("button", { name: "Try it with three processes" }).click();
-  await until(async () => /n=3/.test(await correct.evaluate(() => location.hash)), "three processes");
-  await correct.getByText(/No run/).waitFor();
+  await until(async () => /n=3/.test(await hash(correct)), "three processes");
+  await correct.locator(".bounds li", { hasText: "safe" }).first().waitFor();
 });
 
-test("a rule of Raft that is broken in Settings takes one button, and one that only stops progress leads to its prepared run", async (t) => {
+test("a bug of Raft is found from its featured scenario, and one that only stops progress leads to its prepared run", async (t) => {
   const { open } = await chromium(t);
   const searched = async (bug) => {
-    const page = await open("#v1/raft", { panels: "", reducedMotion: "reduce" });
+    const page = await open("#v1/raft?name=leader-crashes&do=24:crash.3;71:recover.3&at=16", { panels: "", reducedMotion: "reduce" });
     await page.getByRole("button", { name: "Settings" }).click();
     await page.locator("#parameter-bug").selectOption(bug);
     await page.locator(".broken-rule").waitFor();
     await page.keyboard.press("Escape");
     await page.locator("dialog").waitFor({ state: "detached" });
-    await page.locator(".prompts").getByRole("button", { name: "Find a counterexample" }).click();
+    await find(page);
     return page;
   };
   const page = await searched("vote-for-anybody");
-  await page.getByRole("heading", { name: /Counterexample: leader completeness is violated/ }).waitFor();
+  await page.getByRole("heading", { name: /voted for a candidate with a stale log/ }).waitFor();
+  await page.getByText(/Leader completeness violated in \d+ steps/).waitFor();
   const lively = await searched("timer-by-any-request");
-  await lively.getByText(/states explored so far/).waitFor();
-  await lively.getByRole("button", { name: "Stop" }).click();
+  await search(lively).getByRole("button", { name: "Stop" }).click();
   await lively.locator(".provoked").getByRole("button").click();
-  await lively.getByRole("heading", { name: "A rejected vote resets the election timer" }).waitFor();
+  await lively.getByRole("heading", { name: "A rejected vote resets the election timer", level: 2 }).waitFor();
 });
 
-test("on a short phone a find is explained, above the whole stage", async (t) => {
+test("on a short phone a counterexample is explained in the bottom sheet, and its cause stays in the strip", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/paxos?bug=wrong-pick", { panels: "", reducedMotion: "reduce", viewport: { width: 360, height: 640 } });
-  await page.locator(".prompts").getByRole("button", { name: "Find a counterexample" }).click();
-  const about = page.locator(".about", { hasText: /Without the bug/ });
-  await about.waitFor();
-  const above = await about.evaluate((it) => {
-    const text = document.createRange();
-    text.selectNodeContents(it);
-    return it.getBoundingClientRect().top - text.getBoundingClientRect().top;
-  });
-  assert.ok(above < 2, `${above} px of its beginning cannot be scrolled to`);
-  for (const process of await page.locator(".stage [data-process]").all()) {
-    const box = await process.boundingBox();
-    assert.ok(box.y > 0 && box.y + box.height < 640, JSON.stringify(box));
-  }
+  await find(page);
+  const cause = page.getByRole("heading", { name: /ignored the newest accepted value/ });
+  await cause.waitFor();
+  await page.getByText("Without the bug, the same steps violate no property").waitFor();
+  await page.getByRole("button", { name: "Collapse the panel" }).click();
+  await page.getByRole("list", { name: "Key steps" }).waitFor({ state: "hidden" });
+  const box = await cause.boundingBox();
+  assert.ok(box.y > 0 && box.y + box.height < 200, JSON.stringify(box));
 });

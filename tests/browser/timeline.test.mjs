@@ -11,7 +11,7 @@ const LOST_DISK =
 
 /** Waits until playback is paused at a step. */
 async function pausedAt(page, step) {
-  await page.locator(".where", { hasText: new RegExp(`step ${step} of`, "i") }).waitFor();
+  await page.locator(".where", { hasText: new RegExp(`step ${step}\\b`) }).waitFor();
   await page.locator(".timeline").getByRole("button", { name: "Play", exact: true }).waitFor();
 }
 
@@ -31,7 +31,7 @@ test("playback pauses at each stop and at the end of the script, and then contin
   await page.getByRole("button", { name: "Play to the end" }).click();
   await pausedAt(page, 79);
   await page.locator(".timeline").getByRole("button", { name: "Play", exact: true }).click();
-  await page.locator(".where", { hasText: /\d{3} of/ }).waitFor();
+  await page.locator(".where", { hasText: /step \d{3}/ }).waitFor();
 });
 
 test("an intervention keeps the scripted faults and withdraws the later captions", async (t) => {

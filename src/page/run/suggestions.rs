@@ -73,13 +73,7 @@ impl Suggestion {
     /// search produced this run.
     fn all(view: &RunView, is_found: bool) -> Vec<Self> {
         if is_found {
-            let watch = match RunOutcome::from_view(view) {
-                RunOutcome::Violated(_, step) => {
-                    Some(Self::Watch(step.saturating_sub(REPLAY_LEAD_STEPS)))
-                }
-                _ => None,
-            };
-            return [Self::Back].into_iter().chain(watch).collect();
+            return vec![Self::Back];
         }
         if view.clocks.any() && view.clocks.hidden {
             return [Self::Reveal].into_iter().chain(Self::learn(view)).collect();

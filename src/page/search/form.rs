@@ -198,17 +198,22 @@ pub fn SearchForm(props: &SearchFormProps) -> Html {
     }
 }
 
+fn count_states(count: u64, language: Language) -> String {
+    let (digits, plural) = (group_digits(count), if count == 1 { "" } else { "s" });
+    say!(language, "{digits} state{plural}", "{digits} 个状态")
+}
+
 /// Describes the progress or the end of a search that started at `step`.
 fn status_line(progress: &SearchProgress, step: u32, language: Language) -> String {
-    let states = group_digits(progress.search.visited_state_count());
+    let states = count_states(progress.search.visited_state_count(), language);
     match (progress.search.counterexample(), progress.is_running) {
         _ if let Some(error) = &progress.error => error.clone(),
         (Some(_), true) => SHORTER.say(language).to_owned(),
         (Some(_), false) => FOUND.say(language).to_owned(),
         (None, true) => say!(
             language,
-            "Searching from step {step}: {states} states explored so far.",
-            "正在从第 {step} 步搜索：已检查 {states} 个状态。"
+            "Searching from step {step}: {states} explored so far.",
+            "正在从第 {step} 步搜索：已检查 {states}。"
         ),
         (None, false) if progress.search.is_exhausted() => say!(
             language,
@@ -217,8 +222,8 @@ fn status_line(progress: &SearchProgress, step: u32, language: Language) -> Stri
         ),
         (None, false) => say!(
             language,
-            "Stopped. No counterexample in {states} states, which is not a proof.",
-            "已停止。在 {states} 个状态中没有发现反例，但这不是证明。"
+            "Stopped. No counterexample in {states}, which is not a proof.",
+            "已停止。在 {states}中没有发现反例，但这不是证明。"
         ),
     }
 }
@@ -227,10 +232,10 @@ fn status_line(progress: &SearchProgress, step: u32, language: Language) -> Stri
 fn bounds(progress: &SearchProgress, is_violation: bool, language: Language) -> Html {
     let covered = progress.search.covered_bounds();
     let row = |(faults, states): &(FaultBudget, u64)| {
-        let states = group_digits(*states);
+        let states = count_states(*states, language);
         let result = match is_violation {
-            true => say!(language, "safe ({states} states)", "安全（{states} 个状态）"),
-            false => say!(language, "none ({states} states)", "没有（{states} 个状态）"),
+            true => say!(language, "safe ({states})", "安全（{states}）"),
+            false => say!(language, "none ({states})", "没有（{states}）"),
         };
         html! { <li><span>{ faults.label(language) }</span><span class="quiet">{ result }</span></li> }
     };

@@ -7,10 +7,10 @@ use crate::glossary;
 use crate::run::track::stop_class;
 use crate::session::SessionHandle;
 use crate::state::outcome::RunOutcome;
-use crate::state::{IdentityRc, PageState};
+use crate::state::{IdentityRc, PageAction, PageState, current_branch_id};
 use crate::texts;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Command, RunView, ScriptView, Stop, StopKind, phrase};
+use bivalent_wire::{Answer, Command, RunView, ScriptView, Stop, StopKind, phrase, say};
 use yew::prelude::*;
 
 const KEY_STEPS: Phrase = phrase!("Key steps", "关键步骤");
@@ -20,6 +20,10 @@ const PLAY_TO_END: Phrase = phrase!("Play to the end", "播放到结尾");
 const REPLAY: Phrase = phrase!("Replay", "重放");
 const FROM_START: Phrase = phrase!("Play from the start", "从头播放");
 const WITHOUT_BUG: Phrase = phrase!("Replay without the bug", "去掉缺陷后重放");
+const BUG_REMOVED: Phrase = phrase!(
+    "The correct algorithm takes the same steps, as far as they are still possible. Undo brings the bug back.",
+    "正确的算法执行同样的步骤（只要它们还能执行）。撤销即可恢复缺陷。"
+);
 const NEEDS_RESTART: Phrase = phrase!(
     "This bug shows only after a restart, and in the crash-stop model no process restarts.",
     "这个缺陷只有在重启之后才会显现，而崩溃-停止模型下进程不会重启。"
@@ -43,12 +47,25 @@ pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Htm
     let found = state.current_counterexample();
     let outcome = RunOutcome::from_view(view).describe(view, language);
     let violation = script.violation.as_ref().filter(|it| found.is_some() || it.step <= view.step);
+    let cause = violation.and_then(|it| Some((it.cause.as_ref()?, &it.explanation)));
     let (verdict, about) = match (found, outcome) {
+        (Some(finding), _) if let (Some(violation), Some(_)) = (violation, cause) => {
+            let (property, steps) = (&violation.property, finding.steps);
+            let plural = if steps == 1 { "" } else { "s" };
+            let verdict = say!(
+                language,
+                "{property} violated in {steps} step{plural}",
+                "{steps} 步即违反{property}"
+            );
+            (verdict, String::new())
+        }
         (Some(finding), _) => (finding.told.clone(), explain_counterexample(finding, language)),
         (None, Some(outcome)) => outcome,
+        _ if state.without_bug == Some(current_branch_id(view)) => {
+            (WITHOUT_BUG.say(language).to_owned(), BUG_REMOVED.say(language).to_owned())
+        }
         (None, None) => (view.title.clone(), view.about.clone()),
     };
-    let cause = violation.and_then(|it| Some((it.cause.as_ref()?, &it.explanation)));
     let (title, about) = cause.unwrap_or((&verdict, &about));
     let is_searching = state.search.is_some() && found.is_none();
     let current = script.current_stop(view.step);
@@ -170,6 +187,12 @@ fn replay_buttons(page: &PageContext, view: &RunView, end: u32, found: Option<u3
             let (parameter, value) = (bug.parameter.clone(), bug.restored.clone());
             session.execute_command(Command::Set { parameter, value });
         }
+        let replaying = session.clone();
+        session.send_request_then(Command::Look, move |answer| {
+            if let Answer::View(view) = answer {
+                replaying.dispatch(PageAction::WithoutBug(current_branch_id(view)));
+            }
+        });
         session.replay(start, end);
     };
     html! {

@@ -88,6 +88,8 @@ pub struct PageState {
     pub search: Option<IdentityRc<RunView>>,
     /// The counterexample found by the last search, with the id of the branch that replays it.
     pub found: Option<(u32, IdentityRc<Counterexample>)>,
+    /// The id of the branch that replays a violation without its injected bug.
+    pub without_bug: Option<u32>,
     /// The error toast: an id that distinguishes it from the previous one, and its message.
     pub toast: Option<(u32, String)>,
     /// The id of the next toast. Ids are not reused, so an old timer cannot dismiss a new toast.
@@ -121,6 +123,8 @@ pub enum PageAction {
     Search(Option<IdentityRc<RunView>>),
     /// Records a counterexample and the id of the branch that replays it.
     Found(u32, Counterexample),
+    /// Records the id of the branch that replays a violation without its injected bug.
+    WithoutBug(u32),
     /// Clears the selection, highlights and results that belong to the previous run.
     ResetSelection,
     /// Shows an error toast.
@@ -189,6 +193,7 @@ impl PageState {
             matrix: None,
             search: None,
             found: None,
+            without_bug: None,
             toast: None,
             next_toast: 0,
             failure: None,
@@ -332,6 +337,7 @@ impl PageState {
     fn reset_selection(&mut self) {
         self.selection = SelectionState::default();
         (self.comparison, self.matrix, self.search, self.found) = (None, None, None, None);
+        self.without_bug = None;
     }
 }
 
@@ -393,6 +399,7 @@ impl Reducible for PageState {
                 state.found.take_if(|_| start.is_some());
                 state.search = start;
             }
+            PageAction::WithoutBug(branch) => state.without_bug = Some(branch),
             PageAction::Shortcuts(on) => state.shortcuts = on,
             PageAction::ClearComparison => state.comparison = None,
             PageAction::Events(events) => state.add_events(events),

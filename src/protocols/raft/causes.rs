@@ -329,6 +329,7 @@ fn lost_entry(
     let mut later = run.states.iter().filter(|(at, p, _)| *p == v && (ack.step..=end).contains(at));
     let &(lost, ..) = later.find(|(.., server)| !commit.is_stored_at(server))?;
     let received = run.received.iter().find(|it| it.step == lost);
+    let restart = run.restarts.between(v, ack.step, lost);
     let how = match received.and_then(|it| it.message.term()) {
         // A later leader may overwrite entries. The cause is then its election.
         Some(term) if term > commit.term() => return None,
@@ -354,7 +355,7 @@ fn lost_entry(
     let cause = Cause::new(title, how)
         .blame(ack.step, say!(language, "{v} acknowledges entry {index}", "{v} 确认条目 {index}"))
         .blame(lost, say!(language, "{v} loses the entry", "{v} 丢失这个条目"));
-    Some(cause.show_restart(run.restarts.between(v, ack.step, lost), v, language))
+    Some(cause.show_restart(restart, v, language))
 }
 
 /// Finds a server that voted for the winner although its own log was more up to date.
