@@ -343,6 +343,7 @@ fn lost_entry(
             "It truncated its log, although the entry did not conflict with the leader's.",
             "这个条目与领导者的并不冲突，它却截断了日志。"
         ),
+        None if restart.is_none() => return None,
         None => {
             say!(language, "The entry did not survive a restart.", "这个条目在重启后没有保留下来。")
         }
