@@ -6,6 +6,7 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { accessible } from "./axe.mjs";
+import { showView } from "./frame.mjs";
 import { openList } from "./navigation.mjs";
 import { chromium, firefox, until } from "./support.mjs";
 
@@ -59,7 +60,7 @@ test("an answer is judged at once, is still there on the way back, and is not in
   await beat(page, beats("liars", "en")[1].title);
   const header = page.locator("header.top");
   assert.equal(await header.locator("h1").innerText(), "PBFT");
-  assert.equal(await header.locator(".about").innerText(), "Part 2 of 14");
+  assert.equal(await page.locator(".lesson-turn select").inputValue(), "1");
   await page.locator(".lesson-step").nth(4).click();
   await beat(page, beats("liars", "en")[4].title);
   await page.locator(".answer").first().click();
@@ -201,7 +202,7 @@ test("what is revealed comes into view, also on a phone", async (t) => {
       return Math.max(text.top - reveal.top, reveal.bottom - text.bottom);
     });
   await until(async () => (await hidden()) <= 0, "the reveal to be in view");
-  const { height } = await page.locator(".stage-room .diagram-drawing").boundingBox();
+  const { height } = await page.locator(".place .diagram-drawing").boundingBox();
   assert.ok(height > 150, "the diagram that the lesson speaks of is there too");
 });
 
@@ -292,10 +293,9 @@ test("on a phone the witness that a lesson speaks of is in sight, and the text c
   await page.getByRole("button", { name: "显示证据" }).tap();
   const height = async () => (await page.locator(".lesson-beat").boundingBox()).height;
   const before = await height();
-  await page.getByRole("button", { name: "只看文字" }).tap();
+  await page.getByRole("button", { name: "展开面板" }).tap();
   await until(async () => (await height()) > before + 100, "the text to have more room");
-  assert.equal(await page.locator("canvas.over").isVisible(), false, "it has all of the screen");
-  await page.getByRole("button", { name: "文字和运行都看" }).tap();
+  await page.getByRole("button", { name: "收起面板" }).tap();
   await until(async () => (await height()) === before, "what it was before");
 });
 
@@ -359,36 +359,32 @@ test("what a broken promise shows of itself can be pressed beside a lesson", asy
   await page.locator(".route .warning", { hasText: "routing loop" }).waitFor();
 });
 
-test("a lookup in hand can be sent on with a thumb, beside the lesson and back", async (t) => {
+test("a lookup in hand can be sent on with a thumb, beside the lesson", async (t) => {
   const { open } = await chromium(t);
   const options = { viewport: { width: 390, height: 844 }, touch: true, reducedMotion: "reduce" };
   const page = await open("?lesson=keys&beat=1", options);
   await beat(page, "In your hands");
-  await page.getByRole("button", { name: "More" }).tap();
-  const chooser = page.locator(".overlay-lesson nav.tabs button").first();
-  await chooser.tap();
+  await showView(page, "Route");
   for (const node of [846, 823, 824]) await page.locator(`.hand .entry[title="#${node}"]`).first().tap();
   await page.locator(".hand-told", { hasText: "Pastry takes 3" }).waitFor();
   await accessible(page);
-  await chooser.tap();
   await met(page).waitFor();
-  await accessible(page);
 });
 
 test("beside a lesson the lists take turns with the diagram, and the text stays", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=liars&beat=1", { reducedMotion: "reduce" });
   await beat(page, "Four replicas");
-  await page.locator(".place-diagram .diagram").waitFor();
-  await page.getByRole("tab", { name: "Log" }).click();
-  await page.locator(".place-diagram .ledger").waitFor();
+  await page.locator(".place-second .diagram").waitFor();
+  await showView(page, "Log");
+  await page.locator(".place-second .ledger").waitFor();
   await page.locator(".lesson-beat").focus();
   await page.keyboard.press("m");
-  await page.locator(".place-diagram .matrix").waitFor();
+  await page.locator(".place-second .matrix").waitFor();
   await beat(page, "Four replicas");
   await accessible(page);
-  await page.keyboard.press("Escape");
-  await page.locator(".place-diagram .diagram").waitFor();
+  await showView(page, "Diagram");
+  await page.locator(".place-second .diagram").waitFor();
 });
 
 test("after the last step the other lessons are offered", async (t) => {

@@ -35,6 +35,8 @@ async function tab(page, address) {
 async function answerTwo(page) {
   await page.getByPlaceholder("Your answer").fill("4");
   await button(page, "Check").click();
+  const top = async (selector) => (await page.locator(selector).boundingBox()).y;
+  assert.ok((await top(".question-remark")) < (await top(".hand-in")), "the feedback comes first");
   await button(page, "Next exercise").click();
   await button(page, "No process proposed 0").click();
   await done(page, "2 of 3");

@@ -11,6 +11,7 @@ use self::task::TaskSection;
 use super::worksheet::{WorksheetNav, render_next_button};
 use crate::components::{IconButton, icons};
 use crate::context::use_page_context;
+use crate::glossary;
 use crate::platform::browser;
 use crate::state::worksheet::OpenWorksheet;
 use crate::state::{OpenQuestion, PageState};
@@ -79,10 +80,11 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
                 }
             </div>
             if let Some(working) = worksheet.clone() { <WorksheetNav {working} /> }
-            <h2>{ &asked.question.text }</h2>
-            { content }
-            { worksheet.as_ref().map(|sheet| render_next_button(page, sheet)) }
-            <HandIn asked={asked.clone()} worksheet={worksheet.clone()} />
+            <h2>{ glossary::text(page, &asked.question.text) }</h2>
+            // Without these wrappers, Yew inserts a part's new elements at the end of the panel.
+            <div class="question-part">{ content }</div>
+            <div class="question-part">{ worksheet.as_ref().map(|sheet| render_next_button(page, sheet)) }</div>
+            <div><HandIn asked={asked.clone()} worksheet={worksheet.clone()} /></div>
             if is_started {
                 <p class="ways-out">
                     <button type="button" class="text-link" onclick={onagain}>{ AGAIN.say(language) }</button>
