@@ -100,6 +100,10 @@ impl WorkerPool {
 /// Updates the pool's state and reports the progress, unless the pool has been dropped.
 fn update_pool(work: &Weak<RefCell<PoolState>>, change: impl FnOnce(&mut PoolState)) {
     let Some(work) = work.upgrade() else { return };
+    // Another worker may still answer after the end, which must be reported only once.
+    if !work.borrow().progress.is_running {
+        return;
+    }
     change(&mut work.borrow_mut());
     let (on_progress, progress) = {
         let work = work.borrow();

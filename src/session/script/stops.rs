@@ -101,6 +101,10 @@ pub(super) fn complete(
     if let Some(event) = describe::event_view(machine.log(), stop.step, language) {
         stop.process = event.process;
         let sentence = event.text.trim_end_matches(['.', '。']);
+        if let Some(p) = event.process.filter(|_| stop.title.is_empty() && event.decided.is_some())
+        {
+            stop.title = say!(language, "p{p} decides", "p{p} 做出决定");
+        }
         if stop.title.is_empty() {
             stop.title = sentence.to_owned();
         } else if stop.caption.is_empty() && sentence != stop.title {
