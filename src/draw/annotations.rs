@@ -138,12 +138,13 @@ impl<'a> Annotations<'a> {
             let name = capitalized(&self.layout.run.view.kinds[kind].1);
             let half = text_width(&name, SMALL_FONT_SIZE) * 0.53 + 2.0;
             let x = f64::midpoint(left, right).min(plot.max.0 - half).max(plot.min.0 + half);
-            // The names of narrow phases take turns in two lines.
-            let lines =
-                [9.0, 24.0].into_iter().filter(|y| y + 12.0 < self.layout.camera.row_to_y(0));
-            let areas: Vec<Rect> =
-                lines.map(|y| Rect::from_centre((x, y), half - 0.01, 6.5)).collect();
-            if let Some(area) = self.reserve(&mut areas.into_iter()) {
+            // The names of narrow phases take turns in two lines, and move right if necessary.
+            let lines = if self.layout.camera.row_to_y(0) > 36.0 { 2 } else { 1 };
+            let position =
+                |nth: u32| (x + f64::from(nth / lines) * 4.0, 9.0 + f64::from(nth % lines) * 15.0);
+            let mut areas =
+                (0..24 * lines).map(|nth| Rect::from_centre(position(nth), half - 0.01, 6.5));
+            if let Some(area) = self.reserve(&mut areas) {
                 names.push(shape(
                     ShapeRole::Name,
                     ShapeTone::Plain,

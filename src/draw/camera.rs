@@ -222,7 +222,8 @@ impl Camera {
         let x = self.axis_to_x(unit) - self.margins.names;
         let available = self.plot_width();
         if x < available * 0.05 || x > available * 0.9 {
-            self.left += x - available * 0.7;
+            let fits_from_start = x + self.left <= available - LEFT_PADDING * 0.5;
+            self.left = if fits_from_start { 0.0 } else { self.left + x - available * 0.7 };
         }
         self.clamp(extent);
     }

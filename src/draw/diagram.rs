@@ -299,7 +299,12 @@ impl<'a> DiagramPainter<'a> {
         let detail = self.layout.detail;
         let near = self.marks.cone.map(|cone| cone.step);
         let mut arrows = Vec::new();
-        for arrow in self.layout.visible_arrows() {
+        // The colours of requests tell nothing while there is only one request.
+        let mut marks = self.layout.visible_arrows().filter_map(|arrow| arrow.mark);
+        let shows_marks = self.layout.run.view.ledger.is_none()
+            || marks.next().is_some_and(|first| marks.any(|mark| mark != first));
+        for mut arrow in self.layout.visible_arrows() {
+            arrow.mark = arrow.mark.filter(|_| shows_marks);
             let is_chosen = self.marks.selected == Some(arrow.id);
             let touches = near == Some(arrow.sent) || near == Some(arrow.ended) || is_chosen;
             if touches || arrow.ended % detail.arrow_stride == 0 {

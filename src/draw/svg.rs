@@ -205,7 +205,7 @@ mod tests {
                 "<title>&lt;t&gt;</title>",
                 "<desc>about</desc>",
                 "<path fill=\"#ffffff\" d=\"M0 0H10V10H0z\"/>",
-                "<path fill=\"none\" stroke=\"#5a5852\" stroke-width=\"1.3\" d=\"M0 1L2 1M0 2.5L2 2.5\"/>",
+                "<path fill=\"none\" stroke=\"#c9c5bb\" stroke-width=\"1.5\" d=\"M0 1L2 1M0 2.5L2 2.5\"/>",
                 "<path fill=\"#1b1b1a\" d=\"M3 5a2 2 0 1 0 4 0a2 2 0 1 0 -4 0z\"/>",
                 "<text x=\"1\" y=\"2\" font-size=\"12\" text-anchor=\"end\" fill=\"#5a5852\">a&lt;b&gt;&amp;&quot; </text>",
                 "</svg>",

@@ -6,6 +6,7 @@ use super::geometry::{LEGEND_HEIGHT, Rect};
 use super::layout::StageLayout;
 use super::pill::{Pill, PillForm};
 use super::text::{capitalized, text_width};
+use bivalent_wire::say;
 
 const FONT_SIZE: f64 = 12.0;
 const MARGIN: f64 = 10.0;
@@ -24,9 +25,16 @@ impl StageLayout {
         let mut taken = self.message_areas();
         let mut entries: Vec<LegendEntry> = Vec::new();
         for token in self.channels.iter().flat_map(|channel| &channel.tokens) {
-            let pill = token.pill.as_ref().filter(|pill| pill.form == PillForm::Token);
-            let Some(symbol) = pill.and_then(Pill::symbol) else { continue };
-            let name = capitalized(&self.view.messages[token.message_index].title);
+            let Some(pill) = &token.pill else { continue };
+            let (symbol, name) = match (pill.form, pill.symbol()) {
+                (PillForm::Count, _) => {
+                    (pill.clone(), say!(self.language, "Messages on a link", "链路上的消息数"))
+                }
+                (PillForm::Token, Some(symbol)) => {
+                    (symbol, capitalized(&self.view.messages[token.message_index].title))
+                }
+                _ => continue,
+            };
             let is_listed = |it: &LegendEntry| {
                 it.name == name && it.symbol.has_letters() == symbol.has_letters()
             };

@@ -68,8 +68,8 @@ pub fn draw_log_grid(log: &ReplicatedLogView, width: f64, language: Language) ->
     let room = (width - left).max(COLUMN_WIDTHS.0);
     let columns = columns(log, (room / COLUMN_WIDTHS.0) as usize);
     let across = (room / columns.len() as f64).min(COLUMN_WIDTHS.1);
-    let gap = (if across < 34.0 { 3.0 } else { 8.0 }, if is_compact { 8.0 } else { 10.0 });
-    let pitch = (across, if is_compact { 34.0 } else { 56.0 });
+    let gap = (if across < 34.0 { 3.0 } else { 8.0 }, if is_compact { 6.0 } else { 8.0 });
+    let pitch = (across, if is_compact { 29.0 } else { 56.0 });
     let grid = GridPainter { log, language, columns, left, pitch, gap, is_compact };
     let table = group_element("logs")
         .with_attribute("role", "table")
@@ -180,7 +180,7 @@ impl GridPainter<'_> {
         };
         let place =
             |index: u32| self.columns.iter().position(|it| (it.first..=it.last).contains(&index));
-        let below = |index: u32| Some((self.column_x(place(index)?), half.1 + self.gap.1 / 2.0));
+        let below = |index: u32| Some((self.column_x(place(index)?), half.1 + 0.5));
         let bar = place(replica.commit_index).map(|place| {
             let x = self.column_x(place) + self.pitch.0 / 2.0;
             rect_element("commit-bar", Rect::from_centre((x, 0.0), 1.5, half.1 + 1.0), 1.5)

@@ -30,6 +30,8 @@ pub enum PillForm {
     Named,
     /// Only a symbol, which the legend explains.
     Token,
+    /// Only the number of messages.
+    Count,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -135,9 +137,10 @@ impl Pill {
         Self { form, parts, is_held: message.held, is_reply: label.accepts.is_some() }
     }
 
-    /// Creates the marker for messages of several kinds.
+    /// Creates the marker that tells only the number of messages.
     pub fn mixed(count: usize, is_held: bool, form: PillForm, language: Language) -> Self {
         let text = match form {
+            PillForm::Count => count.to_string(),
             PillForm::Token => format!("×{count}"),
             _ => say!(language, "{count} messages", "{count} 条消息"),
         };
@@ -164,7 +167,9 @@ impl Pill {
     fn box_bounds(&self) -> Rect {
         let (half_width, half_height) = match (&self.parts[..], self.form) {
             ([Part::Value(..)], _) => (BARE_RADIUS + 1.0, BARE_RADIUS + 1.0),
-            (_, PillForm::Token) => ((self.content_width() / 2.0 + 5.0).max(10.0), 10.0),
+            (_, PillForm::Token | PillForm::Count) => {
+                ((self.content_width() / 2.0 + 5.0).max(10.0), 10.0)
+            }
             _ => (self.content_width() / 2.0 + 9.0, 12.0),
         };
         Rect::from_centre((0.0, 0.0), half_width, half_height)

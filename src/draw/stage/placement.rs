@@ -2,7 +2,7 @@
 //!
 //! A named marker slides along its link until it covers nothing. If some marker finds no spot,
 //! messages of one kind on one link are bundled. If that is not enough, the markers shrink to
-//! tokens, and finally each link gets a single bundle.
+//! tokens, then each link gets a single bundle, and finally a bundle shows only its size.
 
 use super::geometry::{Rect, point_at_turn};
 use super::layout::{PreviousPositions, StageLayout};
@@ -68,14 +68,15 @@ impl StageLayout {
         links: &[Vec<usize>],
         known: &PreviousPositions<'_>,
     ) -> Vec<Bundle> {
-        use PillForm::{Detailed, Named, Token};
+        use PillForm::{Count, Detailed, Named, Token};
         let is_sparse = self.view.messages.len() <= MAX_DETAILED_MESSAGES && !self.viewport.brief;
-        let attempts: [(Grouping, &[PillForm]); 5] = [
+        let attempts: [(Grouping, &[PillForm]); 6] = [
             (Grouping::Separate, &[Detailed, Named]),
             (Grouping::Separate, &[Named]),
             (Grouping::ByKind, &[Named]),
             (Grouping::ByKind, &[Token]),
             (Grouping::ByLink, &[Token]),
+            (Grouping::ByLink, &[Count]),
         ];
         let attempt = |(grouping, forms)| self.try_placing(links, grouping, forms, known);
         attempts.into_iter().skip(usize::from(!is_sparse)).find_map(attempt).unwrap_or_default()
@@ -84,13 +85,14 @@ impl StageLayout {
     /// Returns the marker for messages on one link.
     pub(super) fn pill(&self, members: &[usize], form: PillForm) -> Pill {
         let first = &self.view.messages[members[0]];
-        match members.iter().all(|index| look_alike(first, &self.view.messages[*index])) {
+        let is_uniform = members.iter().all(|index| look_alike(first, &self.view.messages[*index]));
+        match is_uniform && form != PillForm::Count {
             true => Pill::new(&self.view, first, members.len(), form, self.language),
             false => Pill::mixed(members.len(), first.held, form, self.language),
         }
     }
 
-    /// Places each bundle in the first of `forms` that fits. Never fails for [`Grouping::ByLink`].
+    /// Places each bundle in the first of `forms` that fits. Never fails for [`PillForm::Count`].
     fn try_placing(
         &self,
         links: &[Vec<usize>],
@@ -108,7 +110,7 @@ impl StageLayout {
             if previous(&members).is_some() { &mut groups } else { &mut new }.push(members);
         }
         groups.append(&mut new);
-        let is_last_resort = grouping == Grouping::ByLink;
+        let is_last_resort = forms == [PillForm::Count];
         let mut bundles = Vec::new();
         let mut areas = Vec::new();
         for members in groups {
@@ -120,26 +122,27 @@ impl StageLayout {
             let anywhere = (Spot { part: REST_POSITIONS[0], ..Spot::default() }, Rect::default());
             let found = forms.iter().find_map(find);
             let (form, (spot, area)) =
-                found.or(is_last_resort.then_some((PillForm::Token, anywhere)))?;
+                found.or(is_last_resort.then_some((PillForm::Count, anywhere)))?;
             areas.push(area);
             bundles.push(Bundle { members, form, spot });
         }
-        // A token gets its name back if there is room after all.
+        // A small marker grows if there is room after all.
         for (nth, bundle) in bundles.iter_mut().enumerate() {
-            if bundle.form == PillForm::Token {
-                let own = std::mem::take(&mut areas[nth]);
-                let named = self.find_spot(
-                    &bundle.members,
-                    PillForm::Named,
-                    Some(bundle.spot),
-                    false,
-                    &areas,
-                );
-                areas[nth] = named.map_or(own, |(_, area)| area);
-                if let Some((spot, _)) = named {
-                    (bundle.form, bundle.spot) = (PillForm::Named, spot);
-                }
-            }
+            let larger: &[PillForm] = match bundle.form {
+                PillForm::Count => &[PillForm::Named, PillForm::Token],
+                PillForm::Token => &[PillForm::Named],
+                _ => continue,
+            };
+            let own = std::mem::take(&mut areas[nth]);
+            let find = |&form: &PillForm| {
+                Some((
+                    form,
+                    self.find_spot(&bundle.members, form, Some(bundle.spot), false, &areas)?,
+                ))
+            };
+            let (form, (spot, area)) =
+                larger.iter().find_map(find).unwrap_or((bundle.form, (bundle.spot, own)));
+            (bundle.form, bundle.spot, areas[nth]) = (form, spot, area);
         }
         Some(bundles)
     }

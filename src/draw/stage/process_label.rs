@@ -149,15 +149,32 @@ impl StageLayout {
             let decision = decision_bounds(&view, process, self.viewport.radius);
             self.taken.extend(decision.map(|area| area.translated_by(*at)));
         }
-        for (nth, process) in view.processes.iter().enumerate() {
-            let at = self.points[nth];
-            let label = self.find_label(process, at);
-            self.taken.extend(label.as_ref().map(|label| label.bounds.translated_by(at)));
-            self.labels.push(label);
+        // If the first labels leave no room for a later one, all become shorter.
+        let fixed = self.taken.len();
+        for most in usize::from(self.viewport.brief)..DETAILS.len() {
+            self.taken.truncate(fixed);
+            self.labels.clear();
+            let mut is_complete = true;
+            for (nth, process) in view.processes.iter().enumerate() {
+                let at = self.points[nth];
+                let label = self.find_label(process, at, &DETAILS[most..]);
+                is_complete &=
+                    label.is_some() || self.label_lines(process, Detail::Minimal).is_empty();
+                self.taken.extend(label.as_ref().map(|label| label.bounds.translated_by(at)));
+                self.labels.push(label);
+            }
+            if is_complete {
+                break;
+            }
         }
     }
 
-    fn find_label(&self, process: &ProcessView, at: Point) -> Option<ProcessLabel> {
+    fn find_label(
+        &self,
+        process: &ProcessView,
+        at: Point,
+        details: &[Detail],
+    ) -> Option<ProcessLabel> {
         let count = self.points.len() as f64;
         let sum = self.points.iter().fold((0.0, 0.0), |sum, it| (sum.0 + it.0, sum.1 + it.1));
         let outward = unit_direction((sum.0 / count, sum.1 / count), at);
@@ -165,7 +182,7 @@ impl StageLayout {
         // Messages pass on the inner side, so a shorter label outside is better than a long one
         // inside.
         for least in [-0.3, -2.0] {
-            for detail in DETAILS.into_iter().skip(usize::from(self.viewport.brief)) {
+            for &detail in details {
                 let lines = self.label_lines(process, detail);
                 if lines.is_empty() {
                     return None;

@@ -8,7 +8,7 @@ pub use self::account::render_process_button;
 pub use self::grid::LogGrid;
 
 use self::account::{LogPanelProps, render_activity_summary};
-use crate::components::{ValueBadge, icons};
+use crate::components::icons;
 use crate::context::{PageContext, use_page_context};
 use crate::state::{Selection, SelectionAction};
 use crate::texts;
@@ -102,7 +102,6 @@ fn head(
             <h3 aria-live="off">
                 { slot_title(row.place, language) }
                 if let Some(cell) = what {
-                    if let Some(value) = cell.mark { <ValueBadge {value} /> }
                     <span>{ cell.what.clone().unwrap_or_default() }</span>
                 }
             </h3>

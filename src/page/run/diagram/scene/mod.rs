@@ -270,10 +270,8 @@ impl CanvasState {
         };
         let is_other_run = before.as_ref().map(identity) != Some(identity(data));
         if (is_new || is_other_run) && !data.view.by_hand && axis == DiagramAxis::Order {
-            camera.fit_script(
-                if length(data) > 0 { length(data) } else { DEFAULT_VISIBLE_STEPS },
-                extent,
-            );
+            let steps = if length(data) > 0 { length(data) } else { DEFAULT_VISIBLE_STEPS };
+            camera.fit_script(steps.max(data.view.step), extent);
             camera.left = 0.0;
         }
         if is_new && data.view.by_hand {
