@@ -76,6 +76,7 @@ test("a diagram is drawn by hand, and shared without its timestamps", async (t) 
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/diagram?n=4&event-clocks=vector&name=empty", 0);
   const drawn = (acts) => until(async () => (await fragment(page)).includes(acts), acts);
+  const lowest = await point(page, 0, 3);
   await drag(page, await point(page, 1, 0), await point(page, 2, 1));
   await drawn("do=ask.0.send.1;next.0-1&");
   // One that is sent before it and arrives after it: the first is p0's second message now.
@@ -84,6 +85,10 @@ test("a diagram is drawn by hand, and shared without its timestamps", async (t) 
   await page.locator(".diagram-room").focus();
   for (const key of "d31") await page.keyboard.press(key);
   await drawn("next.0-1;ask.3.send.1;next.3-1&");
+  const onLine = await point(page, 0.5, 3);
+  await page.mouse.click(onLine.x, onLine.y);
+  await drawn("do=ask.3.event;ask.0.send.2;");
+  assert.equal((await point(page, 0, 3)).y, lowest.y, "the lines stay in place when branches appear");
   await page.getByRole("button", { name: "Hide timestamps" }).click();
   await drawn("event-clocks=vector.hidden&");
   await page.getByRole("banner").getByRole("button", { name: "Show timestamps" }).click();

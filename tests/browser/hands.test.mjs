@@ -397,13 +397,17 @@ test("every verb on a process, by menu; what is impossible says why", async (t) 
   await written(page, /cut\.1-2/);
 });
 
-test("the clock of a timer, pressed, fires it", async (t) => {
+test("a click on a timer's arc fires it", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/paxos?n=3&proposers=1");
   await forward(page);
   const clock = page.locator("[data-timer]").first();
   const id = await clock.getAttribute("data-timer");
-  await clock.click();
+  const { x, y } = await clock.locator(".clock-reach").evaluate((arc) => {
+    const { x, y } = arc.getPointAtLength(2).matrixTransform(arc.getScreenCTM());
+    return { x, y };
+  });
+  await page.mouse.click(x, y);
   await written(page, new RegExp(`fire\\.${id}`));
 });
 

@@ -12,7 +12,7 @@ test("figure 8 stands under Raft and Multi-Paxos side by side on a small phone, 
   await page.getByRole("tab", { name: "Scene 3" }).click();
   const [raft, paxos] = [0, 1].map((nth) => page.locator(".telling").nth(nth));
   await raft.getByText("it is not committed").waitFor();
-  const [left, right] = await Promise.all([raft, paxos].map((side) => side.locator("table").boundingBox()));
+  const [left, right] = await Promise.all([raft, paxos].map((side) => side.locator(".log-grid-room").boundingBox()));
   assert.ok(left.y === right.y && left.x + left.width <= right.x && right.x + right.width <= 360, JSON.stringify([left, right]));
   await accessible(page);
   await paxos.getByRole("button", { name: "Continue from here" }).click();

@@ -34,7 +34,7 @@ pub fn client() -> Html {
 }
 
 pub fn leader() -> Html {
-    stroked_icon("M10 3a7 7 0 1 0 0 14a7 7 0 0 0 0-14M10 6a4 4 0 1 0 0 8a4 4 0 0 0 0-8")
+    stroked_icon("M4.5 15L3 6l4.5 3.5L10 4l2.5 5.5L17 6l-1.5 9z")
 }
 
 /// The icon of a quorum whose replies are still being collected.
@@ -43,7 +43,7 @@ pub fn quorum() -> Html {
 }
 
 pub fn timer() -> Html {
-    stroked_icon("M10 3a7 7 0 1 0 0 14a7 7 0 0 0 0-14M10 6v4h3")
+    stroked_icon("M10 3a7 7 0 1 1-7 7")
 }
 
 /// The icon of a message that the user has held back from delivery.

@@ -5,7 +5,7 @@ use bivalent_wire::ColourTheme;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-const FONT_FAMILY: &str = "Inter, system-ui, sans-serif";
+const FONT_FAMILY: &str = "'Bivalent Inter', system-ui, sans-serif";
 
 /// Clears the canvas and paints `shapes` back to front. `size` is in CSS pixels. Does nothing if
 /// the browser has no 2D context.
