@@ -3,7 +3,7 @@ import type { Answer, Command, VerdictName, View } from "./embed.d.ts";
 /** The controls that readers get: none; play, step and track; all of them. */
 export type Controls = "none" | "min" | "full";
 
-/** The colours; `auto` follows the reader's system. */
+/** The colours; `auto` follows the surrounding page. */
 export type Theme = "light" | "dark" | "auto";
 
 /** The position of a run. */
@@ -51,6 +51,8 @@ export interface RunEventMap {
   ready: CustomEvent<{ version: number }>;
   /** Its position changed. */
   step: CustomEvent<Moment>;
+  /** Playback stopped: at the end, at a violation or a caption, or on request. */
+  stop: CustomEvent<Moment>;
   verdict: CustomEvent<VerdictChange>;
   decided: CustomEvent<Decision>;
   error: CustomEvent<Problem>;
@@ -81,6 +83,10 @@ export interface BivalentRun extends HTMLElement, Asked {
   /** Where Bivalent is served: by default the folder of embed.js. */
   get home(): string | null;
   set home(home: string);
+  /** The address of the light player's file, relative to the page; null to load the engine at once. */
+  player: string | null;
+  /** The height to reserve, in pixels; null for a height that depends on the width. */
+  height: number | null;
   /** The accessible name of the frame. */
   label: string;
   /** The maximum width in pixels; null to take all the room there is. */
@@ -95,7 +101,7 @@ export interface BivalentRun extends HTMLElement, Asked {
   autoplay: boolean;
   /** The address that the frame opens; null if `src` and `home` make none. */
   readonly address: string | null;
-  /** Opens the run now instead of when it is seen. Resolves when it accepts calls. */
+  /** Loads the engine now. Resolves when it accepts calls. */
   start(): Promise<void>;
 
   addEventListener<K extends keyof RunEventMap>(

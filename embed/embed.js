@@ -6,6 +6,9 @@
 // the interface's version; the element listens to that frame and its origin alone, and the frame to
 // the page around it.
 //
+// With the attribute `player`, a small recorded page plays the figure first. The frame with the engine
+// replaces it when the reader intervenes or a script calls.
+//
 // This is a plain script: one from another origin needs no permission of that origin to be run, while
 // a module would, and not every host of plain files gives it.  A bundler may import it all the same.
 
@@ -21,7 +24,7 @@
   const HOME = script ? new URL(".", script).href : null;
 
   /** The attributes that the frame is told of, as it opens and by message when one changes. */
-  const SETTINGS = ["controls", "lang", "theme", "readonly", "autoplay"];
+  const SETTINGS = ["controls", "lang", "theme", "readonly", "autoplay", "height"];
 
   /**
    * What the frame may do: run scripts, be of its own origin (a program in modules, with a worker, cannot
@@ -33,20 +36,52 @@
   /** The least and the most that a frame may be high, in pixels. */
   const [LOWEST, HIGHEST] = [120, 2400];
 
-  /** How high a frame will be, about, before it says so. */
-  const ABOUT = "calc(clamp(17rem, 58cqi, 25rem) + 11.5rem)";
+  /** The height of a figure without the attribute `height`. www/style/embed.css has the same formula. */
+  const DEFAULT_HEIGHT = "calc(clamp(272px, 58cqi, 380px) + 184px)";
+
+  /** The distance from the viewport beyond which a figure releases its frames. */
+  const FAR = "300%";
+
+  /** The time that a loaded player has to announce itself before the engine replaces it, in milliseconds. */
+  const PLAYER_TIMEOUT = 2000;
+
+  /** The keys that a frame may pass to the page around it, such as a slide deck. */
+  const PAGE_KEYS = /^(Page(Up|Down)|Arrow(Left|Right|Up|Down))$/;
 
   const STYLE = `
     :host { display: block; container-type: inline-size; }
     :host([hidden]) { display: none; }
-    .place { position: relative; min-height: ${ABOUT}; }
+    .place { position: relative; min-height: var(--height); }
     .place.still, .place.there { min-height: 0; }
-    iframe { display: block; width: 100%; height: ${ABOUT}; border: 0; color-scheme: normal; }
+    iframe { display: block; width: 100%; height: var(--height); border: 0; border-radius: 14px; color-scheme: normal; }
+    :is(.there, .plays)::after {
+      content: ""; position: absolute; inset: 0; border: 1px solid #8884; border-radius: 14px; pointer-events: none;
+    }
     /* Chromium does not lay out a hidden frame of another site, so that frame would never report its size. */
-    .coming iframe { position: absolute; inset: 0; opacity: 0; pointer-events: none; }
-    .there slot { display: none; }
+    :not(.there) > .engine, :not(.plays) > .player { position: absolute; inset: 0; opacity: 0; pointer-events: none; }
+    :is(.there, .plays) slot, :not(.coming) > progress { display: none; }
+    progress { position: absolute; z-index: 1; top: 0; left: 14px; width: calc(100% - 28px); height: 8px; accent-color: #7a5cd0; }
+    /* The end of this transition signals that the page's theme has changed. */
+    .probe { position: absolute; transition: color 1ms; }
     ::slotted(img) { max-width: 100%; height: auto; }
+    @media print {
+      .place { min-height: 0 !important; break-inside: avoid; }
+      [data-fallback] > :is(iframe, progress), [data-fallback]::after { display: none; }
+      [data-fallback] > slot { display: contents; }
+    }
   `;
+
+  /**
+   * Returns the lightness of a computed CSS colour, from 0 to 1.
+   * @param {string} colour
+   */
+  function lightness(colour) {
+    const [first, second, third] = (colour.match(/(?<!\w)[\d.]+/g) ?? []).map(Number);
+    const mean = 0.3 * first + 0.6 * second + 0.1 * third;
+    if (colour.startsWith("rgb")) return mean / 255;
+    if (colour.startsWith("color")) return mean;
+    return colour.startsWith("ok") ? first : first / 100;
+  }
 
   /**
    * Parses an address; `null` if it is invalid. Safari 16 has no `URL.canParse`.
@@ -63,25 +98,51 @@
   }
 
   class BivalentRun extends HTMLElement {
-    static observedAttributes = ["src", "home", "label", "width", ...SETTINGS];
+    static observedAttributes = ["src", "home", "player", "label", "width", ...SETTINGS];
 
     #place = document.createElement("div");
     #sheet = new CSSStyleSheet();
+    #probe = Object.assign(document.createElement("span"), { className: "probe" });
+    #progress = Object.assign(document.createElement("progress"), { ariaHidden: "true" });
     #frame = null;
     #ready = null;
     #next = 0;
     #waiting = new Map();
-    #lookout = null;
+    #observers = [];
     #hear = (event) => this.#heard(event);
+
+    /** The light player's frame, and its state: `step`, and whether the steps are those of a run. */
+    #player = null;
+    #played = null;
+    #isPlayerBroken = false;
+    /** The reader's run, while its engine is released. */
+    #saved = null;
+    /** True while a new engine takes over from the player or from a released engine. */
+    #isResuming = false;
+    #hasSize = false;
+    #isFar = false;
+    #onViolation = ({ effectiveDirective, disposition }) => {
+      if (effectiveDirective === "frame-src" && disposition === "enforce") this.#awaitPlayer();
+    };
 
     constructor() {
       super();
       const root = this.attachShadow({ mode: "open" });
       root.adoptedStyleSheets = [this.#sheet];
       this.#place.className = "place";
-      this.#place.append(document.createElement("slot"));
+      const slot = document.createElement("slot");
+      slot.addEventListener("slotchange", () => this.#adoptFallback());
+      this.#probe.addEventListener("transitionend", () => this.#sendSettings());
+      this.#place.append(slot, this.#probe, this.#progress);
       root.append(this.#place);
       this.#adoptProperties();
+      this.#adoptFallback();
+    }
+
+    #adoptFallback() {
+      this.#place.toggleAttribute("data-fallback", this.childElementCount > 0);
+      // The element's style sheet does not reach a picture inside a link.
+      for (const { style } of this.querySelectorAll("a > img")) Object.assign(style, { maxWidth: "100%", height: "auto" });
     }
 
     /** Passes properties that were set before the upgrade to the accessors that they hide. */
@@ -93,35 +154,40 @@
         if (value !== undefined) this[name] = value;
       }
       // Attributes that are set during the upgrade cause no callback.
-      this.#applyWidth();
+      this.#applySize();
     }
 
-    #applyWidth() {
-      this.#sheet.replaceSync(`${STYLE} :host { max-width: ${this.width ? `${this.width}px` : "none"}; }`);
+    #applySize() {
+      const width = this.width ? `${this.width}px` : "none";
+      const height = this.height ? `${this.height}px` : DEFAULT_HEIGHT;
+      this.#sheet.replaceSync(`${STYLE} :host { max-width: ${width}; } .place { --height: ${height}; }`);
     }
 
     connectedCallback() {
-      if (typeof WebAssembly === "undefined") this.#place.className = "place still";
-      else if (!this.#frame) this.#lookOut();
+      addEventListener("message", this.#hear);
+      if (typeof WebAssembly === "undefined" && !this.player) this.#place.className = "place still";
+      else this.#lookOut();
     }
 
     disconnectedCallback() {
-      this.#lookout?.disconnect();
+      removeEventListener("message", this.#hear);
+      for (const observer of this.#observers) observer.disconnect();
       // A node that is moved is taken away and put back; its frame begins anew then in any case.
-      this.#end();
+      this.#reset();
     }
 
     attributeChangedCallback(name, before, after) {
       if (before === after) return;
-      if (name === "width") this.#applyWidth();
-      // What has not begun reads its attributes when it does.
-      else if (!this.#ready) return;
-      else if (name === "label") this.#frame?.setAttribute("title", this.label);
-      // Whoever changes an attribute waits for no answer.
-      else if (SETTINGS.includes(name)) this.#ask("settings", this.#settings).catch(() => {});
-      else {
-        this.#end();
-        this.start();
+      if (name === "width" || name === "height") this.#applySize();
+      if (name === "label") for (const frame of [this.#frame, this.#player]) frame?.setAttribute("title", this.label);
+      else if (SETTINGS.includes(name)) this.#sendSettings();
+      else if (name !== "width") {
+        const hadEngine = Boolean(this.#ready);
+        const hadPlayer = Boolean(this.#player);
+        this.#reset();
+        // A player is a recording of the previous `src`.
+        this.#isPlayerBroken = name === "src" && before !== null;
+        if (hadEngine || hadPlayer) this.#wake();
       }
     }
 
@@ -139,6 +205,25 @@
     }
     set home(value) {
       this.setAttribute("home", value);
+    }
+
+    /** The address of the light player's file, relative to the page; null if there is none. */
+    get player() {
+      return this.getAttribute("player");
+    }
+    set player(value) {
+      if (value === null) this.removeAttribute("player");
+      else this.setAttribute("player", value);
+    }
+
+    /** The height to reserve, in pixels; null for a height that depends on the width. */
+    get height() {
+      const height = Number(this.getAttribute("height"));
+      return height > 0 ? Math.min(Math.max(height, LOWEST), HIGHEST) : null;
+    }
+    set height(value) {
+      if (value === null) this.removeAttribute("height");
+      else this.setAttribute("height", value);
     }
 
     /** What the frame is called for those who do not see it. */
@@ -168,7 +253,7 @@
       this.setAttribute("controls", value);
     }
 
-    /** `light`, `dark`, or `auto` as the reader's system has it. */
+    /** `light`, `dark`, or `auto` to follow the surrounding page. */
     get theme() {
       const theme = this.getAttribute("theme");
       return ["light", "dark"].includes(theme) ? theme : "auto";
@@ -215,7 +300,19 @@
       }
       const language = this.closest("[lang]")?.lang;
       if (language) settings.lang = language;
+      const { color } = getComputedStyle(this.#probe);
+      if (this.theme === "auto" && color) settings.theme = lightness(color) > 0.55 ? "dark" : "light";
+      if (this.height) settings.height = String(this.height);
+      else delete settings.height;
+      if (this.#isResuming) delete settings.autoplay;
       return settings;
+    }
+
+    #sendSettings() {
+      const readonly = this.readonly || typeof WebAssembly === "undefined";
+      this.#tellPlayer("settings", { ...this.#settings, readonly });
+      // A frame that has not started reads the settings from its address.
+      if (this.#ready) this.#ask("settings", this.#settings).catch(() => {});
     }
 
     /** Opens the run now instead of when it is seen; resolves when it can be asked something. */
@@ -259,30 +356,154 @@
     }
 
     #lookOut() {
-      this.#lookout = new IntersectionObserver((entries) => {
-        if (entries.some((entry) => entry.isIntersecting)) this.start();
-      });
-      this.#lookout.observe(this);
+      const observe = (rootMargin, changed) => {
+        const observer = new IntersectionObserver((entries) => changed(entries.at(-1).isIntersecting), { rootMargin });
+        observer.observe(this);
+        return observer;
+      };
+      let wasNear = false;
+      this.#observers = [
+        observe("0px", (isVisible) => isVisible && this.#wake()),
+        observe(FAR, (isNear) => {
+          this.#isFar = !isNear;
+          if (wasNear && !isNear) this.#release();
+          wasNear = isNear;
+        }),
+      ];
+    }
+
+    /** Shows the figure: with its player if that suffices, or else with the engine. */
+    #wake() {
+      if (this.#ready || this.#player) return;
+      const address = this.player && !this.#isPlayerBroken && !this.#saved && parse(this.player, document.baseURI);
+      if (address && /^(https?|file):$/.test(address.protocol)) {
+        this.#player = this.#addFrame("player", "allow-scripts", address.href);
+        this.#player.addEventListener("load", () => this.#awaitPlayer());
+        document.addEventListener("securitypolicyviolation", this.#onViolation);
+      } else if (typeof WebAssembly === "undefined") this.#place.className = "place still";
+      else this.start();
+    }
+
+    #addFrame(className, sandbox, src) {
+      const frame = Object.assign(document.createElement("iframe"), { className, title: this.label });
+      frame.setAttribute("sandbox", sandbox);
+      frame.src = src;
+      return this.#place.appendChild(frame);
+    }
+
+    /** Falls back to the engine if the player's file is missing or blocked. */
+    #awaitPlayer() {
+      const player = this.#player;
+      setTimeout(() => {
+        if (!player || player !== this.#player || this.#place.classList.contains("plays")) return;
+        console.warn(`bivalent-run: the player "${this.player}" did not load, so the engine is used`);
+        this.#isPlayerBroken = true;
+        this.#closePlayer();
+        this.#wake();
+      }, PLAYER_TIMEOUT);
+    }
+
+    #tellPlayer(call, argument) {
+      // The player's sandbox gives it no origin that could be named.
+      this.#player?.contentWindow?.postMessage({ bivalent: VERSION, call, argument }, "*");
+    }
+
+    #closePlayer() {
+      document.removeEventListener("securitypolicyviolation", this.#onViolation);
+      this.#player?.remove();
+      this.#player = null;
+      this.#place.classList.remove("plays");
+    }
+
+    #playerHappened(name, detail) {
+      if (name === "ready") {
+        this.#sendSettings();
+        if (this.autoplay && !this.#played?.isPaused) this.#tellPlayer("play");
+        else if (this.#played?.hasMoved) this.#tellPlayer("seek", this.#played.step);
+        this.#played ??= { step: detail?.step, isRun: detail?.isRun };
+        this.#place.classList.add("plays");
+      } else if (!this.#place.classList.contains("plays")) return;
+      else if (name === "try" && !this.readonly) this.start();
+      else if (name === "key" && !this.#passKey(detail)) this.#tellPlayer("key", detail);
+      else if (name === "step" || name === "stop") {
+        Object.assign(this.#played, { step: detail?.step, hasMoved: true, isPaused: name === "stop" });
+        this.dispatchEvent(new CustomEvent(name, { detail }));
+      }
+    }
+
+    /** Repeats a key press of a frame in the page. Returns true if the page used it. */
+    #passKey({ key, keyCode, shiftKey } = {}) {
+      const options = { key, code: key, keyCode, which: keyCode, shiftKey, bubbles: true, composed: true, cancelable: true };
+      return !PAGE_KEYS.test(key) || !this.dispatchEvent(new KeyboardEvent("keydown", options));
+    }
+
+    /** Frees the memory of a figure that is far off screen. Its state returns with the next frame. */
+    async #release() {
+      const frame = this.#frame;
+      if (!frame) return this.#closePlayer();
+      // The frame refuses if it has state that it cannot save, such as the answer to a question.
+      const saved = await this.#ask("save").catch(() => null);
+      if (saved === null || frame !== this.#frame || !this.#isFar || this.#waiting.size > 0) return;
+      this.#place.style.minHeight = frame.style.height;
+      this.#end();
+      this.#saved = saved;
     }
 
     #open() {
-      this.#lookout?.disconnect();
+      if (!this.#place.classList.contains("plays")) this.#closePlayer();
+      this.#isResuming = Boolean(this.#saved || this.#played);
       const { address } = this;
       if (!address) return this.#fail(`no run can be opened at "${this.src}": set src to a link from Share`);
-      const frame = document.createElement("iframe");
-      frame.setAttribute("sandbox", SANDBOX);
-      frame.title = this.label;
-      frame.src = address;
-      this.#frame = frame;
-      this.#place.className = "place coming";
       addEventListener("message", this.#hear);
-      this.#place.append(frame);
+      this.#hasSize = false;
+      this.#progress.removeAttribute("value");
+      this.#place.classList.add("coming");
+      this.#tellPlayer("loading");
+      this.#frame = this.#addFrame("engine", SANDBOX, address);
+    }
+
+    /** Brings a new engine to the state that the reader last saw. */
+    async #resume() {
+      const frame = this.#frame;
+      const { step, isRun } = this.#played ?? {};
+      const isReturn = Boolean(this.#saved);
+      if (isReturn) await this.#send("restore", this.#saved).catch(() => {});
+      // Without a step to seek, the call still waits until the link is open.
+      else await this.#send(isRun ? "seek" : "save", step).catch(() => {});
+      if (frame !== this.#frame) return;
+      this.#isResuming = false;
+      this.#saved = null;
+      this.#showEngine();
+      if (isReturn) this.#resolveReady();
+      else this.#happened("ready", { version: VERSION });
+    }
+
+    #resolveReady() {
+      this.#waiting.get("ready")?.resolve();
+      this.#waiting.delete("ready");
+    }
+
+    #showEngine() {
+      if (!this.#hasSize || this.#isResuming) return;
+      const hadFocus = this.#player && this.shadowRoot.activeElement === this.#player;
+      this.#closePlayer();
+      this.#place.className = "place there";
+      this.#place.style.minHeight = "";
+      if (hadFocus) this.#frame.focus({ preventScroll: true });
+    }
+
+    /** Removes both frames and forgets the reader's state. */
+    #reset() {
+      this.#end();
+      this.#saved = this.#played = null;
+      this.#place.style.minHeight = "";
     }
 
     #end() {
-      removeEventListener("message", this.#hear);
+      this.#closePlayer();
       this.#frame?.remove();
       this.#frame = this.#ready = null;
+      this.#isResuming = false;
       this.#place.className = "place";
       for (const { reject } of this.#waiting.values()) reject(new Error("the run was taken away"));
       this.#waiting.clear();
@@ -290,17 +511,28 @@
 
     /** There is no run: what stands between the tags is shown, and whatever is asked is refused. */
     #fail(message) {
-      this.#place.className = "place still";
+      this.#place.className = this.#player ? "place plays" : "place still";
       const error = new Error(message);
-      this.#ready = Promise.reject(error);
-      this.#ready.catch(() => {});
+      const ready = Promise.reject(error);
+      ready.catch(() => {});
+      this.#ready = ready;
+      this.#isResuming = false;
       for (const { reject } of this.#waiting.values()) reject(error);
       this.#waiting.clear();
+      if (this.#player) {
+        // The player goes on, and the reader can try again.
+        this.#tellPlayer("loading", "failed");
+        queueMicrotask(() => (this.#ready = null));
+      }
       this.dispatchEvent(new CustomEvent("error", { detail: { message } }));
     }
 
     async #ask(call, argument) {
       await this.start();
+      return this.#send(call, argument);
+    }
+
+    #send(call, argument) {
       const id = ++this.#next;
       return new Promise((resolve, reject) => {
         this.#waiting.set(id, { resolve, reject });
@@ -314,8 +546,9 @@
     }
 
     #heard({ data, source, origin }) {
+      if (data?.bivalent !== VERSION || !source) return;
+      if (source === this.#player?.contentWindow) return this.#playerHappened(data.event, data.detail);
       if (source !== this.#frame?.contentWindow || origin !== this.#origin) return;
-      if (data?.bivalent !== VERSION) return;
       if (typeof data.event === "string") this.#happened(data.event, data.detail);
       else if (this.#waiting.has(data.id)) {
         const { resolve, reject } = this.#waiting.get(data.id);
@@ -329,24 +562,25 @@
       if (name === "size") {
         const height = Math.min(Math.max(Number(detail?.height) || 0, LOWEST), HIGHEST);
         this.#frame.style.height = `${height}px`;
-        this.#place.className = "place there";
-        return;
-      }
-      if (name === "failed") {
+        this.#hasSize = true;
+        this.#showEngine();
+      } else if (name === "progress") this.#progress.value = Number(detail) || 0;
+      else if (name === "key") {
+        if (!this.#passKey(detail)) this.#send("key", detail).catch(() => {});
+      } else if (name === "failed") {
         this.#fail(String(detail?.message));
         // Without a picture to show instead, the frame says itself what is wrong.
-        if (this.childElementCount === 0) this.#place.className = "place there";
+        if (this.childElementCount === 0 && !this.#player) this.#place.className = "place there";
         else {
-          removeEventListener("message", this.#hear);
           this.#frame.remove();
+          this.#frame = null;
         }
-        return;
+      } else if (this.#isResuming) {
+        if (name === "ready") this.#resume();
+      } else {
+        if (name === "ready") this.#resolveReady();
+        this.dispatchEvent(new CustomEvent(name, { detail }));
       }
-      if (name === "ready") {
-        this.#waiting.get("ready")?.resolve();
-        this.#waiting.delete("ready");
-      }
-      this.dispatchEvent(new CustomEvent(name, { detail }));
     }
   }
 

@@ -1,6 +1,10 @@
 // @ts-check
 // Shows the progress of downloading the programs.
 
+import { tell } from "./script.js";
+
+let arrived = 0;
+
 /**
  * Reports the size of each chunk of a response as it arrives.
  * @param {Response} response
@@ -26,6 +30,8 @@ export function advanceFirstPaint(fraction) {
   for (const bar of document.querySelectorAll("#skeleton progress")) {
     if (bar instanceof HTMLProgressElement) bar.value += fraction;
   }
+  // The element around an embed shows its own bar.
+  if (parent !== window) tell("progress", Math.min((arrived += fraction), 1));
 }
 
 /** Shows a notice with a progress bar while the full engine is downloaded. */

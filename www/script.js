@@ -17,8 +17,10 @@ const MOST_WAITING = 64;
 const LAST = 200_000;
 
 /** What the page around a frame decides, as embed.js names it, and the most letters of each value. */
-const SETTINGS = ["controls", "lang", "theme", "readonly", "autoplay"];
+const SETTINGS = ["controls", "lang", "theme", "readonly", "autoplay", "height"];
 const LONGEST_SETTING = 40;
+/** The maximum length of a saved run. */
+const LONGEST_SAVED = 4 * 1024 * 1024;
 
 /** What may be asked for, and what each makes of its argument. */
 const CALLS = {
@@ -30,6 +32,9 @@ const CALLS = {
   view: () => text("look"),
   link: nothing,
   settings,
+  save: nothing,
+  restore: saved,
+  key: repeatKey,
 };
 
 let ask = null;
@@ -38,7 +43,7 @@ let lastCall = -Infinity;
 /** Returns the time of the latest call. */
 export const lastScriptCall = () => lastCall;
 
-/** A run, as scripts see it; its events are `step`, `verdict`, `decided` and `error`. */
+/** A run, as scripts see it; its events are `step`, `stop`, `verdict`, `decided` and `error`. */
 class Run extends EventTarget {
   get version() {
     return VERSION;
@@ -78,7 +83,7 @@ export function offer(ours) {
 /** Something happened in the run. */
 export function tell(event, detail) {
   // How high it would like to be, and that it shows nothing, is between a frame and what made it.
-  if (event !== "size" && event !== "failed") run.dispatchEvent(new CustomEvent(event, { detail }));
+  if (!["size", "failed", "progress"].includes(event)) run.dispatchEvent(new CustomEvent(event, { detail }));
   post({ event, detail });
 }
 
@@ -86,6 +91,7 @@ async function call(name, argument) {
   if (!ask) throw new Error("the run is not there yet");
   lastCall = performance.now();
   const checked = CALLS[name](argument);
+  if (name === "key") return undefined;
   const isCommand = typeof checked === "string";
   const json = await translator(isCommand);
   if (isCommand && !json) throw new Error("the program for commands could not be downloaded; try again");
@@ -127,6 +133,13 @@ function settings(wanted) {
     else throw new RangeError(`${name}: a text of at most ${LONGEST_SETTING} letters is needed`);
   }
   history.replaceState(null, "", address);
+  reserveHeight();
+}
+
+/** Wraps a saved run in a list, because a plain text would be taken for a command. */
+function saved(kept) {
+  if (typeof kept !== "string" || kept.length > LONGEST_SAVED) throw new RangeError("a saved run is needed");
+  return [kept];
 }
 
 // The page around this one.
@@ -139,6 +152,44 @@ const isFrame = parent !== window && new URLSearchParams(location.search).has("e
 let waiting = 0;
 
 if (isFrame) addEventListener("message", hear);
+
+/** Makes an embed fill the height that its element reserved, or all of a plain frame. */
+function reserveHeight() {
+  const height = Number(new URLSearchParams(location.search).get("height"));
+  const reserved = !isFrame ? "100vh" : height > 0 ? `${height}px` : null;
+  if (parent !== window) document.documentElement.style.setProperty("--reserved", reserved);
+}
+reserveHeight();
+
+// A slide deck around the embed keeps its keys: the page keys always, and the arrows unless the
+// reader came here with the keyboard. Keys that the page does not use come back by `repeatKey`.
+let usesPointer = false;
+if (isFrame) {
+  addEventListener("pointerdown", () => (usesPointer = true), true);
+  addEventListener("keydown", passKey, true);
+}
+
+// A vertical wheel movement over an embedded diagram scrolls the article.
+if (parent !== window) {
+  const isScroll = ({ ctrlKey, metaKey, deltaX, deltaY }) => !ctrlKey && !metaKey && Math.abs(deltaY) > Math.abs(deltaX);
+  addEventListener("wheel", (event) => isScroll(event) && event.stopPropagation(), true);
+}
+
+function passKey(event) {
+  const { key, keyCode, shiftKey, target } = event;
+  if (key === "Tab") usesPointer = false;
+  const isArrow = usesPointer && key.startsWith("Arrow") && !target.closest("input, .menu");
+  if (!event.isTrusted || target.closest("select, textarea") || !(isArrow || key.startsWith("Page"))) return;
+  event.stopImmediatePropagation();
+  if (target.closest("input")) event.preventDefault();
+  post({ event: "key", detail: { key, keyCode, shiftKey } });
+}
+
+function repeatKey(press) {
+  if (!/^Arrow(Left|Right|Up|Down)$/.test(press?.key)) return;
+  const options = { key: press.key, shiftKey: press.shiftKey === true, bubbles: true, cancelable: true };
+  document.activeElement?.dispatchEvent(new KeyboardEvent("keydown", options));
+}
 
 function hear({ data, source, origin }) {
   const isTheirs = source === parent && (around === "*" || origin === around);

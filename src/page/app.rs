@@ -40,6 +40,7 @@ pub fn App() -> Html {
         listen_to_navigation(session);
         listen_to_fullscreen(session);
     });
+    crate::script::use_stop_event(state.playback.playing, state.run_view());
     use_effect_with((state.language, state.theme), |(language, theme)| {
         apply_preferences(*language, *theme)
     });

@@ -205,11 +205,11 @@ impl Worker {
                 full(|| self.query(|run| Answer::Drawing(session_svg(run, how, language))))
             }
             Command::Export { format, figure } => full(|| self.export(format, figure)),
-            Command::Figure { shade } => full(|| {
+            Command::Figure { shade, language: wanted, step } => full(|| {
                 let link = self.opened()?.link(LinkEncoding::Readable);
-                let film = crate::export::Film::record(&link, language);
+                let film = crate::export::Film::record(&link, wanted);
                 let film = film.map_err(|error| error.explain(language))?;
-                Ok(Answer::Figure(Box::new(film.files(shade))))
+                Ok(Answer::Figure(Box::new(film.files(shade, step))))
             }),
 
             Command::Overlay(command) => self.query_overlay(command),

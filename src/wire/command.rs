@@ -197,6 +197,10 @@ pub enum Command {
     Figure {
         /// The colours of the still picture.
         shade: ColourTheme,
+        /// The language of the files.
+        language: Language,
+        /// The step to preview; null for the step of the still picture.
+        step: Option<u32>,
     },
     /// Opens a [`ExportFormat::Json`] export or a scenario URL, replacing the open session.
     Import { text: String },

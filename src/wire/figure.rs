@@ -13,8 +13,11 @@
 //! None of these fields affects the run or its digests.
 
 use crate::fragment::LinkFragment;
+use crate::presentation::ViewKind;
 use crate::words::{Language, LocalizedError, Phrase, clip};
-use crate::{ExportedFile, PropertyStatus, RunView, StepNote, VerdictStatus, phrase, say};
+use crate::{
+    ExportedFile, PropertyStatus, RunView, StepNote, Stop, StopKind, VerdictStatus, phrase, say,
+};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
 
@@ -25,7 +28,7 @@ pub const MAX_CAPTION_CHARS: usize = 500;
 /// The maximum number of names, of captions and of properties.
 pub const MAX_ENTRIES: usize = 100;
 const MAX_PAUSE_SECONDS: u32 = 60;
-const MAX_STEP: u32 = 200_000;
+pub const MAX_STEP: u32 = 200_000;
 /// The time for which a looping figure shows its last step, in milliseconds.
 pub const LOOP_PAUSE_MS: u32 = 2000;
 const CAPTIONS: &str = "notes";
@@ -88,10 +91,11 @@ impl FigureView {
 
     /// Returns the view of a figure whose author chose none.
     pub fn default_for(run: &RunView) -> Self {
-        match run.protocol.as_str() {
+        match run.opens.0 {
             _ if Self::Game.is_available(run) => Self::Game,
-            "raft" => Self::Logs,
-            "lamport" | "diagram" | "pbft" | "mutex" | "total-order" => Self::Diagram,
+            _ if run.protocol == "raft" => Self::Logs,
+            ViewKind::Diagram => Self::Diagram,
+            ViewKind::Program if run.program.is_some() => Self::Code,
             _ => Self::Stage,
         }
     }
@@ -315,12 +319,16 @@ impl Figure {
         text.replace_range(..copied, &renamed);
     }
 
-    /// Returns the captions of a run: its notes or, if it has none, the stops of its script.
+    /// Returns the captions of a run: its notes or, if it has none, its scenario's captions and
+    /// the explanation of its violation.
     pub fn captions_of(run: &RunView) -> Vec<StepNote> {
         if !run.notes.is_empty() {
             return run.notes.clone();
         }
-        let stops = run.script.stops.iter().filter(|stop| !stop.caption.is_empty());
+        let violation = run.script.violation.as_ref().map(|violation| violation.step);
+        let is_telling =
+            |stop: &&Stop| stop.kind != StopKind::Event || Some(stop.step) == violation;
+        let stops = run.script.stops.iter().filter(is_telling).filter(|it| !it.caption.is_empty());
         stops.map(|stop| StepNote { step: stop.step, text: stop.caption.clone() }).collect()
     }
 
@@ -377,6 +385,8 @@ pub struct FigureFiles {
     pub description: String,
     /// The width and height of the picture, in pixels.
     pub size: (u32, u32),
+    /// The frame at the requested step, as SVG.
+    pub preview: String,
     /// The first step, the step of the picture, and the last step.
     pub steps: (u32, u32, u32),
 }

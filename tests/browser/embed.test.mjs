@@ -63,8 +63,10 @@ for (const [width, height, touch] of [[1440, 900, false], [390, 844, true]]) {
     const { inside, outside, fits } = frame(page, 1);
     await until(fits, "the frame to fit");
     const before = await outside();
-    await inside.locator(".lane-head").first().click();
-    await inside.locator(".lane-why").waitFor();
+    await inside.locator(".embed-verdicts").click();
+    const reason = await inside.locator(".lane-why").boundingBox();
+    const picture = await inside.locator(".embed-hands").boundingBox();
+    assert.ok(reason.y >= picture.y + picture.height, "the reason covers no process");
     assert.equal(await outside(), before, "what is read below it stays where it is");
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth), false, "nothing is cut off");
   });
@@ -320,7 +322,7 @@ test("a thumb on the timeline leaves the run where it is, and readers do not see
   await load(page, home);
   await shown(page);
   const { inside } = frame(page, 0);
-  const { x, y, width, height } = await inside.locator(".scrubber").boundingBox();
+  const { x, y, width, height } = await inside.locator(".embed-timeline input").boundingBox();
   await page.touchscreen.tap(x + width / 4, y + height / 2);
   const refused = await page.evaluate(() =>
     document.querySelector("bivalent-run").command({ act: { act: "crsh.0" } }).catch((error) => error.message),
@@ -422,7 +424,7 @@ test("an exercise opens in an embed; a lesson or an address without a run raises
 
 test("a plain frame follows its fragment, and shows no other run in place of a bad link", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("embed.html#v1/raft?n=3");
+  const page = await open("embed.html#v1/raft?n=3&fig-view=stage");
   await page.locator('[data-process="2"]').waitFor();
   await page.evaluate(() => (location.hash = "#v1/paxoz"));
   await page.getByText("there is no protocol `paxoz`").waitFor();

@@ -40,7 +40,7 @@ test("it can be imported where there is no document, as when a page is rendered 
 test("every attribute has its place in the table of the package's README", () => {
   const script = text("embed", "embed.js");
   const settings = /SETTINGS = \[([^\]]+)\]/.exec(script)[1].match(/\w+/g);
-  for (const name of ["src", "home", "label", ...settings]) {
+  for (const name of ["src", "home", "player", "label", ...settings]) {
     assert.match(text("embed", "README.md"), new RegExp(`^\\| \`${name}\` \\|`, "m"), name);
   }
 });

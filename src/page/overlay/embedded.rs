@@ -12,6 +12,7 @@ use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
 use crate::state::overlay::OverlayState;
+use bivalent_wire::figure::Figure;
 use bivalent_wire::overlay::{OverlayPropertyStatus, OverlayView};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -54,8 +55,8 @@ pub fn status_text(language: Language, view: &OverlayView) -> String {
         .map_or_else(|| describe_live_nodes(language, view), |route| route.outcome.clone())
 }
 
-/// All properties with their verdict icons, on one line.
-pub fn verdict_line(language: Language, view: &OverlayView) -> Html {
+/// The figure's properties with their verdict icons, on one line.
+pub fn verdict_line(language: Language, view: &OverlayView, figure: &Figure) -> Html {
     let sign = |property: &OverlayPropertyStatus| {
         html! {
             <span class="lane-sign" title={property.why.clone()}>
@@ -65,7 +66,7 @@ pub fn verdict_line(language: Language, view: &OverlayView) -> Html {
             </span>
         }
     };
-    html! { <p class="lane-line">{ for view.lanes.iter().map(sign) }</p> }
+    html! { <p class="lane-line">{ for view.lanes.iter().filter(|it| figure.shows(&it.name)).map(sign) }</p> }
 }
 
 /// The progress of a running computation, or else a button that looks up a random key from the

@@ -6,12 +6,29 @@ mod news;
 
 use self::news::{ScriptEvent, script_events};
 use crate::platform::browser;
-use bivalent_wire::{PropertyStatus, RunView, VerdictStatus};
+use bivalent_wire::{IdentityRc, PropertyStatus, RunView, VerdictStatus};
 use serde::Serialize;
 use wasm_bindgen::JsValue;
+use yew::prelude::*;
 
 /// The window event that makes an embedded page reread its options from the URL.
 pub const RELOAD_SETTINGS_EVENT: &str = "bivalent-settings";
+
+/// The window event that tells an embedded page that a script paused it.
+pub const PAUSE_EVENT: &str = "bivalent-pause";
+
+/// Sends scripts the `stop` event whenever `is_playing` becomes false.
+#[hook]
+pub fn use_stop_event(is_playing: bool, view: Option<&IdentityRc<RunView>>) {
+    let was_playing = use_mut_ref(|| false);
+    let view = view.cloned();
+    use_effect_with(is_playing, move |is_playing| {
+        let has_stopped = was_playing.replace(*is_playing) && !is_playing;
+        if let Some(view) = view.filter(|_| has_stopped) {
+            emit_event("stop", &RunPosition::from_view(&view));
+        }
+    });
+}
 
 /// Sends scripts an event for each change between two consecutive views of the run.
 pub fn emit_change_events(before: Option<&RunView>, after: &RunView) {

@@ -2,7 +2,7 @@
 
 use super::SessionHandle;
 use crate::platform::browser;
-use crate::script::{RELOAD_SETTINGS_EVENT, RunPosition, to_js};
+use crate::script::{PAUSE_EVENT, RELOAD_SETTINGS_EVENT, RunPosition, to_js};
 use bivalent_wire::{Answer, Command, unpack};
 use js_sys::{Function, Uint8Array};
 use wasm_bindgen::{JsValue, closure::Closure};
@@ -57,7 +57,24 @@ fn handle_call(session: &SessionHandle, call: &str, argument: &JsValue, reply: S
     let number = argument.as_f64().unwrap_or_default() as u32;
     match call {
         "play" => session.play(),
-        "pause" => session.pause(),
+        "pause" => {
+            session.pause();
+            browser::dispatch_window_event(PAUSE_EVENT);
+        }
+        "save" if session.state().course.open_question.is_some() => {
+            return reply.reject_with("an open question cannot be saved");
+        }
+        "save" => {
+            return session.send_request_quietly(Command::Keep, move |answer| match answer {
+                Answer::Kept(kept) => reply.resolve_with(&kept.into()),
+                _ => reply.reject_with("nothing is open"),
+            });
+        }
+        "restore" => {
+            let kept = js_sys::Array::from(argument).get(0).as_string().unwrap_or_default();
+            let restore = Command::Restore { kept };
+            return session.execute_for_script(restore, move |answer| reply.settle(answer));
+        }
         "settings" => browser::dispatch_window_event(RELOAD_SETTINGS_EVENT),
         "link" => {
             return reply

@@ -146,6 +146,12 @@ impl SessionHandle {
         self.send(command, Some(Box::new(then)));
     }
 
+    /// Like [`Self::send_request_then`], but an error is left to `then` instead of being shown.
+    pub fn send_request_quietly(&self, command: Command, then: impl FnOnce(&Answer) + 'static) {
+        let id = self.send(command, Some(Box::new(then)));
+        self.client.borrow_mut().mark_from_script(id);
+    }
+
     fn send(&self, command: Command, listener: Option<AnswerCallback>) -> u32 {
         let state = self.state();
         let command = if state.reveals_answer(&command) {

@@ -1,6 +1,7 @@
 //! The data about the open run, overlay network or history that the share dialog needs.
 
-use crate::state::{Document, IdentityRc, PageState};
+use crate::state::{Document, IdentityRc, PageState, Panel};
+use bivalent_wire::figure::FigureView;
 use bivalent_wire::overlay::OverlayPropertyStatus;
 use bivalent_wire::{ConsistencyVerdictView, PropertyStatus, RunView, VerdictStatus};
 use yew::prelude::*;
@@ -15,6 +16,8 @@ pub struct ShareTarget {
     pub properties: Vec<(String, String, VerdictStatus)>,
     /// The run, or `None` for an overlay network or an operation history.
     pub run: Option<IdentityRc<RunView>>,
+    /// The view that the user has chosen, unless a figure shows it by default.
+    pub open_view: Option<FigureView>,
     /// True if the shared item has a history of client operations.
     pub has_history: bool,
     /// The built-in scenario as `protocol-scenario`, which is the name of its link-preview page.
@@ -51,10 +54,26 @@ impl ShareTarget {
             link: document.scenario_url().clone().into(),
             properties,
             run: state.run_view().cloned(),
+            open_view: state.run_view().and_then(|view| chosen_view(state, view)),
             has_history,
             scenario: document
                 .scenario_name()
                 .map(|name| format!("{}-{name}", document.protocol_name())),
         })
     }
+}
+
+/// Returns the last tab that the user opened among those that a figure can show.
+fn chosen_view(state: &PageState, run: &RunView) -> Option<FigureView> {
+    let views = state.layout.chosen.iter().rev().filter_map(|panel| match panel {
+        Panel::Network => Some(FigureView::Stage),
+        Panel::Diagram => Some(FigureView::Diagram),
+        Panel::Log => Some(FigureView::Logs),
+        Panel::Program => Some(FigureView::Code),
+        _ => None,
+    });
+    views
+        .filter(|view| view.is_available(run))
+        .take(1)
+        .find(|view| *view != FigureView::default_for(run))
 }

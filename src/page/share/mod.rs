@@ -1,14 +1,15 @@
 //! The share dialog: shares whatever is open as a URL, question, embed or file, and opens files.
 
 mod animation;
+mod composer;
 mod content;
 mod exports;
 mod snapshot;
 mod snippet;
 
+use self::composer::FigureComposer;
 pub use self::content::ShareTarget;
 use self::exports::ExportPanel;
-use self::snippet::EmbedSnippet;
 use crate::components::{Collapsible, LinkField, use_field_value};
 use crate::context::use_page_context;
 use crate::platform::browser;
@@ -81,7 +82,7 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
                 <Collapsible title={NOTE.say(language)}><InlineNoteForm view={view.clone()} /></Collapsible>
             }
             <Collapsible title={ASK.say(language)}>{ authoring.clone() }</Collapsible>
-            <Collapsible title={EMBED.say(language)}><EmbedSnippet given={given.clone()} /></Collapsible>
+            <Collapsible title={EMBED.say(language)}><FigureComposer given={given.clone()} /></Collapsible>
             <Collapsible title={FILE.say(language)}><ExportPanel theme={*theme} given={given.clone()} /></Collapsible>
             <Collapsible title={OPEN.say(language)}><OpenFileForm /></Collapsible>
         </div>

@@ -1,211 +1,169 @@
-//! Generates the HTML snippet that embeds the open document in another page.
+//! Generates the code that puts a figure into another page.
 
-use super::content::ShareTarget;
-use super::exports::use_exported_file;
-use crate::components::CopyField;
-use crate::context::{PageContext, use_page_context};
-use crate::platform::{browser, files};
-use crate::texts;
-use bivalent_wire::phrase;
-use bivalent_wire::say;
-use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, FileContent};
-use web_sys::HtmlSelectElement;
-use yew::prelude::*;
+use bivalent_wire::figure::FigureFiles;
 
-const ABOUT: Phrase = phrase!(
-    "Paste this code into your page, for example a blog post. Readers can play and change what they see there.",
-    "把下面几行粘贴到你的网页里，例如博客文章。读者可以直接在文中播放和操作。"
-);
-const CODE: Phrase = phrase!("Embed code", "嵌入代码");
-const COPY: Phrase = phrase!("Copy the code", "复制代码");
-const WIDTH: Phrase = phrase!("Width", "宽度");
-const THEME: Phrase = phrase!("Colours", "配色");
-const LANGUAGE: Phrase = phrase!("Language", "语言");
-const SAVE: Phrase = phrase!("Download the picture", "下载图片");
-
-const WIDTHS: [(&str, Phrase); 3] = [
-    ("", phrase!("as wide as the text", "与正文同宽")),
-    ("640", phrase!("at most 640 pixels", "最宽 640 像素")),
-    ("480", phrase!("at most 480 pixels", "最宽 480 像素")),
-];
-const THEMES: [(&str, Phrase); 3] = [
-    ("auto", phrase!("light or dark, like the reader's system", "跟随读者的系统")),
-    ("light", phrase!("light", "浅色")),
-    ("dark", phrase!("dark", "深色")),
-];
-const LANGUAGES: [(&str, Phrase); 2] =
-    [("en", phrase!("English", "English")), ("zh-Hans", phrase!("中文", "中文"))];
-
-fn picture_about(language: Language, name: &str) -> String {
-    say!(
-        language,
-        "Save the picture {name} beside your page. It is shown until the run has loaded, in feed readers, and where scripts are off.",
-        "把图片 {name} 保存到你的网页旁边。运行加载完成之前、在订阅阅读器里、以及禁用脚本时，显示的都是它。"
-    )
-}
-
-/// The attributes of the `<bivalent-run>` element.
+/// The options of an embed that belong to the page around it, not to the figure.
 #[derive(Clone, Copy, PartialEq)]
-struct EmbedAttributes {
-    width: &'static str,
-    theme: &'static str,
-    language: &'static str,
+pub struct EmbedAttributes {
+    pub width: &'static str,
+    pub theme: &'static str,
+    pub language: &'static str,
+    pub controls: &'static str,
+    pub autoplay: bool,
+    pub readonly: bool,
 }
 
-#[derive(PartialEq, Properties)]
-pub struct EmbedSnippetProps {
-    pub given: ShareTarget,
-}
-
-/// Shows the HTML embed code with its options, and a button to download the image that is shown
-/// until the embed loads.
-#[component]
-pub fn EmbedSnippet(props: &EmbedSnippetProps) -> Html {
-    let page = &use_page_context();
-    let language = page.language;
-    let given = &props.given;
-    let attributes = use_state_eq(|| EmbedAttributes {
-        width: "",
-        theme: "auto",
-        language: texts::language_tag(language),
-    });
-    let shade = if attributes.theme == "dark" { ColourTheme::Dark } else { ColourTheme::Light };
-    let file = use_exported_file(given, Some(ExportFormat::Svg), shade);
-    let picture = file.as_ref().and_then(|made| made.as_ref().ok());
-    let text = snippet(&browser::base_url(), given, *attributes, picture);
-    let set = |change: fn(EmbedAttributes, &'static str) -> EmbedAttributes| {
-        let attributes = attributes.clone();
-        Callback::from(move |value| attributes.set(change(*attributes, value)))
-    };
-    html! {
-        <section class="snippet">
-            <p>{ ABOUT.say(language) }</p>
-            <div class="snippet-look">
-                { choice(page, WIDTH, &WIDTHS, attributes.width, set(|attributes, width| EmbedAttributes { width, ..attributes })) }
-                { choice(page, THEME, &THEMES, attributes.theme, set(|attributes, theme| EmbedAttributes { theme, ..attributes })) }
-                { choice(page, LANGUAGE, &LANGUAGES, attributes.language,
-                    set(|attributes, language| EmbedAttributes { language, ..attributes })) }
-            </div>
-            <CopyField label={CODE.say(language)} {text} copy={COPY} rows={6} />
-            { fallback_image_section(language, file.as_ref()) }
-        </section>
+impl EmbedAttributes {
+    /// Returns the options that differ from their defaults. A flag has an empty value.
+    fn pairs(self) -> impl Iterator<Item = (&'static str, &'static str)> {
+        let all = [
+            ("lang", self.language, true),
+            ("theme", self.theme, self.theme != "auto"),
+            ("controls", self.controls, self.controls != "min"),
+            ("autoplay", "", self.autoplay),
+            ("readonly", "", self.readonly),
+        ];
+        all.into_iter().filter(|(.., is_set)| *is_set).map(|(name, value, _)| (name, value))
     }
 }
 
-/// A labelled `<select>`.
-fn choice(
-    page: &PageContext,
-    title: Phrase,
-    values: &'static [(&'static str, Phrase)],
-    chosen: &'static str,
-    onchoose: Callback<&'static str>,
-) -> Html {
-    let onchange = Callback::from(move |event: Event| {
-        let index = event.target_dyn_into::<HtmlSelectElement>().map(|it| it.selected_index());
-        let index = index.and_then(|index| usize::try_from(index).ok());
-        if let Some((value, _)) = index.and_then(|index| values.get(index)) {
-            onchoose.emit(value);
+/// The input of every kind of embed code.
+pub struct Snippet<'a> {
+    /// The base URL of this copy of Bivalent.
+    pub home: &'a str,
+    pub link: &'a str,
+    pub title: &'a str,
+    pub attributes: EmbedAttributes,
+    /// The figure's files; `None` if it cannot be recorded.
+    pub files: Option<&'a FigureFiles>,
+}
+
+impl Snippet<'_> {
+    /// Returns the line that a page needs once, however many figures it has.
+    pub fn script(&self) -> String {
+        format!("<script src=\"{}embed.js\" async></script>", escape(self.home))
+    }
+
+    /// Returns the lines of one figure. Markdown keeps them together because they start with
+    /// `<div>` and have no blank line.
+    pub fn element(&self) -> String {
+        let [home, link, title] = [self.home, self.link, self.title].map(escape);
+        let mut attributes = String::new();
+        let width = Some(("width", self.attributes.width)).filter(|(_, width)| !width.is_empty());
+        for (name, value) in self.attributes.pairs().chain(width) {
+            attributes += &match value {
+                "" => format!(" {name}"),
+                _ => format!(" {name}=\"{value}\""),
+            };
         }
-    });
-    let option = |(value, word): &(&'static str, Phrase)| {
-        html! { <option selected={*value == chosen}>{ word.say(page.language) }</option> }
-    };
-    html! {
-        <label>
-            { title.say(page.language) }
-            <select {onchange}>{ for values.iter().map(option) }</select>
-        </label>
+        let mut fallback = String::new();
+        if let Some(FigureFiles { poster, player, description, size: (width, height), .. }) =
+            self.files
+        {
+            attributes += &format!(" player=\"{}\" height=\"{height}\"", player.name);
+            fallback = format!(
+                "\n  <a href=\"{home}{link}\"><img src=\"./{}\" width=\"{width}\" \
+                 height=\"{height}\" alt=\"{}\"></a>\n",
+                poster.name,
+                escape(description),
+            );
+        }
+        format!(
+            "<div><bivalent-run src=\"{link}\" label=\"{title}\"{attributes}>{fallback}\
+             </bivalent-run></div>"
+        )
     }
-}
 
-/// The download button of the fallback image, or the error from generating it.
-fn fallback_image_section(language: Language, made: Option<&Result<ExportedFile, String>>) -> Html {
-    match made {
-        None => html! {},
-        Some(Err(error)) => html! { <p class="quiet">{ error }</p> },
-        Some(Ok(file)) => {
-            let about = picture_about(language, &file.name);
-            let file = file.clone();
-            let onclick = Callback::from(move |_: MouseEvent| files::download_file(&file));
-            html! {
-                <>
-                    <p>{ about }</p>
-                    <button type="button" class="deed" {onclick}>{ SAVE.say(language) }</button>
-                </>
+    /// Returns a frame that needs neither the script nor any file.
+    pub fn iframe(&self) -> String {
+        let [home, link, title] = [self.home, self.link, self.title].map(escape);
+        let query: Vec<String> =
+            self.attributes.pairs().map(|(name, value)| format!("{name}={value}")).collect();
+        let query = query.join("&amp;");
+        let width = if self.attributes.width.is_empty() { "100%" } else { self.attributes.width };
+        let height = self.files.map_or(0, |files| files.size.1).max(540);
+        format!(
+            "<iframe src=\"{home}embed.html?{query}{link}\" title=\"{title}\" width=\"{width}\" \
+             height=\"{height}\" frameborder=\"0\" loading=\"lazy\"></iframe>"
+        )
+    }
+
+    /// Returns Markdown for a picture that links to the run.
+    pub fn markdown(&self) -> String {
+        let Self { home, link, title, files, .. } = self;
+        match files {
+            Some(FigureFiles { description, poster, .. }) => {
+                format!("[![{}](./{})]({home}{link})", escape(description), poster.name)
             }
+            None => format!("[{}]({home}{link})", escape(title)),
         }
     }
 }
 
-/// Returns the HTML embed code for a Bivalent installation at the base URL `home`.
-fn snippet(
-    home: &str,
-    given: &ShareTarget,
-    attributes: EmbedAttributes,
-    picture: Option<&ExportedFile>,
-) -> String {
-    let title = escape_attribute(&given.title);
-    let link = escape_attribute(&given.link);
-    let EmbedAttributes { width, theme, language } = attributes;
-    let width = if width.is_empty() { String::new() } else { format!(" width=\"{width}\"") };
-    let picture = picture.map(|file| {
-        let (wide, high) = svg_size(&file.content).unwrap_or_default();
-        let name = escape_attribute(&file.name);
-        format!("\n  <img src=\"{name}\" width=\"{wide}\" height=\"{high}\" alt=\"{title}\">\n")
-    });
-    format!(
-        "<script src=\"{home}embed.js\" async></script>\n\n\
-         <bivalent-run src=\"{link}\" label=\"{title}\" lang=\"{language}\" theme=\"{theme}\"{width}>\
-         {}</bivalent-run>",
-        picture.unwrap_or_default()
-    )
-}
-
-/// Escapes text for a double-quoted HTML attribute.
-fn escape_attribute(text: &str) -> String {
-    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('>', "&gt;")
-}
-
-/// Reads the `width` and `height` attributes of an SVG file, rounded to whole pixels.
-fn svg_size(content: &FileContent) -> Option<(u32, u32)> {
-    let FileContent::Text(svg) = content else { return None };
-    let of = |name: &str| {
-        let (_, rest) = svg.split_once(&format!(" {name}=\""))?;
-        Some(bivalent_wire::compact::parse_decimal(rest.split_once('"')?.0)?.round() as u32)
-    };
-    Some((of("width")?, of("height")?))
+/// Escapes text for an HTML attribute or a Markdown label. Braces would start a tag in the
+/// templates of site generators.
+fn escape(text: &str) -> String {
+    let mut escaped = String::new();
+    for c in text.chars() {
+        match c {
+            '&' => escaped += "&amp;",
+            '"' | '<' | '>' | '{' | '}' | '[' | ']' | '\\' | '`' | '*' => {
+                escaped += &format!("&#{};", u32::from(c));
+            }
+            _ => escaped.push(c),
+        }
+    }
+    escaped
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use bivalent_wire::{ExportedFile, FileContent};
 
     #[test]
-    fn snippet_is_complete_and_escapes_attributes() {
-        let given = ShareTarget {
-            title: "\"Duel\" <b>".into(),
-            link: "#v1/paxos?n=3&notes=4:x".into(),
-            properties: Vec::new(),
-            run: None,
-            has_history: false,
-            scenario: None,
-        };
-        let attributes = EmbedAttributes { width: "640", theme: "dark", language: "zh-Hans" };
-        let svg = "<svg viewBox=\"0 0 640.4 320\" width=\"640.4\" height=\"320\">";
-        let file = ExportedFile {
-            name: "duel.svg".to_owned(),
+    fn snippets_are_complete_and_escape_text() {
+        let file = |name: &str| ExportedFile {
+            name: name.to_owned(),
             media: String::new(),
-            content: FileContent::Text(svg.to_owned()),
+            content: FileContent::Text(String::new()),
             remark: None,
         };
-        let text = snippet("https://bivalent.example/", &given, attributes, Some(&file));
-        let expected = "\
-<script src=\"https://bivalent.example/embed.js\" async></script>
-
-<bivalent-run src=\"#v1/paxos?n=3&amp;notes=4:x\" label=\"&quot;Duel&quot; &lt;b&gt;\" lang=\"zh-Hans\" theme=\"dark\" width=\"640\">
-  <img src=\"duel.svg\" width=\"640\" height=\"320\" alt=\"&quot;Duel&quot; &lt;b&gt;\">
-</bivalent-run>";
-        assert_eq!(text, expected);
+        let files = FigureFiles {
+            poster: file("duel.svg"),
+            player: file("duel.html"),
+            description: "{{x}} [y]".to_owned(),
+            size: (700, 480),
+            preview: String::new(),
+            steps: (0, 4, 4),
+        };
+        let snippet = Snippet {
+            home: "https://bivalent.example/",
+            link: "#v1/paxos?n=3&at=4",
+            title: "\"Duel\" <b>",
+            attributes: EmbedAttributes {
+                width: "640",
+                theme: "dark",
+                language: "zh-Hans",
+                controls: "min",
+                autoplay: true,
+                readonly: false,
+            },
+            files: Some(&files),
+        };
+        let alt = "&#123;&#123;x&#125;&#125; &#91;y&#93;";
+        let element = format!(
+            "<div><bivalent-run src=\"#v1/paxos?n=3&amp;at=4\" label=\"&#34;Duel&#34; &#60;b&#62;\" \
+             lang=\"zh-Hans\" theme=\"dark\" autoplay width=\"640\" player=\"duel.html\" \
+             height=\"480\">\n  <a href=\"https://bivalent.example/#v1/paxos?n=3&amp;at=4\">\
+             <img src=\"./duel.svg\" width=\"700\" height=\"480\" alt=\"{alt}\"></a>\n\
+             </bivalent-run></div>"
+        );
+        assert_eq!(snippet.element(), element);
+        let markdown =
+            format!("[![{alt}](./duel.svg)](https://bivalent.example/#v1/paxos?n=3&at=4)");
+        assert_eq!(snippet.markdown(), markdown);
+        let frame = "embed.html?lang=zh-Hans&amp;theme=dark&amp;autoplay=#v1/paxos?n=3&amp;at=4\"";
+        assert!(snippet.iframe().contains(frame), "{}", snippet.iframe());
     }
 }

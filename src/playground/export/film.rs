@@ -199,7 +199,8 @@ impl StageRecorder {
         let attributes = attributes.flat_map(|(name, value)| [name.to_owned(), value]).collect();
         // Invisible click targets are left out.
         let is_seen = |child: &SvgElement| {
-            !child.children.is_empty() || !child.attributes.iter().any(|(name, _)| *name == "role")
+            let is_button = |(name, value): &(&str, String)| *name == "role" && value == "button";
+            !child.children.is_empty() || !child.attributes.iter().any(is_button)
         };
         let children =
             children.into_iter().filter(is_seen).map(|child| self.intern(child)).collect();

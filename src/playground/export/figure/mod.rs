@@ -153,14 +153,16 @@ impl Film {
         self.file(ExportFormat::Html, page::render(self))
     }
 
-    /// Returns everything that the share dialog offers.
-    pub fn files(&self, theme: ColourTheme) -> FigureFiles {
+    /// Returns everything that the share dialog offers, with the frame at step `preview`.
+    pub fn files(&self, theme: ColourTheme, preview: Option<u32>) -> FigureFiles {
+        let preview = preview.map_or(self.poster, |step| step.saturating_sub(self.first) as usize);
         let step = |index: usize| self.first + index as u32;
         FigureFiles {
             poster: self.poster_file(theme),
             player: self.player_file(),
             description: self.description.clone(),
             size: self.size(),
+            preview: self.frame(preview, theme).svg,
             steps: (self.first, step(self.poster), step(self.frame_count() - 1)),
         }
     }

@@ -4,7 +4,7 @@ use super::super::film::{MOVING_LAYER, StageDelta, StageRecorder};
 use super::Layout;
 use crate::Session;
 use bivalent_draw::labels::value_name;
-use bivalent_draw::stage::{SvgElement, round_to_tenths};
+use bivalent_draw::stage::{LogGrid, SvgElement, draw_log_grid, round_to_tenths};
 use bivalent_draw::{
     Camera, DiagramHighlights, DiagramInput, EventCache, LayoutCache, Point, ShapeRole, Timestamps,
     draw_diagram, history_shapes, max_text_width, shapes_element,
@@ -35,6 +35,8 @@ pub fn height(view: FigureView, run: &RunView) -> u32 {
     let processes = run.processes.len() as u32;
     match view {
         FigureView::Diagram => (52 + processes * if processes <= 4 { 60 } else { 46 }).min(640),
+        // The canvas grows to the height of the grid.
+        FigureView::Logs => 0,
         FigureView::Code => CODE_LINES * CODE_LINE_HEIGHT + 8,
         FigureView::History => {
             history_of(run, Language::English).as_ref().map_or(0, history_height)
@@ -51,7 +53,9 @@ pub fn history_height(history: &HistoryView) -> u32 {
 /// Returns the operations of a run's clients up to its current step.
 fn history_of(run: &RunView, language: Language) -> Option<HistoryView> {
     let link = run.lanes.iter().find_map(|property| property.history.as_ref())?;
-    Some(HistoryEditor::of_fragment(&LinkFragment::read(link).ok()?).ok()?.view(language))
+    let history = HistoryEditor::of_fragment(&LinkFragment::read(link).ok()?).ok()?.view(language);
+    let clients = run.processes.iter().map(|process| process.name.clone()).collect();
+    Some(HistoryView { clients, ..history })
 }
 
 /// Adds the current step of `session` to each canvas. `process` is where the step occurred.
@@ -72,6 +76,19 @@ pub fn draw_step(
         let size = canvas.size();
         match view {
             FigureView::Diagram => {}
+            FigureView::Logs => {
+                let margin = if size.0 < 500.0 { 14.0 } else { 24.0 };
+                let grid = network
+                    .ledger
+                    .iter()
+                    .map(|log| draw_log_grid(log, size.0 - 2.0 * margin, language));
+                let mut picture = group(None).translated_to((margin, 4.0));
+                for LogGrid { element, size } in grid {
+                    canvas.size.1 = canvas.size.1.max(size.1 as u32 + 12);
+                    picture.children.push(element);
+                }
+                canvas.still(picture);
+            }
             FigureView::Code => canvas.still(group(program.map(|it| draw_code(it, size)))),
             FigureView::History => {
                 let shapes = history.iter().map(|it| history_shapes(it, it, size));
@@ -81,7 +98,10 @@ pub fn draw_step(
                 let mut delta = canvas.recorder.record(network.clone(), process);
                 if let Some(valence) = &valence {
                     let text = describe_valence(valence, network, language);
-                    let label = label((24.0, 14.0), text).with_attribute("font-weight", 600);
+                    let label = label((size.0 * 0.5, size.1 + 12.0), text)
+                        .with_attribute("text-anchor", "middle")
+                        .with_attribute("font-size", 14)
+                        .with_attribute("font-weight", 600);
                     let label = label.with_attribute("fill", "var(--highlight)");
                     delta.parts.push(canvas.part(0, "valence", label));
                 }
@@ -162,9 +182,11 @@ impl Canvas {
     }
 
     pub(super) fn finish(self, view: FigureView) -> Layout {
-        let is_stage = matches!(view, FigureView::Stage | FigureView::Game | FigureView::Logs);
+        let is_stage = matches!(view, FigureView::Stage | FigureView::Game);
         let class = if is_stage { "stage-drawing" } else { "" };
-        Layout { size: self.size, class, nodes: self.recorder.into_nodes(), deltas: self.deltas }
+        // The game has a line of text below the stage.
+        let size = (self.size.0, self.size.1 + if view == FigureView::Game { 22 } else { 0 });
+        Layout { size, class, nodes: self.recorder.into_nodes(), deltas: self.deltas }
     }
 
     fn part(

@@ -204,5 +204,5 @@
   calls.settings({ theme: matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light", readonly: true });
   layOut();
   setPlaying(false);
-  tell("ready", { isRun: figure.isRun });
+  tell("ready", { isRun: figure.isRun, step: first + shownFrame });
 })();

@@ -1,0 +1,318 @@
+//! The root component of the version that other sites embed in an iframe. It shows the figure of a
+//! run, an overlay network or a history of operations: one view, a caption and a row of controls.
+//!
+//! The host page configures it through the URL, which `embed/embed.js` writes. Playback pauses
+//! while the embed is out of view.
+
+mod picture;
+mod playback;
+mod run;
+
+use self::playback::use_figure_playback;
+use crate::components::icons;
+use crate::context::PageContext;
+use crate::course::question::render_question_panel;
+use crate::history::HistoryEditor;
+use crate::overlay::embedded::{self, StaticRing};
+use crate::platform::browser;
+use crate::platform::theme::Theme;
+use crate::platform::viewport::{use_element_size, use_in_view};
+use crate::session::SessionHandle;
+use crate::shell::engine_error::EngineFailureAlert;
+use crate::shell::keyboard;
+use crate::shell::preferences::{apply_preferences, preferred_language};
+use crate::shell::seeded_bugs::SeededBugList;
+use crate::state::overlay::OverlayState;
+use crate::state::{Document, PageAction, PageState, current_branch_id};
+use crate::{script, texts};
+use bivalent_wire::figure::Figure;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{Command, SeededBug, phrase};
+use yew::prelude::*;
+
+const OPEN_FULL_VERSION: Phrase = phrase!("Open full version", "打开完整版");
+const BACK_TO_AUTHOR: Phrase = phrase!("Back to the author’s run", "回到作者的运行");
+
+/// The set of playback controls that an embed shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum EmbedControls {
+    None,
+    /// Play, step forward, step back and the timeline slider.
+    Min,
+    /// The controls of `Min`, plus first step, last step, undo, redo and speed.
+    Full,
+}
+
+impl EmbedControls {
+    fn from_name(name: Option<&str>) -> Self {
+        match name {
+            Some("none") => Self::None,
+            Some("full") => Self::Full,
+            _ => Self::Min,
+        }
+    }
+
+    fn name(self) -> &'static str {
+        match self {
+            Self::None => "none",
+            Self::Min => "min",
+            Self::Full => "full",
+        }
+    }
+}
+
+/// The options that the host page passes in the URL.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct EmbedOptions {
+    controls: EmbedControls,
+    readonly: bool,
+    autoplay: bool,
+    theme: Theme,
+}
+
+impl EmbedOptions {
+    fn from_url() -> Self {
+        Self {
+            controls: EmbedControls::from_name(browser::query_parameter("controls").as_deref()),
+            readonly: browser::query_parameter("readonly").is_some(),
+            autoplay: browser::query_parameter("autoplay").is_some()
+                && !browser::prefers_reduced_motion(),
+            theme: Theme::from_name(&browser::query_parameter("theme").unwrap_or_default()),
+        }
+    }
+}
+
+/// The root component of the version that other sites embed in an iframe.
+#[component]
+pub fn Embed() -> Html {
+    let current_options = use_state_eq(EmbedOptions::from_url);
+    let options = *current_options;
+    let state = use_reducer(|| PageState::new(preferred_language(), options.theme));
+    let session = use_memo((), |()| SessionHandle::start(state.clone()));
+    let session = (*session).clone();
+    use_effect_with(session.clone(), keyboard::install_playback_shortcuts);
+    use_effect_with((), |()| {
+        // A new `src` of a plain `<iframe>` that differs only in its fragment does not reload it.
+        browser::add_permanent_listener("hashchange", |_: Event| browser::reload());
+    });
+    use_effect_with((state.language, state.theme), |(language, theme)| {
+        apply_preferences(*language, *theme)
+    });
+    use_effect_with(session.clone(), {
+        let current_options = current_options.setter();
+        move |session| {
+            let session = session.clone();
+            browser::add_permanent_listener(script::RELOAD_SETTINGS_EVENT, move |_: Event| {
+                let options = EmbedOptions::from_url();
+                current_options.set(options);
+                session.dispatch(PageAction::SetTheme(options.theme));
+                if session.state().language != preferred_language() {
+                    session.set_language(preferred_language());
+                }
+            });
+        }
+    });
+
+    let place = use_node_ref();
+    let (_, height) = use_element_size(&place);
+    // Until there is content, the host page keeps its estimated height.
+    let is_open = state.has_open_document();
+    let settled = is_open || state.toast.is_some() || state.failure.is_some();
+    use_effect_with((height, settled), |(height, settled)| {
+        if *settled && *height > 0.0 {
+            script::emit_height(*height);
+        }
+    });
+    let figure = use_memo((), |()| Figure::of_link(&browser::url_fragment()));
+    let first_version = use_mut_ref(|| None);
+    let version = state.document.as_ref().map(Version::of);
+    if first_version.borrow().is_none() {
+        first_version.borrow_mut().clone_from(&version);
+    }
+    let is_authors = version == *first_version.borrow();
+    let playback = use_figure_playback(&session, &state, is_authors.then(|| figure.clone()));
+    let shows_network = use_state_eq(|| false);
+
+    let in_view = use_in_view(&place);
+    let waits = use_mut_ref(|| options.autoplay);
+    let is_there = state.run_view().is_some();
+    use_effect_with((in_view, is_there), {
+        let (session, playback) = (session.clone(), playback.clone());
+        move |(in_view, is_there)| {
+            if *in_view && *is_there && waits.take() {
+                session.play();
+            } else if !*in_view && playback.is_running {
+                *waits.borrow_mut() = true;
+                playback.stop();
+            }
+        }
+    });
+
+    use_effect_with(state.toast.as_ref().map(|(number, _)| *number), {
+        let session = session.clone();
+        move |number| {
+            // If nothing could be opened, the error stays: it is the only content.
+            if let Some(number) = number.filter(|_| is_open) {
+                session.dismiss_toast_later(number);
+            }
+        }
+    });
+
+    let context = PageContext {
+        session: session.clone(),
+        language: state.language,
+        values: state.value_names(),
+        catalog: None,
+        is_catalog_unavailable: false,
+    };
+    let embed =
+        EmbedContext { session: &session, state: &state, figure: &figure, options, is_authors };
+    let parts = state.document.as_ref().map(|document| {
+        let parts = match document {
+            Document::Run(view) => run::run_parts(&embed, view, &playback, &shows_network),
+            Document::Overlay(overlay) => overlay_parts(&context, &embed, overlay),
+            Document::History(view) => EmbedParts {
+                picture: html! {
+                    <HistoryEditor view={view.clone()} waits={state.course.has_unanswered_question()} />
+                },
+                caption: figure.captions.last().map(|it| caption(&it.text)).unwrap_or_default(),
+                ..EmbedParts::default()
+            },
+        };
+        parts.render(&embed, document, first_version.borrow().clone())
+    });
+    let title = state.run_view().map(|view| view.title.clone());
+    let controls = format!("controls-{}", options.controls.name());
+    let class = classes!("embed", controls, options.readonly.then_some("readonly"));
+    html! {
+        <ContextProvider<PageContext> context={context.clone()}>
+            <main ref={place} {class} aria-label={title}>
+                { render_question_panel(&state) }
+                if let Some(parts) = parts {
+                    { parts }
+                } else if !settled {
+                    <p class="waiting" role="status">{ texts::LOADING_RUN_TEXT.say(state.language) }</p>
+                }
+                if let Some((_, message)) = &state.toast {
+                    <p class="embed-error" role="alert">{ message }</p>
+                }
+                if let Some(failure) = state.failure.clone() {
+                    <EngineFailureAlert {failure} link={session.current_scenario_url()} />
+                }
+            </main>
+        </ContextProvider<PageContext>>
+    }
+}
+
+/// Identifies the state of a document apart from its current step.
+#[derive(Clone, PartialEq)]
+enum Version {
+    /// The id of a run's branch.
+    Branch(u32),
+    Link(String),
+}
+
+impl Version {
+    fn of(document: &Document) -> Self {
+        match document {
+            Document::Run(view) => Self::Branch(current_branch_id(view)),
+            _ => Self::Link(document.scenario_url().clone()),
+        }
+    }
+
+    /// Returns the document to this version. A run keeps the reader's branches.
+    fn restore(&self, session: &SessionHandle) {
+        session.dispatch(PageAction::ResetSelection);
+        session.execute_command(match self {
+            Self::Branch(branch) => Command::Branch { branch: *branch },
+            Self::Link(link) => Command::Open { link: link.clone() },
+        });
+    }
+}
+
+/// The input of every part of an embed.
+#[derive(Clone, Copy)]
+struct EmbedContext<'a> {
+    session: &'a SessionHandle,
+    state: &'a PageState,
+    figure: &'a Figure,
+    options: EmbedOptions,
+    /// True until the reader intervenes, and after returning to the author's run.
+    is_authors: bool,
+}
+
+/// The rendered parts of an embedded run, overlay network or history of operations.
+#[derive(Default)]
+struct EmbedParts {
+    bugs: Vec<SeededBug>,
+    tabs: Html,
+    picture: Html,
+    caption: Html,
+    warnings: Vec<String>,
+    controls: Html,
+}
+
+impl EmbedParts {
+    /// Renders the parts in a layout that is the same for every kind of document.
+    fn render(self, embed: &EmbedContext<'_>, document: &Document, first: Option<Version>) -> Html {
+        let EmbedContext { state, options, .. } = *embed;
+        let language = state.language;
+        // A question or task has its own way to start again.
+        let first = first.filter(|_| !embed.is_authors && state.course.open_question.is_none());
+        let back = first.map(|version| {
+            let session = embed.session.clone();
+            let onclick = Callback::from(move |_: MouseEvent| version.restore(&session));
+            html! { <button type="button" class="chip embed-back" {onclick}>{ BACK_TO_AUTHOR.say(language) }</button> }
+        });
+        let full = OPEN_FULL_VERSION.say(language);
+        html! {
+            <>
+                <div class="embed-head">
+                    <p class="embed-title">{ document.title() }</p>
+                    { back }
+                    { self.tabs }
+                    <a class="tool in-full" href={browser::page_url() + document.scenario_url()} target="_blank"
+                        rel="noopener" title={full} aria-label={full}>{ icons::maximize() }</a>
+                </div>
+                // The seeded bugs may give away the answer.
+                if !state.course.has_unanswered_question() && !self.bugs.is_empty() {
+                    <SeededBugList rules={self.bugs} restorable={!options.readonly} />
+                }
+                <div class="embed-hands" inert={options.readonly}>{ self.picture }</div>
+                { self.caption }
+                { for self.warnings.iter().map(|warning| html! { <p class="warning">{ warning }</p> }) }
+                <footer class="embed-bar" role="group" aria-label={texts::TIMELINE_LABEL.say(language)}>
+                    { self.controls }
+                </footer>
+            </>
+        }
+    }
+}
+
+fn caption(text: &str) -> Html {
+    html! { <p class="embed-happened" aria-live="polite" tabindex="0">{ text }</p> }
+}
+
+fn overlay_parts(
+    page: &PageContext,
+    embed: &EmbedContext<'_>,
+    overlay: &OverlayState,
+) -> EmbedParts {
+    let language = page.language;
+    let view = &overlay.view;
+    let authors = embed.figure.captions.last().filter(|_| embed.is_authors);
+    let text = authors.map_or_else(|| embedded::status_text(language, view), |it| it.text.clone());
+    EmbedParts {
+        bugs: view.broken_rules.clone(),
+        picture: html! { <StaticRing theme={embed.state.theme} overlay={overlay.clone()} /> },
+        caption: caption(&text),
+        warnings: view.warnings.clone(),
+        controls: html! {
+            <>
+                { embedded::render_embed_controls(page, overlay, embed.options.readonly) }
+                { embedded::verdict_line(language, view, embed.figure) }
+            </>
+        },
+        ..EmbedParts::default()
+    }
+}

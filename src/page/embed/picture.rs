@@ -1,0 +1,109 @@
+//! The views of a run that an embed can show.
+
+use crate::context::use_page_context;
+use crate::platform::files;
+use crate::platform::theme::Theme;
+use crate::platform::viewport::use_resolved_theme;
+use crate::run::curve::TimeSeriesChart;
+use crate::run::diagram::Diagram;
+use crate::run::flp_game::FlpGame;
+use crate::run::replicated_log::LogGrid;
+use crate::run::stage::render_network_view;
+use crate::state::{IdentityRc, PageState};
+use bivalent_wire::figure::{Figure, FigureView};
+use bivalent_wire::{Answer, Command, FigureOptions, ProgramView, RunView};
+use yew::prelude::*;
+
+/// The number of lines of a program that stay visible above those of the last step.
+const CONTEXT_LINES: u32 = 3;
+
+pub fn render_picture(state: &PageState, view: &IdentityRc<RunView>, shown: FigureView) -> Html {
+    let theme = state.theme;
+    match (shown, &view.program) {
+        (FigureView::Diagram, _) => {
+            html! { <FigureDiagram state={state.clone()} view={view.clone()} /> }
+        }
+        (FigureView::Logs, _) => html! {
+            <div class="ledger">
+                if let Some(log) = view.ledger.clone() { <LogGrid {log} /> }
+            </div>
+        },
+        (FigureView::History, _) => html! { <HistoryPicture {theme} link={history_link(view)} /> },
+        (FigureView::Code, Some(program)) => listing(program),
+        _ => html! {
+            <>
+                { render_network_view(state, view) }
+                if shown == FigureView::Game {
+                    <FlpGame view={view.clone()} playing={state.playback.playing} />
+                }
+                if let Some(curve) = view.curve.clone() { <TimeSeriesChart {curve} now={view.now} /> }
+            </>
+        },
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct FigureDiagramProps {
+    state: PageState,
+    view: IdentityRc<RunView>,
+}
+
+/// The diagram without the script's stops, whose letters differ from those of the captions.
+#[component]
+fn FigureDiagram(FigureDiagramProps { state, view }: &FigureDiagramProps) -> Html {
+    let view = use_memo(view.clone(), |view| {
+        let mut view = (**view).clone();
+        view.script.stops.clear();
+        IdentityRc::new(view)
+    });
+    html! {
+        <Diagram theme={state.theme} view={(*view).clone()} log={state.log.clone()}
+            hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} />
+    }
+}
+
+/// The lines of a program from shortly before those that the last step executed.
+fn listing(program: &ProgramView) -> Html {
+    let (from, to) = program.ran.unwrap_or_default();
+    let first = from.saturating_sub(CONTEXT_LINES).max(1);
+    let lines = (1..).zip(program.source.lines()).skip(first as usize - 1).map(|(number, line)| {
+        html! { <li class={(from..=to).contains(&number).then_some("ran")}>{ line }</li> }
+    });
+    html! { <ol class="embed-code" start={first.to_string()} tabindex="0">{ for lines }</ol> }
+}
+
+/// Returns the link of the clients' history, in which they have the names of their processes.
+fn history_link(view: &RunView) -> Option<String> {
+    let link = view.lanes.iter().find_map(|property| property.history.clone())?;
+    let names = view.processes.iter().map(|process| process.name.clone()).collect();
+    let fields = Figure { names, ..Figure::default() }.fields().concat();
+    Some(if link.starts_with("#v1/") { format!("{link}&{fields}") } else { link })
+}
+
+#[derive(PartialEq, Properties)]
+struct HistoryPictureProps {
+    theme: Theme,
+    link: Option<String>,
+}
+
+#[component]
+fn HistoryPicture(props: &HistoryPictureProps) -> Html {
+    let page = use_page_context();
+    let alt = FigureView::History.title().say(page.language);
+    let source = use_state_eq(|| None::<String>);
+    let shade = use_resolved_theme(props.theme);
+    let set_source = source.setter();
+    use_effect_with((props.link.clone(), shade), move |(link, shade)| {
+        let figure = FigureOptions { shade: *shade, ..FigureOptions::default() };
+        if link.is_some() {
+            let draw = Command::Draw { link: link.clone(), step: None, figure };
+            page.session.send_request_then(draw, move |answer| {
+                if let Answer::Drawing(svg) = answer {
+                    set_source.set(Some(files::svg_data_url(svg)));
+                }
+            });
+        }
+    });
+    let source = (*source).clone().filter(|_| props.link.is_some());
+    source.map(|src| html! { <img class="embed-history" {src} {alt} /> }).unwrap_or_default()
+}
