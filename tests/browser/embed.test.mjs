@@ -8,6 +8,12 @@ import { pathToFileURL } from "node:url";
 import { chromium, until } from "./support.mjs";
 import { frames, inFirefox, load, scrollTo, shown, weblog } from "./weblog.mjs";
 
+/** An article with five runs that have no light player. */
+const FIVE_RUNS = ["paxos?n=3", "paxos?n=3&at=9", "paxos?n=5", "paxos?n=3&do=6:crash.0&notes=4:Look", "paxos?n=3&seed=7"]
+  .map((link) => `${"<p>Text</p>".repeat(16)}<bivalent-run src="#v1/${link}"><img alt="a picture" src="icon.svg"></bivalent-run>`)
+  .join("");
+const article = (t, options) => weblog(t, { body: FIVE_RUNS, script: true, ...options });
+
 const program = (asked) => asked.filter((path) => path.endsWith(".wasm"));
 const firstPart = (asked) => asked.filter((path) => /^frame-.*\.wasm$/.test(path));
 
@@ -16,7 +22,7 @@ for (const [name, options, post, width] of [
   ["Firefox, in Chinese, as wide as a phone", inFirefox, "zh-Hans.html", 390],
 ]) {
   test(`a post with a strict policy has five runs of one download, none before it is seen (${name})`, async (t) => {
-    const { home, open, asked } = await weblog(t, options);
+    const { home, open, asked } = await article(t, options);
     // So low that the post's first run is below the first screen, whatever letters the machine has.
     const page = await open(post, { viewport: { width, height: 500 } });
     await until(
@@ -57,7 +63,7 @@ function frame(page, nth) {
 
 for (const [width, height, touch] of [[1440, 900, false], [390, 844, true]]) {
   test(`an embed is as high as what is in it at ${width} px`, async (t) => {
-    const { open } = await weblog(t);
+    const { open } = await article(t);
     const page = await open("", { viewport: { width, height }, touch });
     await scrollTo(page, 1);
     const { inside, outside, fits } = frame(page, 1);
@@ -73,7 +79,7 @@ for (const [width, height, touch] of [[1440, 900, false], [390, 844, true]]) {
 }
 
 test("an embed keeps its height while its run goes on, also where lines are short", async (t) => {
-  const { open } = await weblog(t);
+  const { open } = await article(t);
   const page = await open("", { viewport: { width: 390, height: 844 }, touch: true });
   await scrollTo(page, 3);
   const { fits } = frame(page, 3);
@@ -228,7 +234,7 @@ test("an overlay is embedded with its ring, its lookups and the way on", async (
 });
 
 test("without scripts, and without WebAssembly, there is a picture", async (t) => {
-  const { open } = await weblog(t);
+  const { open } = await article(t);
   const plain = await open("", { scripts: false });
   await plain.locator("bivalent-run img").first().scrollIntoViewIfNeeded();
   assert.equal(await plain.locator("bivalent-run img").first().isVisible(), true);
@@ -245,7 +251,7 @@ test("without scripts, and without WebAssembly, there is a picture", async (t) =
 });
 
 test("an embed whose program does not load leaves the author's picture, or says why", async (t) => {
-  const body = `<bivalent-run src="#v1/paxos?n=3"><img alt="a picture" src="pictures/icon.svg"></bivalent-run>
+  const body = `<bivalent-run src="#v1/paxos?n=3"><img alt="a picture" src="icon.svg"></bivalent-run>
     <bivalent-run src="#v1/paxos?n=3"></bivalent-run>`;
   const { home, open } = await weblog(t, { body });
   const page = await open("", {
@@ -260,7 +266,7 @@ test("an embed whose program does not load leaves the author's picture, or says 
 });
 
 test("a link that cannot be opened leaves the author's picture and tells the page, and shows no other run", async (t) => {
-  const body = `<bivalent-run src="#v1/paxoz?n=3"><img alt="a picture" src="pictures/icon.svg"></bivalent-run>
+  const body = `<bivalent-run src="#v1/paxoz?n=3"><img alt="a picture" src="icon.svg"></bivalent-run>
     <bivalent-run src="#v1/paxoz?n=3"></bivalent-run>
     <bivalent-run src="#v1/paxos?n=3&amp;do=6:crash.0;cra"></bivalent-run>`;
   const { home, open } = await weblog(t, { body });
@@ -286,7 +292,7 @@ test("a link that cannot be opened leaves the author's picture and tells the pag
 });
 
 test("a browser that keeps nothing shows runs all the same", async (t) => {
-  const { open } = await weblog(t);
+  const { open } = await article(t);
   const page = await open("", {
     before: (page) =>
       page.addInitScript(() => {
@@ -339,7 +345,7 @@ for (const [name, options] of [["Chromium", {}], ["Firefox", inFirefox]]) {
     test(`a process can be crashed in an embed on ${where} (${name})`, async (t) => {
       const { home, open, folder } = await weblog(t, options);
       const file = join(folder, "plain.html");
-      const head = `<!doctype html><meta charset="utf-8"><link rel="icon" href="pictures/icon.svg">`;
+      const head = `<!doctype html><meta charset="utf-8"><link rel="icon" href="icon.svg">`;
       writeFileSync(file, `${head}<script src="${home.url}embed.js" async></script>${README}`);
       const page = await open(where === "a local file" ? pathToFileURL(file).href : "plain.html");
       await shown(page);

@@ -302,24 +302,34 @@ test("the lines for somebody's own page show the run there, and its picture is s
   await sheet(page, 2);
   await page.getByLabel("Colours").selectOption({ label: "dark" });
   await page.getByLabel("Width").selectOption({ label: "at most 480 pixels" });
-  const lines = page.getByLabel("Embed code");
-  await until(async () => (await lines.inputValue()).includes("<img"), "the picture in the lines");
-  const coming = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Download the picture" }).click();
-  const picture = await coming;
-  const text = await lines.inputValue();
-  assert.ok(text.includes(`src="${picture.suggestedFilename()}" width="`), text);
-  const svg = readFileSync(await picture.path(), "utf8");
+  await page.getByLabel("Names, separated by commas").fill("Ann, 北京");
+  await page.getByLabel("First step").fill("2");
+  await page.getByLabel("Caption from step 12 on").waitFor();
+  await page.getByLabel("Step to preview").fill("5");
+  await page.getByLabel("Caption from step 5 on").fill("{{ Look }}");
+  const preview = async () => decodeURIComponent(await page.locator(".figure-preview img").getAttribute("src"));
+  await until(async () => /北京[^]*\{\{ Look/.test(await preview()), "the preview");
+  const text = await page.getByLabel("Embed code").inputValue();
+  assert.match(text, /fig-names=Ann,%E5%8C%97%E4%BA%AC&amp;fig-from=2/);
+  assert.doesNotMatch(text, /<script|\{\{/);
+  const files = { "page.html": (await page.getByLabel("Add this line once").inputValue()) + text };
+  for (const name of ["Download the picture", "Download the player"]) {
+    const coming = page.waitForEvent("download");
+    await page.getByRole("button", { name }).click();
+    const file = await coming;
+    assert.ok(text.includes(`${file.suggestedFilename()}"`), text);
+    files[file.suggestedFilename()] = readFileSync(await file.path(), "utf8");
+  }
 
   await page.route("**/somebodys/**", (route) => {
-    const isPicture = route.request().url().endsWith(".svg");
-    return route.fulfill(isPicture ? { contentType: "image/svg+xml", body: svg } : { contentType: "text/html", body: text });
+    const name = route.request().url().split("/").at(-1);
+    return route.fulfill({ contentType: name.endsWith(".svg") ? "image/svg+xml" : "text/html;charset=utf-8", body: files[name] });
   });
   await page.goto(`${url}somebodys/page.html`);
   const run = page.locator("bivalent-run");
-  await page.frameLocator("bivalent-run iframe").locator('html[data-theme="dark"] [data-process="0"]').waitFor();
+  await page.frameLocator("bivalent-run .plays .player").locator("html.dark .captions .shown", { hasText: '"<b>' }).waitFor();
   assert.equal(await run.evaluate((run) => run.clientWidth), 480);
-  assert.equal(await run.evaluate((run) => run.view().then((view) => view.notes[0].text)), '"<b>');
+  assert.equal(await run.evaluate((run) => run.view().then((view) => view.notes[1].text)), '"<b>');
 });
 
 test("of an overlay there is a picture, as a file and in the lines for somebody's page", async (t) => {

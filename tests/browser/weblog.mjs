@@ -9,10 +9,10 @@ import { chromium, dist, firefox, until } from "./support.mjs";
 
 /**
  * Serves Bivalent at 127.0.0.1 and the sample post at localhost, and starts a browser for it.  `body`,
- * if there is one, stands in place of the post's, without its scripts.  Gives { home, open, asked }: `asked` are the paths
+ * if there is one, stands in place of the post's, without its scripts unless `script` is set.  Gives { home, open, asked }: `asked` are the paths
  * of Bivalent's files that were asked for.
  */
-export async function weblog(t, { body, browser = chromium } = {}) {
+export async function weblog(t, { body, script = false, browser = chromium } = {}) {
   const asked = [];
   const home = await serve({ root: dist, heard: (path) => asked.push(path.slice(1)) });
   const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
@@ -21,9 +21,10 @@ export async function weblog(t, { body, browser = chromium } = {}) {
     rmSync(folder, { recursive: true });
   });
   cpSync(join(dist, "post"), folder, { recursive: true });
+  const tag = `<script src="${home.url}embed.js" async></script>`;
   for (const page of ["index.html", "zh-Hans.html"]) {
     const path = join(folder, page);
-    writeFileSync(path, elsewhere(readFileSync(path, "utf8"), home.url, body));
+    writeFileSync(path, elsewhere(readFileSync(path, "utf8"), home.url, body && body + (script ? tag : "")));
   }
   const { open, url } = await browser(t, { root: folder, friends: [home.url], server: { host: "localhost" } });
   return { home, open, url, asked, folder };
@@ -34,7 +35,7 @@ function elsewhere(html, home, body) {
   const { origin } = new URL(home);
   const page = html
     .replace("script-src 'self'", `script-src 'self' ${origin}`)
-    .replace("frame-src 'self'", `frame-src ${origin}`)
+    .replace("frame-src 'self'", `frame-src 'self' ${origin}`)
     .replace("../embed.js", `${home}embed.js`);
   if (body === undefined) return page;
   return page.replace(/<script[^]*?<\/script>/g, "").replace(/<body>[^]*<\/body>/, () => `<body>${body}</body>`);
