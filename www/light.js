@@ -8,6 +8,9 @@ export const FULL_PROGRAM = "bivalent-full";
 /** A reload would lose a script's next call, so it waits until scripts have been quiet for this long. */
 const QUIET_MS = 500;
 
+/** The links whose figure shows the diagram or the FLP game by default (`FigureView::default_for`). */
+const OTHER_DEFAULT_VIEW = /^#v1\/(pbft|lamport|mutex|total-order|diagram)(\?|$)|[?&]name=undecided(&|$)/;
+
 /**
  * Tells whether the light program can show a link. A wrong guess only costs a reload.
  * @param {string} link The link's text, unpacked.
@@ -16,7 +19,8 @@ const QUIET_MS = 500;
  */
 export function isLightEnough(link, engine, isEmbed) {
   if (!engine || engine === "overlays" || /[?&]ask=/.test(link)) return false;
-  return !isEmbed || !/[?&]fig-view=(?!stage|logs)/.test(link);
+  const view = /[?&]fig-view=(\w*)/.exec(link)?.[1];
+  return !isEmbed || (view ? ["stage", "logs"].includes(view) : !OTHER_DEFAULT_VIEW.test(link));
 }
 
 let wanted = "";

@@ -9,7 +9,7 @@ mod playback;
 mod run;
 
 use self::playback::use_figure_playback;
-use crate::components::icons;
+use crate::components::{full_only, icons};
 use crate::context::PageContext;
 use crate::course::question::render_question_panel;
 use crate::history::HistoryEditor;
@@ -172,9 +172,9 @@ pub fn Embed() -> Html {
             Document::Run(view) => run::run_parts(&embed, view, &playback, &shows_network),
             Document::Overlay(overlay) => overlay_parts(&context, &embed, overlay),
             Document::History(view) => EmbedParts {
-                picture: html! {
+                picture: full_only(&state, || html! {
                     <HistoryEditor view={view.clone()} waits={state.course.has_unanswered_question()} />
-                },
+                }),
                 caption: figure.captions.last().map(|it| caption(&it.text)).unwrap_or_default(),
                 ..EmbedParts::default()
             },
@@ -304,15 +304,20 @@ fn overlay_parts(
     let text = authors.map_or_else(|| embedded::status_text(language, view), |it| it.text.clone());
     EmbedParts {
         bugs: view.broken_rules.clone(),
-        picture: html! { <StaticRing theme={embed.state.theme} overlay={overlay.clone()} /> },
+        picture: full_only(
+            embed.state,
+            || html! { <StaticRing theme={embed.state.theme} overlay={overlay.clone()} /> },
+        ),
         caption: caption(&text),
         warnings: view.warnings.clone(),
-        controls: html! {
-            <>
-                { embedded::render_embed_controls(page, overlay, embed.options.readonly) }
-                { embedded::verdict_line(language, view, embed.figure) }
-            </>
-        },
+        controls: full_only(embed.state, || {
+            html! {
+                <>
+                    { embedded::render_embed_controls(page, overlay, embed.options.readonly) }
+                    { embedded::verdict_line(language, view, embed.figure) }
+                </>
+            }
+        }),
         ..EmbedParts::default()
     }
 }

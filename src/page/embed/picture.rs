@@ -1,5 +1,6 @@
 //! The views of a run that an embed can show.
 
+use crate::components::full_only;
 use crate::context::use_page_context;
 use crate::platform::files;
 use crate::platform::theme::Theme;
@@ -19,26 +20,32 @@ const CONTEXT_LINES: u32 = 3;
 
 pub fn render_picture(state: &PageState, view: &IdentityRc<RunView>, shown: FigureView) -> Html {
     let theme = state.theme;
-    match (shown, &view.program) {
-        (FigureView::Diagram, _) => {
-            html! { <FigureDiagram state={state.clone()} view={view.clone()} /> }
+    let network = |game: Html| {
+        html! {
+            <>
+                { render_network_view(state, view) }
+                { game }
+                if let Some(curve) = view.curve.clone() { <TimeSeriesChart {curve} now={view.now} /> }
+            </>
         }
-        (FigureView::Logs, _) => html! {
+    };
+    match shown {
+        FigureView::Stage | FigureView::Route => network(Html::default()),
+        FigureView::Logs => html! {
             <div class="ledger">
                 if let Some(log) = view.ledger.clone() { <LogGrid {log} /> }
             </div>
         },
-        (FigureView::History, _) => html! { <HistoryPicture {theme} link={history_link(view)} /> },
-        (FigureView::Code, Some(program)) => listing(program),
-        _ => html! {
-            <>
-                { render_network_view(state, view) }
-                if shown == FigureView::Game {
-                    <FlpGame view={view.clone()} playing={state.playback.playing} />
-                }
-                if let Some(curve) = view.curve.clone() { <TimeSeriesChart {curve} now={view.now} /> }
-            </>
-        },
+        _ => full_only(state, || match shown {
+            FigureView::Diagram => {
+                html! { <FigureDiagram state={state.clone()} view={view.clone()} /> }
+            }
+            FigureView::History => html! { <HistoryPicture {theme} link={history_link(view)} /> },
+            FigureView::Code => view.program.as_ref().map(listing).unwrap_or_default(),
+            _ => {
+                network(html! { <FlpGame view={view.clone()} playing={state.playback.playing} /> })
+            }
+        }),
     }
 }
 

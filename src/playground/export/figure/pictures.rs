@@ -1,7 +1,7 @@
 //! Draws each view of a run as the frames of a figure.
 
 use super::super::film::{MOVING_LAYER, StageDelta, StageRecorder};
-use super::Layout;
+use super::{Layout, WIDTHS};
 use crate::Session;
 use bivalent_draw::labels::value_name;
 use bivalent_draw::stage::{LogGrid, SvgElement, draw_log_grid, round_to_tenths};
@@ -20,6 +20,8 @@ use bivalent_wire::{DiagramAxis, EventView, HistoryView, ProgramView, RunView, V
 const STEP_SPACINGS: (f64, f64) = (24.0, 14.0);
 /// The space around the steps of a diagram.
 const DIAGRAM_PADDING: f64 = 48.0;
+/// The height that the caption and the verdicts take from the picture on a phone.
+const PHONE_TEXT_HEIGHT: u32 = 44;
 const CODE_LINES: u32 = 17;
 const CODE_LINE_HEIGHT: u32 = 19;
 
@@ -47,7 +49,14 @@ pub fn height(view: FigureView, run: &RunView) -> u32 {
 
 pub fn history_height(history: &HistoryView) -> u32 {
     let clients = history.operations.iter().map(|it| it.client + 1).max().unwrap_or(1);
-    56 * (clients + 1)
+    56 * (clients + 1) + PHONE_TEXT_HEIGHT
+}
+
+/// Returns a canvas for each of [`WIDTHS`].
+pub fn canvases(height: u32, language: Language) -> [Canvas; 2] {
+    let [wide, narrow] = WIDTHS;
+    [(wide, height), (narrow, height.saturating_sub(PHONE_TEXT_HEIGHT))]
+        .map(|size| Canvas::new(size, language))
 }
 
 /// Returns the operations of a run's clients up to its current step.
@@ -221,8 +230,8 @@ fn draw_code(program: &ProgramView, (width, _): Point) -> SvgElement {
     let count = program.source.lines().count() as u32;
     let (from, to) = program.ran.unwrap_or_default();
     let hidden = from.saturating_sub(4).min(count.saturating_sub(CODE_LINES));
-    let height = f64::from(CODE_LINE_HEIGHT);
-    let size = if width < 500.0 { 10.0 } else { 13.0 };
+    let (size, height) =
+        if width < 500.0 { (10.0, 16.0) } else { (13.0, f64::from(CODE_LINE_HEIGHT)) };
     let mut listing = Vec::new();
     for (row, line) in (0..CODE_LINES).zip(program.source.lines().skip(hidden as usize)) {
         let number = hidden + row + 1;

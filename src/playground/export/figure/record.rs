@@ -151,7 +151,7 @@ fn record_run(
         return Err(FilmError::View(view));
     }
     let height = pictures::height(view, &whole);
-    let mut canvases = WIDTHS.map(|width| Canvas::new((width, height), language));
+    let mut canvases = pictures::canvases(height, language);
     if view == FigureView::Diagram {
         // Earlier events are the tails of arrows that end in the figure.
         let events = recent_events(session, 2 * MAX_STEPS, language);
@@ -229,7 +229,7 @@ fn record_history(
     let count = whole.operations.len() as u32;
     let (first, last) = range(figure, count)?;
     let height = pictures::history_height(whole);
-    let mut canvases = WIDTHS.map(|width| Canvas::new((width, height), language));
+    let mut canvases = pictures::canvases(height, language);
     let mut operations = whole.operations.clone();
     operations.sort_by_key(|operation| operation.start);
     let mut moments = Vec::new();
