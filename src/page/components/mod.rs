@@ -39,7 +39,7 @@ pub use popover::Popover;
 pub use quiz::{
     AnswerChoices, done_label, render_goal, render_success_status, use_condition_results,
 };
-pub use strip::{VerdictStrip, render_verdict_bar};
+pub use strip::VerdictStrip;
 pub use tabs::Tabs;
 pub use ticks::{CheckedProcesses, process_checkbox};
-pub use transport::{play_button, speed_select, timeline_slider, timeline_slider_to};
+pub use transport::{play_button, speed_select, timeline_slider_to};

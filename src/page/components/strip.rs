@@ -9,7 +9,7 @@ pub const ROW_HEIGHT: f64 = 6.0;
 
 /// Renders the bar that shows a property's verdict at each step, in row `row`. `steps` steps are
 /// scaled to a width of 1000.
-pub fn render_verdict_bar(row: usize, lane: &PropertyStatus, steps: u32) -> Html {
+fn render_verdict_bar(row: usize, lane: &PropertyStatus, steps: u32) -> Html {
     let scale = 1000.0 / f64::from(steps.max(1));
     let ends = lane.strip.iter().skip(1).map(|(step, _)| *step).chain([steps]);
     let piece = |((from, verdict), to): (&(u32, VerdictStatus), u32)| {

@@ -55,11 +55,6 @@ pub fn speed_select(session: &SessionHandle, language: Language, speed: usize) -
     }
 }
 
-/// Renders the slider that jumps to any step of the run.
-pub fn timeline_slider(session: &SessionHandle, language: Language, view: &RunView) -> Html {
-    timeline_slider_to(session, language, view, view.steps)
-}
-
 /// Renders a slider that ends at step `end`, which need not be simulated yet.
 pub fn timeline_slider_to(
     session: &SessionHandle,
