@@ -36,10 +36,10 @@ pub fn render_picture(state: &PageState, view: &IdentityRc<RunView>, shown: Figu
                 if let Some(log) = view.ledger.clone() { <LogGrid {log} /> }
             </div>
         },
+        FigureView::Diagram => {
+            html! { <FigureDiagram state={state.clone()} view={view.clone()} /> }
+        }
         _ => full_only(state, || match shown {
-            FigureView::Diagram => {
-                html! { <FigureDiagram state={state.clone()} view={view.clone()} /> }
-            }
             FigureView::History => html! { <HistoryPicture {theme} link={history_link(view)} /> },
             FigureView::Code => view.program.as_ref().map(listing).unwrap_or_default(),
             _ => {
