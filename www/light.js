@@ -8,8 +8,8 @@ export const FULL_PROGRAM = "bivalent-full";
 /** A reload would lose a script's next call, so it waits until scripts have been quiet for this long. */
 const QUIET_MS = 500;
 
-/** The links whose figure shows the diagram or the FLP game by default (`FigureView::default_for`). */
-const OTHER_DEFAULT_VIEW = /^#v1\/(pbft|lamport|mutex|total-order|diagram)(\?|$)|[?&]name=undecided(&|$)/;
+/** The links whose figure shows the FLP game by default (`FigureView::default_for`). */
+const FLP_GAME = /[?&]name=undecided(&|$)/;
 
 /**
  * Tells whether the light program can show a link. A wrong guess only costs a reload.
@@ -20,7 +20,7 @@ const OTHER_DEFAULT_VIEW = /^#v1\/(pbft|lamport|mutex|total-order|diagram)(\?|$)
 export function isLightEnough(link, engine, isEmbed) {
   if (!engine || engine === "overlays" || /[?&]ask=/.test(link)) return false;
   const view = /[?&]fig-view=(\w*)/.exec(link)?.[1];
-  return !isEmbed || (view ? ["stage", "logs"].includes(view) : !OTHER_DEFAULT_VIEW.test(link));
+  return !isEmbed || (view ? ["stage", "diagram", "logs"].includes(view) : !FLP_GAME.test(link));
 }
 
 let wanted = "";
