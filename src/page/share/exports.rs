@@ -85,7 +85,7 @@ const KINDS: [ExportKind; 12] = [
         title: phrase!("GIF", "GIF"),
         about: phrase!(
             "The figure as an animation, with the view, names and captions set under Embed. For sites that allow no scripts.",
-            "插图的动画，使用“嵌入”中设置的视图、名称和说明文字。适合不允许脚本的网站。"
+            "插图的动画，使用“嵌入”中设置的视图、名字和说明文字。适合不允许脚本的网站。"
         ),
     },
     ExportKind {
