@@ -292,5 +292,5 @@ test("the fault tolerance table draws its runs in the theme's colours", async (t
   assert.ok((await source()).includes("#ffffff"), "light");
   assert.ok(await picture.evaluate((image) => image.decode().then(() => image.naturalWidth > 0)));
   await page.emulateMedia({ colorScheme: "dark" });
-  await until(async () => (await source()).includes("#15171a"), "dark pictures");
+  await until(async () => (await source()).includes("#1c1f23"), "dark pictures");
 });
