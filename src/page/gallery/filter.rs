@@ -5,6 +5,8 @@ use bivalent_wire::catalog::{EntryKind, SearchEntry, SearchIndex, normalize};
 /// The ways in which an entry can match, best first.
 #[derive(Clone, Copy, PartialEq)]
 enum Match {
+    /// The query is one of an algorithm's names.
+    AlgorithmName,
     /// The query is one of the entry's names.
     Name,
     /// The entry's names contain every word.
@@ -39,7 +41,14 @@ impl Query {
             matches.extend(found.or(inherits.then_some(Match::Algorithm)).map(|it| (it, entry)));
         }
         let mut entries = Vec::new();
-        for rank in [Match::Name, Match::PartOfName, Match::Topic, Match::Text, Match::Algorithm] {
+        for rank in [
+            Match::AlgorithmName,
+            Match::Name,
+            Match::PartOfName,
+            Match::Topic,
+            Match::Text,
+            Match::Algorithm,
+        ] {
             entries.extend(matches.iter().filter(|it| it.0 == rank).map(|it| it.1));
         }
         entries
@@ -52,8 +61,10 @@ impl Query {
 
     fn classify(&self, entry: &SearchEntry) -> Option<Match> {
         let SearchEntry { names, keywords, text, .. } = entry;
+        let is_name = names.split('|').any(|name| name == self.0);
         Some(match () {
-            () if names.split('|').any(|name| name == self.0) => Match::Name,
+            () if is_name && entry.kind == EntryKind::Algorithm => Match::AlgorithmName,
+            () if is_name => Match::Name,
             () if self.occurs_in(&[names]) => Match::PartOfName,
             () if self.names_topic(keywords) => Match::Topic,
             () if self.occurs_in(&[names, text]) => Match::Text,
