@@ -132,7 +132,7 @@ fn summary(view: &RunView, language: Language) -> String {
     text
 }
 
-fn format_chapter(SummarySectionView { title, lines }: &SummarySectionView) -> String {
+fn format_chapter(SummarySectionView { title, lines, .. }: &SummarySectionView) -> String {
     let line = |SummaryLineView { who, text, .. }: &SummaryLineView| match who {
         Some(p) => format!("  p{p}  {text}\n"),
         None => format!("  {text}\n"),

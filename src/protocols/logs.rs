@@ -3,12 +3,12 @@
 
 use bivalent_engine::check::Value;
 use bivalent_engine::sim::ProcessId;
-use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase, or_dash};
 use bivalent_wire::{
     LogEntryView, LogRowView, ReplicaView, ReplicatedLogView, SummaryLineView, SummarySectionView,
     SummaryView,
 };
+use bivalent_wire::{phrase, say};
 
 /// The maximum number of log indices shown.
 pub const MAX_SHOWN_ENTRIES: u32 = 16;
@@ -26,16 +26,31 @@ pub fn format_terms(after: u32, length: u32, number: impl Fn(u32) -> Option<u32>
     or_dash((!all.is_empty()).then(|| all.join(" ")))
 }
 
+/// A question, its short answer, and the reasons.
+pub type Question = (Phrase, String, Vec<SummaryLineView>);
+
+/// Formats a short answer that lists processes or log indexes.
+pub fn short_answer(mut items: Vec<String>, language: Language) -> String {
+    items.dedup();
+    match items.len() {
+        0 => say!(language, "None", "无"),
+        1..=5 => items.join(", "),
+        count => say!(language, "{count} in all", "共 {count} 个"),
+    }
+}
+
 /// Builds the "What could happen now?" panel from typical course questions and their answers at
 /// this step. Omits questions without answers.
-pub fn analysis_view(
-    questions: [(Phrase, Vec<SummaryLineView>); 2],
-    language: Language,
-) -> SummaryView {
+pub fn analysis_view(questions: [Question; 2], language: Language) -> SummaryView {
     let say = |title: Phrase| title.say(language).to_owned();
-    let answered = questions.into_iter().filter(|(_, lines)| !lines.is_empty());
-    let parts =
-        answered.map(|(title, lines)| SummarySectionView { title: say(title), lines }).collect();
+    let answered = questions.into_iter().filter(|(.., lines)| !lines.is_empty());
+    let parts = answered
+        .map(|(title, answer, lines)| SummarySectionView {
+            title: say(title),
+            answer: Some(answer),
+            lines,
+        })
+        .collect();
     SummaryView {
         title: say(phrase!("What could happen now?", "现在可能发生什么？")), parts
     }

@@ -104,6 +104,9 @@ pub struct SummaryView {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ChapterView"))]
 pub struct SummarySectionView {
     pub title: String,
+    /// If the title is a question: its short answer, which the lines explain.
+    #[serde(default)]
+    pub answer: Option<String>,
     pub lines: Vec<SummaryLineView>,
 }
 

@@ -73,10 +73,10 @@ impl StageViewport {
         let has_side_space = width >= ROOMY.0 && height >= ROOMY.1;
         let most = (width * 0.055).min(height * 0.072).clamp(14.0, 30.0);
         let beside = (width * 0.147).max(most + 30.0);
-        let above = most + 16.0;
+        let above = most + if height >= STRETCH.0 { 26.0 } else { 16.0 };
         // The lower corners of a triangle are too close to the sides for labels beside them.
         let has_labels_below = processes.len() <= 3 && height >= 240.0 && width < height * 1.7;
-        let labels = if has_side_space { 64.0 } else { 38.0 };
+        let labels = if has_side_space { 42.0 } else { 38.0 };
         let below = most + 12.0 + LEGEND_HEIGHT + if has_labels_below { labels } else { 0.0 };
         let (west, east) = visible_range(processes.iter().map(|process| process.x));
         let (north, south) = visible_range(processes.iter().map(|process| process.y));

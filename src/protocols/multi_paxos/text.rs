@@ -58,10 +58,7 @@ fn describe_value(content: SlotValue, language: Language) -> String {
     }
 }
 
-fn who_could_lead(
-    all: &dyn GlobalState<Server>,
-    language: Language,
-) -> (Phrase, Vec<SummaryLineView>) {
+fn who_could_lead(all: &dyn GlobalState<Server>, language: Language) -> logs::Question {
     let up: Vec<ProcessId> = all.ids().filter(|p| !all.state_of(*p).status.is_down()).collect();
     let count = up.len();
     let need = majority(all.processes());
@@ -93,13 +90,11 @@ fn who_could_lead(
         "Who could become leader if all running servers can communicate?",
         "如果没有崩溃的服务器都能互相通信，谁能成为领导者？"
     );
-    (title, up.iter().map(line).collect())
+    let able = up.iter().filter(|_| count >= need as usize).map(ToString::to_string).collect();
+    (title, logs::short_answer(able, language), up.iter().map(line).collect())
 }
 
-fn what_could_change(
-    all: &dyn GlobalState<Server>,
-    language: Language,
-) -> (Phrase, Vec<SummaryLineView>) {
+fn what_could_change(all: &dyn GlobalState<Server>, language: Language) -> logs::Question {
     let cluster = ClusterLogs::new(all);
     let length = cluster.max_length();
     let shown = length.saturating_sub(logs::MAX_SHOWN_ENTRIES) + 1..=length;
@@ -159,7 +154,15 @@ fn what_could_change(
         "Which entries can still change, assuming no bugs and no disk loss?",
         "如果没有缺陷且磁盘完好，哪些条目还会改变？"
     );
-    (title, first.into_iter().chain(durabilities[firm..].iter().map(one)).collect())
+    let open = durabilities
+        .iter()
+        .filter(|(.., it)| matches!(it, Durability::CanChange(_) | Durability::Undetermined));
+    let open = open.map(|(index, ..)| say!(language, "slot {index}", "槽位 {index}")).collect();
+    (
+        title,
+        logs::short_answer(open, language),
+        first.into_iter().chain(durabilities[firm..].iter().map(one)).collect(),
+    )
 }
 
 impl ProtocolText for MultiPaxos {

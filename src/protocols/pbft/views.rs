@@ -268,10 +268,12 @@ pub fn explain_view_change(
     };
     let mut parts = vec![
         SummarySectionView {
+            answer: None,
             title: say!(language, "View of each replica", "各副本的视图"),
             lines: describe_replica_views(configuration, &all, view, language),
         },
         SummarySectionView {
+            answer: None,
             title: say!(
                 language,
                 "VIEW-CHANGEs at the new primary, {primary}",
@@ -282,6 +284,7 @@ pub fn explain_view_change(
     ];
     if let Some(new_view) = begun {
         parts.push(SummarySectionView {
+            answer: None,
             title: say!(
                 language,
                 "Request chosen for each sequence number",

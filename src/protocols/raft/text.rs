@@ -120,10 +120,7 @@ fn describe_append(
 const DIFFERS: Phrase =
     phrase!("differs from the server with the highest term", "与任期最大的服务器不同");
 
-fn who_could_win(
-    all: &dyn GlobalState<Server>,
-    language: Language,
-) -> (Phrase, Vec<SummaryLineView>) {
+fn who_could_win(all: &dyn GlobalState<Server>, language: Language) -> logs::Question {
     let line = |p: ProcessId| {
         let votes = possible_voters(all, p);
         let members = all.state_of(p).process.members(all.processes());
@@ -147,13 +144,14 @@ fn who_could_win(
         "如果没有崩溃的服务器都能互相通信，谁能当选？"
     );
     let is_up = |p: &ProcessId| !all.state_of(*p).status.is_down();
-    (title, all.ids().filter(is_up).map(line).collect())
+    let wins = |p: &ProcessId| {
+        all.state_of(*p).process.members(all.processes()).is_quorum(possible_voters(all, *p))
+    };
+    let winners = all.ids().filter(is_up).filter(wins).map(|p| p.to_string()).collect();
+    (title, logs::short_answer(winners, language), all.ids().filter(is_up).map(line).collect())
 }
 
-fn what_could_be_lost(
-    all: &dyn GlobalState<Server>,
-    language: Language,
-) -> (Phrase, Vec<SummaryLineView>) {
+fn what_could_be_lost(all: &dyn GlobalState<Server>, language: Language) -> logs::Question {
     let line = |EntryRange { first, last, term, durability }: EntryRange| {
         let which = match first == last {
             true => say!(language, "entry {last} of term {term}", "任期 {term} 的条目 {last}"),
@@ -189,10 +187,15 @@ fn what_could_be_lost(
         "Which entries can still be lost, assuming no bugs and no disk loss?",
         "如果没有缺陷且磁盘完好，哪些条目还会丢失？"
     );
-    (
-        title,
-        durability_ranges(all, logs::MAX_SHOWN_ENTRIES).into_iter().flatten().map(line).collect(),
-    )
+    let ranges: Vec<EntryRange> =
+        durability_ranges(all, logs::MAX_SHOWN_ENTRIES).into_iter().flatten().collect();
+    let at_risk = ranges.iter().filter(|range| !matches!(range.durability, Durability::Safe));
+    let at_risk = at_risk.map(|EntryRange { first, last, term, .. }| {
+        let indexes = if first == last { last.to_string() } else { format!("{first}–{last}") };
+        say!(language, "{indexes} (term {term})", "{indexes}（任期 {term}）")
+    });
+    let answer = logs::short_answer(at_risk.collect(), language);
+    (title, answer, ranges.into_iter().map(line).collect())
 }
 
 impl ProtocolText for Raft {

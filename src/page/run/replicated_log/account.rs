@@ -46,10 +46,15 @@ pub fn render_activity_summary(
         }
     };
     let part = |chapter: &SummarySectionView| {
+        let lines =
+            html! { <ul class="plain account-lines">{ for chapter.lines.iter().map(line) }</ul> };
         html! {
             <li key={chapter.title.clone()}>
-                <h4>{ &chapter.title }</h4>
-                <ul class="plain account-lines">{ for chapter.lines.iter().map(line) }</ul>
+                if let Some(answer) = &chapter.answer {
+                    <details><summary><span>{ &chapter.title }</span>{ " " }<b>{ answer }</b></summary>{ lines }</details>
+                } else {
+                    <h4>{ &chapter.title }</h4>{ lines }
+                }
             </li>
         }
     };

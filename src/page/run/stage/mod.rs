@@ -35,7 +35,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 use yew::prelude::*;
 
-const NETWORK: Phrase = phrase!("Network", "网络");
+const NETWORK: Phrase = phrase!("Link settings", "链路设置");
 const DRAW: Phrase = phrase!("Partition", "网络分区");
 const DRAW_HINT: Phrase = phrase!(
     "Draw a line between the processes that you want to separate.",
