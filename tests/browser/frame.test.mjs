@@ -12,7 +12,7 @@ const action = (page, name) => page.locator(".actions").getByRole("button", { na
 
 test("each algorithm opens with the views it is known by, and names itself", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("?algorithm=raft", FIRST_VISIT);
+  const page = await open("#v1/raft?name=leader-crashes&do=24:crash.3;71:recover.3", FIRST_VISIT);
   await until(async () => (await page.title()) === "Raft › Leader crash · Bivalent", "the tab's title");
   const tabs = page.locator('.place [role=tab][aria-selected="true"]');
   for (const [name, expected] of [

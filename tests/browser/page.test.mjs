@@ -96,7 +96,8 @@ test("a run fills the screen to present it, and is led by the keys of a clicker"
 
 test("a run of Paxos plays to its end, and its promises are judged", async (t) => {
   const { open } = await chromium(t);
-  const page = await opened(open);
+  // This run has no stops at which playback would pause.
+  const page = await opened(open, "#v1/paxos?at=1");
   assert.equal(await page.locator(".process").count(), 5);
   await page.locator(".tool.primary").click();
   const token = page.locator(".token").first();
@@ -236,10 +237,14 @@ test("a scenario that violates a property stops there and shows the proof", asyn
   await openResult(page, "One message is slow");
   await page.locator(".speed select").selectOption({ label: "Fastest" });
   const lane = page.locator(".lane", { hasText: "agreement" });
-  await until(
-    async () => (await lane.locator(".verdict-word").innerText()) === "violated",
-    "agreement to be violated",
-  );
+  await until(async () => {
+    // Playback also pauses at each stop on the way.
+    return lane.evaluate((lane) => {
+      if (lane.querySelector(".verdict-word").textContent === "violated") return true;
+      document.querySelector('.tool.primary[aria-label="Play"]')?.click();
+      return false;
+    });
+  }, "agreement to be violated");
   // Playback stops there and opens the reason by itself.
   const steps = page.locator(".explanation .chip");
   await until(async () => (await steps.count()) > 0, "the steps that prove it");
@@ -267,12 +272,13 @@ test("the Scenarios tab shows one algorithm, and the search finds scenarios of a
 
 test("a run that is picked while another plays plays too, however late the other is heard of", async (t) => {
   const { open } = await chromium(t);
-  const page = await opened(open, undefined, { before: slowly });
+  const page = await opened(open, "#v1/paxos", { before: slowly });
   await page.evaluate(() => { globalThis.late = 300; });
   await page.keyboard.press("Space");
   await until(async () => (await step(page)) > 3, "the first run to play");
   await openResult(page, "One message is slow");
-  await rewritten(page, /rule=.*&at=([4-9]|[1-9]\d)\b/);
+  // It plays to its first stop.
+  await rewritten(page, /rule=.*&at=[1-9]/);
 });
 
 test("a worker that ends leaves its words, the link and a way to go on", async (t) => {
@@ -294,7 +300,7 @@ test("a worker that ends leaves its words, the link and a way to go on", async (
 
 test("the language is asked for, kept, and everywhere", async (t) => {
   const { open } = await chromium(t);
-  const page = await opened(open, "?lang=zh-Hans");
+  const page = await opened(open, "?lang=zh-Hans&tab=play");
   assert.equal(await page.evaluate(() => document.documentElement.lang), "zh-Hans");
   const texts = page.locator("#app :is(button, h1, h2, h3, .lane, .caption)");
   for (const text of await texts.allInnerTexts()) {

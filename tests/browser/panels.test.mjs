@@ -343,7 +343,7 @@ test("a view can be alone, and comes back", async (t) => {
 
 test("verdicts are told in Chinese too, while a run plays fast", async (t) => {
   const { open } = await chromium(t);
-  const page = await opened(open, PAXOS, { language: "zh-CN" });
+  const page = await opened(open, "#v1/paxos", { language: "zh-CN" });
   await page.locator(".speed select").selectOption({ label: "最快" });
   await page.locator(".tool.primary").click();
   await says(page.locator(".narration"), /可终止性：成立/);
