@@ -18,7 +18,7 @@ test("a flipped bit is a fault, an error and a failure, one after the other", as
 test("beside a violation it is told from which step on it could hardly be avoided", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/attempts?name=all-but-one&n=3&rule=all-but-one&values=odd-one-out&do=delay.0-2.300&at=9", { panels: "" });
-  await page.getByRole("button", { name: "agreement" }).click();
+  await page.locator(".lane-head", { hasText: "agreement" }).click();
   await page.getByRole("button", { name: "Was the violation avoidable?" }).click();
   await page.getByText(/^From (step \d+ on|the very beginning), most other runs violate agreement/).waitFor();
   const bars = await page.locator(".hindsight rect").evaluateAll((all) => all.map((bar) => Number(bar.getAttribute("height"))));

@@ -115,7 +115,7 @@ test("a recorded history opens by dropping its file, with queues as well", async
   ];
   await drop(page, recorded);
   await says(page, "no,no");
-  await page.getByRole("heading", { name: "A history from a file" }).waitFor();
+  await page.getByRole("heading", { name: "A history from a file", level: 1 }).waitFor();
   await page.getByLabel("Shared object").selectOption("lock");
   await until(async () => (await page.getByRole("button", { name: "Add an unlock" }).count()) === 1, "a lock");
 });
