@@ -303,7 +303,7 @@ test("the lines for somebody's own page show the run there, and its picture is s
   await page.getByLabel("Colours").selectOption({ label: "dark" });
   await page.getByLabel("Width").selectOption({ label: "at most 480 pixels" });
   await page.getByLabel("Names, separated by commas").fill("Ann, 北京");
-  await page.getByLabel("First step").fill("2");
+  await page.getByRole("spinbutton", { name: "First step" }).fill("2");
   await page.getByLabel("Caption from step 12 on").waitFor();
   await page.getByLabel("Step to preview").fill("5");
   await page.getByLabel("Caption from step 5 on").fill("{{ Look }}");

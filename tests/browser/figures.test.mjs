@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { brotliCompressSync } from "node:zlib";
+import { accessible } from "./axe.mjs";
 import { chromium, until } from "./support.mjs";
 import { frames, inFirefox, weblog } from "./weblog.mjs";
 
@@ -42,7 +43,7 @@ async function article(t, link, { count = 1, attributes = "", gap = "", strict =
     ${strict ? `<meta http-equiv="Content-Security-Policy" content="${policy}">` : ""}
     <link rel="icon" href="${poster.name}"><script src="${site.home.url}embed.js" async></script>`;
   writeFileSync(join(site.folder, "article.html"), head + figure.repeat(count));
-  return { ...site, height: size[1] };
+  return { ...site, name: player.name, height: size[1] };
 }
 
 const player = (page) => page.frameLocator("bivalent-run .plays .player").first();
@@ -100,6 +101,12 @@ for (const where of ["another site", "a local file"]) {
     assert.equal(await page.evaluate(() => globalThis.stopped), 8, "the engine plays the same range");
   });
 }
+
+test("the light player is accessible in both themes", async (t) => {
+  const { open, name, folder } = await article(t, PAXOS);
+  writeFileSync(join(folder, "favicon.ico"), "");
+  for (const theme of ["light", "dark"]) await accessible(await open(name, { theme, viewport: { width: 700, height: 484 } }));
+});
 
 test("the light player works in Firefox", async (t) => {
   const { open, asked } = await article(t, `${PAXOS}&fig-from=10`, { attributes: "autoplay", ...inFirefox });
