@@ -41,7 +41,9 @@ const CLAIMS: &[(&str, u32, &str)] = &[
     ("byzantine", 25, "forged = 1 and delivered(reply) = 1 and delivered(reply by p0) = 1"),
     ("byzantine", 28, "termination is pending"),
     ("byzantine", 29, "delivered(reply) = 3 and termination is holds and replies is holds"),
-    ("replicated-log", 91, "order is holds and agreement is holds and validity is holds"),
+    ("replicated-log", 3, "messages = 6 and delivered(command) = 0"),
+    ("replicated-log", 8, "delivered(command to p0) = 2"),
+    ("replicated-log", 21, "order is holds and progress is holds"),
     ("flp", 9, "p1 is paused and sent(promise by p0 to p1) = 1 and sent(promise by p2 to p1) = 1"),
     ("flp", 17, "paused = 0 and times(accept by p0) = 1"),
     ("flp", 42, "decided = 0 and down = 0 and losses = 0"),
@@ -61,9 +63,7 @@ const EVENTS: &[(&str, u32, &[&str])] = &[
     ("recovery", 21, &["accepted 1"]),
     ("amnesia", 13, &["empty disk"]),
     ("amnesia", 21, &["nothing accepted"]),
-    ("replicated-log", 46, &["slot 1", "writes 3"]),
-    ("replicated-log", 54, &["slot 3", "writes 2"]),
-    ("replicated-log", 55, &["slot 2", "writes 1"]),
+    ("replicated-log", 8, &["has written 1"]),
     ("flp", 27, &["2.0", "ignored", "3.1"]),
     ("flp", 42, &["3.1", "ignored", "4.0"]),
     ("three-replicas", 7, &["executes 1", "a += 2"]),
@@ -157,7 +157,8 @@ fn statements_about_runs_are_true() {
         let text = event(id, *step).text;
         assert!(parts.iter().all(|part| text.contains(part)), "{id}, step {step}: {text}");
     }
-    assert_eq!([54, 55].map(|step| event("replicated-log", step).process), [Some(1); 2]);
+    let crashed = "#v1/total-order?n=3&crashes=stop&operations=0&do=crash.2;ask.0.write";
+    assert!(holds(crashed, Some(6), "progress is impossible"));
     assert_eq!([7, 10].map(|step| event("three-replicas", step).process), [Some(1), Some(2)]);
     let corrected = link("bit-flip").replace('?', "?protection=ecc&");
     assert!(holds(&corrected, Some(5), "no-fault is violated and no-error is holds"));
