@@ -89,10 +89,9 @@ async function use(page, link) {
   }
   const process = page.locator('[data-process="0"]');
   const crash = page.locator(".menu").getByRole("button", { name: "Crash", exact: true });
-  // Some protocols open with the diagram, where a message is sent by dragging.
-  const diagram = page.locator(".diagram svg");
-  await process.or(diagram).first().waitFor();
-  if (!(await page.locator(".stage").count())) return;
+  // Some protocols open with the diagram or the logs. There, the visitor takes a step.
+  await process.or(page.locator(".diagram svg, .embed .ledger svg")).first().waitFor();
+  if (!(await page.locator(".stage").count())) return page.evaluate(() => globalThis.bivalent.step(1));
   await process.locator("[role=button]").first().click();
   // Not every protocol's processes can crash.
   if (!Object.values(KINDS).includes(link)) return page.locator(".menu").waitFor();
