@@ -90,7 +90,7 @@ async function use(page, link) {
   const process = page.locator('[data-process="0"]');
   const crash = page.locator(".menu").getByRole("button", { name: "Crash", exact: true });
   // Some protocols open with the diagram or the logs. There, the visitor takes a step.
-  await process.or(page.locator(".diagram svg, .embed .ledger svg")).first().waitFor();
+  await process.or(page.locator(".diagram-room, .embed .ledger svg")).first().waitFor();
   if (!(await page.locator(".stage").count())) return page.evaluate(() => globalThis.bivalent.step(1));
   await process.locator("[role=button]").first().click();
   // Not every protocol's processes can crash.
@@ -104,8 +104,8 @@ export async function load(browser, root, link, isSlow = false) {
   const { url, sent, gzipped, close } = await far(root, isSlow);
   const context = await browser.newContext({ serviceWorkers: "block" });
   const page = await context.newPage();
-  // The first visit waits while files are compressed, which a busy machine may take a minute for.
-  page.setDefaultTimeout(180_000);
+  // Files without a compressed copy are compressed on demand.
+  page.setDefaultTimeout(60_000);
   const began = performance.now();
   await page.goto(url + link, { waitUntil: "commit" });
   await use(page, link);
