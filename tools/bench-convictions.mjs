@@ -34,7 +34,7 @@ const page = await browser.newPage({ locale: "en", reducedMotion: "reduce", serv
 const times = [];
 for (const [protocol, bug] of variants) {
   await page.goto(`${server.url}?${times.length}#v1/${protocol}`);
-  await page.getByRole("button", { name: "Settings" }).click();
+  await page.getByRole("button", { name: "Settings", exact: true }).click();
   await page.locator("#parameter-bug").selectOption(bug);
   await page.locator(".broken-rule").waitFor();
   await page.keyboard.press("Escape");

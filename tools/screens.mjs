@@ -41,6 +41,7 @@ const view = (name) => async (page) => {
   await page.locator(".place").getByRole("tab", { name }).click();
 };
 const diagram = view(/^(Diagram|时空图)$/);
+const network = view(/^(Network|网络)$/);
 const inspector = view(/^(Inspector|详情)$/);
 /** The settings. A phone has them in the header's menu. */
 const settings = async (page) => {
@@ -94,11 +95,11 @@ export const SCREENS = [
   { name: "action-partition", link: RUN, steps: [action(2)] },
   { name: "menu-process", link: RUN, steps: [enter('[data-process="1"] [role=button]')] },
   { name: "menu-process-open", link: RUN, steps: [enter('[data-process="1"] [role=button]'), group(0), group(1), group(2)] },
-  { name: "menu-traitor", link: "#v1/pbft?at=3", steps: [enter('[data-process="1"] [role=button]'), group(0)] },
+  { name: "menu-traitor", link: "#v1/pbft?at=3", steps: [network, enter('[data-process="1"] [role=button]'), group(0)] },
   { name: "menu-coin", link: "#v1/ben-or?n=3&do=next.0-1;next.0-2;next.1-1;next.1-3;next.0-3&at=5",
     steps: [click("[data-process='0'] .body-of")] },
   { name: "menu-message", link: RUN, steps: [enter(".token [role=button]")] },
-  { name: "menu-forge", link: "#v1/pbft?do=turn.0.hand&at=3", steps: [enter('[data-message="0-3"] [role=button]')] },
+  { name: "menu-forge", link: "#v1/pbft?do=turn.0.hand&at=3", steps: [network, enter('[data-message="0-3"] [role=button]')] },
   { name: "menu-link", link: CUT, steps: [enter('[data-link="0-1"] [role=button]'), group(0)] },
   { name: "menu-network", link: RUN, steps: [click(".network-button"), group(0), group(1)] },
   { name: "menu-arrow", link: RUN, steps: [diagram, aim(".diagram-room"), press("m"), see(".arrow-menu")] },

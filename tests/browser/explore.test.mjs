@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { useTool } from "./frame.mjs";
 import { chromium, until } from "./support.mjs";
 
 const hash = (page) => page.evaluate(() => location.hash);
@@ -75,7 +76,7 @@ test("a bug of Raft is found from its featured scenario, and one that only stops
   const { open } = await chromium(t);
   const searched = async (bug) => {
     const page = await open("#v1/raft?name=leader-crashes&do=24:crash.3;71:recover.3&at=16", { panels: "", reducedMotion: "reduce" });
-    await page.getByRole("button", { name: "Settings" }).click();
+    await useTool(page, "Settings");
     await page.locator("#parameter-bug").selectOption(bug);
     await page.locator(".broken-rule").waitFor();
     await page.keyboard.press("Escape");

@@ -42,7 +42,7 @@ def never_two_waiting(processes):
 /** The editor's text, as a reader finds it. */
 const text = (page) => page.locator(".program-text textarea").evaluate((field) => field.value);
 
-const verdict = (page, lane) => page.locator(".verdicts, .lanes").first().innerText().then((all) => all.includes(lane));
+const verdict = (page, lane) => page.locator(".verdicts .lane", { hasText: lane }).count();
 
 async function type(page, program) {
   const editor = page.locator(".cm-content");

@@ -147,15 +147,13 @@ test("a run whose first answer takes longer than ten seconds opens all the same"
 
 test("an engine that is silent for ten seconds is told of, and started again", async (t) => {
   const { open } = await chromium(t);
-  const page = await branched(open, { before: mortal });
+  const page = await branched(open, { before: (it) => it.clock.install().then(() => mortal(it)) });
   const at = await step(page);
   await page.evaluate(() => globalThis.workersOfTheTest.at(-1).terminate());
-  await page.clock.install();
   await page.keyboard.press("ArrowRight");
-  await page.clock.runFor(10_000);
   const panel = page.locator(".failure");
-  await panel.getByText("has not answered for ten seconds").waitFor();
-  await page.clock.resume();
+  const notice = panel.getByText("has not answered for ten seconds");
+  await until(async () => (await page.clock.runFor(10_000), notice.isVisible()), "the notice");
   await panel.locator("button").first().click();
   await panel.waitFor({ state: "detached" });
   await until(async () => (await step(page)) === at - 1, "one step before");

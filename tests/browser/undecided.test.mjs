@@ -1,6 +1,7 @@
 // The game of FLP: by choosing who is slow one keeps Paxos from deciding.
 
 import { test } from "node:test";
+import { explain } from "./frame.mjs";
 import { chromium, until } from "./support.mjs";
 
 const GAME = "#v1/paxos?name=undecided&n=3&jitter=0";
@@ -38,7 +39,7 @@ test("the computer keeps them from deciding, and who changes nothing sees them d
 test("beside termination stands what would be decided if a process were slow", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/paxos?n=3&at=6", { panels: "" });
-  await page.getByRole("button", { name: "termination" }).click();
+  await explain(page, "termination");
   await until(async () => (await told(page)) === "As things stand, they decide 2. That changes if p1 is slow.", "the outlook");
   await page.getByRole("button", { name: /Slow from now on: p1/ }).click();
   await page.locator('[data-process="1"].status-paused').waitFor();
