@@ -302,6 +302,11 @@ test("the lines for somebody's own page show the run there, and its picture is s
   await sheet(page, 2);
   await page.getByLabel("Colours").selectOption({ label: "dark" });
   await page.getByLabel("Width").selectOption({ label: "at most 480 pixels" });
+  await page.locator(".share summary", { hasText: "Add a note" }).click();
+  await page.locator("#share-note").fill('"<i>');
+  await page.getByRole("button", { name: "Save the note" }).click();
+  await until(async () => (await page.getByLabel("Caption from step 12 on").inputValue()) === '"<i>', "the note as a caption");
+  await page.getByLabel("Caption from step 12 on").fill('"<b>');
   await page.getByLabel("Names, separated by commas").fill("Ann, 北京");
   await page.getByRole("spinbutton", { name: "First step" }).fill("2");
   await page.getByLabel("Caption from step 12 on").waitFor();

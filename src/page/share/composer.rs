@@ -147,17 +147,7 @@ pub fn FigureComposer(props: &FigureComposerProps) -> Html {
             form: 0,
         }
     });
-    // The figure is stored in the open document, so it outlasts this dialog.
-    use_effect_with(draft.figure.fields().join("&"), {
-        let session = page.session.clone();
-        let link = given.link.clone();
-        move |value: &String| {
-            if *value != Figure::of_link(&link).fields().join("&") {
-                let parameter = Figure::PARAMETER.to_owned();
-                session.send_request(Command::Set { parameter, value: value.clone() });
-            }
-        }
-    });
+    use_stored_figure(&draft, &given.link);
     let attributes = draft.attributes;
     let command = Command::Figure {
         shade: if attributes.theme == "dark" { ColourTheme::Dark } else { ColourTheme::Light },
@@ -205,6 +195,34 @@ pub fn FigureComposer(props: &FigureComposerProps) -> Html {
             { form.code(&snippet) }
         </section>
     }
+}
+
+/// Keeps the draft's figure in the open document, whose link is `link`, so that it outlasts the
+/// dialog. A change from elsewhere, such as a new note, is adopted.
+#[hook]
+fn use_stored_figure(draft: &UseStateHandle<Draft>, link: &str) {
+    let session = use_page_context().session;
+    let pending = use_memo((), |()| Cell::new(0_u32));
+    let stored = Figure::of_link(link);
+    let fields = draft.figure.fields().join("&");
+    let is_stored = Figure::parse(&fields).is_ok_and(|it| it.fields() == stored.fields());
+    use_effect_with(fields, {
+        let pending = pending.clone();
+        move |value: &String| {
+            if !is_stored || pending.get() > 0 {
+                pending.set(pending.get() + 1);
+                let parameter = Figure::PARAMETER.to_owned();
+                let set = Command::Set { parameter, value: value.clone() };
+                session.send_request_then(set, move |_| pending.set(pending.get() - 1));
+            }
+        }
+    });
+    let draft = draft.clone();
+    use_effect_with(stored, move |stored: &Figure| {
+        if !is_stored && pending.get() == 0 {
+            draft.set(Draft { figure: stored.clone(), ..(*draft).clone() });
+        }
+    });
 }
 
 impl Form {
