@@ -80,6 +80,9 @@ fn names_replace_numbers_in_every_text_but_not_in_conditions() {
     let mut text = "p0, p1 and p10 step1 p1x p2。p0".to_owned();
     Figure::parse("fig-names=p1,p2").expect("valid names").rename("p", &mut text);
     assert_eq!(text, "p1, p2 and p10 step1 p1x p2。p1");
+    let mut text = "p0 发给 p1 和 p0 的消息".to_owned();
+    Figure::parse("fig-names=北京,Bo").expect("valid names").rename("p", &mut text);
+    assert_eq!(text, "北京发给 Bo 和北京的消息");
 }
 
 #[test]

@@ -311,9 +311,16 @@ impl Figure {
             let word = &rest[..rest.find(|c| !is_word(c)).unwrap_or(rest.len())];
             let name = word.parse().ok().and_then(|number| self.name(number));
             if let Some(name) = name.filter(|_| !text[..start].ends_with(is_word)) {
-                renamed += &text[copied..start];
+                // Chinese has a space around `p0`, but none around a Chinese name.
+                let is_chinese = |c: char| c >= '\u{2e80}';
+                let before = &text[copied..start];
+                let tight = before.strip_suffix(' ').filter(|it| it.ends_with(is_chinese));
+                renamed += tight.filter(|_| name.starts_with(is_chinese)).unwrap_or(before);
                 renamed += name;
-                copied = start + prefix.len() + word.len();
+                let after = rest[word.len()..].strip_prefix(' ');
+                let joins = name.ends_with(is_chinese)
+                    && after.is_some_and(|it| it.starts_with(is_chinese));
+                copied = start + prefix.len() + word.len() + usize::from(joins);
             }
         }
         text.replace_range(..copied, &renamed);

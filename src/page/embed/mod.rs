@@ -175,7 +175,7 @@ pub fn Embed() -> Html {
                 picture: full_only(&state, || html! {
                     <HistoryEditor view={view.clone()} waits={state.course.has_unanswered_question()} />
                 }),
-                caption: figure.captions.last().map(|it| caption(&it.text)).unwrap_or_default(),
+                caption: figure.captions.last().filter(|_| is_authors).map(|it| caption(&it.text)).unwrap_or_default(),
                 ..EmbedParts::default()
             },
         };

@@ -14,6 +14,8 @@
   const { captions, moments, first } = figure;
   const [PLAY, PAUSE, TIMELINE, POSITION, TRY, LOADING, FAILED] = figure.labels;
   const last = moments.length - 1;
+  /** The fraction of a step at which the stage rests. At 0, a message would cover its sender. */
+  const REST = figure.layouts[0].class ? 0.5 : 0;
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
   const narrow = matchMedia("(max-width: 529px)");
 
@@ -82,7 +84,7 @@
 
   function show() {
     const frame = Math.floor(at);
-    stage.show(frame, reducedMotion.matches ? 0 : at - frame);
+    stage.show(frame, reducedMotion.matches || at === frame ? REST : at - frame);
     place(timeline, at);
     if (frame === shownFrame) return;
     shownFrame = frame;
@@ -135,6 +137,7 @@
   function play() {
     if (last === 0) return;
     if (!hasMoved || at >= last) arrive(0);
+    if (Number.isInteger(at) && hold <= 0) at += REST;
     hasMoved = true;
     show();
     setPlaying(true);
@@ -147,8 +150,10 @@
       const frame = Math.floor(at);
       const duration = Math.max(moments[frame].duration, 1);
       const rest = (frame + 1 - at) * duration;
-      if (hold > 0) [left, hold] = [left - hold, hold - left];
-      else if (frame === last) arrive(0);
+      if (hold > 0) {
+        [left, hold] = [left - hold, hold - left];
+        if (hold <= 0 && frame < last) at = frame + REST;
+      } else if (frame === last) arrive(0);
       else if (left < rest) [at, left] = [at + left / duration, 0];
       else [left, continues] = [left - rest, arrive(frame + 1)];
     }
