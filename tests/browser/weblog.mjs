@@ -16,17 +16,19 @@ export async function weblog(t, { body, script = false, browser = chromium } = {
   const asked = [];
   const home = await serve({ root: dist, heard: (path) => asked.push(path.slice(1)) });
   const folder = mkdtempSync(join(tmpdir(), "bivalent-"));
-  t.after(async () => {
-    await home.close();
-    rmSync(folder, { recursive: true });
-  });
   cpSync(join(dist, "post"), folder, { recursive: true });
   const tag = `<script src="${home.url}embed.js" async></script>`;
   for (const page of ["index.html", "zh-Hans.html"]) {
     const path = join(folder, page);
     writeFileSync(path, elsewhere(readFileSync(path, "utf8"), home.url, body && body + (script ? tag : "")));
   }
-  const { open, url } = await browser(t, { root: folder, friends: [home.url], server: { host: "localhost" } });
+  // The pages close first, so that none of them asks a server that has stopped.
+  const { open, url } = await browser(t, { root: folder, friends: [home.url], server: { host: "localhost" } }).finally(() =>
+    t.after(async () => {
+      await home.close();
+      rmSync(folder, { recursive: true });
+    }),
+  );
   return { home, open, url, asked, folder };
 }
 
