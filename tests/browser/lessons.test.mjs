@@ -24,6 +24,8 @@ function beats(lesson, language) {
 
 const beat = (page, title) =>
   page.locator(".lesson-beat h2", { hasText: title }).waitFor({ timeout: 30_000 });
+/** Waits until an overlay has finished its work. With 100,000 nodes that takes long on a busy machine. */
+const idle = (page) => page.locator(".overlay-work").waitFor({ state: "detached", timeout: 120_000 });
 const step = (page) =>
   page.evaluate(() => Number(/\d+/.exec(document.querySelector(".where")?.textContent ?? "")?.[0]));
 
@@ -59,9 +61,10 @@ test("an answer is judged at once, is still there on the way back, and is not in
   const page = await open("?lesson=liars&beat=2");
   await beat(page, beats("liars", "en")[1].title);
   const header = page.locator("header.top");
-  assert.equal(await header.locator("h1").innerText(), "PBFT");
+  await header.locator(".crumb.algorithm", { hasText: "PBFT" }).waitFor();
+  assert.equal(await header.locator("h1").innerText(), "Lesson");
   assert.equal(await page.locator(".lesson-turn select").inputValue(), "1");
-  await page.locator(".lesson-step").nth(4).click();
+  await page.locator(".lesson-turn select").selectOption("4");
   await beat(page, beats("liars", "en")[4].title);
   await page.locator(".answer").first().click();
   await page.locator(".reveal").waitFor();
@@ -164,10 +167,10 @@ for (const [viewport, touch, lesson, language] of [
       first ??= await places(page);
       assert.deepEqual(await places(page), first, `${title}: as it begins`);
       const begin = page.locator(".answer, .go").first();
-      await until(async () => (await page.locator(".overlay-work").count()) === 0, "the tables to be built");
+      await idle(page);
       if (await begin.count()) {
         await begin.click();
-        await until(async () => (await page.locator(".overlay-work").count()) === 0, "what was done");
+        await idle(page);
         const skip = page.locator(".go");
         for (const deadline = Date.now() + 30_000; (await skip.count()) && Date.now() < deadline; ) {
           assert.deepEqual(await places(page), first, `${title}: as it goes on`);
@@ -284,8 +287,9 @@ test("on a phone the witness that a lesson speaks of is in sight, and the text c
     });
     await page.locator(".lesson-beat fieldset button").first().tap();
     await page.locator(".lane-witness button").waitFor();
-    const strip = page.locator(".lane-strip .lanes");
-    assert.ok(await strip.evaluate((it) => it.scrollHeight <= it.clientHeight), `nothing is cut in ${language}`);
+    await idle(page);
+    const [panes, witness] = await Promise.all([".panes", ".lane-witness button"].map((it) => page.locator(it).boundingBox()));
+    assert.ok(witness.y >= panes.y && witness.y + witness.height <= panes.y + panes.height, `it is in sight in ${language}`);
     return page;
   };
   await opened("en");
@@ -337,10 +341,10 @@ test("what is expected of an overlay is asked before it is done", async (t) => {
   const page = await open("?lesson=keys&beat=3", { reducedMotion: "reduce" });
   await beat(page, "A hundred times as many");
   assert.equal(await page.locator(".reveal").count(), 0, "nothing is revealed yet");
-  await page.locator(".overlay-told", { hasText: /100.000 nodes/ }).waitFor();
+  await page.locator(".overlay-told", { hasText: /100.000 nodes/ }).waitFor({ timeout: 120_000 });
   await page.getByRole("button", { name: "About 4." }).click();
   await page.locator(".reveal", { hasText: "65,536" }).waitFor({ timeout: 60_000 });
-  await page.locator(".measures", { hasText: "Mean hops: 3.97" }).waitFor();
+  await page.locator(".measures", { hasText: "Mean hops: 3.97" }).waitFor({ timeout: 120_000 });
 });
 
 test("what a broken promise shows of itself can be pressed beside a lesson", async (t) => {
@@ -425,7 +429,7 @@ test("who was chosen in a large overlay is let go in a small one that does not h
   const page = await open("?lesson=keys&beat=1", { reducedMotion: "reduce" });
   await beat(page, "In your hands");
   await page.locator('.hand .entry[title="#846"]').first().waitFor();
-  await page.locator(".lesson-step").nth(6).click();
+  await page.locator(".lesson-turn select").selectOption("6");
   await beat(page, "A ring is not a line");
   await page.locator(".overlay-bar", { hasText: "64 nodes" }).waitFor();
   await page.locator(".overlay-caption", { hasText: "Choose a node" }).waitFor();

@@ -50,7 +50,8 @@ test("the game of another part of the lesson has neither the score nor the playe
   const page = await open("?lesson=adversary&beat=4", { reducedMotion: "reduce" });
   await page.getByRole("button", { name: "Let the computer play" }).click();
   await until(async () => /best: /.test(await told(page)), "a score");
-  await page.locator(".lesson-step").last().click();
+  const parts = page.locator(".lesson-turn select");
+  await parts.selectOption({ index: (await parts.locator("option").count()) - 1 });
   await until(async () => (await futures(page)).length === 6, "the choices among five");
   await page.getByText("0 fair rounds", { exact: true }).waitFor();
   await page.getByRole("button", { name: "Let the computer play" }).waitFor();

@@ -458,12 +458,8 @@ impl BeatSections<'_> {
         };
         let is_done = |beat: &LessonSection| props.done.contains(&beat.id);
         let step = |(i, beat): (usize, &LessonSection)| {
-            let label = format!("{}. {}", i + 1, beat.title);
-            html! {
-                <button type="button" class={classes!("lesson-step", is_done(beat).then_some("done"))}
-                    title={label.clone()} aria-label={label} onclick={turn(i)}
-                    aria-current={(i == place).then_some("step")} />
-            }
+            let class = classes!("lesson-step", is_done(beat).then_some("done"));
+            html! { <span {class} aria-current={(i == place).then_some("step")} /> }
         };
         let option = |(i, beat): (usize, &LessonSection)| {
             let done = if is_done(beat) { " ✓" } else { "" };
@@ -484,9 +480,9 @@ impl BeatSections<'_> {
         });
         html! {
             <footer class="lesson-foot">
-                <nav class="lesson-steps" aria-label={PROGRESS.say(language)}>
+                <div class="lesson-steps" aria-hidden="true">
                     { for lesson.beats.iter().enumerate().map(step) }
-                </nav>
+                </div>
                 <div class="lesson-turn">
                     <button type="button" class="deed" disabled={place == 0} onclick={turn(place.saturating_sub(1))}>
                         { BACK.say(language) }
