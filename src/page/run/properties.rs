@@ -74,7 +74,8 @@ pub fn PropertySummary(props: &PropertyListProps) -> Html {
             let highlight = expanded.filter(|highlight| highlight.property == property.name);
             let details = html! {
                 <>
-                    if *is_open { <VerdictStrip lane={property.clone()} steps={props.view.steps} /> }
+                    // The extra step gives a verdict that changed in the last step some width.
+                    if *is_open { <VerdictStrip lane={property.clone()} steps={props.view.steps + 1} /> }
                     if let Some(highlight) = highlight {
                         { explanation(page, props, property, highlight) }
                     } else if *is_open {
