@@ -550,7 +550,8 @@ test("what is refused while a sheet is open is said over that sheet", async (t) 
   await until(async () => (await build.inputValue()) === "ideal", "what was taken to stay");
   await nodes.fill("100000");
   await nodes.press("Enter");
-  await rewritten(page, /nodes=100000/);
+  // The address follows only when the network is built, which takes long.
+  await page.locator(".model dd", { hasText: "100,000" }).waitFor();
   await build.focus();
   await build.selectOption("joins");
   await refused();
