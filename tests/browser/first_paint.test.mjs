@@ -49,7 +49,7 @@ test("the first picture speaks the reader's language, and stays until the engine
         await route.continue();
       }),
   });
-  const title = page.getByRole("heading", { name: "三台计算机要就一个值达成一致。试试阻止它们。" });
+  const title = page.getByRole("heading", { name: /^三台计算机要就一个值达成一致。\s*试试阻止它们。$/ });
   await title.waitFor();
   const hasBegun = () => page.evaluate(() => globalThis.bivalent?.link().then(() => true, () => false));
   await until(hasBegun, "the page's own program");
