@@ -20,6 +20,8 @@ test("the way back leads from a lesson to the run that was open, with all that w
   await openList(page, "All lessons");
   await page.locator(".lesson-list .scenario", { hasText: /^Lamport clocks/ }).click();
   await beat(page).waitFor();
+  // The previous run stays until the engine for the lesson has loaded.
+  await isDown(page).waitFor({ state: "detached" });
   await page.locator(".lesson-next").click();
   await until(() => page.url().endsWith("beat=2"), "the next part's address");
 

@@ -135,5 +135,5 @@ test("the papers of the field stand below the lessons, and each can be played", 
   const page = await open("");
   await page.getByRole("button", { name: "Lessons" }).click();
   await page.getByRole("button", { name: /^1995/ }).click();
-  await page.getByRole("heading", { name: "ABD register" }).waitFor();
+  await page.getByRole("heading", { name: "ABD register", level: 1 }).waitFor();
 });
