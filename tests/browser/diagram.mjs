@@ -1,5 +1,6 @@
 // Where the things of the space-time diagram lie on its canvas, as the canvas itself says.
 
+import { showView } from "./frame.mjs";
 import { until } from "./support.mjs";
 
 export const caption = (page) => page.locator("#diagram-caption").innerText();
@@ -53,7 +54,7 @@ export async function inView(page, ...steps) {
 export async function opened(open, hash, least, options = {}) {
   const page = await open(hash, options);
   await page.locator('[data-process="0"]').waitFor();
-  if (options.touch) await page.locator(".tab").first().click();
+  if (options.touch) await showView(page, options.language === "zh-CN" ? "时空图" : "Diagram");
   await until(async () => (await events(page)) > least, `${least} events`);
   await until(async () => (await fact(page, "unit")) !== null, "the first frame");
   return page;

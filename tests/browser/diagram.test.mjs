@@ -41,7 +41,7 @@ test("an event says what led to it, lights up everywhere, and leads to its step"
   await page.mouse.move(apart.x, apart.y);
   await until(async () => (await caption(page)).startsWith("Step 24 at p4"), "the other caption");
   assert.match(await caption(page), /It and step 27, the current one, are concurrent/);
-  const title = await page.locator(".diagram h2").boundingBox();
+  const title = await page.locator(".diagram .panel-head").boundingBox();
   await page.mouse.move(title.x + 5, title.y + 5);
   await until(async () => (await caption(page)).startsWith("Point at"), "the hint");
 });
@@ -91,7 +91,7 @@ test("a diagram is drawn by hand, and shared without its timestamps", async (t) 
   assert.equal((await point(page, 0, 3)).y, lowest.y, "the lines stay in place when branches appear");
   await page.getByRole("button", { name: "Hide timestamps" }).click();
   await drawn("event-clocks=vector.hidden&");
-  await page.getByRole("banner").getByRole("button", { name: "Show timestamps" }).click();
+  await page.locator(".diagram").getByRole("button", { name: "Show timestamps" }).click();
   await drawn("event-clocks=vector&");
   await page.getByRole("button", { name: "Hide timestamps" }).waitFor();
 });

@@ -236,7 +236,7 @@ test("a partition without drawing, and the rest of the network's menu", async (t
 
   // The empty stage is the network too.
   const room = await page.locator(".stage-drawing").boundingBox();
-  await page.mouse.click(room.x + 20, room.y + 20);
+  await page.mouse.click(room.x + 20, room.y + room.height - 20);
   await menu(page).waitFor();
   await page.mouse.click(room.x + room.width - 20, room.y + 20);
   await menu(page).waitFor({ state: "detached" });

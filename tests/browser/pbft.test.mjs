@@ -4,12 +4,20 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { explain, showView } from "./frame.mjs";
 import { fragment, handle, menu, opened, phone, process, rewritten, stepIs } from "./story.mjs";
 import { chromium, slowly, until } from "./support.mjs";
 
 const still = { reducedMotion: "reduce" };
 const lane = (page, name) => page.locator(".lane", { hasText: name }).first();
-const premises = (page) => page.locator(".premises");
+
+/** Opens a run on a phone, where the diagram comes first, and switches to the network. */
+async function onPhone(open, hash) {
+  const page = await open(hash, { ...still, viewport: phone, touch: true });
+  await showView(page, "Network");
+  await process(page, 0).waitFor();
+  return page;
+}
 
 /** Opens a group of the menu. */
 async function group(page, name) {
@@ -78,7 +86,9 @@ test("what others signed is shown as what it is: to be copied or withheld, never
 test("one traitor more than is tolerated: the page says so before it is made, and before anything breaks", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pbft?n=6&clients=2", still);
-  assert.match(await premises(page).innerText(), /n = 4, f = 1, Byzantine so far 0/);
+  await explain(page, "assumptions");
+  await page.getByText("n = 4, f = 1, Byzantine so far 0").first().waitFor();
+  await page.locator(".verdict-counts").click();
   // By keyboard alone.
   await handle(page, 0).focus();
   await page.keyboard.press("Enter");
@@ -118,7 +128,7 @@ test("the focus stays on a way to misbehave while it is learnt late which of the
 test("a finger sends an old message again", async (t) => {
   const { open } = await chromium(t);
   const hash = "#v1/pbft?requests=2&do=turn.2.hand&at=12";
-  const page = await opened(open, hash, { ...still, viewport: phone, touch: true });
+  const page = await onPhone(open, hash);
   await stepIs(page, 12);
   await handle(page, 2).tap();
   const replay = await group(page, "Replay an old message");
@@ -154,20 +164,20 @@ test("the log fills vote by vote, and tells how a view came about", async (t) =>
   await page.locator(".matrix .price", { hasText: "2n² − n + 1 = 29" }).waitFor();
 });
 
-test("on a phone, in Chinese and in the dark the log is a sheet of its own", async (t) => {
+test("on a phone, in Chinese and in the dark the log is shown below the diagram", async (t) => {
   const { open } = await chromium(t);
-  const page = await opened(open, "#v1/pbft?do=13:crash.0&at=12", {
+  const page = await open("#v1/pbft?do=13:crash.0&at=12", {
     ...still, viewport: phone, touch: true, language: "zh-CN", theme: "dark",
   });
   await stepIs(page, 12);
-  await page.locator("nav.tabs .tab", { hasText: "日志" }).tap();
+  await page.locator(".log-grid .log-entry").first().waitFor();
   await page.locator(".ledger", { hasText: "已预准备" }).waitFor();
   await accessible(page);
 });
 
 test("on a phone what is opened in the menu is in sight, and only who can do something is asked for it", async (t) => {
   const { open } = await chromium(t);
-  const page = await opened(open, "#v1/pbft?at=3", { ...still, viewport: phone, touch: true });
+  const page = await onPhone(open, "#v1/pbft?at=3");
   await stepIs(page, 3);
   await handle(page, 1).tap();
   const turning = await group(page, "Make it Byzantine");

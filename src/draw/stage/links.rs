@@ -3,7 +3,7 @@
 use super::StageScene;
 use super::element::{SvgElement, group_element, path_element, text_element};
 use super::geometry::{
-    Rect, StageViewport, Track, convex_hull, end_bar_path, hull_contains, line_path,
+    Rect, StageViewport, Track, convex_hull, end_bar_path, hull_contains, line_path, point_at_turn,
     round_to_tenths, segment_distance, spanning_tree,
 };
 use super::layout::{StageLayout, is_partitioned, partition_groups};
@@ -41,8 +41,9 @@ const LABEL_POSITIONS: [f64; 7] = [0.3, 0.4, 0.22, 0.5, 0.6, 0.7, 0.8];
 /// The font size of the label of a partition's region.
 const NAME_SIZE: f64 = 12.0;
 
-/// In a panel shorter than this, a partition's region is labelled only where no message passes.
-const TALL_PANEL_HEIGHT: f64 = 300.0;
+/// The search for a position of a region's label around its centre: (rings, their spacing, points
+/// per ring).
+const NAME_RINGS: (u32, f64, u32) = (20, 8.0, 16);
 
 /// The padding of a partition's region around its processes. It encloses their quorum rings but not
 /// their labels.
@@ -388,8 +389,14 @@ fn name_position(
             .flat_map(|(nth, a)| points[nth + 1..].iter().map(move |b| (*a, *b)));
         ways.any(|(a, b)| name.iter().any(|at| segment_distance(a, b, *at) < MESSAGE_CLEARANCE))
     };
-    let passed = free.first().filter(|_| frame.height >= TALL_PANEL_HEIGHT);
-    free.iter().find(|position| !is_passed(position)).or(passed).copied()
+    let (rings, spacing, count) = NAME_RINGS;
+    let on_ring = |nth: u32| {
+        let radius = f64::from(1 + nth / count) * spacing;
+        let (x, y) = point_at_turn(f64::from(nth % count) / f64::from(count));
+        (middle.0 + x * radius, middle.1 + y * radius)
+    };
+    let preferred = free.iter().find(|position| !is_passed(position)).or(free.first());
+    preferred.copied().or_else(|| (0..rings * count).map(on_ring).find(is_free))
 }
 
 /// Returns the path of a group's region, to be drawn with a wide round stroke: the convex hull if

@@ -70,16 +70,32 @@ impl StageLayout {
     ) -> Vec<Bundle> {
         use PillForm::{Count, Detailed, Named, Token};
         let is_sparse = self.view.messages.len() <= MAX_DETAILED_MESSAGES && !self.viewport.brief;
-        let attempts: [(Grouping, &[PillForm]); 6] = [
+        let named: [(Grouping, &[PillForm]); 3] = [
             (Grouping::Separate, &[Detailed, Named]),
             (Grouping::Separate, &[Named]),
             (Grouping::ByKind, &[Named]),
-            (Grouping::ByKind, &[Token]),
-            (Grouping::ByLink, &[Token]),
-            (Grouping::ByLink, &[Count]),
         ];
-        let attempt = |(grouping, forms)| self.try_placing(links, grouping, forms, known);
-        attempts.into_iter().skip(usize::from(!is_sparse)).find_map(attempt).unwrap_or_default()
+        for (grouping, forms) in named.into_iter().skip(usize::from(!is_sparse)) {
+            if let Ok(bundles) = self.try_placing(links, &vec![grouping; links.len()], forms, known)
+            {
+                return bundles;
+            }
+        }
+        // Only the links without room for their tokens get a single bundle.
+        let mut groupings = vec![Grouping::ByKind; links.len()];
+        loop {
+            let full = match self.try_placing(links, &groupings, &[Token], known) {
+                Ok(bundles) => return bundles,
+                Err(message) => links.iter().position(|link| link.contains(&message)),
+            };
+            match full.filter(|link| groupings[*link] == Grouping::ByKind) {
+                Some(link) => groupings[link] = Grouping::ByLink,
+                None => break,
+            }
+        }
+        groupings.fill(Grouping::ByLink);
+        let attempt = |form| self.try_placing(links, &groupings, &[form], known);
+        attempt(Token).or_else(|_| attempt(Count)).unwrap_or_default()
     }
 
     /// Returns the marker for messages on one link.
@@ -92,20 +108,21 @@ impl StageLayout {
         }
     }
 
-    /// Places each bundle in the first of `forms` that fits. Never fails for [`PillForm::Count`].
+    /// Places each bundle in the first of `forms` that fits. Fails with the index of a message that
+    /// finds no spot, but never for [`PillForm::Count`].
     fn try_placing(
         &self,
         links: &[Vec<usize>],
-        grouping: Grouping,
+        groupings: &[Grouping],
         forms: &[PillForm],
         known: &PreviousPositions<'_>,
-    ) -> Option<Vec<Bundle>> {
+    ) -> Result<Vec<Bundle>, usize> {
         let previous = |members: &[usize]| {
             members.iter().find_map(|it| Some(known.get(self.view.messages[*it].id.as_str())?.1))
         };
         let mut groups = Vec::new();
         let mut new = Vec::new();
-        for members in links.iter().flat_map(|link| self.group(link, grouping)) {
+        for members in links.iter().zip(groupings).flat_map(|(link, it)| self.group(link, *it)) {
             // Messages that are already waiting choose first, so that they stay where they are.
             if previous(&members).is_some() { &mut groups } else { &mut new }.push(members);
         }
@@ -121,8 +138,9 @@ impl StageLayout {
             };
             let anywhere = (Spot { part: REST_POSITIONS[0], ..Spot::default() }, Rect::default());
             let found = forms.iter().find_map(find);
-            let (form, (spot, area)) =
-                found.or(is_last_resort.then_some((PillForm::Count, anywhere)))?;
+            let (form, (spot, area)) = found
+                .or(is_last_resort.then_some((PillForm::Count, anywhere)))
+                .ok_or(members[0])?;
             areas.push(area);
             bundles.push(Bundle { members, form, spot });
         }
@@ -144,7 +162,7 @@ impl StageLayout {
                 larger.iter().find_map(find).unwrap_or((bundle.form, (bundle.spot, own)));
             (bundle.form, bundle.spot, areas[nth]) = (form, spot, area);
         }
-        Some(bundles)
+        Ok(bundles)
     }
 
     fn group(&self, link: &[usize], grouping: Grouping) -> Vec<Vec<usize>> {
@@ -158,7 +176,10 @@ impl StageLayout {
                         && link.iter().filter(|it| is_alike(**it)).count() >= MIN_FORCED_BUNDLE
                 }
                 Grouping::ByKind => is_alike(first),
-                Grouping::ByLink => messages[first].held == messages[index].held,
+                Grouping::ByLink => {
+                    let marks = |it: usize| (messages[it].held, messages[it].forged);
+                    marks(first) == marks(index)
+                }
             };
             match groups.iter_mut().find(|group| joins(group[0])) {
                 Some(group) => group.push(index),
