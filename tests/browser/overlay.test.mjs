@@ -170,7 +170,7 @@ test("keys that belong to runs do nothing to an overlay, and Ctrl + Z takes back
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pastry?nodes=64&seed=7&do=kill.3;kill.9");
   await page.evaluate(() => document.activeElement.blur());
-  for (const key of ["ArrowRight", " ", "End", "/", "u", "b"]) await page.keyboard.press(key);
+  for (const key of ["ArrowRight", " ", "End", "v", "u", "b"]) await page.keyboard.press(key);
   await page.keyboard.press("Control+z");
   await written(page, /do=kill\.3$/);
   await page.keyboard.press("Control+y");
@@ -181,7 +181,6 @@ test("keys that belong to runs do nothing to an overlay, and Ctrl + Z takes back
 test("on a phone a chosen node has its panel in sight, and a panel that is asked for comes into sight", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pastry?nodes=64&seed=7", { ...still, ...phone, language: "zh-CN" });
-  const first = (await page.evaluate(() => innerHeight)) * 0.5;
   await page.touchscreen.tap(...(await onRing(page, 0x40000000)));
   const heading = panel(page).locator("h3").first();
   await heading.waitFor();
@@ -189,7 +188,10 @@ test("on a phone a chosen node has its panel in sight, and a panel that is asked
   const { y, height } = await heading.boundingBox();
   assert.ok(y + height <= bar.y, "whose tables they are is seen without scrolling");
   await tab(page, "操作").tap();
-  await until(async () => (await panel(page).boundingBox()).y < first, "the panel to come up");
+  const field = panel(page).getByRole("spinbutton").first();
+  await field.waitFor();
+  const [control, status] = [await field.boundingBox(), await page.locator(".status-line").boundingBox()];
+  assert.ok(control.y + control.height <= status.y, "the panel's first field is seen without scrolling");
 });
 
 test("a number that is typed is meant: any between the ends is taken, and none that is not there", async (t) => {

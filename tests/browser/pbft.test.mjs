@@ -187,10 +187,10 @@ test("on a phone what is opened in the menu is in sight, and only who can do som
   };
   await until(() => isSeen(turning.getByRole("button", { name: "silent" })), "the first ways to misbehave");
   await until(() => isSeen(menu(page).locator(".sheet-head")), "the way out");
-  assert.equal(await menu(page).locator("summary", { hasText: "Send it a request" }).count(), 0, "a replica is asked nothing");
+  assert.equal(await menu(page).locator(".offers").count(), 0, "a replica is asked nothing");
   await page.keyboard.press("Escape");
   await handle(page, 4).tap();
-  await menu(page).locator("summary", { hasText: "Send it a request" }).waitFor();
+  await menu(page).locator(".offers").getByRole("button").first().waitFor();
 });
 
 test("what committed before the view changed is not told as if too few votes had sufficed", async (t) => {
