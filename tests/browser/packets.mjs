@@ -31,6 +31,7 @@ export function head(bytes) {
   const number = () => {
     let n = 0;
     for (let unit = 1; ; unit *= 128) {
+      if (at >= bytes.length) throw new Error("RunView's first fields have changed: update packets.mjs");
       const byte = bytes[at++];
       n += (byte % 128) * unit;
       if (byte < 128) return n;
@@ -46,11 +47,15 @@ export function head(bytes) {
   const skipIfThere = () => {
     if (number() === 1) skip();
   };
-  skip(); // the protocol
+  for (const _ of ["protocol", "algorithm"]) skip();
+  for (const _ of ["first pane", "second pane"]) number();
+  // The action hints.
+  for (const _ of ["request", "leader"]) skipIfThere();
+  number();
   skipIfThere(); // its lesson
   for (const _ of ["title", "about"]) skip();
-  // The same story under another protocol: its title and its link.
-  if (number() === 1) for (const _ of ["title", "link"]) skip();
+  // The same story under another protocol.
+  if (number() === 1) for (const _ of ["protocol", "title", "link"]) skip();
   // A broken rule has three texts.
   for (let texts = 3 * number(); texts > 0; texts--) skip();
   skipIfThere(); // the scenario

@@ -18,10 +18,10 @@ function ask(request, head) {
   const [OPEN, STEP, BACK] = [0, 2, 3];
   return new Promise((done) => {
     const worker = globalThis.bivalentPage.engine();
-    const answered = [];
-    worker.onmessage = ({ data }) => answered.push(head(data)) === 3 && done(answered);
+    const answers = [];
+    worker.onmessage = ({ data }) => answers.push(data) === 3 && done(answers);
     worker.postMessage(request(1, OPEN, "#v1/paxos"));
     worker.postMessage(request(2, STEP, 7));
     worker.postMessage(request(3, BACK, 4));
-  });
+  }).then((answers) => answers.map(head));
 }
