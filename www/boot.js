@@ -115,7 +115,7 @@ globalThis.bivalentPage = Object.freeze({
   },
   /** Starts a worker that makes a GIF; see www/raster.js. Only a release build has one. */
   gifEncoder: () => (RASTER ? new Worker(address(RASTER), { type: "module", name: "gif" }) : null),
-  loadFullProgram: (link) => reloadWithFullProgram(link, lastScriptCall),
+  loadFullProgram: (link) => reloadWithFullProgram(link ? globalThis.bivalent.link : null, lastScriptCall),
   isUpdateWaiting,
   letUpdateIn,
   offer,

@@ -23,21 +23,19 @@ export function isLightEnough(link, engine, isEmbed) {
   return !isEmbed || (view ? ["stage", "diagram", "logs"].includes(view) : !FLP_GAME.test(link));
 }
 
-let wanted = "";
 let timer = 0;
 
 /**
  * Reloads the page with the full program.
- * @param {string} link The link to open then, or "" to keep the address.
+ * @param {(() => Promise<string>) | null} currentUrl Returns the URL to open then. Without it, the address stays.
  * @param {() => number} lastScriptCall
  */
-export function reloadWithFullProgram(link, lastScriptCall) {
-  wanted = link;
-  timer ||= window.setInterval(() => {
+export function reloadWithFullProgram(currentUrl, lastScriptCall) {
+  timer ||= window.setInterval(async () => {
     if (performance.now() - lastScriptCall() < QUIET_MS) return;
     clearInterval(timer);
     window.name = FULL_PROGRAM;
-    if (wanted) history.replaceState(history.state, "", wanted);
+    if (currentUrl) history.replaceState(history.state, "", new URL(await currentUrl()).hash);
     location.reload();
   }, 50);
 }
