@@ -61,7 +61,7 @@ test("the page starts in WebKit, has its colours, and computes the native digest
   const actions = [{ type: "pointerMove", ...centre }, { type: "pointerDown", button: 0 }, { type: "pointerUp", button: 0 }];
   await send("actions", { actions: [{ type: "pointer", id: "mouse", actions }] });
   const element = async (using, value) => Object.values(await send("element", { using, value }))[0];
-  const crash = () => element("xpath", '//*[contains(@class, "menu")]//button[starts-with(normalize-space(), "Crash")]');
+  const crash = () => element("xpath", '//*[contains(concat(" ", @class, " "), " menu ")]//button[starts-with(normalize-space(), "Crash")]');
   await send(`element/${await until(() => crash().catch(() => null), "the menu")}/click`, {});
   await until(() => evaluate(() => document.querySelector('[data-process="1"].status-crashed') !== null), "the crash");
 
