@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { caption, events, inView, opened, point } from "../diagram.mjs";
 import { chromium, until } from "../support.mjs";
-import { shown, weblog } from "../weblog.mjs";
+import { weblog } from "../weblog.mjs";
 
 test("ten thousand events are fetched in pieces and move smoothly", async (t) => {
   const { open } = await chromium(t, { fresh: true });
@@ -31,7 +31,7 @@ test("ten thousand events are fetched in pieces and move smoothly", async (t) =>
   await page.evaluate(() => globalThis.bivalentTook.splice(0));
   const frames = () => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => done())));
   for (let i = 0; i < 40; i += 1) {
-    await page.mouse.move(box.x + 80 + i * 20, box.y + 60 + (i % 5) * 30);
+    await page.mouse.move(box.x + 80 + (i * (box.width - 100)) / 40, box.y + 60 + (i % 5) * 30);
     await frames();
   }
   await page.mouse.move(box.x + 400, box.y + 4);
@@ -44,7 +44,7 @@ test("ten thousand events are fetched in pieces and move smoothly", async (t) =>
   const took = await page.evaluate(() => globalThis.bivalentTook);
   took.sort((a, b) => a - b);
   assert.ok(took[took.length >> 1] < 8, `half of the frames take over ${took[took.length >> 1]} ms`);
-  await page.mouse.move(box.x + 500, (await point(page, 0, 2)).y);
+  await page.mouse.move((await point(page, 6000, 2)).x, (await point(page, 0, 2)).y);
   await until(async () => /\d{3,} steps lead/.test(await caption(page)), "a cone of thousands");
 });
 
@@ -59,9 +59,10 @@ test("a run out of view stands still, and costs the post nothing", async (t) => 
   });
   const run = page.locator("bivalent-run").first();
   await run.scrollIntoViewIfNeeded();
-  await shown(page, 0);
-  const step = () => page.evaluate(() => document.querySelector("bivalent-run").view().then((view) => view.step));
-  await until(async () => (await step()) > 0, "the first run to go on by itself");
+  const slider = run.frameLocator(".plays .player").getByRole("slider");
+  const step = async () => Number(await slider.inputValue());
+  const start = await step();
+  await until(async () => (await step()) !== start, "the first run to go on by itself");
   await page.evaluate(() => scrollTo(0, 0));
   const isAway = () => page.evaluate(() => document.querySelector("bivalent-run").getBoundingClientRect().top > innerHeight);
   assert.ok(await isAway(), "the first run is below the first screen");
