@@ -19,6 +19,9 @@ const MAX_REPLAYED_STEPS: u32 = 2000;
 /// The number of characters of a note that serve as its title.
 const NOTE_TITLE_CHARS: usize = 24;
 
+/// The branch, language and known violation for which a script was computed.
+type CacheKey = (u32, Language, Option<Violation>);
+
 /// The planned part of a run, as opposed to the user's own interventions.
 pub(crate) struct Script {
     actions: Vec<Action>,
@@ -28,8 +31,8 @@ pub(crate) struct Script {
     length: u32,
     /// The branch that was opened from a link, until the page is reloaded.
     opened_branch: Option<u32>,
-    /// The last result, with its branch, language and known violation.
-    cached: Option<((u32, Language, Option<Violation>), ScriptView)>,
+    /// The last result.
+    cached: Option<(CacheKey, ScriptView)>,
 }
 
 impl Script {

@@ -65,12 +65,13 @@ pub(super) fn derive(
     script: &ScriptView,
     language: Language,
 ) -> Vec<Stop> {
-    let change = |(nth, (name, timeline)): (usize, (&str, &[(u32, VerdictStatus)]))| {
-        let &(step, status) = timeline.last()?;
-        let is_shown = name != ASSUMPTIONS && status != VerdictStatus::Pending;
-        (is_shown && (1..=script.length).contains(&step)).then_some((nth, step))
-    };
-    let changes: Vec<_> = machine.verdict_timelines().enumerate().filter_map(change).collect();
+    let changes: Vec<_> = (machine.verdict_timelines().enumerate())
+        .filter_map(|(nth, (name, timeline))| {
+            let &(step, status) = timeline.last()?;
+            let is_shown = name != ASSUMPTIONS && status != VerdictStatus::Pending;
+            (is_shown && (1..=script.length).contains(&step)).then_some((nth, step))
+        })
+        .collect();
     let mut stops = Vec::new();
     for (nth, step) in changes.into_iter().take(MAX_VERDICT_STOPS) {
         machine.seek(step);
