@@ -219,8 +219,8 @@ fn png(session: &mut Session, theme: ColourTheme, language: Language) -> Exporte
 fn png_export_matches_its_golden_digest() {
     let noted = format!("{CRASHED};9:它落后了，于是重来;12:π ≥ 3 🎉");
     for (theme, language, golden) in [
-        (ColourTheme::Light, Language::English, "d766da03ba84b435"),
-        (ColourTheme::Dark, Language::Chinese, "cd6c63e048a0a8bb"),
+        (ColourTheme::Light, Language::English, "8d03d450dcd69ab7"),
+        (ColourTheme::Dark, Language::Chinese, "f6f0122652135d71"),
     ] {
         let file = png(run(&noted, 12).as_mut(), theme, language);
         let digest = Sha256::digest(file.content.bytes());

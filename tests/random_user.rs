@@ -80,6 +80,8 @@ fn run(answer: Answer) -> RunView {
 /// Clears the fields of a view that depend on how its state was reached.
 fn normalized(mut view: RunView) -> RunView {
     view.lanes.iter_mut().for_each(|property| property.strip.clear());
+    // The user's own interventions become part of the script only when their link is opened.
+    view.script = Default::default();
     let (can_undo, can_redo, branches, warnings) = (false, false, Vec::new(), Vec::new());
     RunView { can_undo, can_redo, branches, warnings, steps: 0, target: 0, ..view }
 }
