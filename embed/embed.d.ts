@@ -8,7 +8,7 @@
 /** The controls that readers get: none; play, step and track; all of them. */
 export type Controls = "none" | "min" | "full";
 
-/** The colours; `auto` follows the reader's system. */
+/** The colours; `auto` follows the surrounding page. */
 export type Theme = "light" | "dark" | "auto";
 
 /** The position of a run. */
@@ -56,6 +56,8 @@ export interface RunEventMap {
   ready: CustomEvent<{ version: number }>;
   /** Its position changed. */
   step: CustomEvent<Moment>;
+  /** Playback stopped: at the end, at a violation or a caption, or on request. */
+  stop: CustomEvent<Moment>;
   verdict: CustomEvent<VerdictChange>;
   decided: CustomEvent<Decision>;
   error: CustomEvent<Problem>;
@@ -86,6 +88,10 @@ export interface BivalentRun extends HTMLElement, Asked {
   /** Where Bivalent is served: by default the folder of embed.js. */
   get home(): string | null;
   set home(home: string);
+  /** The address of the light player's file, relative to the page; null to load the engine at once. */
+  player: string | null;
+  /** The height to reserve, in pixels; null for a height that depends on the width. */
+  height: number | null;
   /** The accessible name of the frame. */
   label: string;
   /** The maximum width in pixels; null to take all the room there is. */
@@ -100,7 +106,7 @@ export interface BivalentRun extends HTMLElement, Asked {
   autoplay: boolean;
   /** The address that the frame opens; null if `src` and `home` make none. */
   readonly address: string | null;
-  /** Opens the run now instead of when it is seen. Resolves when it accepts calls. */
+  /** Loads the engine now. Resolves when it accepts calls. */
   start(): Promise<void>;
 
   addEventListener<K extends keyof RunEventMap>(
@@ -154,6 +160,16 @@ export interface AccountView {
   parts: Array<ChapterView>;
 }
 
+/** The protocol-specific parts of the row of actions. */
+export interface ActionHints {
+  /** The label of the button that sends a request; null if the processes accept none. */
+  request: string | null;
+  /** The protocol's word for its leader, such as `primary`; null if it has none. */
+  leader: string | null;
+  /** True if the protocol has bugs that can be injected. */
+  has_bugs: boolean;
+}
+
 /** A condition that holds in the open run and could be the goal of a task. */
 export interface Aim {
   condition: string;
@@ -190,6 +206,7 @@ export type Answer =
   | { drawing: string }
   | { link: string }
   | { file: File }
+  | { figure: FigureFiles }
   | { judged: Array<Judgement> }
   | { attempted: Attempt }
   | { checklist: Checklist }
@@ -309,7 +326,12 @@ export interface Cell {
 }
 
 /** A section of a progress summary. */
-export interface ChapterView { title: string; lines: Array<LineView> }
+export interface ChapterView {
+  title: string;
+  /** If the title is a question: its short answer, which the lines explain. */
+  answer: string | null;
+  lines: Array<LineView>;
+}
 
 /** One condition of a task. */
 export interface Check {
@@ -550,11 +572,22 @@ export type Command =
         figure: Figure;
       };
     }
+  | {
+      figure: {
+        /** The colours of the still picture. */
+        shade: Shade;
+        /** The language of the files. */
+        language: Language;
+        /** The step to preview; null for the step of the still picture. */
+        step: number | null;
+      };
+    }
   | { import: { text: string } }
   | "list"
   | "look"
   | { overlay: OverlayCommand }
-  | { program: { source: string } };
+  | { program: { source: string } }
+  | { intervene: { act: string } };
 
 /** Statistics of one overlay network in a comparison. */
 export interface ComparedView {
@@ -757,6 +790,9 @@ export interface FailureRow {
   cells: Array<FailureCell>;
 }
 
+/** The kind of a [`ScriptedFault`]. */
+export type FaultKind = "crash" | "repair" | "network" | "byzantine";
+
 /** The fault budget of a search. Messages may always be late or lost. */
 export interface Faults {
   /** The maximum number of crashes with recovery. */
@@ -798,6 +834,22 @@ export interface Figure {
   small?: boolean;
   /** The clocks whose timestamps are shown at events. */
   clocks?: Clocks;
+}
+
+/** The files that an author publishes for a figure. */
+export interface FigureFiles {
+  /** The still picture, as SVG. */
+  poster: File;
+  /** The web page that plays the figure without the engine. */
+  player: File;
+  /** The alternative text of the picture. */
+  description: string;
+  /** The width and height of the picture, in pixels. */
+  size: [number, number];
+  /** The frame at the requested step, as SVG. */
+  preview: string;
+  /** The first step, the step of the picture, and the last step. */
+  steps: [number, number, number];
 }
 
 /** An exported file. */
@@ -905,6 +957,16 @@ export interface HolderView {
    * second.
    */
   room: [number, number];
+  /** The display name of the replica's process. */
+  name: string;
+  role: RoleView | null;
+  status: ProcessStatus;
+  /** True if the replica is or was Byzantine. */
+  byzantine: boolean;
+  /** The index up to which the replica knows that all entries have passed the last phase. */
+  commit_index: number;
+  /** The leader's (nextIndex, matchIndex) for this replica, if it tracks them. */
+  progress: [number, number] | null;
 }
 
 /** One replica's entry at one log index. */
@@ -1065,6 +1127,10 @@ export interface LedgerView {
   parts: boolean;
   /** The protocol's word for a term; empty if logs cannot diverge. */
   number: string;
+  /** The protocol's word for a log index. */
+  index_title: string;
+  /** The protocol's name for the replicas' `commit_index`. */
+  commit_title: string;
 }
 
 /** A line of a progress summary. */
@@ -1139,6 +1205,18 @@ export interface Memento {
   text: string;
 }
 
+/** The parts of a message's label besides the name of its kind. */
+export interface MessageLabel {
+  /** A shorter name, if the name of the kind is too long; empty if the value says it all. */
+  name: string | null;
+  /** The most important field, such as `matchIndex 4`. */
+  detail: string | null;
+  /** For a reply: whether it accepts the request. */
+  accepts: boolean | null;
+  /** The terms of the log entries in the message. */
+  terms: Array<number>;
+}
+
 /** A message in transit. */
 export interface MessageView {
   /** The message ID: `2-4`. */
@@ -1155,6 +1233,8 @@ export interface MessageView {
   text: string;
   /** The proposed value that the message carries, if any. */
   mark: number | null;
+  /** The message's label in the network drawing. */
+  label: MessageLabel;
   /** The send time, in microseconds. */
   sent: number;
   /** The arrival time, in microseconds. */
@@ -1515,6 +1595,8 @@ export interface ProcessView {
   status: ProcessStatus;
   /** The display name of the process's status. */
   status_title: string;
+  /** The process's role, if the protocol has roles. */
+  role: RoleView | null;
   /** The process's horizontal position in the drawing, 0 to 1000. */
   x: number;
   /** The process's vertical position in the drawing, 0 to 1000. */
@@ -1615,6 +1697,18 @@ export interface RateView {
   formula: number;
   /** The formula for the predicted bandwidth, as text. */
   text: string;
+}
+
+/** The class of a role, which determines the shape of a process. */
+export type RoleKind = "leader" | "candidate" | "follower" | "client";
+
+/** The role that a process believes it has. */
+export interface RoleView {
+  kind: RoleKind;
+  /** The protocol's name for the role, such as `primary`, or `crashed`. */
+  title: string;
+  /** The process's term, ballot or view: (number, display text such as `term 2`). */
+  term: [number, string] | null;
 }
 
 /**
@@ -1727,6 +1821,33 @@ export interface Scope {
   unchecked: string;
 }
 
+/** The planned course of a run. It includes steps that have not been played yet. */
+export interface Script {
+  /** The last step of the script; 0 if the run has none. The run may continue after it. */
+  length: number;
+  /** The injected faults and repairs, in the order of their steps. */
+  faults: Array<ScriptedFault>;
+  /** The steps at which playback pauses, in order. A step has at most one stop. */
+  stops: Array<Stop>;
+  /** The first violation of a safety property, if the script or the steps so far contain one. */
+  violation: Violation | null;
+  /**
+   * If an injected bug needs a restart and the failure model forbids restarts: the value of the
+   * parameter `crashes` that allows them.
+   */
+  allow_restarts: string | null;
+  /** True if the user has changed the run since it was opened from a link. */
+  is_changed: boolean;
+}
+
+/** An injected fault, or the repair of one. */
+export interface ScriptedFault {
+  step: number;
+  kind: FaultKind;
+  /** A short description: `p3 crashes`. */
+  title: string;
+}
+
 /** The result of one bounded search for a counterexample ([`SearchRound`]). */
 export interface Searched {
   /** The number of global states visited. */
@@ -1781,6 +1902,21 @@ export interface Side {
 
 /** The kind of state that the model checker searches for. */
 export type Sought = "violation" | { decision_other_than: number };
+
+/** A step of a run that has a caption. */
+export interface Stop {
+  step: number;
+  kind: StopKind;
+  /** The process at which the step happens, if it is known. */
+  process: number | null;
+  /** A few words: `p0 wins term 2`. */
+  title: string;
+  /** One or two sentences, or nothing. For a note: its whole text, which is never markup. */
+  caption: string;
+}
+
+/** The origin of a [`Stop`]. */
+export type StopKind = "caption" | "note" | "event" | "cause";
 
 /** A topic in the gallery's search index. */
 export interface Subject {
@@ -1841,6 +1977,8 @@ export interface TimerView {
   id: string;
   /** A description of the timer's purpose. */
   title: string;
+  /** The virtual time at which the timer was set, in microseconds. */
+  set: number;
   /** The virtual time at which the timer fires, in microseconds. */
   due: number;
 }
@@ -1883,6 +2021,12 @@ export type VerdictName = "holds" | "pending" | "violated" | "impossible" | "unk
 export interface View {
   /** The protocol's identifier in URLs. */
   protocol: string;
+  /** The protocol's display name. */
+  algorithm: string;
+  /** The views that open in the first and the second pane. */
+  opens: [ViewKind, ViewKind];
+  /** The protocol-specific parts of the row of actions. */
+  actions: ActionHints;
   /** The name of the lesson about this protocol. */
   lesson: string | null;
   /** The run's display name. */
@@ -1999,6 +2143,22 @@ export interface View {
   account: AccountView | null;
   /** A quantity plotted over time, if one of the properties sets a bound on it. */
   curve: CurveView | null;
+  /** The length, faults and stops of the run's script. */
+  script: Script;
+}
+
+/** A view with which a run can open. */
+export type ViewKind = "network" | "diagram" | "curve" | "program" | "log" | "processes" | "inspector" | "events";
+
+/** A violation of a safety property, with its cause. */
+export interface Violation {
+  step: number;
+  /** The display name of the property. */
+  property: string;
+  /** The cause in a few words, if one is recognized: `p4 voted twice in term 1`. */
+  cause: string | null;
+  /** An explanation of how the property came to be violated. */
+  explanation: string;
 }
 
 /** A message that announced a node's join or departure. */

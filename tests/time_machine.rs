@@ -46,6 +46,7 @@ fn normalized_view(session: &mut Session) -> RunView {
         can_undo: false,
         can_redo: false,
         warnings: Vec::new(),
+        script: Default::default(),
         ..view
     }
 }

@@ -178,7 +178,7 @@ fn termination_excuses_only_permanently_crashed_processes() {
         &["p4 is down, and still has to decide"],
     );
     let stop = "#v1/attempts?rule=appointed&crashes=stop&do=1:crash.4&at=12";
-    assert_verdict(stop, "termination", VerdictStatus::Holds, &["excused: p4"]);
+    assert_verdict(stop, "termination", VerdictStatus::Holds, &["exempt: p4"]);
     let later = "#v1/paxos?n=3&do=60:crash.0;crash.1;crash.2&at=62";
     assert_verdict(later, "termination", VerdictStatus::Holds, &["Every process has decided"]);
     let client = "#v1/pbft?do=5:crash.4&at=60";

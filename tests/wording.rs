@@ -31,8 +31,9 @@ const EXEMPT_PATHS: &[&str] = &[
     "gallery/topics.rs",
 ];
 
-/// Link and condition syntax, and a variable in a code sample.
-const EXEMPT_TEXTS: &[&str] = &["traitors.100", "traitors <=", "traitors =", "patience: setting"];
+/// Link and condition syntax, a variable in a code sample, and a list of lesson addresses.
+const EXEMPT_TEXTS: &[&str] =
+    &["traitors.100", "traitors <=", "traitors =", "patience: setting", "liars failures"];
 
 /// Returns the text without `code`, {placeholders} and words that are joined like link syntax.
 fn prose(text: &str) -> String {

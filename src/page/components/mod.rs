@@ -17,6 +17,7 @@ mod mark;
 mod panes;
 mod popover;
 mod quiz;
+mod stop;
 mod strip;
 mod tabs;
 mod ticks;
@@ -39,6 +40,7 @@ pub use popover::Popover;
 pub use quiz::{
     AnswerChoices, done_label, render_goal, render_success_status, use_condition_results,
 };
+pub use stop::stop_class;
 pub use strip::VerdictStrip;
 pub use tabs::Tabs;
 pub use ticks::{CheckedProcesses, process_checkbox};

@@ -1,7 +1,7 @@
 //! The track of the timeline: a slider with the script's faults above it and its stops on it.
 
 use super::branches::strip::BranchStrip;
-use crate::components::{format_tenths, timeline_slider_to};
+use crate::components::{format_tenths, stop_class, timeline_slider_to};
 use crate::context::use_page_context;
 use crate::platform::viewport::use_element_size;
 use crate::state::IdentityRc;
@@ -27,19 +27,6 @@ pub struct TrackProps {
     pub end: u32,
     /// False if the faults and stops must stay hidden.
     pub shows_script: bool,
-}
-
-/// Returns the classes of the marker of the stop with this index.
-pub fn stop_class(view: &RunView, index: usize) -> Classes {
-    let script = &view.script;
-    let current = script.current_stop(view.step);
-    let is_cause = script.stops.get(index).is_some_and(|stop| stop.kind == StopKind::Cause);
-    classes!(
-        "stop",
-        is_cause.then_some("cause"),
-        (Some(index) == current).then_some("now"),
-        (Some(index) < current).then_some("past")
-    )
 }
 
 /// Shortens a text to a label, and returns it with its width in pixels.

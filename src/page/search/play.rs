@@ -1,10 +1,9 @@
 //! The Play tab of a run: its title or the cause of its violation, its stops, and the search.
 
 use super::form::{SearchForm, explain_counterexample};
-use crate::components::icons;
+use crate::components::{icons, stop_class};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
-use crate::run::track::stop_class;
 use crate::session::SessionHandle;
 use crate::state::outcome::RunOutcome;
 use crate::state::{IdentityRc, PageAction, PageState, current_branch_id};

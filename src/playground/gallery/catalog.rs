@@ -259,7 +259,8 @@ mod tests {
     #[test]
     fn raft_opens_with_a_leader_that_can_crash_and_restart() {
         let (_, catalog) = english();
-        let mut run = crate::open(&catalog.algorithm("raft").unwrap().link).unwrap();
+        let link = crate::Link::read(&catalog.algorithm("raft").unwrap().link).unwrap();
+        let mut run = crate::open_at_link_step(link).unwrap();
         let log = run.view(Language::English).ledger.unwrap();
         assert!(!log.rows.is_empty());
         let leader = log.holders.iter().find(|holder| holder.leads).unwrap().process;

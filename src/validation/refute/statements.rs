@@ -34,7 +34,7 @@ type Predicate = fn(ProcessStatus, bool) -> bool;
 const STATES: [(PhrasePattern, Predicate); 9] = [
     (Before(" crashed permanently"), |life, _| life == ProcessStatus::Stopped),
     (After("crashed permanently "), |life, _| life == ProcessStatus::Stopped),
-    (After("and so excused: "), |life, _| life == ProcessStatus::Stopped),
+    (After("and so exempt: "), |life, _| life == ProcessStatus::Stopped),
     (Before(" down"), |life, _| life.is_down()),
     (Before(" is down"), |life, _| life.is_down()),
     (Before(" paused"), |life, _| life == ProcessStatus::Paused),
