@@ -136,6 +136,7 @@ test("ten figures shift the layout by less than 0.1, and only those near the scr
 test("a figure far off screen releases its engine, and returns with the reader's run", async (t) => {
   const { open } = await article(t, PAXOS, { gap: "<br>".repeat(400) });
   const page = await open("article.html");
+  await page.locator("bivalent-run:defined").waitFor();
   const crashed = await page.evaluate(() => document.querySelector("bivalent-run").command({ act: { act: "crash.1" } }));
   await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
   await until(async () => (await frames(page)).length === 0, "the engine to be released");
