@@ -4,7 +4,7 @@ use super::{CODE, Own};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{BuiltInScenario, Protocol, Scenario};
 use bivalent_language::{EXAMPLES, Example};
-use bivalent_wire::fragment::pack;
+use bivalent_wire::fragment::{pack, unpack};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use std::sync::OnceLock;
@@ -153,14 +153,17 @@ pub fn in_language(scenario: &Scenario, language: Language) -> Scenario {
         return scenario;
     }
     let code = scenario.settings.text_value(&CODE);
+    if code.is_empty() {
+        return scenario;
+    }
+    let Ok(source) = unpack(code) else { return scenario };
     let texts = |language| {
         let both = move |one: &'static Example| {
             [Some(one.source(language)), one.exercise_source(language)]
         };
         EXAMPLES.iter().flat_map(both)
     };
-    let same =
-        texts(Language::English).position(|text| text.is_some_and(|text| pack(&text) == code));
+    let same = texts(Language::English).position(|text| text.as_ref() == Some(&source));
     if let Some(text) = same.and_then(|index| texts(language).nth(index)).flatten() {
         let set = scenario.set(CODE.name, &pack(&text));
         debug_assert!(set.is_ok(), "{set:?}");
