@@ -6,23 +6,39 @@ use bivalent::flp::{
     FlpAdversary, GameRecord, GameStatus, Valence, actions_to_pause_only, run_to_critical_step,
     suggest_silent_process,
 };
+use bivalent::protocols::AnyProtocol;
 use bivalent::protocols::attempts::Attempts;
 use bivalent::protocols::ben_or::BenOr;
 use bivalent::protocols::chandra_toueg::ChandraToueg;
 use bivalent::protocols::dls::Dls;
-use bivalent::protocols::initially_dead::InitiallyDead;
 use bivalent::protocols::paxos::Paxos;
 use bivalent::protocols::paxos::messages::Input;
-use bivalent::protocols::primary_backup::PrimaryBackup;
-use bivalent::protocols::register::Register;
 use bivalent::run::{ProtocolText, TimeMachine};
 use bivalent::sim::{Action, Engine, NullObserver, ProcessId};
 
 fn start<P: ProtocolText + Default>(set: &[(&str, &str)]) -> Engine<P::Process> {
-    let mut scenario = P::default().default_scenario();
+    start_protocol(P::default(), set)
+}
+
+fn start_protocol<P: ProtocolText>(protocol: P, set: &[(&str, &str)]) -> Engine<P::Process> {
+    let mut scenario = protocol.default_scenario();
     set.iter().for_each(|(name, value)| scenario.set(name, value).expect("it can be set"));
-    let machine = TimeMachine::new(P::default(), &scenario).expect("nothing is asked of it");
+    let machine = TimeMachine::new(protocol, &scenario).expect("nothing is asked of it");
     machine.engine().clone()
+}
+
+/// Plays up to `stages` stages of the game on three processes, and returns its status.
+///
+/// With `AnyProtocol` this runs the same optimised code as the app.
+fn play(protocol: &str, stages: u32, set: &[(&str, &str)]) -> GameStatus {
+    let protocol = AnyProtocol::from_name(protocol).expect("the protocol exists");
+    match FlpAdversary::new(&protocol, &start_protocol(protocol, &[&[("n", "3")], set].concat())) {
+        Ok(mut proof) => (0..stages)
+            .map(|_| proof.play_stage())
+            .find(|status| *status != GameStatus::Bivalent)
+            .unwrap_or(GameStatus::Bivalent),
+        Err(status) => status,
+    }
 }
 
 #[test]
@@ -87,38 +103,21 @@ fn ben_or_chandra_toueg_and_dls_stay_undecided_under_the_adversary() {
 
 #[test]
 fn adversary_blocks_primary_backup_but_not_a_quorum_register() {
-    fn ending<P: ProtocolText + Default>(seed: u32) -> GameStatus {
-        let start = start::<P>(&[("n", "3"), ("seed", &seed.to_string())]);
-        match FlpAdversary::new(&P::default(), &start) {
-            Ok(mut proof) => (0..100)
-                .map(|_| proof.play_stage())
-                .find(|ending| *ending != GameStatus::Bivalent)
-                .unwrap_or(GameStatus::Bivalent),
-            Err(ending) => ending,
-        }
-    }
     for seed in 0..20 {
-        let answered = ending::<Register>(seed);
+        let seed = seed.to_string();
+        let answered = play("register", 100, &[("seed", &seed)]);
         assert!(
             matches!(answered, GameStatus::Disagreement | GameStatus::Univalent(_)),
             "seed {seed}: {answered:?}"
         );
-        assert_eq!(ending::<PrimaryBackup>(seed), GameStatus::Blocked(ProcessId(0)), "seed {seed}");
+        let blocked = play("primary-backup", 100, &[("seed", &seed)]);
+        assert_eq!(blocked, GameStatus::Blocked(ProcessId(0)), "seed {seed}");
     }
 }
 
 #[test]
 fn flawed_consensus_attempts_block_split_or_settle() {
-    let attempt = |rule| match FlpAdversary::new(
-        &Attempts,
-        &start::<Attempts>(&[("n", "3"), ("rule", rule)]),
-    ) {
-        Ok(mut proof) => (0..100)
-            .map(|_| FlpAdversary::<Attempts>::play_stage(&mut proof))
-            .find(|ending| *ending != GameStatus::Bivalent)
-            .unwrap_or(GameStatus::Bivalent),
-        Err(ending) => ending,
-    };
+    let attempt = |rule| play("attempts", 100, &[("rule", rule)]);
     assert_eq!(attempt("appointed"), GameStatus::Blocked(ProcessId(0)));
     assert_eq!(attempt("all-but-one"), GameStatus::Disagreement);
     assert_eq!(attempt("first"), GameStatus::Disagreement);
@@ -129,16 +128,7 @@ fn flawed_consensus_attempts_block_split_or_settle() {
 /// run.
 #[test]
 fn initially_dead_algorithm_is_blocked_by_a_later_crash() {
-    let mut proof = FlpAdversary::new(&InitiallyDead, &start::<InitiallyDead>(&[("n", "3")]));
-    let ending = proof.as_mut().map_or_else(
-        |ending| *ending,
-        |proof| {
-            (0..50)
-                .map(|_| proof.play_stage())
-                .find(|it| *it != GameStatus::Bivalent)
-                .expect("it ends")
-        },
-    );
+    let ending = play("initially-dead", 50, &[]);
     assert!(matches!(ending, GameStatus::Blocked(_)), "{ending:?}");
 }
 
