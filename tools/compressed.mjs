@@ -19,6 +19,7 @@ const LEAST = 2000;
 /** @param {string} path */
 async function write(path) {
   const bytes = await readFile(path);
+  if (bytes.length < LEAST) return;
   const packed = { br: await compress(bytes), gz: await promisify(gzip)(bytes, { level: 9 }) };
   // Node writes the system into this field of the header.
   packed.gz[9] = 255;

@@ -8,5 +8,3 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 compile_raster
 wasm-bindgen --target=web --no-typescript --remove-name-section --out-name=raster \
     --out-dir="$TRUNK_STAGING_DIR" target/wasm32-unknown-unknown/page/raster.wasm
-module=$TRUNK_STAGING_DIR/raster_bg.wasm
-wasm-opt -Oz "$module" -o "$module"
