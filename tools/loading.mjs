@@ -41,7 +41,7 @@ async function packed(path) {
     const isPacked = extname(path) === ".png";
     // The build leaves most files compressed beside themselves.
     const body = isPacked ? bytes : await readFile(`${path}.br`).catch(() => compress(bytes));
-    const gzipBytes = isPacked ? bytes.length : gzipSync(bytes, { level: 9 }).length;
+    const gzipBytes = (isPacked ? bytes : await readFile(`${path}.gz`).catch(() => gzipSync(bytes, { level: 9 }))).length;
     compressed.set(path, { body, gzipBytes, encoding: isPacked ? undefined : "br" });
   }
   return compressed.get(path);
@@ -99,11 +99,22 @@ async function use(page, link) {
   await process.and(page.locator(".status-crashed")).waitFor();
 }
 
-/** Opens a link in a new browser profile: the bytes that travel, and the milliseconds that pass, until it can be used. */
-export async function load(browser, root, link, isSlow = false) {
+/** Creates a profile with nothing cached or compiled. */
+async function newProfile(browser, options) {
+  const context = await browser.newContext(options);
+  return { newPage: () => context.newPage(), release: () => context.close() };
+}
+
+/**
+ * Opens a link with an empty cache. Returns the bytes sent and the milliseconds until it can be used.
+ * `profileFor` has the signature of `borrow` in tests/browser/profiles.mjs.
+ */
+export async function load(browser, root, link, { isSlow = false, profileFor = newProfile } = {}) {
   const { url, sent, gzipped, close } = await far(root, isSlow);
-  const context = await browser.newContext({ serviceWorkers: "block" });
-  const page = await context.newPage();
+  const profile = await profileFor(browser, { viewport: { width: 1280, height: 720 }, serviceWorkers: "block" }, url, root);
+  const page = await profile.newPage();
+  // Preparing a profile may have fetched files.
+  for (const sizes of [sent, gzipped]) sizes.clear();
   // Files without a compressed copy are compressed on demand.
   page.setDefaultTimeout(60_000);
   const began = performance.now();
@@ -111,7 +122,7 @@ export async function load(browser, root, link, isSlow = false) {
   await use(page, link);
   const took = performance.now() - began;
   const [bytes, gzipBytes] = [sent, gzipped].map((sizes) => [...sizes.values()].reduce((sum, size) => sum + size, 0));
-  await context.close();
+  await profile.release();
   close();
   return { bytes, gzipBytes, took, sent };
 }
@@ -133,7 +144,7 @@ async function main() {
     const found = builds.map(() => []);
     // Turn and turn about, so that a busy moment hits all builds.
     for (let round = 0; round < Number(values.rounds); round++) {
-      for (const [place, build] of builds.entries()) found[place].push(await load(browser, build, link, true));
+      for (const [place, build] of builds.entries()) found[place].push(await load(browser, build, link, { isSlow: true }));
     }
     const cells = found.map((loads) => {
       const thousands = (key, digits) => (median(loads.map((load) => load[key])) / 1000).toFixed(digits).padStart(5);

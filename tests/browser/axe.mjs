@@ -2,13 +2,16 @@
 // by the debugger's protocol, which the page's security policy does not concern.
 
 import assert from "node:assert/strict";
-import axe from "axe-core";
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+
+const source = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 const tags = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
 
 /** Fails with one line for each element that breaks a rule. */
 export async function accessible(page) {
-  await page.evaluate(axe.source);
+  await page.evaluate(source);
   const violations = await page.evaluate(async (values) => {
     // All rules run, but axe describes only the elements that fail.
     const options = { runOnly: { type: "tag", values }, resultTypes: ["violations"] };

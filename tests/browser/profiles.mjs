@@ -1,4 +1,4 @@
-// A pool of Chromium profiles that the tests of one file reuse.
+// A pool of Chromium profiles that the tests of one process reuse.
 //
 // A new profile starts a renderer process and compiles the WebAssembly again, which is a third of the cost of opening
 // the page. A pooled profile keeps both alive in a background tab. Each test still gets a new tab and empty storage.

@@ -7,6 +7,7 @@ import { test } from "node:test";
 import { launch } from "../../tools/chromium.mjs";
 import { KINDS, load } from "../../tools/loading.mjs";
 import { SMALL_ENGINES } from "../../www/engines.js";
+import { SHARE_PROCESS, borrow } from "./profiles.mjs";
 import { dist } from "./support.mjs";
 
 /** The limits in bytes, with Brotli. New features must fit within them. */
@@ -25,13 +26,13 @@ const names = new Set(
 );
 
 test("no link downloads more than its limit", async (t) => {
-  const browser = await launch();
+  const browser = await launch(SHARE_PROCESS);
   t.after(() => browser.close());
   const links = [...names].flatMap((name) => [`#v1/${name}`, `embed.html?embed=1#v1/${name}`]);
   const small = SMALL_ENGINES.overlays.flatMap((name) => [`#v1/${name}?n=8`, `embed.html?embed=1#v1/${name}?n=8`]);
   for (const link of new Set([...Object.values(KINDS), ...links, ...small])) {
     await t.test(link || "home page", async (t) => {
-      const { bytes, sent } = await load(browser, dist, link);
+      const { bytes, sent } = await load(browser, dist, link, { profileFor: borrow });
       const table = [...sent].map(([name, size]) => `${String(size).padStart(8)}  ${name}`);
       t.diagnostic(`${bytes} bytes`);
       assert.ok(bytes <= limitOf(link), `${bytes} bytes of at most ${limitOf(link)}\n${table.join("\n")}`);

@@ -26,7 +26,7 @@ const graphics = ["--use-angle=swiftshader", "--enable-unsafe-swiftshader"];
 
 const running = new Map();
 
-/** The browser of this name, which all tests of a file share: each has profiles of its own in it. */
+/** The browser of this name, which all tests of a process share: each has profiles of its own in it. */
 function shared(name, start) {
   if (!running.has(name)) running.set(name, start());
   return running.get(name);
@@ -128,10 +128,9 @@ export async function chromium(t, { base = "/", root = dist, friends = [], card 
       }
     }, options.panels ?? "diagram inspector tabs");
     if (!options.light) await page.addInitScript(useFullPage, FULL_PROGRAM);
-    await page.exposeFunction("bivalentTestFault", (text) => page.faults.push(text));
     await page.addInitScript(() => {
       addEventListener("securitypolicyviolation", ({ violatedDirective, blockedURI }) =>
-        globalThis.bivalentTestFault(`policy: ${violatedDirective} blocked ${blockedURI}`),
+        console.error(`policy: ${violatedDirective} blocked ${blockedURI}`),
       );
     });
     page.on("console", (message) => {
