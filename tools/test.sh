@@ -1,14 +1,18 @@
 #!/usr/bin/env bash
-# Runs every check, cheapest first, and stops at the first failure. The browsers are installed and the
-# page is built in the background, so that no core is idle.
+# Runs every check, cheapest first, and stops at the first failure. The page is built and tested in the
+# background, so that no core is idle.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/setup.sh
 
+# Incremental compilation only costs time in a single build.
+export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0}
+export RUSTC_WRAPPER=${RUSTC_WRAPPER:-$PWD/tools/rustc.sh}
+
 began=$SECONDS
 current=
 times=()
-# The process group of the background build, if one is running.
+# The process group of the background job, if one is running.
 building=
 
 finish() {
@@ -40,6 +44,7 @@ in_background() {
 # await PID COMMAND: waits for a command that runs in the background, and prints its log.
 await() {
     local status=0
+    ! kill -0 "$1" 2>/dev/null || say "Still running; see target/$2.log."
     wait "$1" || status=$?
     [ "$1" != "$building" ] || building=
     cat "target/$2.log"
@@ -79,6 +84,7 @@ compile_tests() {
 }
 
 # Tests marked #[ignore] need an external data set, and run only if it is present.
+# The low priority leaves these tests the time that the browser tests spend waiting.
 tests() {
     local options=("${workspace[@]}" --exclude bivalent-web --lib --bins --tests --no-fail-fast)
     local data=../shared/data/histories nextest=default libtest=
@@ -88,19 +94,15 @@ tests() {
         say "Skipping the tests that need $data."
     fi
     if command -v cargo-nextest >/dev/null; then
-        cargo nextest run "${options[@]}" --run-ignored "$nextest"
+        nice cargo nextest run "${options[@]}" --run-ignored "$nextest"
     else
-        cargo test "${options[@]}" -- $libtest
+        nice cargo test "${options[@]}" -- $libtest
     fi
 }
 
-static_folder() {
-    bash tools/dist.sh
-}
-
 docs() {
-    cargo test "${workspace[@]}" --exclude bivalent-web --doc --quiet
-    RUSTDOCFLAGS="-D warnings" cargo doc "${workspace[@]}" --no-deps
+    nice cargo test "${workspace[@]}" --exclude bivalent-web --doc --quiet
+    RUSTDOCFLAGS="-D warnings" nice cargo doc "${workspace[@]}" --no-deps
 }
 
 # Checks that every crate can be packaged. The other checks have compiled them already.
@@ -108,13 +110,15 @@ packages() {
     cargo package --workspace --no-verify --allow-dirty --offline --quiet
 }
 
-browser_tests() {
+node_test() {
     find_browsers
-    local reports=(--test-reporter=spec --test-reporter-destination=stdout
-        --test-reporter=./tests/browser/slowest.mjs --test-reporter-destination=stdout)
-    node --test --test-concurrency=2 "${reports[@]}" tests/browser/*.test.mjs
-    # These tests measure time, so they must not share the cores.
-    node --test --test-concurrency=1 "${reports[@]}" tests/browser/alone/*.test.mjs
+    node --test --test-reporter=spec --test-reporter-destination=stdout \
+        --test-reporter=./tests/browser/slowest.mjs --test-reporter-destination=stdout "$@"
+}
+
+browser_tests() {
+    bash tools/dist.sh
+    node_test --test-concurrency=2 tests/browser/shards/*.test.mjs
 }
 
 check "tools" tools
@@ -127,16 +131,17 @@ check "scripts" scripts
 check "lints" cargo clippy "${workspace[@]}" --all-targets -- -D warnings
 check "compiling the tests" compile_tests
 check "compiling the page" await "$building" page_programs
+check "installing the browsers" await "$installing" need_browsers
 # Compiling the tests has also built the command.
 export BIVALENT=$PWD/target/debug/bivalent
-in_background static_folder
+in_background browser_tests
 building=$!
 check "tests" tests
 check "documentation" docs
 check "packages" packages
-check "building dist/" await "$building" static_folder
-check "installing the browsers" await "$installing" need_browsers
-check "browser tests" browser_tests
+check "dist/ and browser tests" await "$building" browser_tests
+# These tests measure time, so they must not share the cores.
+check "browser timing tests" node_test --test-concurrency=1 tests/browser/alone/*.test.mjs
 
 printf '\nAll checks passed in %s s:\n' "$((SECONDS - began))"
 printf '%s\n' "${times[@]}" | sort -rn
