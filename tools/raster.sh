@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Called by tools/staged.sh: builds the PNG renderer, src/raster/, as a separate program. It is larger
-# than the page, so it is downloaded only for an export.
+# than the page, so it is downloaded only for an export. wasm-opt makes it neither faster nor smaller
+# when compressed.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/setup.sh
