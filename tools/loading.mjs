@@ -11,6 +11,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
+import { create } from "../tests/browser/profiles.mjs";
 import { launch } from "./chromium.mjs";
 import { types } from "./serve.mjs";
 import { compress } from "./sizes.mjs";
@@ -99,17 +100,11 @@ async function use(page, link) {
   await process.and(page.locator(".status-crashed")).waitFor();
 }
 
-/** Creates a profile with nothing cached or compiled. */
-async function newProfile(browser, options) {
-  const context = await browser.newContext(options);
-  return { newPage: () => context.newPage(), release: () => context.close() };
-}
-
 /**
  * Opens a link with an empty cache. Returns the bytes sent and the milliseconds until it can be used.
- * `profileFor` has the signature of `borrow` in tests/browser/profiles.mjs.
+ * `profileFor` is `create` or, where the time does not matter, `borrow`.
  */
-export async function load(browser, root, link, { isSlow = false, profileFor = newProfile } = {}) {
+export async function load(browser, root, link, { isSlow = false, profileFor = create } = {}) {
   const { url, sent, gzipped, close } = await far(root, isSlow);
   const profile = await profileFor(browser, { viewport: { width: 1280, height: 720 }, serviceWorkers: "block" }, url, root);
   const page = await profile.newPage();
