@@ -40,7 +40,8 @@ test("a bug that crash-stop rules out is found once restarts are allowed, and is
   await accessible(page);
 
   const end = await page.locator(".where").innerText();
-  await page.locator(".speed select").selectOption({ label: "Very fast" });
+  // One frame could play the whole counterexample at this speed, and must not go further.
+  await page.locator(".speed select").selectOption({ label: "Fastest" });
   await page.getByRole("button", { name: "Replay without the bug" }).click();
   await page.getByRole("heading", { name: "Replay without the bug" }).waitFor();
   await page.locator(".where").getByText(end, { exact: true }).waitFor();

@@ -207,7 +207,9 @@ impl SessionHandle {
         match action {
             PacingDecision::Wait => {}
             PacingDecision::Steps(steps) => {
-                let steps = self.next_pause().map_or(steps, |pause| steps.min(pause - view.step));
+                // A slow frame takes several steps, which must not pass the end of the playback.
+                let end = self.next_pause().or(self.player.borrow().stop_at);
+                let steps = end.map_or(steps, |end| steps.min(end.saturating_sub(view.step)));
                 let request_id =
                     self.send_request(Command::Until { until: StopCondition::Violation, steps });
                 self.player.borrow_mut().playback.pending_request = Some(request_id);
