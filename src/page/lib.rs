@@ -27,6 +27,7 @@
 //! | `shell` | header, layout, dialogs, keyboard shortcuts |
 //! | `app` | the root component of the page |
 //! | `embed` | the root component of an embed |
+//! | `tests` | tests that span several modules |
 
 mod app;
 mod components;
@@ -46,11 +47,12 @@ mod session;
 mod share;
 mod shell;
 mod state;
+#[cfg(test)]
+mod tests;
 mod texts;
 
 pub use bivalent_draw::link_id_spaces;
 pub use components::link_all_views;
-pub use state::pacing;
 
 use platform::browser;
 use yew::BaseComponent;

@@ -1,6 +1,6 @@
 //! Tests playback timing against the real worker, with a frame every 16 ms.
 
-use bivalent_page::pacing::{NORMAL_SPEED_INDEX, PLAYBACK_SPEEDS, PacingDecision, Playback};
+use crate::state::pacing::{NORMAL_SPEED_INDEX, PLAYBACK_SPEEDS, PacingDecision, Playback};
 use bivalent_playground as session;
 use bivalent_playground::worker::Worker;
 use bivalent_wire::words::Language;
