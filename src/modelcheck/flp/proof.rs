@@ -109,12 +109,19 @@ pub struct FlpAdversary<P: ProtocolText> {
     pub game: GameRecord<<P::Process as Process>::Input>,
 }
 
-/// An enabled event: when it became enabled, the process at which it occurs, and its sender.
+/// A pending event: when it was scheduled, the process at which it occurs, and its sender.
 struct PendingEvent<P: Process> {
     since: u32,
     at: ProcessId,
     from: ProcessId,
     action: ActionOf<P>,
+}
+
+/// Returns the pending events that can occur now.
+fn enabled_events<P: Process>(engine: &Engine<P>) -> Vec<PendingEvent<P>> {
+    let mut events = pending_events(engine);
+    events.retain(|one| engine.check_action(&one.action).is_ok());
+    events
 }
 
 fn pending_events<P: Process>(engine: &Engine<P>) -> Vec<PendingEvent<P>> {
@@ -142,8 +149,7 @@ fn pending_events<P: Process>(engine: &Engine<P>) -> Vec<PendingEvent<P>> {
             action: choice(option),
         })
     });
-    let all = messages.chain(timers).chain(choices);
-    all.filter(|one| engine.check_action(&one.action).is_ok()).collect()
+    messages.chain(timers).chain(choices).collect()
 }
 
 /// Returns deciding runs in which `silent` takes no step. It tries orders that favour no process
@@ -178,9 +184,10 @@ fn run_to_decision<P: ProtocolText>(
     let mut observer = DecisionObserver::new(protocol, u32::MAX / 2);
     let mut trace = Vec::new();
     for _ in 0..MAX_STEPS_TO_DECISION {
-        let others = pending_events(&engine).into_iter().filter(|one| one.at != silent);
+        let mut others = pending_events(&engine);
+        others.retain(|one| one.at != silent);
         // Messages come before timeouts, and events that involve `first` before the others.
-        let next = others.min_by_key(|one| {
+        let priority = |one: &PendingEvent<_>| {
             let rank = match one.action {
                 Action::Choose(_, option) if option == u32::from(newest) => 0,
                 Action::Fire(_) => 2,
@@ -188,7 +195,15 @@ fn run_to_decision<P: ProtocolText>(
             };
             let age = if newest { u32::MAX - one.since } else { one.since };
             (rank, ![one.at, one.from].map(Some).contains(&first), age)
-        })?;
+        };
+        // Each check searches the message buffer, so only the best candidate is checked.
+        let next = loop {
+            let best = (0..others.len()).min_by_key(|index| priority(&others[*index]))?;
+            let candidate = others.remove(best);
+            if engine.check_action(&candidate.action).is_ok() {
+                break candidate;
+            }
+        };
         trace.push(next.action.clone());
         engine.intervene(next.action, &mut observer);
         if let Some(value) = observer.decided {
@@ -242,7 +257,7 @@ impl<P: ProtocolText> FlpAdversary<P> {
     /// Plays one stage of the FLP construction: moves to a configuration in which the oldest
     /// undelivered event preserves bivalence, then delivers that event.
     pub fn play_stage(&mut self) -> GameStatus {
-        let all = pending_events(&self.engine);
+        let all = enabled_events(&self.engine);
         let Some(oldest) = all.into_iter().min_by_key(|one| one.since) else {
             return GameStatus::Bivalent;
         };
@@ -297,7 +312,7 @@ impl<P: ProtocolText> FlpAdversary<P> {
         let before = &configurations[low.0];
         // A step of `p` leaves the runs without `p` valid. A step of another process becomes the
         // first step of such a run.
-        let is_own = pending_events(before).iter().any(|one| one.action == *step && one.at == p);
+        let is_own = enabled_events(before).iter().any(|one| one.action == *step && one.at == p);
         let until = if is_own { high.0 } else { low.0 };
         if !is_own {
             high.1.trace.insert(0, step.clone());
@@ -323,7 +338,7 @@ impl<P: ProtocolText> FlpAdversary<P> {
     }
 
     fn apply(&mut self, action: ActionOf<P::Process>) {
-        let all = pending_events(&self.engine);
+        let all = enabled_events(&self.engine);
         if let Some(one) = all.iter().find(|one| one.action == action) {
             self.game.steps[one.at.0 as usize] += 1;
             // Events that were pending before the game began have smaller numbers.
