@@ -11,7 +11,7 @@ need_npm
 
 # Trunk finds tools on its own PATH, which a hook cannot change.
 trunk_finds() { (PATH=$trunk_path && command -v "$1" >/dev/null); }
-hint='start Trunk with PATH="$PWD/.tools/bin:$PWD/node_modules/.bin:$PATH"'
+hint='start Trunk with PATH="$PWD/.tools/bin:$PATH"'
 
 trunk_finds wasm-bindgen || install_official_wasm_bindgen
 version=$(wasm_bindgen_version)
@@ -19,5 +19,3 @@ if ! (PATH=$trunk_path && has_version wasm-bindgen "$version"); then
     need_wasm_bindgen
     die "wasm-bindgen $version is not the first on the PATH: use \`make play\`, or $hint"
 fi
-[ "$TRUNK_PROFILE" != release ] || trunk_finds wasm-opt ||
-    die "wasm-opt is not on the PATH: use \`make dist\`, or $hint"
