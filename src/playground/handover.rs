@@ -50,7 +50,7 @@ impl SmallWorker {
     /// Returns a handover if the request needs the full engine. The state is then unchanged.
     pub fn handle(&mut self, request: Request) -> Result<Response, Box<Handover>> {
         let command = request.command.clone();
-        let response = self.worker.respond(request);
+        let response = self.worker.respond(request, Worker::execute_basic);
         match &response.answer {
             // Only the full engine knows whether a link is invalid.
             Answer::Error { message } if command.opens() || message == NOT_LINKED => {

@@ -5,7 +5,7 @@ use super::{
     ConditionFacts, Link, LinkError, OpenError, Session, first_link, import, open_at_link_step,
     restore, salvage,
 };
-use crate::parts::{FULL, OVERLAYS, Part, RUNS, protocols};
+use crate::parts::{HISTORIES, OVERLAYS, Part, RUNS, protocols};
 use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::{OverlayLink, OverlaySession};
 use bivalent_wire::Answer;
@@ -44,7 +44,7 @@ impl Document {
             return Ok(Self::overlay(OverlaySession::of(OverlayLink::of_fragment(&fragment)?)));
         }
         if fragment.name() == lab::NAME {
-            check_linked(&FULL)?;
+            check_linked(&HISTORIES)?;
             return Ok(Self::Lab(Box::new(HistoryEditor::of_fragment(&fragment)?)));
         }
         check_linked(&RUNS)?;
@@ -62,7 +62,7 @@ impl Document {
                 Ok(Self::overlay(OverlaySession::mend(link)?))
             }
             Some(fragment) if fragment.name() == lab::NAME => {
-                check_linked(&FULL)?;
+                check_linked(&HISTORIES)?;
                 Ok(Self::Lab(Box::new(HistoryEditor::mend(&fragment)?)))
             }
             _ => {
@@ -117,7 +117,7 @@ impl Document {
                 OVERLAYS.require(overlay).act(act).map_err(|error| error.explain(language))
             }
             Self::Lab(editor) => {
-                FULL.require(editor).act(act).map_err(|error| error.explain(language))
+                HISTORIES.require(editor).act(act).map_err(|error| error.explain(language))
             }
         }
     }
@@ -133,7 +133,7 @@ impl Document {
             match self {
                 Self::Run(run) => RUNS.require(run).set_figure(figure),
                 Self::Overlay(overlay) => OVERLAYS.require(overlay).set_figure(figure),
-                Self::Lab(editor) => FULL.require(editor).set_figure(figure),
+                Self::Lab(editor) => HISTORIES.require(editor).set_figure(figure),
             }
             return Ok(());
         }
@@ -154,7 +154,7 @@ impl Document {
         match self {
             Self::Run(run) => RUNS.require(run).undo(),
             Self::Overlay(overlay) => OVERLAYS.require(overlay).undo(),
-            Self::Lab(editor) => FULL.require(editor).undo(),
+            Self::Lab(editor) => HISTORIES.require(editor).undo(),
         }
     }
 
@@ -163,7 +163,7 @@ impl Document {
         match self {
             Self::Run(run) => RUNS.require(run).redo(),
             Self::Overlay(overlay) => OVERLAYS.require(overlay).redo(),
-            Self::Lab(editor) => FULL.require(editor).redo(),
+            Self::Lab(editor) => HISTORIES.require(editor).redo(),
         }
     }
 
@@ -173,7 +173,7 @@ impl Document {
         let record = match self {
             Self::Run(run) => lab::to_recorded_history(RUNS.require(run).history()),
             Self::Overlay(_) => return None,
-            Self::Lab(editor) => FULL.require(editor).record(),
+            Self::Lab(editor) => HISTORIES.require(editor).record(),
         };
         Some(record).filter(|record| !record.is_empty())
     }
@@ -185,7 +185,7 @@ impl Document {
             Self::Overlay(overlay) => Answer::Overlay(OverlayAnswer::View(Box::new(
                 OVERLAYS.require(overlay).view(language),
             ))),
-            Self::Lab(editor) => Answer::Lab(Box::new(FULL.require(editor).view(language))),
+            Self::Lab(editor) => Answer::Lab(Box::new(HISTORIES.require(editor).view(language))),
         }
     }
 
@@ -194,7 +194,7 @@ impl Document {
         match self {
             Self::Run(run) => RUNS.require(run).link().write_as(form),
             Self::Overlay(overlay) => OVERLAYS.require(overlay).link().write_as(form),
-            Self::Lab(editor) => FULL.require(editor).link(form),
+            Self::Lab(editor) => HISTORIES.require(editor).link(form),
         }
     }
 
@@ -203,7 +203,7 @@ impl Document {
         match self {
             Self::Run(run) => RUNS.require(run).keep(),
             Self::Overlay(overlay) => OVERLAYS.require(overlay).link().write(),
-            Self::Lab(editor) => FULL.require(editor).link(LinkEncoding::Readable),
+            Self::Lab(editor) => HISTORIES.require(editor).link(LinkEncoding::Readable),
         }
     }
 
@@ -215,7 +215,7 @@ impl Document {
             Self::Overlay(overlay) => {
                 ConditionFacts::of_overlay(OVERLAYS.require(overlay).view(language))
             }
-            Self::Lab(editor) => ConditionFacts::of_lanes(FULL.require(editor).statuses()),
+            Self::Lab(editor) => ConditionFacts::of_lanes(HISTORIES.require(editor).statuses()),
         }
     }
 

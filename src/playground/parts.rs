@@ -7,13 +7,13 @@ pub use bivalent_protocols::parts as protocols;
 pub static RUNS: Part = Part::optional();
 /// The overlay networks.
 pub static OVERLAYS: Part = Part::optional();
-/// Code that only the full engine has: histories, the search, tasks, imports, exports and the gallery.
-pub static FULL: Part = Part::optional();
+/// Histories of operations, which only the full engine opens.
+pub static HISTORIES: Part = Part::optional();
 
 pub fn link_all() {
     protocols::link_all();
     bivalent_draw::link_id_spaces();
     RUNS.link();
     OVERLAYS.link();
-    FULL.link();
+    HISTORIES.link();
 }

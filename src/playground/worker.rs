@@ -5,7 +5,7 @@
 //! browser's `postMessage`) lives elsewhere.
 
 use crate::export::{Rasterizer, export, export_history, export_overlay, link_svg, session_svg};
-use crate::parts::{FULL, OVERLAYS};
+use crate::parts::OVERLAYS;
 use crate::{Condition, Document, Link, OpenError, Session, failure_table_row, gallery, task};
 use bivalent_protocols::own::compile_errors;
 use bivalent_wire::fragment::LinkEncoding;
@@ -22,12 +22,6 @@ const EVENT_WINDOW: u32 = 512;
 /// The error for a command that needs the full engine.
 pub(crate) const NOT_LINKED: &str = "this command needs the full engine";
 
-/// Executes a command whose code is linked only into the full engine.
-#[inline(always)]
-fn full(execute: impl FnOnce() -> Result<Answer, String>) -> Result<Answer, String> {
-    if FULL.is_linked() { execute() } else { Err(NOT_LINKED.to_owned()) }
-}
-
 #[derive(Default)]
 pub struct Worker {
     opened: Option<Document>,
@@ -43,13 +37,17 @@ impl Worker {
 
     /// Executes one request and passes the response to `send`.
     pub fn handle(&mut self, request: Request, send: &mut dyn FnMut(Response)) {
-        send(self.respond(request));
+        send(self.respond(request, Self::execute));
     }
 
-    pub(crate) fn respond(&mut self, request: Request) -> Response {
+    pub(crate) fn respond(
+        &mut self,
+        request: Request,
+        execute: fn(&mut Self, Command) -> Result<Answer, String>,
+    ) -> Response {
         let Request { id, command, lacks } = request;
         let before = lacks.and_then(|_| self.log_identity());
-        let answer = self.execute(command);
+        let answer = execute(self, command);
         let answer = answer.unwrap_or_else(|message| Answer::Error { message });
         let shows_run = matches!(answer, Answer::View(_) | Answer::Ran { .. });
         let news = lacks.filter(|_| shows_run).and_then(|lacks| self.log_update(before, lacks));
@@ -87,22 +85,75 @@ impl Worker {
         Some(LogUpdate { changed, events: run.events(from, at + EVENT_WINDOW, language) })
     }
 
+    /// Executes any command.
     pub(crate) fn execute(&mut self, command: Command) -> Result<Answer, String> {
+        let language = self.language;
+        match command {
+            Command::Fail { row } => Ok(Answer::Failures(failure_table_row(row, language))),
+            Command::List => Ok(Answer::Gallery(gallery(language))),
+            Command::Import { text } => self.replace_opened(Document::import(&text)),
+            Command::Program { source } => {
+                let mistakes = compile_errors(&source, language);
+                if !mistakes.is_empty() {
+                    return Ok(Answer::Mistakes(mistakes));
+                }
+                self.try_update(|run| run.program(&source))
+            }
+
+            Command::Attempt { task } => {
+                task::attempt(&task, self.opened()?, language).map(Answer::Attempted)
+            }
+            Command::Checklist { task } => {
+                task::checklist(&task, self.opened()?, language).map(Answer::Checklist)
+            }
+            Command::Pose { from } => task::propose_tasks(self.opened()?, from, language)
+                .map(|posed| Answer::Posed(Box::new(posed))),
+            Command::Outcome { until } => {
+                task::outcome(self.opened()?, until, language).map(Answer::Outcome)
+            }
+
+            Command::Explore { sought, faults, more } => {
+                let explored = self.run()?.explore(sought, faults, more, language);
+                explored.map(Answer::Explored).map_err(|why| why.say(language).to_owned())
+            }
+            Command::Search { sought, round } => {
+                let searched = self.run()?.search(sought, round, language);
+                let searched = searched.map(|searched| Answer::Searched(Box::new(searched)));
+                searched.map_err(|why| why.say(language).to_owned())
+            }
+
+            Command::Draw { link: Some(link), step, figure } => {
+                let drawing = link_svg(&link, step, figure, language);
+                drawing.map(Answer::Drawing).map_err(|error| error.explain(language))
+            }
+            Command::Draw { link: None, figure, .. } => {
+                self.query(|run| Answer::Drawing(session_svg(run, figure, language)))
+            }
+            Command::Export { format, figure } => self.export(format, figure),
+            Command::Figure { shade, language: wanted, step } => {
+                let link = self.opened()?.link(LinkEncoding::Readable);
+                let film = crate::export::Film::record(&link, wanted);
+                let film = film.map_err(|error| error.explain(language))?;
+                Ok(Answer::Figure(Box::new(film.files(shade, step))))
+            }
+
+            command => self.execute_basic(command),
+        }
+    }
+
+    /// Executes a command that the small engines support. They never refer to [`Self::execute`],
+    /// so the linker drops the code of the other commands before it optimizes anything.
+    pub(crate) fn execute_basic(&mut self, command: Command) -> Result<Answer, String> {
         let language = self.language;
         match command {
             Command::Speak { language } => {
                 self.language = language;
                 Ok(self.opened.as_mut().map_or(Answer::Nothing, |opened| opened.look(language)))
             }
-            Command::Fail { row } => {
-                full(|| Ok(Answer::Failures(failure_table_row(row, language))))
-            }
-            Command::List => full(|| Ok(Answer::Gallery(gallery(language)))),
 
             Command::Open { link } => self.replace_opened(Document::open(&link)),
             Command::Mend { link } => self.replace_opened(Document::mend(&link)),
             Command::Restore { kept } => self.replace_opened(Document::restore(&kept)),
-            Command::Import { text } => full(|| self.replace_opened(Document::import(&text))),
 
             Command::Look => self.view(),
             Command::Undo => {
@@ -122,32 +173,12 @@ impl Worker {
                 self.opened()?.set(&parameter, &value, language)?;
                 self.view()
             }
-            Command::Program { source } => full(|| {
-                let mistakes = compile_errors(&source, language);
-                if !mistakes.is_empty() {
-                    return Ok(Answer::Mistakes(mistakes));
-                }
-                self.try_update(|run| run.program(&source))
-            }),
             Command::Keep => Ok(Answer::Kept(self.opened()?.keep())),
             Command::Link { packed } => {
                 let form = if packed { LinkEncoding::Packed } else { LinkEncoding::Readable };
                 Ok(Answer::Link(self.opened()?.link(form)))
             }
             Command::Judge { conditions } => self.judge(&conditions),
-            Command::Attempt { task } => {
-                full(|| task::attempt(&task, self.opened()?, language).map(Answer::Attempted))
-            }
-            Command::Checklist { task } => {
-                full(|| task::checklist(&task, self.opened()?, language).map(Answer::Checklist))
-            }
-            Command::Pose { from } => full(|| {
-                task::propose_tasks(self.opened()?, from, language)
-                    .map(|posed| Answer::Posed(Box::new(posed)))
-            }),
-            Command::Outcome { until } => {
-                full(|| task::outcome(self.opened()?, until, language).map(Answer::Outcome))
-            }
 
             Command::Step { steps } => self.update(|run| {
                 run.step(steps);
@@ -175,15 +206,6 @@ impl Worker {
             Command::Events { from, to } => {
                 self.query(|run| Answer::Events(run.events(from, to, language)))
             }
-            Command::Explore { sought, faults, more } => full(|| {
-                let explored = self.run()?.explore(sought, faults, more, language);
-                explored.map(Answer::Explored).map_err(|why| why.say(language).to_owned())
-            }),
-            Command::Search { sought, round } => full(|| {
-                let searched = self.run()?.search(sought, round, language);
-                let searched = searched.map(|searched| Answer::Searched(Box::new(searched)));
-                searched.map_err(|why| why.say(language).to_owned())
-            }),
             Command::Assume { assumed } => self.update(|run| run.assume(assumed)),
             Command::Foresee { advise } => self.query(|run| Answer::Outlook(run.foresee(advise))),
             Command::Retry { property, step } => self.query(|run| {
@@ -198,22 +220,21 @@ impl Worker {
                 compared.map_err(|error| error.explain(language))
             }
 
-            Command::Draw { link: Some(link), step, figure } => full(|| {
-                let drawing = link_svg(&link, step, figure, language);
-                drawing.map(Answer::Drawing).map_err(|error| error.explain(language))
-            }),
-            Command::Draw { link: None, figure: how, .. } => {
-                full(|| self.query(|run| Answer::Drawing(session_svg(run, how, language))))
-            }
-            Command::Export { format, figure } => full(|| self.export(format, figure)),
-            Command::Figure { shade, language: wanted, step } => full(|| {
-                let link = self.opened()?.link(LinkEncoding::Readable);
-                let film = crate::export::Film::record(&link, wanted);
-                let film = film.map_err(|error| error.explain(language))?;
-                Ok(Answer::Figure(Box::new(film.files(shade, step))))
-            }),
-
             Command::Overlay(command) => self.query_overlay(command),
+
+            Command::Fail { .. }
+            | Command::List
+            | Command::Import { .. }
+            | Command::Program { .. }
+            | Command::Attempt { .. }
+            | Command::Checklist { .. }
+            | Command::Pose { .. }
+            | Command::Outcome { .. }
+            | Command::Explore { .. }
+            | Command::Search { .. }
+            | Command::Draw { .. }
+            | Command::Export { .. }
+            | Command::Figure { .. } => Err(NOT_LINKED.to_owned()),
         }
     }
 
