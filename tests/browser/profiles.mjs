@@ -16,7 +16,7 @@ async function holdModules(context, url, root) {
   const tab = await context.newPage();
   await tab.route(`${url}blank`, (route) => route.fulfill({ contentType: "text/html", body: "" }));
   await tab.goto(`${url}blank`);
-  const names = readdirSync(root).filter((name) => /^(engine|page)-.*\.wasm$/.test(name));
+  const names = readdirSync(root).filter((name) => /^(engine|frame|json|page)-.*\.wasm$/.test(name));
   await tab.evaluate(async (names) => {
     globalThis.modules = await Promise.all(names.map((name) => WebAssembly.compileStreaming(fetch(name))));
   }, names);
