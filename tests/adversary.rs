@@ -28,8 +28,6 @@ fn start_protocol<P: ProtocolText>(protocol: P, set: &[(&str, &str)]) -> Engine<
 }
 
 /// Plays up to `stages` stages of the game on three processes, and returns its status.
-///
-/// With `AnyProtocol` this runs the same optimised code as the app.
 fn play(protocol: &str, stages: u32, set: &[(&str, &str)]) -> GameStatus {
     let protocol = AnyProtocol::from_name(protocol).expect("the protocol exists");
     match FlpAdversary::new(&protocol, &start_protocol(protocol, &[&[("n", "3")], set].concat())) {

@@ -7,6 +7,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 # Incremental compilation only costs time in a single build.
 export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0}
+# LLVM inlines only within a codegen unit, and other crates keep the cores busy.
+export CARGO_PROFILE_DEV_CODEGEN_UNITS=${CARGO_PROFILE_DEV_CODEGEN_UNITS:-1}
 export RUSTC_WRAPPER=${RUSTC_WRAPPER:-$PWD/tools/rustc.sh}
 
 began=$SECONDS
