@@ -66,6 +66,13 @@ fn lease_after_transfer_bug_is_found_by_a_leadership_transfer() {
     assert!(found.way.contains("transfer") && !found.why.contains("clock"), "{found:?}");
 }
 
+#[test]
+fn counterexample_from_a_later_step_replays_with_physical_timestamps() {
+    let mut run = open("#v1/total-order?n=2&stamps=physical&bug=own-first").expect("it opens");
+    run.seek(3);
+    assert!(run_portfolio(&run, 1_000_000).counterexample().is_some());
+}
+
 /// Two elections take a dozen steps, but the random runs that find them have up to 250.
 #[test]
 fn counterexample_is_shrunk_by_removing_unneeded_elections() {

@@ -25,7 +25,7 @@ pub const UNSEARCHABLE_BUGS: &[(&str, &[&str])] = &[
     ("dls", &["keeps-locks"]),
     ("pbft", &["no-join", "timer-reset", "no-null", "no-forward-timer"]),
     ("lamport", &["no-jump", "no-tick"]),
-    ("physical-clocks", &["silent", "set-back"]),
+    ("physical-clocks", &["silent"]),
     ("raft", &["timer-by-any-request", "prevote-deaf", "snapshot-keeps-conflict"]),
     ("multi-paxos", &["leave-gaps"]),
     ("memory", &["no-parity"]),

@@ -87,7 +87,7 @@ pub struct Context {
     pub me: ProcessId,
     /// The number of processes, including itself.
     pub processes: u32,
-    /// The reading of the process's local clock. It is 0 during model checking, which has no time.
+    /// The reading of the process's local clock. It stands still during model checking.
     pub clock: Time,
     /// Keeps other modules from creating a `Context`.
     _key: Key,

@@ -54,9 +54,12 @@ impl Environment {
             .process_ids()
             .filter(|p| !configuration.state_of(*p).process.may_crash())
             .collect();
+        // Clocks stand still, as they do while a counterexample's actions are replayed.
+        let context =
+            |p| configuration.context(p).with_clock(engine.clock(p).reading(engine.now()));
         Self {
             target,
-            contexts: configuration.process_ids().map(|p| configuration.context(p)).collect(),
+            contexts: configuration.process_ids().map(context).collect(),
             crashes: configuration.process_ids().map(|p| engine.crash_semantics_of(p)).collect(),
             never_crash,
             may_stop: configuration
