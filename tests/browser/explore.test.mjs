@@ -48,6 +48,20 @@ test("a bug that crash-stop rules out is found once restarts are allowed, and is
   assert.equal(await page.locator(".lane .verdict-violated").count(), 0);
 });
 
+test("a paused counterexample can be left for a step after its end", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/paxos?bug=wrong-pick", { panels: "" });
+  await page.locator(".speed select").selectOption({ index: 0 });
+  await find(page);
+  await page.getByRole("heading", { name: /ignored the newest accepted value/ }).waitFor();
+  const step = () => page.evaluate(async () => (await bivalent.command("look")).view.step);
+  const later = (await step()) + 1;
+  await page.getByRole("button", { name: "Replay", exact: true }).click();
+  await page.locator(".timeline").getByRole("button", { name: "Pause" }).click();
+  await page.evaluate((step) => bivalent.command({ seek: { step } }), later);
+  assert.equal(await step(), later);
+});
+
 test("a search ends where everything is excluded, and is limited or stopped at any time", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/attempts?n=2&rule=two-phase");

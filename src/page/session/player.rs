@@ -224,6 +224,7 @@ impl SessionHandle {
     /// view is shown.
     pub(super) fn after_view_shown(&self, view: &RunView) {
         let step = view.step;
+        let is_playing = self.state().playback.playing;
         let is_opening = self.client.borrow().is_opening_document();
         let (stop, autoplay) = {
             let mut player = self.player.borrow_mut();
@@ -235,7 +236,8 @@ impl SessionHandle {
         if view.quiescent || stop.is_some() {
             self.pause();
         }
-        if let Some(stop) = stop.filter(|stop| step > *stop) {
+        // A user who has paused may move past the target.
+        if let Some(stop) = stop.filter(|stop| is_playing && step > *stop) {
             self.seek(stop);
         }
         if autoplay && step == 0 {
