@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { openScenario } from "./navigation.mjs";
-import { chromium, ready, until } from "./support.mjs";
+import { chromium, ready, slowly, until } from "./support.mjs";
 
 const back = (page) => page.evaluate(() => history.back());
 const selected = (page, name) => page.getByRole("tab", { name, selected: true }).waitFor();
@@ -42,6 +42,18 @@ test("a changed puzzle survives a reload, and can be inspected like any run", as
   await page.locator(".home").waitFor();
 });
 
+test("a tab that is selected while a run opens gets its address", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/paxos", { before: slowly });
+  await selected(page, "Play");
+  await page.getByRole("tab", { name: "Bugs" }).evaluate((tab) => {
+    globalThis.late = 500;
+    addEventListener("hashchange", () => setTimeout(() => tab.click()));
+    location.hash = "#v1/paxos?n=4";
+  });
+  await at(page, /\?tab=bugs#v1\/paxos\?n=4$/);
+});
+
 test("tabs have addresses, and Back returns to the list from which a scenario was opened", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?algorithm=raft&tab=bugs", { reducedMotion: "reduce" });
@@ -54,7 +66,6 @@ test("tabs have addresses, and Back returns to the list from which a scenario wa
   await openScenario(page, "Split vote");
   await selected(page, "Play");
   await at(page, /\/#v1\/raft.*name=split-votes/);
-  // The address does not follow the tabs while a run is being opened.
   const bug = page.locator(".actions", { hasText: "Injected bug" });
   await bug.waitFor({ state: "detached" });
   await back(page);

@@ -95,22 +95,32 @@ impl SessionHandle {
             return;
         }
         // While a lesson is open, the URL stays that of the lesson.
-        if state.course.open_lesson.is_none() && link != browser::url_fragment() {
+        if state.course.open_lesson.is_none() && !self.is_address_current(link) {
             self.replace_address(link);
         }
         self.save_branches();
     }
 
+    /// True if the address bar has `link` and names the selected tab. A tab that is selected while a
+    /// run opens is not written at once.
+    fn is_address_current(&self, link: &str) -> bool {
+        let addressed = browser::query_parameter(TAB).filter(|name| name != TAB_NAMES[0].1);
+        link == browser::url_fragment() && addressed.as_deref() == self.tab_name()
+    }
+
+    /// Returns the name of the selected tab, or `None` if it is hidden or the default.
+    fn tab_name(&self) -> Option<&'static str> {
+        let layout = &self.state().layout;
+        let is_visible = layout.is_side_expanded || !browser::is_narrow_layout();
+        TAB_NAMES[1..].iter().find(|(tab, _)| is_visible && *tab == layout.side_tab).map(|it| it.1)
+    }
+
     /// Writes `fragment` to the address bar, with the query that selects the home page or the tab.
     fn replace_address(&self, fragment: &str) {
-        let state = self.state();
-        let is_visible = state.layout.is_side_expanded || !browser::is_narrow_layout();
-        let tab =
-            TAB_NAMES[1..].iter().find(|(tab, _)| is_visible && *tab == state.layout.side_tab);
         let mut changes = NO_LESSON;
         changes[5..].copy_from_slice(&[
-            (TAB, tab.map(|(_, name)| *name)),
-            (HOME, state.navigation.is_home.then_some("1")),
+            (TAB, self.tab_name()),
+            (HOME, self.state().navigation.is_home.then_some("1")),
         ]);
         browser::replace_url(
             &browser::url_with_changes(&changes, fragment),
