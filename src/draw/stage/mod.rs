@@ -38,7 +38,7 @@ pub use process::{draw_process, is_process_unchanged, timer_dashes};
 pub use scale::{draw_latencies, draw_link_legend, draw_scale_bar};
 pub use selection::Selection;
 pub use spacing::HIT_RADIUS;
-pub use text::{capitalized, text_width};
+pub use text::{capitalized, sentence_case, text_width};
 pub use tokens::{draw_bare_message, draw_message, draw_tracks};
 
 use bivalent_wire::words::Language;

@@ -19,6 +19,12 @@ pub fn bold_width(text: &str, size: f64) -> f64 {
     text_width(text, size) * 1.04
 }
 
+/// Capitalizes the first word, unless it is an identifier such as `votedFor`.
+pub fn sentence_case(text: &str) -> String {
+    let is_identifier = text.bytes().take_while(|it| *it != b' ').any(|it| it.is_ascii_uppercase());
+    if is_identifier { text.to_owned() } else { capitalized(text) }
+}
+
 /// Returns a text with its first letter in upper case.
 pub fn capitalized(text: &str) -> String {
     let mut text = text.to_owned();

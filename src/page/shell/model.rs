@@ -3,6 +3,7 @@
 use crate::context::PageContext;
 use crate::state::{Dialog, Document, LayoutAction};
 use bivalent_draw::id_space_of;
+use bivalent_draw::stage::sentence_case;
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::words::{Language, Phrase, group_digits};
 use bivalent_wire::{ParameterView, RunView, SeededBug, phrase, say};
@@ -49,7 +50,7 @@ pub fn model_summary(page: &PageContext, document: &Document) -> Html {
     let session = page.session.clone();
     let onclick = move |_: MouseEvent| session.dispatch(LayoutAction::OpenDialog(Dialog::Setup));
     let fact = |(name, value): (Phrase, String)| {
-        html! { <><dt>{ name.say(language) }</dt><dd>{ value }</dd></> }
+        html! { <><dt>{ name.say(language) }</dt><dd>{ sentence_case(&value) }</dd></> }
     };
     html! {
         <section class="model">

@@ -4,6 +4,7 @@ use super::glossary::GlossaryEntry;
 use super::library::EXAMPLE_PROGRAMS;
 use crate::Document;
 use crate::exercises::exercises;
+use bivalent_draw::stage::sentence_case;
 use bivalent_wire::catalog::{Algorithm, Bug, Catalog, compact};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::overlay::OverlayAnswer;
@@ -174,22 +175,13 @@ fn bugs(link: &str, scenarios: &[&ScenarioView], language: Language) -> Vec<Bug>
             continue;
         }
         for (value, title) in options.into_iter().filter(|(value, _)| *value != usual) {
-            let (setting, title) = ((name.clone(), value), capitalize(title));
+            let (setting, title) = ((name.clone(), value), sentence_case(&title));
             let with_bug = scenarios().filter(|it| it.broken.contains(&setting));
             let scenario = with_bug.min_by_key(|it| all_hold(it)).map(|it| it.name.clone());
             bugs.push(Bug { parameter: setting.0, value: setting.1, title, scenario, is_large });
         }
     }
     bugs
-}
-
-/// Capitalizes the first word, unless it is an identifier such as `votedFor`.
-fn capitalize(mut title: String) -> String {
-    let is_plain = title.split(' ').next().is_some_and(|word| !word.contains(char::is_uppercase));
-    if let Some(first) = title.get_mut(..1).filter(|_| is_plain) {
-        first.make_ascii_uppercase();
-    }
-    title
 }
 
 fn all_hold(scenario: &ScenarioView) -> bool {
