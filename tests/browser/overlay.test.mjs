@@ -281,14 +281,31 @@ test("a run and an overlay take each other's place", async (t) => {
   await page.locator(".overlay-places").waitFor();
 });
 
+/** Holds back the requests to the worker from the moment that work shows, until `resumeWork()`. */
+const suspendWork = (page) =>
+  page.addInitScript(() => {
+    const { postMessage } = Worker.prototype;
+    const held = [];
+    Worker.prototype.postMessage = function (...message) {
+      const post = () => postMessage.apply(this, message);
+      if (held.length > 0 || document.querySelector(".overlay-work progress")) held.push(post);
+      else post();
+    };
+    globalThis.resumeWork = () => {
+      Worker.prototype.postMessage = postMessage;
+      for (const post of held) post();
+    };
+  });
+
 test("what is being typed stays while an overlay works", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("#v1/pastry?nodes=3000&build=joins", still);
+  const page = await open("#v1/pastry?nodes=300&build=joins", { ...still, before: suspendWork });
   await page.locator(".overlay-work progress").waitFor();
   await page.getByRole("button", { name: "Settings", exact: true }).click();
   const nodes = page.locator("#parameter-nodes");
   await nodes.fill("400");
   assert.equal(await page.locator(".overlay-work").count(), 1, "it is still at work");
+  await page.evaluate(() => globalThis.resumeWork());
   await settled(page);
   assert.equal(await nodes.inputValue(), "400");
 });
