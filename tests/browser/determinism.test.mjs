@@ -11,6 +11,9 @@ const golden = (name) =>
   readFileSync(new URL(`../${name}.golden`, import.meta.url), "utf8").trimEnd().split("\n");
 const linksOf = (lines) => lines.map((line) => line.split(" ")[0]);
 
+/** The page still renders every view, but the browser need not lay out and paint thousands of them. */
+const skipPainting = (page) => page.evaluate(() => void (document.body.style.contentVisibility = "hidden"));
+
 for (const [name, browser] of Object.entries({ Chromium: chromium, Firefox: firefox })) {
   test(`the same links give the same runs, overlays and pictures (${name})`, async (t) => {
     const { open } = await browser(t);
@@ -18,6 +21,7 @@ for (const [name, browser] of Object.entries({ Chromium: chromium, Firefox: fire
     await until(() => page.evaluate(() => globalThis.bivalent?.view().catch(() => null)), "the first run");
     // Only the full engine lists the gallery.
     await page.evaluate(() => bivalent.command("list"));
+    await skipPainting(page);
     for (const [file, compute] of Object.entries({ determinism: runs, overlays, pictures })) {
       const expected = golden(file);
       const found = await page.evaluate(`(${compute})(${JSON.stringify(linksOf(expected))}, ${sum})`);
@@ -33,6 +37,7 @@ for (const [engine, names] of Object.entries(SMALL_ENGINES)) {
     const before = (page) => page.on("request", (it) => programs.push(...(it.url().match(/engine-.*\.wasm/) ?? [])));
     const page = await open(`#v1/${names.at(-1)}${isRingEngine(engine) ? "?n=4" : ""}`, { before });
     await until(() => page.evaluate(() => globalThis.bivalent?.command("look").catch(() => null)), "the first run");
+    await skipPainting(page);
     const [file, compute] = engine === "overlays" ? ["overlays", overlays] : ["determinism", runs];
     const expected = golden(file).filter((line) => names.includes(/^#v1\/([\w-]+)/.exec(line)?.[1]));
     assert.notEqual(expected.length, 0);
