@@ -1,7 +1,7 @@
 //! All integration tests are modules of this one binary, because each additional binary takes
 //! seconds to link.
 //!
-//! `cargo nextest run pbft` runs the tests of one module.
+//! `cargo test pbft` runs the tests of one module.
 
 mod adversary;
 mod cases;

@@ -82,28 +82,21 @@ formatting() {
 workspace=(--locked --workspace --features cluster)
 
 compile_tests() {
-    cargo test "${workspace[@]}" --exclude bivalent-web --lib --bins --tests --no-run --quiet
+    cargo test "${workspace[@]}" --exclude bivalent-web --no-run --quiet
 }
 
 # Tests marked #[ignore] need an external data set, and run only if it is present.
 # The low priority leaves these tests the time that the browser tests spend waiting.
 tests() {
-    local options=("${workspace[@]}" --exclude bivalent-web --lib --bins --tests --no-fail-fast)
-    local data=../shared/data/histories nextest=default libtest=
-    if [ -d "$data" ]; then
-        nextest=all libtest=--include-ignored
-    else
+    local data=../shared/data/histories ignored=--include-ignored
+    if [ ! -d "$data" ]; then
         say "Skipping the tests that need $data."
+        ignored=
     fi
-    if command -v cargo-nextest >/dev/null; then
-        nice cargo nextest run "${options[@]}" --run-ignored "$nextest"
-    else
-        nice cargo test "${options[@]}" -- $libtest
-    fi
+    nice cargo test "${workspace[@]}" --exclude bivalent-web --no-fail-fast -- $ignored
 }
 
 docs() {
-    nice cargo test "${workspace[@]}" --exclude bivalent-web --doc --quiet
     RUSTDOCFLAGS="-D warnings" nice cargo doc "${workspace[@]}" --no-deps
 }
 
