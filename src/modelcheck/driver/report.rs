@@ -194,16 +194,16 @@ impl Driver<'_> {
                 let title = trace.property.1.say(language);
                 say!(
                     language,
-                    " But a run can get stuck: {steps} steps from here all messages have arrived, no event is pending, and there is no {title}.",
-                    "但运行可能卡住：再走 {steps} 步，所有消息都已到达，不会再发生任何事，却没有达成{title}。",
+                    " But a run can get stuck: {steps} steps from here all messages have arrived, no event is pending, and the property “{title}” is not satisfied.",
+                    "但运行可能卡住：再走 {steps} 步，所有消息都已到达，不会再发生任何事，性质“{title}”却没有得到满足。",
                 )
             }
             Liveness::Livelock { trace, cycle_steps: length } => {
                 let title = trace.property.1.say(language);
                 say!(
                     language,
-                    " But a run can livelock: the same {length} steps repeat forever, every message arrives, and there is no {title}.",
-                    "但运行可能陷入活锁：同样的 {length} 步不断重复，每条消息都会到达，却始终没有达成{title}。",
+                    " But a run can livelock: the same {length} steps repeat forever, every message arrives, and the property “{title}” is never satisfied.",
+                    "但运行可能陷入活锁：同样的 {length} 步不断重复，每条消息都会到达，性质“{title}”却始终得不到满足。",
                 )
             }
             Liveness::ReplayFailed => format!(" {}", REPLAY_FAILED.say(language)),
