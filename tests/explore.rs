@@ -520,6 +520,18 @@ fn deadlocks_are_found_or_proven_absent() {
 }
 
 #[test]
+fn deadlock_replays_on_fifo_links() {
+    let mut run = open("#v1/mutex?n=2&seed=40&fifo=1&bug=own-first").expect("it opens");
+    run.seek(12);
+    let faults = FaultBudget { crashes: 1, ..FaultBudget::default() };
+    let explored = run.explore(SearchTarget::Violation, faults, 1_000_000, Language::English);
+    let explored = explored.expect("it is searched");
+    assert!(explored.is_stuck, "{:?}", explored.told);
+    run.act(&explored.way.expect("there is a trace")).expect("the trace replays");
+    assert!(run.view(Language::English).quiescent);
+}
+
+#[test]
 fn livelock_is_reported_as_a_cycle() {
     let mut run = open("#v1/attempts?n=2&rule=give-way").expect("a plain scenario opens");
     let explored = explored(&mut run);

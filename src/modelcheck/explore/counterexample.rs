@@ -146,8 +146,9 @@ impl<P: Protocol> Replay<P> {
     }
 
     fn first_in_transit(&self) -> Option<MessageId> {
-        let mut all = self.run.engine().configuration().buffer.iter();
-        all.next().map(|(_, one)| one.id)
+        let engine = self.run.engine();
+        let mut ids = engine.configuration().buffer.iter().map(|(_, one)| one.id);
+        if engine.network().fifo { ids.min() } else { ids.next() }
     }
 
     /// Applies one move to the run.

@@ -54,7 +54,7 @@ impl Environment {
             .process_ids()
             .filter(|p| !configuration.state_of(*p).process.may_crash())
             .collect();
-        // Clocks stand still, as they do while a counterexample's actions are replayed.
+        // Clocks stand still, as they do while a timed run replays a counterexample.
         let context =
             |p| configuration.context(p).with_clock(engine.clock(p).reading(engine.now()));
         Self {
