@@ -145,6 +145,7 @@ impl<P: Protocol> Replay<P> {
         self.run.engine().is_quiescent().then_some(())
     }
 
+    /// Returns a message to deliver next. FIFO links refuse all but their oldest.
     fn first_in_transit(&self) -> Option<MessageId> {
         let engine = self.run.engine();
         let mut ids = engine.configuration().buffer.iter().map(|(_, one)| one.id);

@@ -101,8 +101,8 @@ impl SessionHandle {
         self.save_branches();
     }
 
-    /// True if the address bar has `link` and names the selected tab. A tab that is selected while a
-    /// run opens is not written at once.
+    /// True if the address bar has `link` and names the selected tab. The tab can be missing,
+    /// because `write_tab_address` does nothing while a run opens.
     fn is_address_current(&self, link: &str) -> bool {
         let addressed = browser::query_parameter(TAB).filter(|name| name != TAB_NAMES[0].1);
         link == browser::url_fragment() && addressed.as_deref() == self.tab_name()
