@@ -75,7 +75,11 @@ pub trait SharedRegister: RegisterProtocol {
     fn will_start_operation(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool;
 
     /// True if a process with operations left can never finish, regardless of further requests.
-    fn can_never_finish(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool;
+    fn can_never_finish(
+        configuration: &dyn GlobalState<Self>,
+        surviving: ProcessSet,
+        p: ProcessId,
+    ) -> bool;
 
     /// Explains why process `p` can never finish its operations.
     fn explain_obstacle(
@@ -205,7 +209,8 @@ impl RegisterTermination {
     /// Returns the processes that cannot finish their current operation. Those that may crash and
     /// recover can still abandon it.
     fn stuck<P: SharedRegister>(&self, engine: &dyn GlobalState<P>) -> ProcessSet {
-        self.busy.iter().filter(|p| P::can_never_finish(engine, *p)).collect()
+        let surviving = engine.surviving();
+        self.busy.iter().filter(|p| P::can_never_finish(engine, surviving, *p)).collect()
     }
 
     fn hopeless<P: SharedRegister>(&self, engine: &dyn GlobalState<P>) -> ProcessSet {

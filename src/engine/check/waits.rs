@@ -102,7 +102,9 @@ pub(super) fn can_hear_from<P: Process>(
 fn is_held<P: Process>(engine: &dyn GlobalState<P>, from: ProcessId, to: ProcessId) -> bool {
     let messages = engine.messages();
     let mut between = messages.filter(|(_, it)| it.id.from == from && it.to == to).peekable();
-    between.peek().is_some() && between.all(|(key, _)| engine.delivery_state(key).held)
+    engine.has_rescheduled()
+        && between.peek().is_some()
+        && between.all(|(key, _)| engine.delivery_state(key).held)
 }
 
 /// Appends to `sentence` the faults, such as crashes and cut links, that keep the awaited messages

@@ -40,9 +40,13 @@ pub fn can_execute_up_to(
     sequence: SequenceNumber,
 ) -> bool {
     let config = configuration.state_of(p).process.config();
+    let surviving = surviving_replicas(configuration, config);
+    if surviving.len() >= config.quorum {
+        return true;
+    }
     let senders = configuration.messages().map(|(_, envelope)| envelope.id.from);
     let senders: ProcessSet = senders.filter(|q| config.is_replica(*q)).collect();
-    let able = senders.union(surviving_replicas(configuration, config));
+    let able = senders.union(surviving);
     let Some(own) = persisted_state(configuration, p) else { return true };
     let others = able.iter().filter(|q| *q != p);
     let others: Vec<(ProcessId, &ReplicaState)> =

@@ -282,7 +282,11 @@ impl SharedRegister for PrimaryBackupProcess {
         configuration.is_timer_set(p, Timer::NextOperation)
     }
 
-    fn can_never_finish(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool {
+    fn can_never_finish(
+        configuration: &dyn GlobalState<Self>,
+        _: ProcessSet,
+        p: ProcessId,
+    ) -> bool {
         let LocalState { process, status, .. } = configuration.state_of(p);
         let is_stuck = process.pending.filter(|_| !status.is_down()).is_some_and(|operation| {
             let is_answer =

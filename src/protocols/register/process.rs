@@ -324,10 +324,13 @@ impl SharedRegister for AbdProcess {
         configuration.is_timer_set(p, Timer::NextOperation)
     }
 
-    fn can_never_finish(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool {
+    fn can_never_finish(
+        configuration: &dyn GlobalState<Self>,
+        surviving: ProcessSet,
+        p: ProcessId,
+    ) -> bool {
         let LocalState { process, status, .. } = configuration.state_of(p);
-        let left: ProcessSet =
-            configuration.surviving().iter().filter(|q| process.is_replica(*q)).collect();
+        let left = surviving.intersection(ProcessSet::from_count(process.config.replicas));
         if left.len() >= process.majority() {
             return false;
         }
