@@ -1,7 +1,15 @@
 //! The WebAssembly module that the page loads to export PNG and GIF.
 
-use js_sys::{Array, Function, Uint8Array};
 use wasm_bindgen::{JsError, JsValue, prelude::wasm_bindgen};
+
+#[wasm_bindgen]
+extern "C" {
+    /// A JavaScript function that takes a percentage. Declaring it saves compiling `js-sys` for this program.
+    pub type Progress;
+
+    #[wasm_bindgen(method)]
+    fn call(this: &Progress, receiver: JsValue, percent: usize);
+}
 
 /// A rasterized image.
 #[wasm_bindgen]
@@ -13,8 +21,8 @@ pub struct PngImage {
 impl PngImage {
     /// The bytes of a PNG file.
     #[wasm_bindgen(getter)]
-    pub fn png(&self) -> Uint8Array {
-        Uint8Array::from(&self.picture.png[..])
+    pub fn png(&self) -> Vec<u8> {
+        self.picture.png.clone()
     }
 
     /// The number of characters that the font lacks.
@@ -40,12 +48,12 @@ pub fn rasterize(svg: &str, scale: f32) -> Result<PngImage, JsError> {
 /// # Errors
 /// Returns an error if `svg` is invalid or too large.
 #[wasm_bindgen]
-pub fn gif(svg: &str, progress: &Function) -> Result<Array, JsError> {
+pub fn gif(svg: &str, progress: &Progress) -> Result<Vec<JsValue>, JsError> {
     let image = bivalent_raster::encode_gif(svg, &mut |done, total| {
-        let _ = progress.call1(&JsValue::NULL, &JsValue::from((done * 100 / total) as u32));
+        progress.call(JsValue::NULL, done * 100 / total);
     });
     let image = image.map_err(|error| JsError::new(&error.to_string()))?;
-    Ok(Array::of2(&Uint8Array::from(&image.gif[..]), &JsValue::from(image.missing)))
+    Ok(vec![image.gif.into(), image.missing.into()])
 }
 
 fn main() {}
