@@ -7,7 +7,9 @@ use crate::variants::{
 };
 use bivalent::session::{Session, open};
 use bivalent::widening::SearchPortfolio;
-use bivalent::wire::{Counterexample, FaultBudget, RandomStrategy, SearchRound, SearchTarget};
+use bivalent::wire::{
+    Counterexample, FaultBudget, RandomStrategy, SearchRound, SearchTarget, VerdictStatus,
+};
 use bivalent::words::Language;
 
 fn assert_bugs_are_found(is_selected: fn(&str) -> bool) {
@@ -71,6 +73,24 @@ fn counterexample_from_a_later_step_replays_with_physical_timestamps() {
     let mut run = open("#v1/total-order?n=2&stamps=physical&bug=own-first").expect("it opens");
     run.seek(3);
     assert!(run_portfolio(&run, 1_000_000).counterexample().is_some());
+}
+
+#[test]
+fn counterexample_switches_to_the_timed_schedule_only_if_it_depends_on_clocks() {
+    for (stamps, switches) in [("&stamps=physical", true), ("", false)] {
+        let link = format!("#v1/total-order?n=2&schedule=async&bug=own-first{stamps}");
+        let mut run = open(&link).expect("it opens");
+        let search = run_portfolio(&run, 1_000_000);
+        let found = search.counterexample().expect("there is a counterexample");
+        assert_eq!(found.way.contains("timed"), switches, "{found:?}");
+        run.act(&found.way).expect("it replays");
+        assert!(
+            run.view(Language::English)
+                .lanes
+                .iter()
+                .any(|it| it.verdict == VerdictStatus::Violated)
+        );
+    }
 }
 
 /// Two elections take a dozen steps, but the random runs that find them have up to 250.

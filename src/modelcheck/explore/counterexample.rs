@@ -5,7 +5,7 @@ use super::forgery::Forgery;
 use super::moves::{Move, MoveKind};
 use super::{CounterexampleKind, CounterexampleTrace, TargetKind};
 use bivalent_engine::run::{Intervention, Protocol, RunState};
-use bivalent_engine::sim::{Action, LinkQuality, MessageId, Process, ProcessId, TimerId};
+use bivalent_engine::sim::{Action, LinkQuality, MessageId, Process, ProcessId, Schedule, TimerId};
 use bivalent_wire::words::Phrase;
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -26,7 +26,7 @@ pub(super) fn replay<P: Protocol>(
     target: TargetKind,
     steps: &[MoveOf<P>],
 ) -> Option<CounterexampleTrace> {
-    let mut found = to_counterexample(start, target, &apply_moves(start, steps)?)?;
+    let mut found = replays(start, steps).find_map(|it| to_counterexample(start, target, &it))?;
     // Delta debugging: removes halves first, then ever smaller parts.
     let mut size = found.trace.len();
     while size > 1 {
@@ -49,7 +49,7 @@ pub(super) fn replay_nontermination<P: Protocol>(
     steps: &[MoveOf<P>],
     is_livelock: bool,
 ) -> Option<CounterexampleTrace> {
-    let mut replay = apply_moves(start, steps)?;
+    let mut replay = replays(start, steps).next()?;
     if !is_livelock {
         replay.drain()?;
     }
@@ -70,14 +70,23 @@ pub(super) fn run_after<P: Protocol>(
     start: &RunState<P>,
     steps: &[MoveOf<P>],
 ) -> Option<RunState<P>> {
-    apply_moves(start, steps).map(|replay| replay.run)
+    replays(start, steps).next().map(|replay| replay.run)
 }
 
-fn apply_moves<P: Protocol>(start: &RunState<P>, steps: &[MoveOf<P>]) -> Option<Replay<P>> {
-    let mut replay = Replay::new(start);
-    replay.make_links_reliable()?;
-    steps.iter().try_for_each(|step| replay.apply_move(step))?;
-    Some(replay)
+/// Replays the moves under the run's own schedule and then, if that is asynchronous, under the
+/// timed one. Only there do clocks stand still between actions, as they do in the search.
+fn replays<P: Protocol>(
+    start: &RunState<P>,
+    steps: &[MoveOf<P>],
+) -> impl Iterator<Item = Replay<P>> {
+    let switch = (!start.engine().is_timed()).then_some(Some(Action::SetSchedule(Schedule::Timed)));
+    std::iter::once(None).chain(switch).filter_map(move |switch| {
+        let mut replay = Replay::new(start);
+        switch.into_iter().try_for_each(|action| replay.apply(action))?;
+        replay.make_links_reliable()?;
+        steps.iter().try_for_each(|step| replay.apply_move(step))?;
+        Some(replay)
+    })
 }
 
 /// Replays the counterexample without the actions in `part`. Returns `None` unless it still reaches
