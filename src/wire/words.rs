@@ -163,9 +163,39 @@ pub fn concat_spaced(left: &str, right: &str) -> String {
     format!("{left}{}{right}", if meet { " " } else { "" })
 }
 
+/// Puts a name in quotation marks, unless it has them already.
+pub fn quoted(name: &str) -> String {
+    if name.starts_with('“') { name.to_owned() } else { format!("“{name}”") }
+}
+
+/// Returns a property's name for use inside a sentence. Many Chinese names are clauses, which need
+/// quotation marks there. Names that end in 性 are nouns.
+pub fn property_name(language: Language, name: &str) -> String {
+    match language {
+        Language::Chinese if !name.ends_with('性') => quoted(name),
+        _ => name.to_owned(),
+    }
+}
+
+/// Joins the names of properties for use inside a sentence.
+pub fn property_names(language: Language, titles: impl IntoIterator<Item = Phrase>) -> String {
+    list(language, titles.into_iter().map(|title| property_name(language, title.say(language))))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn chinese_property_names_are_quoted_once_unless_they_are_nouns() {
+        let titles = [
+            phrase!("agreement", "一致性"),
+            phrase!("bounded skew", "时钟偏差有界"),
+            phrase!("“safe”", "“safe”"),
+        ];
+        assert_eq!(property_names(Language::Chinese, titles), "一致性、“时钟偏差有界”和“safe”");
+        assert_eq!(property_names(Language::English, titles), "agreement, bounded skew and “safe”");
+    }
 
     #[test]
     fn long_lists_are_abbreviated() {

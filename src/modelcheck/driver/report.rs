@@ -14,7 +14,7 @@ use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::widening::{
     describe_omitted_runs, describe_unchecked_properties, describe_unreached_handlers,
 };
-use bivalent_wire::words::{Language, group_digits, list};
+use bivalent_wire::words::{Language, group_digits, property_name, property_names, quoted};
 use bivalent_wire::{Counterexample, SearchTarget, phrase, say};
 
 /// The maximum number of a counterexample's faults that are described individually.
@@ -30,7 +30,7 @@ impl Driver<'_> {
         let violated: Vec<_> =
             all.filter(|it| it.status(run_state.engine()) == VerdictStatus::Violated).collect();
         let sentences = violated.iter().map(|monitor| {
-            let title = monitor.title().say(language);
+            let title = property_name(language, monitor.title().say(language));
             let why = self.run.with_names(monitor.verdict(run_state.engine(), language).why);
             say!(
                 language,
@@ -175,7 +175,7 @@ impl Driver<'_> {
     pub(super) fn describe_liveness(&self, liveness: &Liveness, language: Language) -> String {
         let pending =
             self.start().monitors().iter().filter(|it| it.is_goal_reached() == Some(false));
-        let titles = list(language, pending.map(|it| it.title().say(language)));
+        let titles = property_names(language, pending.map(|it| it.title()));
         let is_program = self.program().is_some();
         match liveness {
             Liveness::Unknown => String::new(),
@@ -191,19 +191,19 @@ impl Driver<'_> {
             ),
             Liveness::Deadlock(trace) => {
                 let steps = trace.trace.len();
-                let title = trace.property.1.say(language);
+                let title = quoted(trace.property.1.say(language));
                 say!(
                     language,
-                    " But a run can get stuck: {steps} steps from here all messages have arrived, no event is pending, and the property “{title}” is not satisfied.",
-                    "但运行可能卡住：再走 {steps} 步，所有消息都已到达，不会再发生任何事，性质“{title}”却没有得到满足。",
+                    " But a run can get stuck: {steps} steps from here all messages have arrived, no event is pending, and the property {title} is not satisfied.",
+                    "但运行可能卡住：再走 {steps} 步，所有消息都已到达，不会再发生任何事，性质{title}却没有得到满足。",
                 )
             }
             Liveness::Livelock { trace, cycle_steps: length } => {
-                let title = trace.property.1.say(language);
+                let title = quoted(trace.property.1.say(language));
                 say!(
                     language,
-                    " But a run can livelock: the same {length} steps repeat forever, every message arrives, and the property “{title}” is never satisfied.",
-                    "但运行可能陷入活锁：同样的 {length} 步不断重复，每条消息都会到达，性质“{title}”却始终得不到满足。",
+                    " But a run can livelock: the same {length} steps repeat forever, every message arrives, and the property {title} is never satisfied.",
+                    "但运行可能陷入活锁：同样的 {length} 步不断重复，每条消息都会到达，性质{title}却始终得不到满足。",
                 )
             }
             Liveness::ReplayFailed => format!(" {}", REPLAY_FAILED.say(language)),
@@ -347,7 +347,7 @@ impl Driver<'_> {
 
 /// Lists the properties that a search checks.
 pub(super) fn property_list(search: &ModelChecker<AnyProtocol>, language: Language) -> String {
-    list(language, search.property_titles().iter().map(|title| title.say(language)))
+    property_names(language, search.property_titles().iter().copied())
 }
 
 /// Describes a counterexample, and the lower bound on its length if one is known.

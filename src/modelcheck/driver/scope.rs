@@ -4,7 +4,7 @@ use super::Driver;
 use crate::explore::{ModelChecker, checks_liveness};
 use bivalent_engine::run::{InputSpec, Protocol};
 use bivalent_protocols::{AnyProtocol, own};
-use bivalent_wire::words::{Language, list};
+use bivalent_wire::words::{Language, property_names};
 use bivalent_wire::{DiagnosticView, SearchScope};
 use std::collections::BTreeSet;
 
@@ -65,7 +65,7 @@ impl Driver<'_> {
             is_program,
             has_buttons: !self.buttons().is_empty(),
             is_lossless: self.is_lossless(),
-            unchecked: list(language, unchecked.map(|it| it.title().say(language))),
+            unchecked: property_names(language, unchecked.map(|it| it.title())),
             assumptions: self.describe_assumptions(language),
             max_faults: self.max_faults(),
             model_bounds: self.describe_model_bounds(language),

@@ -46,7 +46,7 @@ use bivalent_wire::say;
 use bivalent_wire::widening::tuning::{
     BYTES_PER_WORK, MAX_PROGRAM_OPERATIONS, WORK_PER_CALL, WORK_PER_EPISODE_STEP,
 };
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, property_name};
 use declared::{BreadthFirstSearch, Rules};
 use environment::Environment;
 use model::ProtocolModel;
@@ -180,7 +180,7 @@ impl CounterexampleTrace {
 
     /// Returns a sentence that names the violated property and the length of the trace.
     pub fn describe(&self, language: Language) -> String {
-        let title = self.property.1.say(language);
+        let title = property_name(language, self.property.1.say(language));
         let steps = self.trace.len() - self.demonstration_steps();
         let count = |steps| match steps {
             1 => say!(language, "one step", "1 步"),

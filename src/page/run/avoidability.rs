@@ -3,7 +3,7 @@
 use crate::components::format_tenths;
 use crate::context::{PageContext, use_page_context};
 use crate::texts;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, property_name};
 use bivalent_wire::{Answer, Command};
 use bivalent_wire::{phrase, say};
 use std::cell::Cell;
@@ -126,6 +126,7 @@ fn summary_text(found: &[StepSample], steps: usize, title: &str, language: Langu
         let step = found.last().map_or(0, |one| one.step);
         return say!(language, "Tried up to step {step}…", "已试到第 {step} 步……");
     }
+    let title = property_name(language, title);
     match turning_point(found) {
         Some((well, bad)) => say!(
             language,

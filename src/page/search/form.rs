@@ -10,7 +10,7 @@ use crate::session::SessionHandle;
 use crate::state::{
     IdentityRc, LayoutAction, OpenQuestion, PageAction, Panel, SideTab, current_branch_id,
 };
-use bivalent_wire::words::{Language, Phrase, group_digits};
+use bivalent_wire::words::{Language, Phrase, group_digits, property_name};
 use bivalent_wire::{
     Answer, Command, Counterexample, FaultBudget, ParameterView, RunView, SearchAssumptions,
     SearchTarget, VerdictStatus,
@@ -253,6 +253,7 @@ fn bounds(progress: &SearchProgress, is_violation: bool, language: Language) -> 
 }
 
 fn already_violated(title: &str, language: Language) -> String {
+    let title = property_name(language, title);
     say!(
         language,
         "Here {title} is already violated. A search looks only at the other properties.",

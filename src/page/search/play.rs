@@ -9,7 +9,7 @@ use crate::session::SessionHandle;
 use crate::state::outcome::RunOutcome;
 use crate::state::{IdentityRc, PageAction, PageState, current_branch_id};
 use crate::texts;
-use bivalent_wire::words::Phrase;
+use bivalent_wire::words::{Phrase, property_name};
 use bivalent_wire::{
     Answer, Command, Counterexample, RunView, ScriptView, Stop, StopKind, phrase, say,
 };
@@ -52,8 +52,8 @@ pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Htm
     let cause = violation.and_then(|it| Some((it.cause.as_ref()?, &it.explanation)));
     let (verdict, about) = match (found, outcome) {
         (Some(finding), _) if let (Some(violation), Some(_)) = (violation, cause) => {
-            let (property, steps) =
-                (&violation.property, finding.steps - finding.demonstration_steps);
+            let property = property_name(language, &violation.property);
+            let steps = finding.steps - finding.demonstration_steps;
             let plural = if steps == 1 { "" } else { "s" };
             let verdict = say!(
                 language,

@@ -1,7 +1,7 @@
 //! Summarizes a run for a user who tries to violate its properties. It uses no browser APIs.
 
 use bivalent_wire::property::ASSUMPTIONS;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, property_name};
 use bivalent_wire::{MessageView, ProcessView, PropertyStatus, RunView, VerdictStatus};
 use bivalent_wire::{phrase, say};
 
@@ -55,7 +55,7 @@ impl<'a> RunOutcome<'a> {
         let is_theirs = view.script.is_changed && view.broken_rules.is_empty();
         match self {
             Self::Violated(lane, _) => {
-                let title = &lane.title;
+                let title = property_name(language, &lane.title);
                 let stage = FAILURE_STAGES.iter().find(|(name, _)| lane.name == *name);
                 let said = match (lane.verdict, is_theirs) {
                     _ if let Some((_, stage)) = stage => stage.say(language).to_owned(),
@@ -104,11 +104,14 @@ pub fn violation_share_text(view: &RunView, language: Language) -> Option<String
         RunOutcome::Violated(
             PropertyStatus { title, why, verdict: VerdictStatus::Violated, .. },
             _,
-        ) if is_theirs => Some(say!(
-            language,
-            "I found a violation of {title}: {why}",
-            "我找到了违反{title}的反例：{why}"
-        )),
+        ) if is_theirs => {
+            let title = property_name(language, title);
+            Some(say!(
+                language,
+                "I found a violation of {title}: {why}",
+                "我找到了违反{title}的反例：{why}"
+            ))
+        }
         _ => None,
     }
 }

@@ -7,7 +7,7 @@ use bivalent_engine::run::{
 };
 use bivalent_engine::sim::{Action, Event, ProcessId};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
-use bivalent_wire::words::Language;
+use bivalent_wire::words::{Language, property_name};
 use bivalent_wire::{Stop, StopKind, ViolationView, say};
 
 /// The maximum number of a verdict's witness steps that become stops.
@@ -52,7 +52,8 @@ impl Violation {
                 earlier.take(MAX_WITNESS_STOPS).map(|at| stops::event(*at, String::new())).collect()
             }
         };
-        let title = say!(language, "{name} is violated", "违反{name}");
+        let subject = property_name(language, &name);
+        let title = say!(language, "{subject} is violated", "违反{subject}");
         shown.push(Stop { caption: property.verdict.why.clone(), ..stops::event(step, title) });
         let (cause, explanation) = match cause {
             Some(cause) => (Some(cause.title), cause.explanation),

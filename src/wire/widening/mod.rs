@@ -16,7 +16,7 @@ pub use report::{
 pub use tuning::{SEARCHES_PER_PROGRAM_CHECK, SEARCHES_PER_TASK_CHECK};
 
 use crate::compact::CompactSort;
-use crate::words::{Language, Phrase, list};
+use crate::words::{Language, Phrase, concat_spaced, list};
 use crate::{Counterexample, FaultBudget, RoundResult, SearchRound, SearchScope, SearchTarget};
 use crate::{SuggestedAssumption, phrase, say};
 use std::cmp::Ordering;
@@ -162,7 +162,10 @@ impl FaultBudget {
             };
         }
         let some = list(language, some);
-        say!(language, "with at most {some}", "最多有{some}")
+        match language {
+            Language::English => format!("with at most {some}"),
+            Language::Chinese => concat_spaced("最多有", &some),
+        }
     }
 
     /// Describes the budget as a label: `1 crash, 2 timeouts`. Unlimited kinds are omitted.

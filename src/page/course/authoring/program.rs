@@ -9,7 +9,7 @@ use crate::context::use_page_context;
 use crate::platform::client::WorkerConnection;
 use crate::run::program::checks::FAULT_BUDGET_PRESETS;
 use crate::share::ShareTarget;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, property_name};
 use bivalent_wire::{
     Answer, Command, FaultBudget, Question, QuestionKind, RunView, TaskAttempt, TaskRestrictions,
     TaskSpec, VerdictStatus,
@@ -76,7 +76,7 @@ fn all_hold_condition(view: &RunView, language: Language) -> Result<String, Stri
     if let Some(property) =
         view.lanes.iter().find(|property| property.verdict != VerdictStatus::Holds)
     {
-        let title = &property.title;
+        let title = property_name(language, &property.title);
         let why = &property.why;
         return Err(say!(
             language,
