@@ -83,6 +83,7 @@ fn counterexample_switches_to_the_timed_schedule_only_if_it_depends_on_clocks() 
         let search = run_portfolio(&run, 1_000_000);
         let found = search.counterexample().expect("there is a counterexample");
         assert_eq!(found.way.contains("timed"), switches, "{found:?}");
+        assert_eq!(found.faults.concat().contains("clocks to stand still"), switches, "{found:?}");
         run.act(&found.way).expect("it replays");
         assert!(
             run.view(Language::English)

@@ -168,8 +168,8 @@ pub fn quoted(name: &str) -> String {
     if name.starts_with('“') { name.to_owned() } else { format!("“{name}”") }
 }
 
-/// Returns a property's name for use inside a sentence. Many Chinese names are clauses, which need
-/// quotation marks there. Names that end in 性 are nouns.
+/// Returns a property's name for use inside a sentence. A Chinese name is quoted, because it may be
+/// a clause, unless it ends in the noun suffix 性.
 pub fn property_name(language: Language, name: &str) -> String {
     match language {
         Language::Chinese if !name.ends_with('性') => quoted(name),
@@ -187,7 +187,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn chinese_property_names_are_quoted_once_unless_they_are_nouns() {
+    fn chinese_property_names_are_quoted_once_unless_they_have_the_noun_suffix() {
         let titles = [
             phrase!("agreement", "一致性"),
             phrase!("bounded skew", "时钟偏差有界"),

@@ -401,7 +401,14 @@ fn describe_faults(run: &OpenRun, first: u32, last: u32, language: Language) -> 
     let rest = omitted.map(|more| {
         say!(language, "The run has {more} more such steps.", "这样的步骤还有 {more} 个。")
     });
-    let describe = |step| Some(run.with_names(describe::event_view(log, step, language)?.text));
+    let describe = |step| match &log.step_record(step)?.event {
+        Event::Intervention(action) if matches!(**action, Action::SetSchedule(_)) => Some(say!(
+            language,
+            "The counterexample needs the clocks to stand still, so it first switches to the timed schedule.",
+            "这个反例需要时钟保持不动，所以先把调度方式改为定时。"
+        )),
+        _ => Some(run.with_names(describe::event_view(log, step, language)?.text)),
+    };
     steps.into_iter().filter_map(describe).chain(rest).collect()
 }
 

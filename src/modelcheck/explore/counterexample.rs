@@ -73,16 +73,18 @@ pub(super) fn run_after<P: Protocol>(
     replays(start, steps).next().map(|replay| replay.run)
 }
 
-/// Replays the moves under the run's own schedule and then, if that is asynchronous, under the
-/// timed one. Only there do clocks stand still between actions, as they do in the search.
+/// Replays the moves. The search assumes that clocks stand still, but an asynchronous run advances
+/// them at every step. For such a run, a second replay first switches to the timed schedule.
 fn replays<P: Protocol>(
     start: &RunState<P>,
     steps: &[MoveOf<P>],
 ) -> impl Iterator<Item = Replay<P>> {
-    let switch = (!start.engine().is_timed()).then_some(Some(Action::SetSchedule(Schedule::Timed)));
-    std::iter::once(None).chain(switch).filter_map(move |switch| {
+    let switches: &[bool] = if start.engine().is_timed() { &[false] } else { &[false, true] };
+    switches.iter().filter_map(move |&switches_schedule| {
         let mut replay = Replay::new(start);
-        switch.into_iter().try_for_each(|action| replay.apply(action))?;
+        if switches_schedule {
+            replay.apply(Action::SetSchedule(Schedule::Timed))?;
+        }
         replay.make_links_reliable()?;
         steps.iter().try_for_each(|step| replay.apply_move(step))?;
         Some(replay)
