@@ -25,7 +25,8 @@ pub struct TimeSeriesChartProps {
 pub fn TimeSeriesChart(props: &TimeSeriesChartProps) -> Html {
     let language = use_page_context().language;
     let TimeSeriesView { title, points, bound, since, promised } = &props.curve;
-    let end = props.now.max(*since).max(1) as f64 * 1.02;
+    // Leave room for the bound's line, which starts at `since`.
+    let end = props.now.max(since + since / 4).max(1) as f64 * 1.02;
     let most = points.iter().map(|(_, value)| *value).chain([*bound]).max().unwrap_or(1).max(1);
     let x = |time: u64| time as f64 / end * WIDTH;
     let y = |value: u64| {
