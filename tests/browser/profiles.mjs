@@ -25,9 +25,9 @@ async function holdModules(context, url, root) {
 
 /**
  * Lends a profile with Playwright's context `options` to a test that serves the folder `root` at `url`.
- * Returns { context, newPage, release }.
+ * Returns { context, newPage, release }. With `keepCache`, releasing the profile leaves its HTTP cache filled.
  */
-export async function borrow(browser, options, url, root) {
+export async function borrow(browser, options, url, root, { keepCache = false } = {}) {
   // These three can be set for each tab; the others are fixed when the profile is created.
   const { viewport, colorScheme, reducedMotion, ...fixed } = options;
   const key = JSON.stringify(fixed);
@@ -46,10 +46,10 @@ export async function borrow(browser, options, url, root) {
     for (const page of context.pages()) if (page !== holder) await page.close();
     context.removeAllListeners("request");
     await context.unrouteAll({ behavior: "ignoreErrors" });
-    // A later test's server may get the same port, and with it the same origin.
     const session = await context.newCDPSession(holder);
+    // A later test may use the same origin.
     await session.send("Storage.clearDataForOrigin", { origin: new URL(url).origin, storageTypes: "all" });
-    await session.send("Network.clearBrowserCache");
+    if (!keepCache) await session.send("Network.clearBrowserCache");
     await session.detach();
     idle.push({ browser, key, context, holder });
   }

@@ -26,14 +26,14 @@ const graphics = ["--use-angle=swiftshader", "--enable-unsafe-swiftshader"];
 
 const running = new Map();
 
-/** The browser of this name, which all tests of a process share: each has profiles of its own in it. */
+/** Returns the browser or server of this name, which all tests of a process share. */
 function shared(name, start) {
   if (!running.has(name)) running.set(name, start());
   return running.get(name);
 }
 
 async function stop() {
-  for (const browser of running.values()) await (await browser).close();
+  for (const started of running.values()) await (await started).close();
   running.clear();
 }
 
@@ -82,8 +82,10 @@ export async function ready(page) {
  * early and returns its profile to the pool.
  */
 export async function chromium(t, { base = "/", root = dist, friends = [], card = false, letters = 16, server: how, fresh = false } = {}) {
-  const server = await serve({ root, base, ...how });
   const isPooled = isTest && !fresh && root === dist && !how && friends.length === 0;
+  const start = () => serve({ root, base, ...how });
+  // Pooled profiles keep their caches, which are keyed by URL.
+  const server = await (isPooled ? shared(`server ${base}`, start) : start());
   const flags = [...(card ? graphics : []), `--blink-settings=defaultFontSize=${letters}`];
   if (isPooled) flags.push(SHARE_PROCESS);
   const browser = await shared(flags.join(" "), () => launch(...flags));
@@ -92,7 +94,7 @@ export async function chromium(t, { base = "/", root = dist, friends = [], card 
   t.after(async () => {
     for (const release of releases) await release();
     if (!isTest) await stop();
-    await server.close();
+    if (!isPooled) await server.close();
     for (const page of pages) assert.deepEqual(page.faults, []);
   });
 
@@ -110,7 +112,9 @@ export async function chromium(t, { base = "/", root = dist, friends = [], card 
       javaScriptEnabled: options.scripts ?? true,
     };
     const isUsual = settings.serviceWorkers === "block" && settings.javaScriptEnabled && !hash.startsWith("file:");
-    const profile = await (isPooled && isUsual ? borrow(browser, settings, server.url, root) : create(browser, settings));
+    const profile = await (isPooled && isUsual
+      ? borrow(browser, settings, server.url, root, { keepCache: true })
+      : create(browser, settings));
     const { context } = profile;
     let released;
     const release = () => (released ??= profile.release());
