@@ -9,7 +9,6 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0}
 # LLVM inlines only within a codegen unit, and other crates keep the cores busy.
 export CARGO_PROFILE_DEV_CODEGEN_UNITS=${CARGO_PROFILE_DEV_CODEGEN_UNITS:-1}
-export RUSTC_WRAPPER=${RUSTC_WRAPPER:-$PWD/tools/rustc.sh}
 
 began=$SECONDS
 current=
@@ -61,10 +60,11 @@ tools() {
 }
 
 page_programs() {
-    compile_page page --examples
     compile_raster
     need_trunk
     need_wasm_bindgen
+    # These programs link independently of each other, so they can fill the gaps in the native build.
+    nice bash -c '. tools/setup.sh && compile_page page --examples'
 }
 
 # Types are checked in the files that begin with @ts-check.
@@ -80,9 +80,16 @@ formatting() {
 }
 
 workspace=(--locked --workspace --features cluster)
+# Only the native commands lint: the wrapper changes symbol hashes, and the page must equal that of `make dist`.
+linting_cargo=(env "RUSTC_WORKSPACE_WRAPPER=$PWD/tools/rustc.sh" cargo)
+
+# The tests are linted as they compile.
+lints() {
+    "${linting_cargo[@]}" check "${workspace[@]}" --lib --bins --examples --bench '*'
+}
 
 compile_tests() {
-    cargo test "${workspace[@]}" --exclude bivalent-web --no-run --quiet
+    "${linting_cargo[@]}" test "${workspace[@]}" --exclude bivalent-web --no-run --quiet
 }
 
 # Tests marked #[ignore] need an external data set, and run only if it is present.
@@ -93,11 +100,11 @@ tests() {
         say "Skipping the tests that need $data."
         ignored=
     fi
-    nice cargo test "${workspace[@]}" --exclude bivalent-web --no-fail-fast -- $ignored
+    nice "${linting_cargo[@]}" test "${workspace[@]}" --exclude bivalent-web --no-fail-fast -- $ignored
 }
 
 docs() {
-    RUSTDOCFLAGS="-D warnings" nice cargo doc "${workspace[@]}" --no-deps
+    RUSTDOCFLAGS="-D warnings" nice "${linting_cargo[@]}" doc "${workspace[@]}" --no-deps
 }
 
 # Checks that every crate can be packaged. The other checks have compiled them already.
@@ -123,8 +130,8 @@ in_background page_programs
 building=$!
 check "formatting" formatting
 check "scripts" scripts
-check "lints" cargo clippy "${workspace[@]}" --all-targets -- -D warnings
-check "compiling the tests" compile_tests
+check "lints" lints
+check "compiling and linting the tests" compile_tests
 check "compiling the page" await "$building" page_programs
 check "installing the browsers" await "$installing" need_browsers
 # Compiling the tests has also built the command.
