@@ -1,6 +1,8 @@
 #!/usr/bin/env bash
 # Runs every check, cheapest first, and stops at the first failure. The page is built and tested in the
 # background, so that no core is idle.
+#
+#   tools/test.sh [native | page]    only the checks that need no WebAssembly, or only the others
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/setup.sh
@@ -123,27 +125,66 @@ browser_tests() {
     node_test --test-concurrency=2 tests/browser/shards/*.test.mjs
 }
 
-check "tools" tools
-in_background need_browsers
-installing=$!
-in_background page_programs
-building=$!
-check "formatting" formatting
-check "scripts" scripts
-check "lints" lints
-check "compiling and linting the tests" compile_tests
-check "compiling the page" await "$building" page_programs
-check "installing the browsers" await "$installing" need_browsers
-# Compiling the tests has also built the command.
-export BIVALENT=$PWD/target/debug/bivalent
-in_background browser_tests
-building=$!
-check "tests" tests
-check "documentation" docs
-check "packages" packages
-check "dist/ and browser tests" await "$building" browser_tests
 # These tests measure time, so they must not share the cores.
-check "browser timing tests" node_test --test-concurrency=1 tests/browser/alone/*.test.mjs
+timing_tests() {
+    node_test --test-concurrency=1 tests/browser/alone/*.test.mjs
+}
+
+start_page() {
+    check "tools" tools
+    in_background need_browsers
+    installing=$!
+    in_background page_programs
+    building=$!
+}
+
+await_page() {
+    check "compiling the page" await "$building" page_programs
+    check "installing the browsers" await "$installing" need_browsers
+    # The native build has also made the command.
+    export BIVALENT=$PWD/target/debug/bivalent
+}
+
+compile_native() {
+    check "lints" lints
+    check "compiling and linting the tests" compile_tests
+}
+
+test_native() {
+    check "tests" tests
+    check "documentation" docs
+    check "packages" packages
+}
+
+case ${1:-all} in
+native)
+    check "tools" need_crates
+    check "formatting" formatting
+    compile_native
+    test_native
+    ;;
+page)
+    start_page
+    check "scripts" scripts
+    check "compiling the command" cargo build --quiet --locked --bin bivalent
+    await_page
+    check "dist/ and browser tests" browser_tests
+    check "browser timing tests" timing_tests
+    ;;
+all)
+    start_page
+    check "formatting" formatting
+    check "scripts" scripts
+    compile_native
+    await_page
+    in_background browser_tests
+    building=$!
+    test_native
+    check "dist/ and browser tests" await "$building" browser_tests
+    check "browser timing tests" timing_tests
+    ;;
+*) die "unknown set of checks: $1; there are \`native\` and \`page\`" ;;
+esac
 
 printf '\nAll checks passed in %s s:\n' "$((SECONDS - began))"
 printf '%s\n' "${times[@]}" | sort -rn

@@ -1,14 +1,41 @@
-# Every pull request has to pass what the published page has to pass.
+# Runs all checks, for pull requests and for the workflows that publish.
 name: ci
 on:
   pull_request:
+  workflow_call:
+    inputs:
+      host:
+        description: The address that link previews name
+        type: string
+        default: ""
 permissions:
   contents: read
 jobs:
-  test:
+  native:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/machine
-      - run: make test
+        with:
+          page: false
+      - run: make check
+  page:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    env:
+      BIVALENT_HOST: ${{ inputs.host }}
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/machine
+      - run: make check-page
+      # The cache may hold the packages of an earlier version.
+      - run: rm -rf target/package && make dist
+      - if: github.event_name != 'pull_request'
+        uses: actions/upload-artifact@v6
+        with:
+          name: built
+          path: |
+            dist
+            target/package/*.tar.gz
+            target/package/*.tgz

@@ -14,6 +14,8 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/machine
+        with:
+          page: false
       - name: Choose the seeds
         run: echo "BIVALENT_SEED_START=$((GITHUB_RUN_NUMBER * 1000000))" | tee -a "$GITHUB_ENV"
       - name: Paxos in storms

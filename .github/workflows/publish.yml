@@ -11,23 +11,29 @@ concurrency:
   group: publish
   cancel-in-progress: true
 jobs:
-  publish:
+  # Link previews need the absolute addresses of their pictures.
+  address:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    outputs:
+      url: ${{ steps.pages.outputs.base_url }}
+    steps:
+      - id: pages
+        uses: actions/configure-pages@v6
+  checks:
+    needs: address
+    uses: ./.github/workflows/ci.yml
+    with:
+      host: ${{ needs.address.outputs.url }}/
+  publish:
+    needs: checks
+    runs-on: ubuntu-latest
     environment:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: ./.github/actions/machine
-      - id: pages
-        uses: actions/configure-pages@v6
-      # Link previews name their pictures by whole addresses.
-      - run: echo "BIVALENT_HOST=$ADDRESS/" >> "$GITHUB_ENV"
-        env:
-          ADDRESS: ${{ steps.pages.outputs.base_url }}
-      - run: make test
-      - run: make dist
+      - uses: actions/download-artifact@v7
+        with:
+          name: built
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

@@ -1,20 +1,27 @@
-# Attaches the site archive and the npm package to a release, once every check has passed.
+# Makes a release of a version tag, with the site archive and the npm package, once every check has passed.
 name: release
 on:
-  release:
-    types: [published]
+  push:
+    tags: ["v*"]
 permissions:
-  contents: write
+  contents: read
 jobs:
-  attach:
+  checks:
+    uses: ./.github/workflows/ci.yml
+  release:
+    needs: checks
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    permissions:
+      contents: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
+      TAG: ${{ github.ref_name }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: ./.github/actions/machine
-      - run: make test
-      - run: make dist
+      - uses: actions/download-artifact@v7
+        with:
+          name: built
+      # An immutable release accepts files only while it is a draft. A repeated run finds its draft.
+      - run: gh release view "$TAG" || gh release create "$TAG" --draft --verify-tag --generate-notes
       - run: gh release upload "$TAG" target/package/*.tar.gz target/package/*.tgz --clobber
-        env:
-          GH_TOKEN: ${{ github.token }}
-          TAG: ${{ github.event.release.tag_name }}
+      - run: gh release edit "$TAG" --draft=false

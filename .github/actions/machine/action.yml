@@ -1,18 +1,27 @@
-# What `make test` does not install by itself on a machine that is not Debian: a recent Rust, WebKit
-# and Chinese glyphs.  Chrome, Firefox and their drivers are on the hosted machine already.
+# Installs what the checks cannot install by themselves outside Debian. Hosted machines already have
+# Chrome and Firefox.
 name: machine
-description: Prepares a hosted machine and brings back what earlier runs compiled
+description: Prepares a hosted machine and restores what earlier runs compiled
+inputs:
+  page:
+    description: Whether the job builds and tests the page
+    default: "true"
 runs:
   using: composite
   steps:
-    - uses: actions/setup-node@v5
-      with:
-        node-version: 20
-        cache: npm
+    # Pinned, because a new compiler changes lints and download sizes.
     - shell: bash
       run: |
-        rustup toolchain install stable --profile minimal --component clippy,rustfmt
-        rustup default stable
+        rustup toolchain install 1.95 --profile minimal --component clippy,rustfmt
+        rustup default 1.95
+    - if: inputs.page == 'true'
+      uses: actions/setup-node@v5
+      with:
+        node-version: 24
+        cache: npm
+    - if: inputs.page == 'true'
+      shell: bash
+      run: |
         sudo apt-get update
         sudo apt-get install -y --no-install-recommends fonts-noto-cjk webkit2gtk-driver xvfb xauth
     - uses: actions/cache@v5
@@ -24,5 +33,5 @@ runs:
           ~/.cargo/registry/cache
           ~/.cargo/registry/index
           target
-        key: ${{ runner.os }}-${{ hashFiles('Cargo.lock', 'tools/setup.sh') }}-${{ github.sha }}
-        restore-keys: ${{ runner.os }}-${{ hashFiles('Cargo.lock', 'tools/setup.sh') }}-
+        key: ${{ runner.os }}-${{ github.job }}-${{ hashFiles('Cargo.lock', 'tools/setup.sh', '.github/actions/machine/action.yml') }}-${{ github.sha }}
+        restore-keys: ${{ runner.os }}-${{ github.job }}-${{ hashFiles('Cargo.lock', 'tools/setup.sh', '.github/actions/machine/action.yml') }}-

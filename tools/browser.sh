@@ -1,0 +1,19 @@
+#!/usr/bin/env bash
+# Runs one file of browser tests against the page that tools/quick.sh has built. It builds nothing.
+#
+#   tools/browser.sh FILE [PATTERN]    tests/browser/FILE.test.mjs, or only its tests whose names match PATTERN
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+. tools/setup.sh
+
+file=${1:-}
+[ -f "$file" ] || file=tests/browser/$file.test.mjs
+[ -f "$file" ] || die "name a file of tests/browser/, for example \`make browser-test FILE=stage\`"
+export BIVALENT_DIST=${BIVALENT_DIST:-$PWD/target/quick/dist}
+export BIVALENT=${BIVALENT:-$PWD/target/quick/bivalent}
+[ -f "$BIVALENT_DIST/index.html" ] || die "$BIVALENT_DIST has no page: run tools/quick.sh first"
+# Unoptimized WebAssembly is many times slower.
+export BIVALENT_PATIENCE_MS=${BIVALENT_PATIENCE_MS:-120000}
+
+need_browsers
+node --test --test-reporter=spec ${2:+"--test-name-pattern=$2"} "$file"
