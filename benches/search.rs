@@ -261,8 +261,9 @@ fn compare_with_stateright(threads: usize, name: &str, target: f64) -> Cost {
     let ours = explore(PAXOS, 1, threads);
     ours.print("bivalent");
     let outcome = |process: &PaxosProcess| process.disk.outcome;
-    let theirs =
-        Cost::of(|| rival::exhaust::<Paxos, _>(&scenario(), threads, outcome).configurations);
+    let theirs = Cost::of(|| {
+        rival::exhaust::<Paxos, _>(&scenario(), threads, outcome, rival::paxos_vote).configurations
+    });
     theirs.print("stateright");
     assert_eq!(ours.configurations, theirs.configurations, "both count the same");
     print_figure(name, theirs.seconds / ours.seconds, Some(Target::AtLeast(target)));

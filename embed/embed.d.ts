@@ -587,7 +587,8 @@ export type Command =
   | "look"
   | { overlay: OverlayCommand }
   | { program: { source: string } }
-  | { intervene: { act: string } };
+  | { intervene: { act: string } }
+  | { at: { step: number; query: Command } };
 
 /** Statistics of one overlay network in a comparison. */
 export interface ComparedView {
@@ -1098,7 +1099,7 @@ export interface LabView {
    * use other data types; only their verdicts are shown.
    */
   is_drawn: boolean;
-  /** Descriptions of the conflicting operations, if `is_drawn` is false. */
+  /** The conflicting operations or a valid order, as text, if `is_drawn` is false. */
   listed: Array<string>;
   /**
    * The interval in which each value had to be current, if there is one register and all values
@@ -1196,6 +1197,9 @@ export interface LinkView {
   quality: QualityView;
 }
 
+/** The verdict on a lookup. */
+export type LookupStatus = "running" | "correct" | "misdelivered" | "failed";
+
 /** The progress of a lookup. */
 export interface LookupTrace {
   key: number;
@@ -1205,6 +1209,9 @@ export interface LookupTrace {
   hops: Array<[number, number]>;
   /** The process that the lookup returned, once it has finished. */
   owner: number | null;
+  status: LookupStatus;
+  /** The process that a misdelivered lookup should have returned. */
+  true_owner: number | null;
 }
 
 /** Message counts by sender, receiver and kind, up to one step. */
@@ -2277,7 +2284,7 @@ export interface View {
   overlay: IdSpaceView | null;
 }
 
-/** A view with which a run can open. */
+/** A view of a run: a tab of the page, or the picture of a figure. */
 export type ViewKind =
   | "network"
   | "diagram"
@@ -2287,7 +2294,12 @@ export type ViewKind =
   | "processes"
   | "history"
   | "inspector"
-  | "events";
+  | "events"
+  | "pending"
+  | "matrix"
+  | "reference"
+  | "game"
+  | "route";
 
 /** A violation of a safety property, with its cause. */
 export interface Violation {

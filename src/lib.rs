@@ -35,6 +35,7 @@
 //!
 //! | folder | contents |
 //! |---|---|
+//! | `content/` | reads the TOML files of scenarios and exercises, for build scripts and tests |
 //! | `wire/` | commands, views, link syntax, localised text, the schedule of the search portfolio |
 //! | `draw/` | layout of the stage and the space-time diagram, as shapes and SVG |
 //! | `raster/` | SVG to PNG, with an embedded font |

@@ -330,16 +330,20 @@ const CORRECT: &str = "#v1/paxos?storm=40&loss=50";
 fn sweep_finds_a_seeded_paxos_bug_and_its_link_replays() {
     let sweep = json(&["sweep", BUGGY, "--seeds", "0..200", "--json"], 1);
     let violation = &sweep["violation"];
-    assert_eq!(violation["lane"], "agreement");
+    assert_eq!(violation["lane"], "one-chosen");
     let link = text(&violation["link"]);
     let view = json(&["run", link, "--json"], 0);
     assert_eq!(view["step"], violation["step"]);
-    assert_eq!(property(&view, "agreement")["verdict"], "violated");
-    assert_eq!(property(&view, "agreement")["why"], violation["why"]);
+    assert_eq!(property(&view, "one-chosen")["verdict"], "violated");
+    assert_eq!(property(&view, "one-chosen")["why"], violation["why"]);
     assert_eq!(view["warnings"], Value::Array(Vec::new()), "the digests of the link match");
     let before = (violation["step"].as_u64().expect("a step") - 1).to_string();
     let view = json(&["run", link, "--to", &before, "--json"], 0);
-    assert_eq!(property(&view, "agreement")["verdict"], "holds", "the link shows the first moment");
+    assert_eq!(
+        property(&view, "one-chosen")["verdict"],
+        "holds",
+        "the link shows the first moment"
+    );
 }
 
 #[test]
@@ -531,11 +535,11 @@ fn explore_prints_a_counterexample_or_its_coverage() {
     let found: Value = serde_json::from_str(&out(&found)).expect("it is JSON");
     let link = found["link"].as_str().expect("a run was found");
     let judged = out(&bivalent(&["run", link]));
-    assert!(judged.contains("agreement") && judged.contains("violated"), "{judged}");
+    assert!(judged.contains("Two values are chosen"), "{judged}");
 
     let stale = "#v1/paxos?n=3&learn=off&bug=stale-replies";
     let shortest = out(&bivalent(&["explore", stale, "--timeouts", "1", "--shortest"]));
-    let description = "Counterexample: agreement is violated in 17 steps. Within these bounds, no shorter run exists.";
+    let description = "Counterexample: one value chosen is violated in 13 steps. Within these bounds, no shorter run exists.";
     assert!(shortest.starts_with(description), "{shortest}");
 
     let nothing = bivalent(&["explore", "#v1/paxos?n=3&learn=off", "--crashes", "0"]);
@@ -545,7 +549,10 @@ fn explore_prints_a_counterexample_or_its_coverage() {
     let by_itself = bivalent(&["explore", "#v1/paxos?bug=wrong-pick", "--seconds", "600"]);
     assert_eq!(by_itself.status.code(), Some(1), "{}", err(&by_itself));
     let description = out(&by_itself);
-    assert!(description.starts_with("Counterexample: agreement is violated in"), "{description}");
+    assert!(
+        description.starts_with("Counterexample: one value chosen is violated in"),
+        "{description}"
+    );
     assert!(description.contains("adopts the oldest accepted value"), "{description}");
     let safe = ["explore", "#v1/attempts?n=3&rule=two-phase", "--seconds", "600", "--json"];
     let safe: Value = serde_json::from_str(&out(&bivalent(&safe))).expect("it prints JSON");

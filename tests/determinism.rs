@@ -110,6 +110,7 @@ fn pictures() -> impl Iterator<Item = String> {
             ("order", DiagramAxis::Order),
             ("lamport", DiagramAxis::Lamport),
             ("time", DiagramAxis::Time),
+            ("causal", DiagramAxis::Causal),
         ]
         .map(|(name, axis)| {
             let figure = FigureOptions {

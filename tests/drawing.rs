@@ -329,7 +329,7 @@ fn byzantine_process_and_forged_messages_are_drawn_jagged() {
     let plain_shapes = honest.shapes(DiagramAxis::Order, &plain());
     assert_eq!(of_role(&plain_shapes, ShapeRole::Byzantine), 0);
     let arrows = |shapes: &[Shape]| {
-        of_role(shapes, ShapeRole::Arrow) + of_role(shapes, ShapeRole::InTransit)
+        count(shapes, |it| matches!(it.role, ShapeRole::PhaseArrow(_) | ShapeRole::InTransit))
     };
     assert!(arrows(&shapes) > arrows(&plain_shapes) + 5, "a forged arrow is many strokes");
 }
@@ -355,5 +355,9 @@ fn events_show_timestamps_only_with_logical_clocks() {
         assert_eq!(count(&shapes, is_it), 1, "step {step}, {clock}");
     }
     let paxos = RunFixture::new("#v1/paxos?n=3", 12, 12);
-    assert_eq!(of_role(&paxos.shapes(DiagramAxis::Order, &plain()), ShapeRole::Label), 0);
+    let is_timestamp = |shape: &Shape| {
+        shape.role == ShapeRole::Label
+            && matches!(&shape.form, Primitive::Text { text, .. } if text.parse::<u32>().is_ok())
+    };
+    assert_eq!(count(&paxos.shapes(DiagramAxis::Order, &plain()), is_timestamp), 0);
 }

@@ -218,7 +218,7 @@ fn png(session: &mut Session, theme: ColourTheme, language: Language) -> Exporte
 fn png_export_matches_its_golden_digest() {
     let noted = format!("{CRASHED};9:它落后了，于是重来;12:π ≥ 3 🎉");
     for (theme, language, golden) in [
-        (ColourTheme::Light, Language::English, "8d03d450dcd69ab7"),
+        (ColourTheme::Light, Language::English, "7f7deaf148ca9033"),
         (ColourTheme::Dark, Language::Chinese, "f6f0122652135d71"),
     ] {
         let file = png(run(&noted, 12).as_mut(), theme, language);
@@ -287,11 +287,30 @@ fn animated_svg_contains_exactly_the_frames_of_its_figure() {
         assert!(!svg.contains("<script") && !svg.contains("<b>"), "{link}");
         let animation = bivalent_raster::Animation::parse(&svg).expect("an animation");
         assert_eq!(animation.durations.len(), film.frame_count());
+        assert_eq!(animation.stops, film.stops().collect::<Vec<_>>());
         let body = |svg: &str| svg.split_once('>').expect("a root tag").1.replace('\n', "");
         for (index, duration) in animation.durations.iter().enumerate() {
             let frame = film.frame(index, theme);
             assert_eq!(body(&animation.frame(index)), body(&frame.svg), "{link}, frame {index}");
             assert_eq!(*duration, frame.duration);
+        }
+    }
+}
+
+#[test]
+fn characters_that_xml_forbids_are_replaced_in_every_picture() {
+    let program = "def on_start():\n    decide(\"\u{ffff}\")  # \u{fffe}\n";
+    let own = format!("#v1/own?n=2&at=2&code={}", bivalent::wire::fragment::pack(program));
+    let (theme, language) = (ColourTheme::Light, Language::English);
+    for link in [
+        "#v1/paxos?n=3&at=2&notes=1:a%EF%BF%BFb&fig-names=%EF%BF%BE".to_owned(),
+        format!("{own}&fig-view=code"),
+    ] {
+        let animation = export_animation(&link, theme, language).expect("a valid figure");
+        let animation = String::from_utf8_lossy(animation.content.bytes()).into_owned();
+        assert!(animation.contains(char::REPLACEMENT_CHARACTER), "{link}");
+        for svg in [animation, file(&mut run(&link, 2), ExportFormat::Svg, language)] {
+            assert!(!svg.contains(['\u{fffe}', '\u{ffff}']), "{link}");
         }
     }
 }

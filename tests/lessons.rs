@@ -5,6 +5,7 @@ use bivalent::lesson::{ParsedLesson, check, read};
 use bivalent::overlay::open::OverlaySession;
 use bivalent::session::{Condition, ConditionFacts, open};
 use bivalent::wire::overlay::OverlayView;
+use bivalent::wire::presentation::ViewKind;
 use bivalent::words::Language;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -406,4 +407,23 @@ fn run_conditions_evaluate_correctly() {
         assert!(error.contains("expected"), "{error}");
     }
     assert!("step = 1 and ".repeat(100).parse::<Condition>().is_err(), "it is bounded");
+}
+
+#[test]
+fn view_and_focus_are_read_and_checked_against_the_run() {
+    let with = |lines: &str| GOOD.replace("until: 2\n", &format!("until: 2\n{lines}\n"));
+    let good = with("view: diagram\nfocus: 0, 1-2");
+    assert_eq!(problems(&good, &good), "");
+    let focus = read("good", &good).expect("it is good").lesson.beats.remove(0).focus;
+    assert_eq!((focus.view, focus.steps), (Some(ViewKind::Diagram), vec![0, 1, 2]));
+    assert!(problems(&good, GOOD).contains("the languages differ"));
+    for (lines, problem) in [("view: quorums", "no view `quorums`"), ("focus: 3", "ends at step 2")]
+    {
+        let found = problems(&with(lines), &with(lines));
+        assert!(found.contains(problem), "{lines}: {found}");
+    }
+    for lines in ["view: picture", "focus: 2-1", "focus: 1 2", "focus: 1-4000000000"] {
+        let error = read("good", &with(lines)).expect_err(lines).to_string();
+        assert!(error.contains("11"), "{lines}: {error}");
+    }
 }

@@ -54,6 +54,10 @@ fn archive(parts: &[(&str, &str)]) -> Vec<u8> {
 
 /// Builds a workbook with a sheet of notes, and a second sheet with the given cells and hyperlinks.
 fn workbook(cells: &str, hyperlinks: &str) -> Vec<u8> {
+    two_sheets(&row(1, &[("A", "Due on Monday")]), cells, hyperlinks)
+}
+
+fn two_sheets(first: &str, cells: &str, hyperlinks: &str) -> Vec<u8> {
     const OFFICE: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     let relations = |all: &[(&str, &str)]| {
         let one = |(id, (kind, target)): (usize, &(&str, &str))| {
@@ -84,7 +88,7 @@ fn workbook(cells: &str, hyperlinks: &str) -> Vec<u8> {
                 ("worksheet", "worksheets/class.xml"),
             ]),
         ),
-        ("xl/worksheets/notes.xml", &sheet(&row(1, &[("A", "Due on Monday")]), "")),
+        ("xl/worksheets/notes.xml", &sheet(first, "")),
         ("xl/worksheets/class.xml", &sheet(cells, hyperlinks)),
         (
             "xl/worksheets/_rels/class.xml.rels",
@@ -209,4 +213,72 @@ fn message_flood_fails_only_its_own_row() {
         let why = marks["solutions"][row]["why"].to_string();
         assert!(why.contains("memory limit") && why.contains("line 6"), "{why}");
     }
+}
+
+/// Replaces each `<SIGNATURE>` by a correct solution, and each `<!SIGNATURE>` by a wrong one.
+fn with_solutions(table: &str) -> String {
+    let mut parts = table.split(['<', '>']);
+    let mut text = parts.next().unwrap_or_default().to_owned();
+    while let (Some(by), Some(rest)) = (parts.next(), parts.next()) {
+        let clock = if by.starts_with('!') { 1 } else { 2 };
+        text += &format!(
+            "https://example.org/{}{rest}",
+            solution(1, clock, by.trim_start_matches('!'))
+        );
+    }
+    text
+}
+
+/// Returns the totals as `NAME/ID/SOLVED; ...`, and standard error.
+fn totals(file: impl AsRef<[u8]>, options: &[&str]) -> (String, String) {
+    let (code, out, err) = mark(file, &[options, &["--totals", "--json"]].concat());
+    let marks: Value = serde_json::from_str(&out).unwrap_or_default();
+    let total =
+        |it: &Value| format!("{}/{}/{}", it["name"], it["id"], it["solved"]).replace('"', "");
+    let all = marks["totals"].as_array().into_iter().flatten().map(total);
+    (if code == 0 { all.collect::<Vec<_>>().join("; ") } else { "refused".to_owned() }, err)
+}
+
+#[test]
+fn students_are_told_apart_in_every_layout() {
+    let mut failures = Vec::new();
+    for case in include_str!("cases/layouts.txt").split("\n# ").skip(1) {
+        let (title, rest) = case.split_once('\n').expect("a case has a title");
+        let (table, expected) = rest.split_once("\n= ").expect("a case has totals");
+        let options = title.split_once(" | ").map_or(Vec::new(), |it| it.1.split(' ').collect());
+        let (found, err) = totals(with_solutions(table), &options);
+        let mut expected = expected.trim_end().lines();
+        let is_right = expected.next() == Some(&found);
+        if !is_right || !expected.all(|line| err.contains(line.trim_start_matches("! "))) {
+            failures.push(format!("{title}\n{found}\n{err}"));
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn sheet_without_submissions_lists_its_students() {
+    let titles = row(1, &[("A", "學號"), ("B", "姓名"), ("C", "連結")]);
+    let idle =
+        [row(2, &[("A", "2026003"), ("B", "王五")]), row(3, &[("A", "2026001"), ("B", "張三")])];
+    let done = row(2, &[("A", "2026001"), ("B", "張三"), ("C", &solution(1, 2, "張三"))]);
+    let file = two_sheets(&format!("{titles}{}", idle.concat()), &format!("{titles}{done}"), "");
+    assert_eq!(totals(file, &[]).0, "王五/2026003/0; 張三/2026001/1");
+    let (found, err) = totals(workbook(&format!("{titles}{done}"), ""), &[]);
+    assert!(found == "張三/2026001/1" && err.contains("-[Notes]: skipped"), "{found}\n{err}");
+}
+
+#[test]
+fn wrapped_links_in_a_mail_keep_their_lines() {
+    let wrapped = |by: &str| {
+        let link = with_solutions(by);
+        link.as_bytes().chunks(72).map(String::from_utf8_lossy).collect::<Vec<_>>().join("\n")
+    };
+    let (ann, bo) = (wrapped("<Ann>"), wrapped("<Bo>"));
+    let marks =
+        marked(format!("Name,Mail text\nAnn,\"Hi\n{ann}\nThanks\"\nBo,\"{bo} Bye\"\n"), &[]);
+    let expected = json!([[2, "Ann", "solved"], [4 + ann.lines().count(), "Bo", "solved"]]);
+    assert_eq!(pick(&marks["solutions"], &["line", "name", "result"]), expected);
+    let mail = format!("Dear Dr Lee,\n\n{ann}\n\nBest regards,\nAnn\n");
+    assert_eq!(totals(mail, &[]).0, "Ann//1");
 }

@@ -2,7 +2,7 @@
 //! processes, and how a search ends early. All processes run on the loopback interface.
 #![cfg(feature = "cli")]
 
-use bivalent::protocols::AnyProtocol;
+use crate::content::catalog_files;
 use bivalent::run::Protocol;
 use bivalent::session::open;
 use bivalent::wire::{FaultBudget, SearchTarget};
@@ -10,38 +10,6 @@ use bivalent::words::Language;
 use serde_json::Value;
 use std::io::Write;
 use std::process::{Child, Command, Stdio};
-
-/// Small searches: the link after `#v1/`, then the options.
-const SEARCHES: &[&str] = &[
-    "paxos?n=3&learn=off",
-    "paxos?n=3&learn=off&bug=count-twice --duplicates 1 --shortest",
-    "paxos?n=3&learn=off --other-than 1",
-    "raft?n=3 --timeouts 1 --crashes 1",
-    "raft?n=3&bug=forget-vote --timeouts 2 --crashes 1",
-    "multi-paxos?n=3&commands=0 --timeouts 1",
-    "mutex?n=2",
-    "total-order?n=2&operations=1",
-    "physical-clocks?n=1",
-    "attempts?n=5&rule=two-phase&proposers=5 --reduce merging,symmetry,order",
-    "commit?n=3 --timeouts 1 --crashes 1",
-    "ring?n=5",
-    "initially-dead?n=3",
-    "ben-or?n=3&values=same",
-    "chandra-toueg?n=3",
-    "dls?n=3&bug=hasty",
-    "pbft?n=3 --timeouts 1",
-    "register?n=2",
-    "primary-backup?n=3&operations=1",
-    "chord?n=3",
-    "chord?ids=8,24,40&bug=paper --crashes 1",
-    "pastry?ids=0010,2001&joins=2333,1020",
-    "one-hop?n=2",
-    "kademlia?n=3",
-    "own?n=3 --timeouts 1",
-];
-
-/// The protocols that have no property that a search can check.
-const UNSEARCHABLE: &[&str] = &["lamport", "diagram", "memory"];
 
 /// A program in which each process waits for a message from every other.
 const PROGRAM: &str = "\
@@ -68,7 +36,8 @@ def eventually_all_heard(processes):
 /// A search that is too large to end within a test.
 const ENDLESS: &str = "paxos?n=5&proposers=5 --reduce none";
 
-/// Starts `bivalent explore` at step 0 of a search from [`SEARCHES`], with `more` options.
+/// Starts `bivalent explore` at step 0 of a search, with `more` options. A search is the link after
+/// `#v1/`, followed by options.
 fn start(search: &str, more: &[&str]) -> Child {
     let mut words = search.split(' ');
     let link = format!("#v1/{}&at=0", words.next().expect("there is a link"));
@@ -105,19 +74,19 @@ fn common_result(search: &str) -> (Option<i32>, Value) {
 
 #[test]
 fn every_protocol_has_one_result_for_any_number_of_workers() {
-    for name in AnyProtocol::ALL.iter().map(|protocol| protocol.info().name) {
-        let is_listed = SEARCHES.iter().any(|search| search.starts_with(&format!("{name}?")));
-        assert!(is_listed || UNSEARCHABLE.contains(&name), "add a small search of {name}");
-    }
-    for search in SEARCHES {
-        // The limit keeps the liveness check short.
-        let (code, result) = common_result(&format!("{search} --memory 32M"));
-        assert_eq!(code, Some(search.contains("bug=").into()), "{search}: {result}");
-        assert_eq!(result["stopped"], Value::Null, "{search}: {result}");
-    }
-    for name in UNSEARCHABLE {
-        let (code, error) = common_result(&format!("{name}?n=2"));
-        assert!(code == Some(2) && error.to_string().contains("no property"), "{name}: {error}");
+    for (path, protocol, entry) in catalog_files() {
+        let (path, name) = (path.display(), protocol.info().name);
+        for search in &entry.searches {
+            // The limit keeps the liveness check short.
+            let (code, result) = common_result(&format!("{name}?{search} --memory 32M"));
+            assert_eq!(code, Some(search.contains("bug=").into()), "{path}: {search}: {result}");
+            assert_eq!(result["stopped"], Value::Null, "{path}: {search}: {result}");
+        }
+        if entry.searches.is_empty() {
+            let (code, error) = common_result(&format!("{name}?n=2 --memory 32M"));
+            let is_unsearchable = code == Some(2) && error.to_string().contains("no property");
+            assert!(is_unsearchable, "{path}: add a small search to `searches`: {error}");
+        }
     }
 }
 

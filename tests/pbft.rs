@@ -2,14 +2,16 @@
 //! schedules with Byzantine replicas.
 
 use crate::sweep::{EventCounts, catch_panic, sweep};
-use bivalent::check::{ReplicationEvent, VerdictStatus};
+use bivalent::check::VerdictStatus;
 use bivalent::protocols::pbft::byzantine::BEHAVIOUR_NAMES;
 use bivalent::protocols::pbft::messages::{Message, Output, ReplyResult, View};
+use bivalent::protocols::pbft::monitors::ReplicationEvent;
 use bivalent::protocols::pbft::state::ReplicaState;
 use bivalent::protocols::pbft::{Pbft, READ_ONLY_REQUESTS_PARAMETER};
 use bivalent::run::{LoggedEffect, Protocol, ProtocolText, Scenario, TimeMachine};
 use bivalent::session::{Link, Session, open, open_at_start};
 use bivalent::sim::{Action, Event, KeyedRng, LinkQuality, MessageId, ProcessId, RngStream};
+use bivalent::wire::QuorumSystem;
 use bivalent::wire::fragment::LinkEncoding;
 use bivalent::words::Language;
 use std::collections::BTreeMap;
@@ -639,5 +641,27 @@ fn pbft_is_safe_and_terminates_under_random_byzantine_faults() {
     }
     for name in ["null requests", "states fetched", "undone", "duplicated", "crashes"] {
         assert!(sums.contains_key(name), "{name}: never in {total} runs");
+    }
+}
+
+#[test]
+fn the_run_of_the_quorums_view_violates_agreement_exactly_up_to_3f() {
+    let view = open("#v1/pbft").expect("the link opens").view(Language::English);
+    assert_eq!(QuorumSystem::of(&view), Some(QuorumSystem::new(4, 1)), "clients do not count");
+    let template = view.quorum_attack.expect("PBFT has the run");
+    for f in 1..=4 {
+        for n in 2 * f + 1..=QuorumSystem::MAX_REPLICAS.min(3 * f + 2) {
+            let system = QuorumSystem::new(n, f);
+            let link = system.attack_link(&template);
+            let scenario = Link::read(&link).expect("the link is valid").scenario;
+            let machine = machine(&scenario, 5 * n * n);
+            let primary = &machine.engine().configuration().state_of(ProcessId(0)).process;
+            let config = primary.as_replica().expect("it is a replica").config;
+            assert_eq!((config.replicas, config.faults, config.quorum), (n, f, system.quorum()));
+            let expected = if n > 3 * f { VerdictStatus::Holds } else { VerdictStatus::Violated };
+            assert_eq!(status(&machine, "agreement"), expected, "{link}");
+            assert_eq!(system.is_safe(), n > 3 * f);
+            assert!(sent(&machine).contains_key("reply"), "nothing was executed: {link}");
+        }
     }
 }

@@ -170,23 +170,50 @@ fn progress_counts_members_and_what_others_have_committed() {
         (
             "raft?n=3&do=60:crash.1;crash.2;ask.0.command.7&at=300",
             Pending,
-            "Still pending at p0, p1 and p2.",
+            "Still pending at p0, p1 and p2: the leader p0 needs a quorum to commit entry 3 (p1 and p2 down).",
         ),
         // The leader can still remove the stopped server, after which it alone is a majority.
         (
             "raft?n=2&crashes=stop&do=60:crash.1;ask.0.command.7&at=100",
             Pending,
-            "Still pending at p0.",
+            "Still pending at p0: the leader p0 needs a quorum",
         ),
         (
             "raft?n=2&crashes=stop&do=60:crash.1;ask.0.command.7;100:ask.0.remove.1&at=100",
             Holds,
             "entry 4.",
         ),
-        ("raft?n=3&do=60:split.0&at=600", Pending, "Still pending at p0."),
+        (
+            "raft?n=3&do=60:split.0&at=600",
+            Pending,
+            "Still pending at p0: p0 must catch up with the leader",
+        ),
         ("raft?n=5&members=3&clients=log&at=1500", Holds, "No command is waiting"),
         ("raft?n=4&do=60:split.0-1&at=400", Holds, "No command is waiting"),
-        ("multi-paxos?n=3&do=60:split.0;ask.2.command.7&at=600", Pending, "Still pending at p0."),
+        (
+            "multi-paxos?n=3&do=60:split.0;ask.2.command.7&at=600",
+            Pending,
+            "Still pending at p0: p0 must catch up with the leader",
+        ),
+        ("raft?n=3&at=0", Pending, "there is no leader"),
+        ("raft?n=3&commands=0&no-op=off&at=200", Holds, "No command is waiting"),
+        ("multi-paxos?n=3&commands=0&at=200", Holds, "No command is waiting"),
+        ("multi-paxos?n=3&crashes=stop&do=60:crash.0;crash.1&at=200", Holds, "No command"),
+        (
+            "multi-paxos?n=3&crashes=stop&do=60:crash.0;crash.1;ask.2.command.7&at=200",
+            Impossible,
+            "Never at p2:",
+        ),
+        (
+            "multi-paxos?n=3&crashes=stop&do=60:crash.0;crash.1;ask.2.command.7;ask.2.lead&at=200",
+            Impossible,
+            "Never at p2:",
+        ),
+        (
+            "multi-paxos?n=3&do=60:crash.0;crash.1;ask.2.command.7;ask.2.lead&at=200",
+            Pending,
+            "there is no leader, and electing one takes a quorum (p0 and p1 down)",
+        ),
         ("multi-paxos?n=3&crashes=stop&do=6:crash.0;crash.1&at=100", Impossible, "Never at p2:"),
     ] {
         let properties = view(link).lanes;

@@ -3,6 +3,7 @@
 //! A generated part of a page lies between `<!-- generated: NAME -->` and `<!-- end -->`.
 //! `BIVALENT_BLESS=1 cargo test reference` rewrites these parts.
 
+use crate::content::catalog_files;
 use bivalent::overlay::open::{self, ActionError, OverlayAction, OverlayLink};
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::{
@@ -11,6 +12,7 @@ use bivalent::run::{
 };
 use bivalent::session::plain_link;
 use bivalent::sim::{Process, ProcessId};
+use bivalent_content::catalog::ManualEntry;
 use std::fs;
 use std::path::Path;
 
@@ -68,34 +70,6 @@ const OVERLAY_VERBS: &[Verb] = &[
     ("pass.NODE", "pass.12", "Forwards that lookup to a node in the current node's tables."),
     ("lookups.N", "lookups.1000", "Makes N random lookups, at most 10,000,000."),
     ("live.SECONDS", "live.60", "Advances virtual time with churn, by at most 1,000,000 seconds."),
-];
-
-/// The name of each protocol in the literature, by its name in links.
-const TITLES: &[(&str, &str)] = &[
-    ("paxos", "Paxos"),
-    ("raft", "Raft"),
-    ("multi-paxos", "Multi-Paxos"),
-    ("pbft", "PBFT"),
-    ("ben-or", "Ben-Or"),
-    ("chandra-toueg", "Chandra-Toueg"),
-    ("dls", "Dwork-Lynch-Stockmeyer"),
-    ("initially-dead", "Consensus with initially dead processes"),
-    ("attempts", "Naive consensus attempts"),
-    ("commit", "Two-phase commit"),
-    ("ring", "Chang-Roberts election"),
-    ("register", "ABD register"),
-    ("primary-backup", "Primary-backup replication"),
-    ("lamport", "Lamport clocks"),
-    ("mutex", "Lamport's mutual exclusion"),
-    ("total-order", "Total order broadcast"),
-    ("physical-clocks", "Physical clock synchronization"),
-    ("diagram", "Blank space-time diagram"),
-    ("memory", "Memory faults"),
-    ("own", "Your own protocol"),
-    ("chord", "Chord"),
-    ("kademlia", "Kademlia"),
-    ("pastry", "Pastry"),
-    ("one-hop", "One-Hop"),
 ];
 
 /// Compares a generated part of a page in `docs/` with `text`, or rewrites it under `BIVALENT_BLESS`.
@@ -250,11 +224,18 @@ fn intervention_table_is_current() {
 
 #[test]
 fn protocol_tables_are_current() {
-    assert_eq!(TITLES.len(), AnyProtocol::ALL.len(), "every protocol needs a title in this file");
-    let section = |(name, title): &(&str, &str)| {
-        protocol_section(AnyProtocol::from_name(name).expect("the protocol is registered"), title)
-    };
-    assert_current("parameters.md", "protocols", &TITLES.iter().map(section).collect::<String>());
+    let (mut sections, mut rows) = (String::new(), Vec::new());
+    for (path, protocol, entry) in catalog_files() {
+        let ManualEntry { title, description, source } =
+            entry.manual.unwrap_or_else(|| panic!("{}: [manual] is missing", path.display()));
+        sections += &protocol_section(protocol, &title);
+        let anchor = title.to_lowercase().replace('\'', "").replace(' ', "-");
+        let name = plain_link(protocol.info().name).replace("#v1/", "");
+        rows.push([format!("[{title}](parameters.md#{anchor})"), code(&name), description, source]);
+    }
+    assert_current("parameters.md", "protocols", &sections);
+    let overview = table(["Protocol", "`NAME`", "Description", "Source"], rows);
+    assert_current("protocols.md", "overview", &overview);
 }
 
 // One test for both parts of the page: two would race when they rewrite it.

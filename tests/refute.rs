@@ -1,7 +1,7 @@
 //! Tests that the refuter finds no wrong verdict.
 
 use crate::sweep::{EventCounts, catch_panic, sweep};
-use bivalent::refute::{check_random_run, check_random_run_until, check_scenario_verdicts};
+use bivalent::refute::{CheckResult, check_scenario_verdicts, check_verdicts, random_run};
 use bivalent::session::Link;
 use std::sync::atomic::{AtomicU32, Ordering};
 
@@ -55,12 +55,21 @@ const REGRESSIONS: &[&str] = &[
     "#v1/dls?n=3&crashes=stop.lost.kept.lost&bug=keeps-locks&do=mute.0;22:mute.1;crash.2;30:join&at=60",
     "#v1/pbft?do=2:cut.0-1;cut.1-0&at=10",
     "#v1/physical-clocks?n=2&crashes=stop&do=crash.1&at=4",
+    "#v1/paxos?n=8&crashes=stop.lost.kept.lost&fifo=1&storm=12&bug=count-twice&learn=off&do=18:ask.7.propose.1;44:crash.0;crashduring.1.4&at=65",
+    "#v1/multi-paxos?n=3&crashes=stop&do=60:crash.0;crash.1;ask.2.command.7&at=200",
+    "#v1/mutex?n=4&do=4:delay.2-3.126;13:pause.3;44:drop.2-4&at=46",
+    "#v1/raft?n=2&seed=1512500043&commands=0&clients=index&pause=3&do=7:fire.1-1;ask.0.command.6;14:pause.0;16:crashes.stop.lost.kept.lost;crash.1&at=17",
+    "#v1/multi-paxos?n=7&seed=412895592&schedule=async&loss=100&storm=12&operations=8&heartbeats=off&pause=35&at=63",
+    "#v1/register?n=1&do=6:crash.0;recover.0.nothing;ask.0.read&at=8",
+    "#v1/multi-paxos?n=7&seed=1506655091&schedule=gst.100&fifo=1&heartbeats=off&do=9:crash.2;hold.5-5;19:drop.5-1;crash.0;crashduring.1.3;26:ask.5.lead;33:ask.5.lead;47:join;52:link.all.0.0.0;63:dup.3-22;66:hurry.5-29.180;next.4-3;69:recover.0&at=75",
+    "#v1/multi-paxos?n=4&seed=4123465373&crashes=stop.lost.kept.lost&storm=3&clients=log&pause=23&do=2:link.all.0.0.0;24:ask.0.command.3;crash.0;pause.2;dup.0-3;29:dup.2-7;drop.2-9;dup.2-8;dup.2-8&at=49",
+    "#v1/pbft?seed=1679275033&reorder=300&interval=7&window=16&retry=768&do=8:hold.1-2;dup.3-2;next.1-4;crash.4;16:crashes.stop.lost.kept.lost;fire.3-1;recover.4;hurry.2-5.64;23:join;35:crashes.stop.lost.kept.lost;slow.1-3.172;42:dup.0-4;dup.1-2;49:link.all.0.0.0;fails.2.omission;57:ask.1.get-c;crash.4;68:drop.3-20;drop.1-2;74:hold.3-22;76:hurry.3-22.78;hold.3-25&at=77",
 ];
 
 #[test]
 fn no_verdict_of_a_random_run_is_refuted() {
     let (total, _) = sweep(400, |seed, _: &mut EventCounts<&str>| {
-        catch_panic(|| check_random_run(seed))?.map_err(|found| {
+        catch_panic(|| check_scenario_verdicts(&random_run(seed)))?.map_err(|found| {
             let link = Link { scenario: found.scenario, checks: Vec::new() }.write();
             format!("{}: {}\n{link}", found.claim, found.description)
         })
@@ -83,9 +92,10 @@ fn refuter_stops_mid_run_at_the_deadline() {
     let mut stopped = 0;
     for seed in 0..20 {
         let asked = AtomicU32::new(0);
-        let result = check_random_run_until(seed, &|| asked.fetch_add(1, Ordering::Relaxed) >= 5);
+        let result =
+            check_verdicts(&random_run(seed), &|| asked.fetch_add(1, Ordering::Relaxed) >= 5);
         assert!(asked.into_inner() <= 6, "seed {seed} went on");
-        stopped += u32::from(result.is_none());
+        stopped += u32::from(result == CheckResult::Stopped);
     }
     assert!(stopped >= 10, "{stopped} runs were stopped");
 }

@@ -1,11 +1,12 @@
 //! Tests that every built-in scenario has its expected verdicts, and that violations are due to the
 //! seeded bug.
 
+use crate::content::scenario_files;
 use crate::variants::is_overlay;
 use bivalent::check::VerdictStatus;
 use bivalent::overlay::open::OverlaySession;
 use bivalent::protocols::AnyProtocol;
-use bivalent::run::{Protocol, Scenario};
+use bivalent::run::{ParameterKind, Protocol, Scenario};
 use bivalent::session::{Link, first_link, gallery, open, open_at_start, plain_link};
 use bivalent::wire::fragment::LinkFragment;
 use bivalent::wire::{ExpectedVerdict, ParameterView, ScenarioView, SeededBug};
@@ -16,18 +17,23 @@ fn every_scenario_has_its_expected_verdicts() {
     let gallery = gallery(English);
     assert!(gallery.protocols.len() >= 2, "the gallery lists the protocols");
     let mut wrong = Vec::new();
-    for scenario in gallery.protocols.iter().flat_map(|protocol| &protocol.scenarios) {
-        let mut session = open(&scenario.link).expect("a built-in link opens");
+    let files = scenario_files();
+    let scenarios = files.iter().flat_map(|file| {
+        let listed = gallery.protocols.iter().filter(|it| it.name == file.protocol.info().name);
+        listed.flat_map(|it| &it.scenarios).map(|scenario| (file.path.display(), scenario))
+    });
+    for (file, scenario) in scenarios {
+        let name = format!("{file}: scenario `{}`", scenario.name);
+        let mut session = open(&scenario.link).expect(&name);
         session.seek(scenario.until);
         let verdicts = session.verdicts(English);
         let expects_nothing = scenario.expect.is_empty();
-        assert_eq!(expects_nothing, verdicts.is_empty(), "{} expects nothing", scenario.name);
+        assert_eq!(expects_nothing, verdicts.is_empty(), "{name} expects nothing");
         for ExpectedVerdict { lane: property, verdict: expected, .. } in &scenario.expect {
             let found = verdicts.iter().find(|(name, _)| name == property);
-            let (_, verdict) =
-                found.unwrap_or_else(|| panic!("{}: no lane {property}", scenario.name));
+            let (_, verdict) = found.unwrap_or_else(|| panic!("{name}: no property {property}"));
             if verdict.status != *expected {
-                let (name, link) = (&scenario.name, session.link().write());
+                let link = session.link().write();
                 let (status, why) = (verdict.status.name(), &verdict.why);
                 wrong.push(format!("{name}: {property} {status}, not {expected}: {why}\n  {link}"));
             }
@@ -91,10 +97,8 @@ fn control_runs_satisfy_their_properties() {
         session.seek(at);
         for (property, verdict) in session.verdicts(English) {
             if (name, property) == ("too-loyal", "progress") {
-                assert_eq!(
-                    verdict.why, "Still pending at p4.",
-                    "only p4 waits, whose links are all cut"
-                );
+                // Only p4 waits, whose links are all cut.
+                assert!(verdict.why.starts_with("Still pending at p4:"), "{}", verdict.why);
                 continue;
             }
             assert_eq!(verdict.status, VerdictStatus::Holds, "{name}: {property}: {}", verdict.why);
@@ -140,13 +144,13 @@ fn view_names_each_seeded_bug_and_how_to_remove_it() {
             tried += usize::from(!is_overlay(&protocol.name));
         }
     }
-    let known = 9 + 2 + 4 + 4 + 3 + 4 + 2 + 15 + 4 + 2 + 1 + 2 + 27 + 10 + 5 + 3 + 2;
-    assert_eq!(
-        tried,
-        2 * known,
-        "Paxos, clocks, commits, coins, suspicions, rounds, deaths, PBFT, registers, primaries, memories, rings, Raft, Multi-Paxos, \
-        turns, one order, physical clocks"
-    );
+    let protocols = AnyProtocol::ALL.iter().map(Protocol::info).filter(|it| !is_overlay(it.name));
+    let bugs = protocols.flat_map(|it| it.parameters).map(|parameter| match parameter.kind {
+        ParameterKind::Variant(options) => options.len() - 1,
+        _ => 0,
+    });
+    assert_eq!(tried, 2 * bugs.sum::<usize>(), "every bug, in both languages");
+    assert!(tried >= 2 * 99);
 }
 
 #[test]

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 
 /// The files that every protocol's folder must have.
 const REQUIRED_FILES: &[&str] =
-    &["mod.rs", "process.rs", "messages.rs", "scenarios.rs", "tests.rs"];
+    &["mod.rs", "process.rs", "messages.rs", "scenarios.toml", "catalog.toml", "tests.rs"];
 
 /// The minimum length of a protocol's module documentation, in lines.
 const MIN_MODULE_DOC_LINES: usize = 12;

@@ -2,7 +2,7 @@
 //! clicked, and no label overlaps another or leaves the panel.
 
 use bivalent::draw::stage::{
-    HIT_RADIUS, PreviousFrame, Rect, StageLayout, StageMotion, StageViewport,
+    HIT_RADIUS, Playhead, PreviousFrame, Rect, StageLayout, StageMotion, StageViewport,
 };
 use bivalent::draw::{
     Camera, DiagramHighlights, DiagramInput, EventCache, LayoutCache, Primitive, Shape,
@@ -22,7 +22,7 @@ fn buttons(width: f64) -> Vec<Rect> {
     [6.0, width - 106.0].map(|x| Rect { min: (x, 4.0), max: (x + 100.0, 40.0) }).to_vec()
 }
 
-fn assert_clickable(picture: &StageLayout, playhead: f64, context: &str) {
+fn assert_clickable(picture: &StageLayout, playhead: Playhead, context: &str) {
     let positions = picture.message_positions(playhead);
     let tokens = picture.channels.iter().flat_map(|lane| &lane.tokens);
     let drawn: Vec<usize> = tokens.filter(|it| it.count > 0).map(|it| it.message_index).collect();
@@ -61,14 +61,17 @@ fn every_message_in_flight_is_clickable() {
             IdentityRc::new(run.view(Language::English))
         };
         let views: Vec<_> = (0..12).map(view).collect();
-        for (first, playing) in (0..PANELS.len()).flat_map(|it| [(it, false), (it, true)]) {
+        let modes = [(false, false), (true, false), (false, true), (true, true)];
+        for (first, (playing, on_clock)) in
+            (0..PANELS.len()).flat_map(|it| modes.map(|mode| (it, mode)))
+        {
             let mut drawn = PreviousFrame::default();
             for view in &views {
                 // Messages keep their position along a link when the panel is resized.
                 for panel in [PANELS[first], PANELS[(first + 1) % PANELS.len()]] {
                     let (frame, playhead) =
-                        (StageViewport::new(panel, &view.processes), view.step.into());
-                    let motion = StageMotion { playhead, playing, flows: false };
+                        (StageViewport::new(panel, &view.processes), Playhead::within(view, 0.0));
+                    let motion = StageMotion { playhead, playing, on_clock };
                     let buttons = buttons(frame.width);
                     let picture = StageLayout::new(
                         view,
@@ -80,8 +83,8 @@ fn every_message_in_flight_is_clickable() {
                         &drawn,
                     );
                     for part in [0.0, 0.3, 0.7, 1.0] {
-                        let context = format!("{link} in {panel:?} at {}", playhead + part);
-                        assert_clickable(&picture, playhead + part, &context);
+                        let context = format!("{link} in {panel:?} at {} + {part}", view.step);
+                        assert_clickable(&picture, Playhead::within(view, part), &context);
                     }
                     drawn = PreviousFrame {
                         layout: Some(Rc::new(picture)),
@@ -89,7 +92,7 @@ fn every_message_in_flight_is_clickable() {
                         positions: Vec::new(),
                     };
                 }
-                drawn.playhead += 1.0;
+                drawn.playhead = Playhead::within(view, 1.0);
             }
         }
     }
@@ -206,16 +209,9 @@ fn diagram_texts(link: &str, step: u32) -> Vec<String> {
 }
 
 #[test]
-fn diagram_names_phases_and_messages() {
-    assert_eq!(
-        diagram_texts("#v1/pbft", 34)[..5],
-        ["Request", "Pre-prepare", "Prepare", "Commit", "Reply"]
-    );
+fn diagram_of_all_steps_has_the_labels_too() {
     let raft = diagram_texts("#v1/raft", 14);
-    assert!(
-        ["RequestVote", "AppendEntries"].iter().all(|name| raft.contains(&name.to_string())),
-        "{raft:?}"
-    );
+    assert!(["term 1", "vote"].iter().all(|name| raft.contains(&name.to_string())), "{raft:?}");
 }
 
 #[test]
@@ -227,4 +223,44 @@ fn internal_event_can_be_drawn_between_others() {
     let outline = |it: &EventView| (it.process, it.sends.len(), it.received.is_some());
     let events: Vec<_> = events.iter().map(outline).collect();
     assert_eq!(events, [(Some(0), 1, false), (Some(1), 0, false), (Some(1), 0, true)]);
+}
+
+#[test]
+fn main_properties_are_those_of_consensus_or_the_protocols_own() {
+    let main = |link| open(link).expect("a valid link").view(Language::English).main_properties;
+    for link in ["#v1/paxos", "#v1/pbft", "#v1/ben-or"] {
+        assert_eq!(main(link), ["agreement", "validity", "termination"], "{link}");
+    }
+    assert_eq!(main("#v1/commit"), ["agreement", "unanimity", "termination"]);
+    assert_eq!(main("#v1/raft"), ["election-safety", "state-machine-safety", "progress"]);
+    assert_eq!(main("#v1/lamport"), ["clock-condition"]);
+}
+
+#[test]
+fn every_byzantine_behaviour_is_explained() {
+    for scenario in gallery(Language::English).protocols.iter().flat_map(|it| it.scenarios.first())
+    {
+        let view = open(&scenario.link).expect("a valid link").view(Language::English);
+        // The last one is following the protocol.
+        for (name, _) in view.conducts.iter().rev().skip(1) {
+            let is_explained = view.actions.behaviours.iter().any(|(it, _)| it == name);
+            assert!(is_explained, "{}: {name}", view.protocol);
+        }
+    }
+}
+
+#[test]
+fn move_is_described_by_the_new_latencies() {
+    // A link takes 2 ms, and 1 ms more for every 20 units.
+    let link = "#v1/lamport?n=3&do=move.0.100.100;move.1.500.100;move.2.100.900;move.1.900.900";
+    let mut run = open(link).expect("a valid link");
+    run.seek(4);
+    let lines = |language| run.events(3, 4, language).events.remove(0).text;
+    assert_eq!(
+        [Language::English, Language::Chinese].map(lines),
+        [
+            "p2 moves and is now 42 ms from p0 and 47 ms from p1.",
+            "p2 移动后，距 p0 42 毫秒，距 p1 47 毫秒。"
+        ]
+    );
 }

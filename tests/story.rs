@@ -1,12 +1,12 @@
 //! Tests the scripts of runs: captions, derived stops, kept faults and the causes of violations.
 
+use crate::content::{ScenarioFile, scenario_files};
 use crate::variants::run_link;
+use bivalent::run::Protocol;
 use bivalent::session::{Condition, ConditionFacts, Session, gallery, open};
-use bivalent::wire::{ReplicatedLogView, RunView, ScenarioView, StopKind, VerdictStatus};
+use bivalent::wire::{RunView, ScenarioView, StopKind, VerdictStatus};
 use bivalent::words::Language::{Chinese, English};
-
-/// The claims of every caption, one line each: `protocol/scenario step: clause and clause`.
-const CLAIMS: &str = include_str!("captions.txt");
+use std::error::Error;
 
 /// Returns the built-in scenarios with their names, such as `raft/figure-8`.
 fn scenarios() -> Vec<(String, ScenarioView)> {
@@ -24,61 +24,86 @@ fn built_in(name: &str) -> Box<Session> {
 }
 
 fn stops(view: &RunView) -> Vec<(u32, &str)> {
-    view.script.stops.iter().map(|stop| (stop.step, stop.title.as_str())).collect()
+    let planned = view.script.stops.iter().filter(|stop| !stop.is_milestone);
+    planned.map(|stop| (stop.step, stop.title.as_str())).collect()
 }
 
 /// Evaluates a clause of the lessons' condition language, or one of these:
 /// `at p0`, `says TEXT`, `all hold`, `leader p0`, `terms p0 1 1 2`, `committed p0 2`.
-fn holds(clause: &str, session: &mut Session) -> bool {
+fn holds(clause: &str, session: &mut Session) -> Result<bool, Box<dyn Error>> {
     if let Some(clause) = clause.strip_prefix("not ") {
-        return !holds(clause, session);
+        return Ok(!holds(clause, session)?);
     }
     let view = session.view(English);
     let words: Vec<&str> = clause.split(' ').collect();
-    let process = || words[1][1..].parse::<u32>().expect("a process");
-    let numbers = || words[2..].iter().map(|word| word.parse::<u32>().expect("a number"));
-    let log = || -> &ReplicatedLogView { view.ledger.as_ref().expect("a log") };
-    let cells = || log().rows.iter().map(|row| &row.cells[process() as usize]);
-    match words[0] {
+    let process = || {
+        let number = words.get(1).and_then(|word| word.strip_prefix('p')?.parse::<usize>().ok());
+        number.filter(|p| *p < view.processes.len()).ok_or("expected a process, such as p0")
+    };
+    let numbers = || words.iter().skip(2).map(|word| word.parse()).collect::<Result<Vec<u32>, _>>();
+    let log = || view.ledger.as_ref().ok_or("the protocol has no log");
+    Ok(match words[0] {
         "at" => {
-            session.events(view.step, view.step + 1, English).events[0].process == Some(process())
+            let events = session.events(view.step, view.step + 1, English).events;
+            events[0].process == Some(process()? as u32)
         }
-        "says" => view.happened.contains(&clause["says ".len()..]),
+        "says" => view.happened.contains(&words[1..].join(" ")),
         "all" => view.lanes.iter().all(|lane| lane.verdict == VerdictStatus::Holds),
-        "leader" => log().holders[process() as usize].leads,
-        "terms" => cells().filter_map(|cell| cell.term).eq(numbers()),
+        "leader" => log()?.holders[process()?].leads,
+        "terms" => {
+            let p = process()?;
+            log()?.rows.iter().filter_map(|row| row.cells[p].term).eq(numbers()?)
+        }
         "committed" => {
-            let committed = cells().filter(|cell| cell.stage as usize == log().stages.len());
-            numbers().eq([committed.count() as u32])
+            let (log, p) = (log()?, process()?);
+            let rows =
+                log.rows.iter().filter(|row| row.cells[p].stage as usize == log.stages.len());
+            numbers()? == [rows.count() as u32]
         }
         _ => {
-            let condition: Condition = clause.parse().unwrap_or_else(|error| panic!("{error}"));
+            let condition = clause.parse::<Condition>().map_err(|error| error.to_string())?;
             condition.holds(&ConditionFacts::of(session))
         }
-    }
+    })
 }
 
 #[test]
 fn every_caption_is_true_of_its_run() {
-    let mut claims: Vec<(&str, &str)> =
-        CLAIMS.lines().map(|line| line.split_once(": ").expect("a claim")).collect();
     let mut wrong = Vec::new();
-    for (name, scenario) in scenarios() {
-        let mut session = open(&scenario.link).expect("a built-in link opens");
-        let script = session.view(English).script;
-        assert!(script.stops.is_sorted_by(|a, b| a.step < b.step), "{name}");
-        for stop in script.stops.iter().filter(|stop| stop.kind == StopKind::Caption) {
-            let key = format!("{name} {}", stop.step);
-            let index = claims.iter().position(|(of, _)| *of == key);
-            let (_, claim) = claims.remove(index.unwrap_or_else(|| panic!("{key} is unchecked")));
-            assert!(stop.step <= script.length, "{key} is after the end");
-            session.seek(stop.step);
-            let failed = claim.split(" and ").filter(|clause| !holds(clause, &mut session));
-            wrong.extend(failed.map(|clause| format!("{key}: {clause}")));
+    let links = scenarios();
+    for ScenarioFile { path, protocol, scenarios } in scenario_files() {
+        for scenario in scenarios.all {
+            let place = format!("{}: scenario `{}`", path.display(), scenario.name);
+            let name = format!("{}/{}", protocol.info().name, scenario.name);
+            let (_, view) = links.iter().find(|(it, _)| *it == name).expect(&place);
+            let mut session = open(&view.link).expect(&place);
+            let script = session.view(English).script;
+            assert!(script.stops.is_sorted_by(|a, b| a.step < b.step), "{place}");
+            let shown = script.stops.iter().filter(|stop| stop.kind == StopKind::Caption);
+            let shown: Vec<u32> = shown.map(|stop| stop.step).collect();
+            let written: Vec<u32> = scenario.stops.iter().map(|stop| stop.step).collect();
+            assert_eq!(shown, written, "{place}: the stops that are shown");
+            for opened in script.stops.iter().filter_map(|stop| stop.focus.view) {
+                assert!(
+                    opened.has_tab(&session.view(English)),
+                    "{place}: the run has no view {opened:?}"
+                );
+            }
+            for stop in scenario.stops {
+                let place = format!("{place}, stop {}", stop.step);
+                assert!(stop.step <= script.length, "{place} is after the end");
+                session.seek(stop.step);
+                for clause in stop.check.0.split(" and ") {
+                    match holds(clause, &mut session) {
+                        Ok(true) => {}
+                        Ok(false) => wrong.push(format!("{place}: `{clause}` is false")),
+                        Err(error) => wrong.push(format!("{place}: `{clause}`: {error}")),
+                    }
+                }
+            }
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert_eq!(claims, [], "these captions are never shown");
 }
 
 #[test]
@@ -113,7 +138,9 @@ fn scripted_faults_move_aside_or_go_when_they_become_impossible() {
 
 #[test]
 fn link_scripts_its_faults_and_notes_but_a_plain_run_has_no_script() {
-    assert_eq!(open("#v1/raft?at=60").expect("it opens").view(English).script, Default::default());
+    let mut plain = open("#v1/raft?at=60").expect("it opens").view(English).script;
+    plain.stops.retain(|stop| !stop.is_milestone);
+    assert_eq!(plain, Default::default());
     let mut session = open("#v1/paxos?n=3&crashes=stop&do=6:crash.0").expect("it opens");
     session.seek(2);
     session.note("Look here").expect("there is room");
@@ -279,4 +306,39 @@ fn crash_stop_rules_out_bugs_that_need_a_restart() {
         }
     }
     assert_eq!(ruled_out, 4 + 4 + 3 + 2, "Raft, Paxos, Multi-Paxos and two-phase commit");
+}
+
+fn milestones(view: &RunView) -> Vec<&str> {
+    let stops = view.script.stops.iter().filter(|stop| stop.is_milestone);
+    stops.map(|stop| stop.title.as_str()).collect()
+}
+
+#[test]
+fn free_play_is_narrated_without_pauses() {
+    let mut session = open("#v1/raft?at=60").expect("it opens");
+    session.seek(60);
+    let old = session.view(English).leader().expect("a leader").id;
+    session.intervene(&format!("crash.{old}")).expect("it can crash");
+    session.seek(120);
+    let view = session.view(English);
+    let new = &view.leader().expect("a new leader").name;
+    let told = milestones(&view);
+    let won = told.iter().position(|it| *it == format!("{new} becomes leader")).expect("a stop");
+    assert_eq!(told[won - 1], format!("{new} times out"));
+    assert_eq!(view.script.next_pause(61), None);
+    session.seek(61);
+    assert_eq!(milestones(&session.view(English)), told, "going back keeps the later ones");
+    session.seek(2000);
+    assert!((1..=8).contains(&milestones(&session.view(English)).len()));
+}
+
+#[test]
+fn chosen_value_is_a_stop_before_any_process_decides() {
+    let mut session = open("#v1/paxos?n=3&proposers=1").expect("it opens");
+    let view = (1..40).find_map(|step| {
+        session.seek(step);
+        let view = session.view(English);
+        milestones(&view).iter().any(|it| it.ends_with(" is chosen")).then_some(view)
+    });
+    assert!(view.expect("a stop").processes.iter().all(|process| process.decided.is_none()));
 }

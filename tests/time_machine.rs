@@ -398,11 +398,13 @@ fn log_of_many_processes_is_compact_and_indexes_every_effect() {
 fn assert_evicted_log_is_rebuilt<P: Protocol + Default>(link: &str) {
     let steps = 40_000;
     let mut machine = long_run::<P>(link, 0);
+    let mut changes = vec![Vec::new()];
     let mut records =
         vec![(machine.log().step_record(0).cloned(), machine.log().effects(0).to_vec())];
     while machine.step() < steps && machine.advance() {
         let (log, step) = (machine.log(), machine.step());
         records.push((log.step_record(step).cloned(), log.effects(step).to_vec()));
+        changes.push(Vec::from_iter(log.standing_changes(step)));
     }
     assert!(machine.step() > 20_000, "{link} ends after {} steps", machine.step());
     let bytes = machine.log().bytes_per_event();
@@ -410,6 +412,7 @@ fn assert_evicted_log_is_rebuilt<P: Protocol + Default>(link: &str) {
         let log = machine.log();
         assert_eq!(log.step_record(step), record.as_ref(), "{link}, step {step}");
         assert_eq!(log.effects(step), done, "{link}, step {step}");
+        assert_eq!(Vec::from_iter(log.standing_changes(step)), changes[step as usize]);
     }
     assert!(bytes < machine.log().bytes_per_event(), "{link}: nothing was let go");
     machine.seek(machine.step() / 2);
@@ -481,7 +484,7 @@ fn crash_between_send_and_persist_exposes_the_late_persist_bug() {
         session.seek(400);
         session.first(VerdictStatus::Violated).map(|(property, _)| property)
     };
-    assert_eq!(first(&broken), Some("agreement"), "{broken}");
+    assert_eq!(first(&broken), Some("one-chosen"), "{broken}");
     let correct = broken.replace("bug=late-persist", "bug=none");
     assert_eq!(first(&correct), None, "{correct}");
 }

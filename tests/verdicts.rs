@@ -5,7 +5,7 @@ use bivalent::session::{Link, open};
 use bivalent::words::Language::{Chinese, English};
 
 /// Returns a property's verdict at the link's current step, in English and in Chinese.
-fn verdicts(link: &str, property: &str) -> [PropertyVerdict; 2] {
+pub fn verdicts(link: &str, property: &str) -> [PropertyVerdict; 2] {
     let mut session = open(link).unwrap_or_else(|error| panic!("{link}: {error}"));
     let at = session.view(English).target;
     session.seek(at);
@@ -18,7 +18,7 @@ fn verdicts(link: &str, property: &str) -> [PropertyVerdict; 2] {
 
 /// Asserts a property's status, and that its explanation contains all of `words`.
 #[track_caller]
-fn assert_verdict(link: &str, property: &str, status: VerdictStatus, words: &[&str]) {
+pub fn assert_verdict(link: &str, property: &str, status: VerdictStatus, words: &[&str]) {
     for verdict in verdicts(link, property) {
         assert_eq!(verdict.status, status, "{link}: {property}: {}", verdict.why);
     }
@@ -68,20 +68,20 @@ fn value_reported_as_chosen_is_later_decided() {
         "#v1/paxos?n=3&at=17",
         "agreement",
         VerdictStatus::Holds,
-        &["2 is locked in", "p1 and p2"],
+        &["2 is chosen", "p1 and p2"],
     );
     let mut checked = 0;
     for seed in 0..40 {
         let mut run =
             open(&format!("#v1/paxos?n=3&seed={seed}&storm=6&loss=50")).expect("it opens");
-        let mut locked_in = None;
+        let mut chosen = None;
         while run.step(1) > 0 {
             let (_, agreement) = run.verdicts(English).swap_remove(0);
-            let words = agreement.why.split_once(" is locked in");
-            locked_in = locked_in
+            let words = agreement.why.split_once(" is chosen");
+            chosen = chosen
                 .or(words.and_then(|(before, _)| before.rsplit(' ').next().map(str::to_owned)));
         }
-        let Some(value) = locked_in else { continue };
+        let Some(value) = chosen else { continue };
         let agreement = run.verdicts(English).swap_remove(0).1.why;
         assert!(
             agreement.contains(&format!("decided {value}")),
@@ -334,5 +334,43 @@ fn clients_get_no_reply_after_a_majority_crashes_permanently() {
         );
         let [with_majority, _] = verdicts(&link("60:crash.1"), "validity");
         assert_ne!(with_majority.status, VerdictStatus::Impossible, "{protocol}");
+    }
+}
+
+#[test]
+fn log_matching_names_the_entries_that_differ() {
+    let link = "#v1/raft?bug=forget-vote&do=fire.0-1;next.0-4;next.0-1;next.4-1;next.1-1;crash.4;recover.4;\
+                fire.2-1;next.2-4;next.2-3;next.3-1;next.4-2&at=12";
+    let why = "at index 2 both have term 1, but different commands";
+    assert_verdict(link, "log-matching", VerdictStatus::Violated, &[why]);
+}
+
+#[test]
+fn loss_behind_a_message_in_flight_blocks_a_paused_receiver() {
+    let run = "#v1/mutex?n=4&do=4:delay.2-3.126;13:pause.3;44:drop.2-4";
+    assert_verdict(&format!("{run}&at=43"), "progress", VerdictStatus::Pending, &[" waits for "]);
+    assert_verdict(&format!("{run}&at=46"), "progress", VerdictStatus::Impossible, &["was lost"]);
+}
+
+#[test]
+fn violation_of_a_correct_protocol_after_amnesia_names_the_lost_disk() {
+    let raft = "#v1/raft?n=3&crashes=amnesia&do=fire.2-1;next.2-2;next.1-1;crash.2;recover.2;fire.0-1;\
+                next.0-2;next.2-5&at=8";
+    let lost = "p2 (step 5) had lost its disk";
+    assert_verdict(raft, "election-safety", VerdictStatus::Violated, &[lost]);
+    for protocol in ["paxos?proposers=3", "raft?clients=log", "multi-paxos?clients=log"] {
+        let mut violations = 0;
+        for seed in 0..40 {
+            let link = format!("#v1/{protocol}&n=3&crashes=amnesia&storm=40&seed={seed}");
+            let mut run = open(&link).expect("it opens");
+            run.seek(400);
+            for (name, verdict) in run.verdicts(English) {
+                if verdict.status == VerdictStatus::Violated {
+                    assert_eq!(verdict.why.matches("had lost").count(), 1, "{link}: {name}");
+                    violations += 1;
+                }
+            }
+        }
+        assert!(violations > 0, "{protocol}");
     }
 }

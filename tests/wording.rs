@@ -28,12 +28,11 @@ const RETIRED: &[(&str, &str)] = &[
 const EXEMPT_PATHS: &[&str] = &[
     "tests",
     // Search synonyms.
-    "gallery/topics.rs",
+    "gallery/topics.toml",
 ];
 
-/// Link and condition syntax, a variable in a code sample, and a list of lesson addresses.
-const EXEMPT_TEXTS: &[&str] =
-    &["traitors.100", "traitors <=", "traitors =", "patience: setting", "liars failures"];
+/// Link and condition syntax, and a variable in a code sample.
+const EXEMPT_TEXTS: &[&str] = &["traitors.100", "traitors <=", "traitors =", "patience: setting"];
 
 /// Returns the text without `code`, {placeholders} and words that are joined like link syntax.
 fn prose(text: &str) -> String {
@@ -55,11 +54,12 @@ fn retired_words(text: &str) -> Vec<String> {
     found.map(|(word, term)| format!("write \"{term}\" instead of \"{word}\"")).collect()
 }
 
-/// Returns the string literals of a Rust file that precede its test module and are not single
+/// Returns the string literals of a Rust or TOML file that precede its test module and are not single
 /// ASCII words, which are keys.
 fn literals(source: &str) -> Vec<String> {
     let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap_or(source);
-    let lines = code.lines().filter(|line| !line.trim_start().starts_with("//"));
+    let lines =
+        code.lines().filter(|line| !line.trim_start().starts_with("//") && !line.starts_with("# "));
     let code = lines.collect::<Vec<_>>().join("\n");
     let code = code.replace("\\\\", "").replace("\\\"", "").replace("'\"'", "");
     let all = code.split('"').skip(1).step_by(2);
@@ -78,7 +78,7 @@ fn retired_words_are_found_in_prose_only() {
 #[test]
 fn interface_texts_use_no_retired_word() {
     let mut complaints = Vec::new();
-    for (path, source) in files("src", "rs") {
+    for (path, source) in files("src", "rs").into_iter().chain(crate::content::files()) {
         let path = path.strip_prefix(env!("CARGO_MANIFEST_DIR")).expect("it is inside").display();
         if !EXEMPT_PATHS.iter().any(|it| path.to_string().contains(it)) {
             for text in literals(&source) {

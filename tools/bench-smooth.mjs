@@ -1,6 +1,6 @@
-// How smoothly the page plays a crowd: 50 processes with 200 messages under way, in Chromium without a
-// graphics card.  Prints frames and scripting a frame, the longest tasks of the page's thread, and what
-// ten minutes of play (or MINUTES of them) leave in memory.
+// Measures playback in Chromium without a graphics card. For Raft with five servers, prints the frame
+// rate and how long messages stand still. For 50 processes with 200 messages in flight, prints the frame
+// rate, the scripting time per frame, the longest tasks, and the memory over ten (or MINUTES) minutes.
 
 import { readFileSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
@@ -9,17 +9,23 @@ import { quantile, trace } from "./trace.mjs";
 
 /** About 200 messages are under way at any time of this run, which does not end. */
 const LINK = "#v1/lamport?n=50&pattern=random&pace=14";
-/** The slowest speed at which messages flow instead of taking turns. */
-const SPEED = "Very fast";
+const RAFT = "#v1/raft?n=5&at=60";
 const SECONDS = 8;
 const MINUTES = Number(process.env.MINUTES ?? 10);
 
 const ends = [];
 const { open } = await chromium({ after: (end) => ends.push(end) });
 
-const page = await play();
+const raft = await play(RAFT, 5);
+const { frames, still } = await watchMessages(raft);
+await raft.release();
+
+const page = await play(LINK, 200);
 const { scripting, tasks } = await trace(page, () => pause(SECONDS * 1000));
 const table = [
+  ["while Raft with five servers plays", "", "target"],
+  ["frames a second", (frames / SECONDS).toFixed(0), "55"],
+  ["time that messages stand still", `${(100 * still).toFixed(0)}%`, "10%"],
   ["while 50 processes play, with 200 messages under way", "", "target"],
   ["frames a second", (scripting.length / SECONDS).toFixed(0), "60"],
   ["scripting a frame, median", `${quantile(scripting, 0.5).toFixed(1)} ms`, "8 ms"],
@@ -39,17 +45,42 @@ for (const minute of Array(MINUTES).keys()) {
 }
 for (const end of ends) await end();
 
-/** Opens the run, and has it play. */
-async function play() {
-  const page = await open(LINK);
+/**
+ * Opens a run and plays it at normal speed for a number of steps.
+ * @param {string} link
+ * @param {number} steps
+ */
+async function play(link, steps) {
+  const page = await open(link);
   await ready(page);
-  await page.locator(".speed select").selectOption({ label: SPEED });
   const button = page.locator(".tool.primary");
   if (/Play/.test(await button.getAttribute("aria-label"))) await button.click();
   const step = () => page.locator(".where").innerText().then((text) => Number(/\d+/.exec(text)[0]));
   const before = await step();
-  await until(async () => (await step()) > before + 200, "the crowd to gather");
+  await until(async () => (await step()) > before + steps, "the run to play");
   return page;
+}
+
+/**
+ * Counts the frames of `SECONDS`, and the fraction of their frames in which messages do not move.
+ * @param {import("playwright-core").Page} page
+ * @returns {Promise<{ frames: number, still: number }>}
+ */
+function watchMessages(page) {
+  return page.evaluate(async (seconds) => {
+    const places = new Map();
+    const end = performance.now() + seconds * 1000;
+    let [frames, still, all] = [0, 0, 0];
+    for (; (await new Promise(requestAnimationFrame)) < end; frames += 1) {
+      for (const token of document.querySelectorAll(".token")) {
+        const [id, place] = [token.getAttribute("data-message"), token.getAttribute("transform")];
+        still += Number(places.get(id) === place);
+        all += 1;
+        places.set(id, place);
+      }
+    }
+    return { frames, still: still / all };
+  }, SECONDS);
 }
 
 /** What the page holds once what it no longer needs is swept away. */

@@ -4,7 +4,7 @@
 
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
 import { build } from "esbuild";
 import { lower } from "./css.mjs";
@@ -65,20 +65,11 @@ async function program(name, source, define) {
   return { script, wasm, bytes };
 }
 
-/** Writes the HTML file that starts the program `name`, or its light variant if that was built. */
+/** Writes the HTML file that starts the program `name`. */
 async function page(file, template, name) {
-  const hasLight = existsSync(join(folder, `${name}_light_bg.wasm`));
   const isEmbed = name === "frame";
   const sheet = isEmbed ? style("www/style/index-embed.css", "frame") : style("www/style/index.css");
-  const define = {
-    ...start,
-    IS_EMBED: isEmbed,
-    PROGRAM: await program(name, "www/program.js"),
-    LIGHT_PROGRAM: hasLight && (await program(`${name}_light`, "www/program.js")),
-    RING_PROGRAM: hasLight && (await program(`${name}_ring`, "www/program.js")),
-    RING_STYLES: ringSheet,
-    FULL_STYLES: isEmbed ? style("www/style/index-embed-full.css", "frame") : ringSheet,
-  };
+  const define = { ...start, IS_EMBED: isEmbed, PROGRAM: await program(name, "www/program.js") };
   const script = await bundle(`${name}-boot`, "www/boot.js", { define });
   const head = [
     `<link rel="stylesheet" href="${sheet}" integrity="${integrity(sheet)}">`,
@@ -99,25 +90,25 @@ if (isRelease) {
     rmSync(first);
   }
 }
-const ringSheet = style("www/style/identifiers.css");
 const post = join(folder, "post", "post.css");
 writeFileSync(post, lower(post));
 await bundle("guard", "www/guard.js", { format: "iife", hashed: false });
 const raster = isRelease ? `./${(await program("raster", "www/raster.js")).script}` : "";
 const engine = await program("engine", "www/engine.js", { RASTER: raster });
-// Only release builds have small engines; see tools/programs.sh.
+// A development build has only the small engines that it asks for; see tools/programs.sh.
 const small = {};
 for (const file of readdirSync(folder).sort()) {
   const name = /^engine_([a-z]+)_bg\.wasm$/.exec(file)?.[1];
   if (name) small[name] = await program(`engine_${name}`, "www/engine.js", { RASTER: "" });
 }
+const table = Object.keys(small).length > 0 ? JSON.parse(readFileSync("target/lessons/engines.json", "utf8")) : null;
 // Every change is a new version: what is kept offline of the old one must not be written over.
 const sources = execFileSync(process.execPath, ["tools/inputs.mjs", "sources"], { encoding: "utf8" });
 const version = sources.slice(0, 12);
 const editor = await bundle("editor", "www/editor.js");
 // A development build has the JSON translator inside the page; see src/web/json.rs.
 const json = isRelease ? (await program("json", "www/program.js")).script : "";
-const programs = { ENGINE: engine, SMALL_PROGRAMS: small, JSON_PROGRAM: json, RASTER: raster };
+const programs = { ENGINE: engine, SMALL_PROGRAMS: small, ENGINE_TABLE: table, JSON_PROGRAM: json, RASTER: raster };
 const start = { ...programs, EDITOR: `./${editor}`, PAGE_VERSION: version, DEVELOPMENT: !isRelease, PLAY: isPlay };
 const withoutHome = template.replace(/<!-- home -->[^]*<!-- \/home -->/, "");
 await page("embed.html", withoutHome, "frame");
@@ -130,8 +121,8 @@ else writeFileSync(join(folder, "sw.js"), "skipWaiting(); registration.unregiste
 /** Writes the service worker, which keeps all that the page itself needs. */
 async function keepOffline() {
   // The PNG renderer and the editor are large and seldom needed, previews are for programs that follow links, and posts and
-  // embeds for other people's pages. The full page and engine stand in for the small ones.
-  const others = /^(embed\.(js|html)|engine-[a-z]+-.*|page-(light|ring)-.*|frame-.*|raster-.*|editor-.*|(previews|post)\/.*)$/;
+  // embeds for other people's pages. The full engine stands in for the small ones.
+  const others = /^(embed\.(js|html)|engine-[a-z]+-.*|frame-.*|raster-.*|editor-.*|(previews|post)\/.*)$/;
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll("\\", "/"))

@@ -11,7 +11,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
-import { create } from "../tests/browser/profiles.mjs";
+import { create, saveData } from "../tests/browser/profiles.mjs";
 import { launch } from "./chromium.mjs";
 import { types } from "./serve.mjs";
 import { compress } from "./sizes.mjs";
@@ -102,12 +102,15 @@ async function use(page, link) {
 
 /**
  * Opens a link with an empty cache. Returns the bytes sent and the milliseconds until it can be used.
- * `profileFor` is `create` or, where the time does not matter, `borrow`.
+ * `profileFor` is `create` or, where the time does not matter, `borrow`. With `next`, a function that uses the page
+ * further, only the bytes of that step are counted.
  */
-export async function load(browser, root, link, { isSlow = false, profileFor = create } = {}) {
+export async function load(browser, root, link, { isSlow = false, profileFor = create, next } = {}) {
   const { url, sent, gzipped, close } = await far(root, isSlow);
   const profile = await profileFor(browser, { viewport: { width: 1280, height: 720 }, serviceWorkers: "block" }, url, root);
   const page = await profile.newPage();
+  // What the page fetches while idle does not delay it, and would make the sizes depend on the machine's speed.
+  await page.addInitScript(saveData);
   // Preparing a profile may have fetched files.
   for (const sizes of [sent, gzipped]) sizes.clear();
   // Files without a compressed copy are compressed on demand.
@@ -116,6 +119,10 @@ export async function load(browser, root, link, { isSlow = false, profileFor = c
   await page.goto(url + link, { waitUntil: "commit" });
   await use(page, link);
   const took = performance.now() - began;
+  if (next) {
+    for (const sizes of [sent, gzipped]) sizes.clear();
+    await next(page);
+  }
   const [bytes, gzipBytes] = [sent, gzipped].map((sizes) => [...sizes.values()].reduce((sum, size) => sum + size, 0));
   await profile.release();
   close();

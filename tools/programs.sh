@@ -1,18 +1,17 @@
 #!/usr/bin/env bash
 # Called by tools/staged.sh: builds the programs that keep the first download small, such as the small
 # engines. They are the examples in src/web/Cargo.toml.
+#
+#   tools/programs.sh PROFILE [NAME...]    default: all of them
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/setup.sh
 
-compile_page page --examples
-for name in $(awk -F '"' '$0 == "[[example]]" { getline; print $2 }' src/web/Cargo.toml); do
+profile=$1
+shift
+names=${*:-$(awk -F '"' '$0 == "[[example]]" { getline; print $2 }' src/web/Cargo.toml)}
+compile_page "$profile" $(printf -- '--example %s ' $names)
+for name in $names; do
     wasm-bindgen --target=web --no-typescript --out-name="$name" \
-        --out-dir="$TRUNK_STAGING_DIR" "target/wasm32-unknown-unknown/page/examples/$name.wasm"
-    module=$TRUNK_STAGING_DIR/${name}_bg.wasm
-    # Similar functions have similar names, and compress 1% better next to each other.
-    passes=(--reorder-functions-by-name)
-    # The slow passes save another 1%, which only the Paxos embed needs.
-    case $name in frame_light | engine_paxos) passes=(-Oz --skip-pass=inlining-optimizing "${passes[@]}") ;; esac
-    wasm-opt "${passes[@]}" "$module" -o "$module"
+        --out-dir="$TRUNK_STAGING_DIR" "target/wasm32-unknown-unknown/$profile/examples/$name.wasm"
 done

@@ -6,8 +6,6 @@ trunk_version=0.21.14
 
 cargo_root=${CARGO_INSTALL_ROOT:-${CARGO_HOME:-$HOME/.cargo}}
 export PATH="$PWD/.tools/bin:$PWD/node_modules/.bin:$cargo_root/bin:$PATH"
-# npm's build of wasm-opt is no faster with more threads, but keeps their cores busy.
-export BINARYEN_CORES=1
 
 say() { printf '%s\n' "$*"; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }

@@ -8,12 +8,14 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 [ -n "${BIVALENT_PLAY:-}" ] || bash tools/lessons.sh
 [ ! -d target/lessons ] || cp -r target/lessons "$TRUNK_STAGING_DIR/lessons"
 if [ "$TRUNK_PROFILE" = release ]; then
-    (bash tools/programs.sh && bash tools/raster.sh) &
+    (bash tools/programs.sh page && bash tools/raster.sh) &
     programs=$!
     bash tools/previews.sh
     node tools/post.mjs "$TRUNK_STAGING_DIR/post"
     node tools/licenses.mjs "$TRUNK_STAGING_DIR/licenses.txt"
     wait "$programs"
+elif [ -n "${BIVALENT_ENGINES:-}" ]; then
+    bash tools/programs.sh quick $(printf 'engine_%s ' $BIVALENT_ENGINES)
 fi
 node tools/bundle.mjs
 [ "$TRUNK_PROFILE" != release ] || node tools/compressed.mjs "$TRUNK_STAGING_DIR"

@@ -1,9 +1,8 @@
-// Starts the page or an embed, and the engine in a worker. A first visit gets the smallest programs that
-// can show its link.
+// Starts the page or an embed, and the engine in a worker. A first visit gets the smallest engine that
+// can open its link.
 
-import { isRingEngine, smallEngineFor, unpacked, UpgradingWorker } from "./engines.js";
-import { FULL_PROGRAM, isLightEnough, reloadWithFullProgram } from "./light.js";
-import { lastScriptCall, offer, tell } from "./script.js";
+import { smallEngineFor, SwitchingWorker, unpacked } from "./engines.js";
+import { offer, tell } from "./script.js";
 import { announceMissingLessons, reloadOnChange } from "./play.js";
 import { advanceFirstPaint, counted, showEngineNotice } from "./progress.js";
 import { isUpdateWaiting, keepForLater, letUpdateIn } from "./update.js";
@@ -11,8 +10,8 @@ import { isUpdateWaiting, keepForLater, letUpdateIn } from "./update.js";
 const address = (name) => new URL(name, import.meta.url);
 
 /** Downloads and compiles a program. Compiles during the download if the host sends the exact media type. */
-async function compile(name, report) {
-  const file = await fetch(address(name));
+async function compile(name, report, priority = "auto") {
+  const file = await fetch(address(name), { priority });
   if (!file.ok) throw new Error(`${name}: ${file.status}`);
   const response = counted(file, report);
   const isTyped = response.headers.get("Content-Type") === "application/wasm";
@@ -31,76 +30,108 @@ async function needed(name, loading) {
   }
 }
 
-/** Adds a style sheet, and resolves once it applies. */
-function addStyleSheet(name) {
-  return new Promise((onload, onerror) => {
-    const sheet = { rel: "stylesheet", href: address(name), onload, onerror };
-    document.head.append(Object.assign(document.createElement("link"), sheet));
-  });
+/** The engines whose download has begun: for each, its `module`, whether that `isReady`, and the bytes that have `arrived`. */
+const downloads = new Map();
+/** The number of downloads for which a worker is waiting. */
+let awaited = 0;
+
+/** Downloads an engine unless that has begun already. A failed download is forgotten, so that it can be retried. */
+function download(engine, report, priority) {
+  if (!downloads.has(engine)) {
+    const state = { arrived: 0, isReady: false };
+    const count = (bytes) => {
+      state.arrived += bytes;
+      state.report?.(bytes);
+    };
+    state.module = compile(engine.wasm, count, priority);
+    state.module.then(() => (state.isReady = true), () => downloads.delete(engine));
+    downloads.set(engine, state);
+  }
+  return Object.assign(downloads.get(engine), report && { report });
 }
 
-// The service worker has stored the full page and the full engine.
-const isStored = !IS_EMBED && navigator.serviceWorker?.controller;
-const link = await unpacked(location.hash);
-const engineName = isStored ? undefined : smallEngineFor(location.search, link);
-const small = SMALL_PROGRAMS[engineName];
-const isLight = window.name !== FULL_PROGRAM && isLightEnough(link, engineName, IS_EMBED);
-const program = (isLight && (isRingEngine(engineName) ? RING_PROGRAM : LIGHT_PROGRAM)) || PROGRAM;
-const moreStyles = program === RING_PROGRAM ? RING_STYLES : FULL_STYLES;
-const styles = program === LIGHT_PROGRAM || needed(moreStyles, addStyleSheet(moreStyles));
-const firstEngine = small ?? ENGINE;
-const advance = (bytes) => advanceFirstPaint(bytes / (program.bytes + firstEngine.bytes));
-const programModule = needed(program.wasm, compile(program.wasm, advance));
-const programScript = needed(program.script, import(address(program.script).href));
-const firstModule = needed(firstEngine.wasm, compile(firstEngine.wasm, advance));
-let isEngineThere = false;
-firstModule.then(() => (isEngineThere = true));
+/** The service worker has stored the full engine, but no small ones. */
+const hasFullEngine = () => downloads.get(ENGINE)?.isReady || (!IS_EMBED && navigator.serviceWorker?.controller);
 
-/** Starts a worker with the first engine. It queues the requests that arrive before its program. */
+/** Returns the name of the small engine to download for an address, or `undefined` for the full engine. */
+async function chooseEngine(search, link) {
+  const name = ENGINE_TABLE && smallEngineFor(ENGINE_TABLE, search, await unpacked(link));
+  return name in SMALL_PROGRAMS && !hasFullEngine() ? name : undefined;
+}
+
+const firstName = await chooseEngine(location.search, location.hash);
+const firstEngine = SMALL_PROGRAMS[firstName] ?? ENGINE;
+const advance = (bytes) => advanceFirstPaint(bytes / (PROGRAM.bytes + firstEngine.bytes));
+const programModule = needed(PROGRAM.wasm, compile(PROGRAM.wasm, advance));
+const programScript = needed(PROGRAM.script, import(address(PROGRAM.script).href));
+const firstDownload = download(firstEngine, advance);
+const firstModule = needed(firstEngine.wasm, firstDownload.module);
+
+/** Starts a worker with the first engine, or the full one if it is there. It queues the requests that arrive before its program. */
 function startEngine() {
-  const worker = new Worker(address(firstEngine.script), { type: "module" });
+  const full = downloads.get(ENGINE);
+  const [engine, module] = full?.isReady ? [ENGINE, full.module] : [firstEngine, firstModule];
+  const worker = new Worker(address(engine.script), { type: "module" });
   const fail = (event) => {
     // The page hears only of an engine that ran.
     event.stopImmediatePropagation();
-    globalThis.bivalentGuard.fail(address(firstEngine.script), event.message);
+    globalThis.bivalentGuard.fail(address(engine.script), event.message);
   };
   worker.addEventListener("error", fail);
   worker.addEventListener("message", () => worker.removeEventListener("error", fail), { once: true });
-  firstModule.then((module) => worker.postMessage(module));
-  return small ? new UpgradingWorker(worker, startFullEngine) : worker;
+  module.then((compiled) => worker.postMessage(compiled));
+  return engine === ENGINE ? worker : new SwitchingWorker({ worker, name: firstName }, startNextEngine);
 }
 
-let fullModule = null;
-
-async function downloadFullEngine() {
+/** Returns the compiled program of an engine, and shows the progress while it is downloaded. */
+async function awaitEngine(engine) {
+  if (downloads.get(engine)?.isReady) return downloads.get(engine).module;
   const { bar, close } = showEngineNotice();
-  isEngineThere = false;
+  const state = download(engine, () => (bar.value = state.arrived / engine.bytes));
+  awaited += 1;
   try {
-    return await compile(ENGINE.wasm, (bytes) => (bar.value += bytes / ENGINE.bytes));
-  } catch (error) {
-    fullModule = null;
-    throw error;
+    return await state.module;
   } finally {
-    isEngineThere = true;
+    awaited -= 1;
     close();
   }
 }
 
-/** Starts a worker with the full engine, and resolves once its script has loaded. */
-async function startFullEngine() {
-  const worker = new Worker(address(ENGINE.script), { type: "module", name: "successor" });
+/** Starts the successor of the small engine `failed`, and resolves once its script has loaded. */
+async function startNextEngine(failed, link) {
+  const chosen = link === undefined ? undefined : await chooseEngine("", link);
+  const name = chosen === failed ? undefined : chosen;
+  const engine = SMALL_PROGRAMS[name] ?? ENGINE;
+  const worker = new Worker(address(engine.script), { type: "module", name: "successor" });
   const loaded = new Promise((resolve, reject) => {
     worker.addEventListener("message", resolve, { once: true });
     worker.addEventListener("error", reject, { once: true });
   });
   try {
-    const [module] = await Promise.all([(fullModule ??= downloadFullEngine()), loaded]);
+    const [module] = await Promise.all([awaitEngine(engine), loaded]);
     worker.postMessage(module);
-    return worker;
+    return { worker, name };
   } catch (error) {
     worker.terminate();
     throw error;
   }
+}
+
+/** The time that a visitor has for a first choice, whose download would share the connection. */
+const IDLE_MS = 3000;
+
+/** Fetches the full engine and the offline copy once nothing else is loading, unless the visitor saves data. */
+async function prefetch() {
+  // The service worker exists already, and only has to be watched for updates.
+  if (navigator.serviceWorker?.controller) return keepForLater();
+  if (navigator.connection?.saveData) return;
+  do await new Promise((resolve) => setTimeout(resolve, IDLE_MS));
+  while (awaited > 0);
+  // Safari has no idle callbacks.
+  if (globalThis.requestIdleCallback) await new Promise((resolve) => requestIdleCallback(resolve, { timeout: IDLE_MS }));
+  // In this order, the service worker finds the engine in the browser's cache.
+  await download(ENGINE, null, "low").module.catch((error) => console.info(error));
+  await keepForLater();
 }
 
 let first = startEngine();
@@ -114,7 +145,7 @@ globalThis.bivalentPage = Object.freeze({
     first = null;
     return worker;
   },
-  isEngineThere: () => isEngineThere,
+  isEngineThere: () => firstDownload.isReady && awaited === 0,
   /** Puts an editor in place of a text field. Without it the field does. */
   async edit(field) {
     try {
@@ -125,7 +156,6 @@ globalThis.bivalentPage = Object.freeze({
   },
   /** Starts a worker that makes a GIF; see www/raster.js. Only a release build has one. */
   gifEncoder: () => (RASTER ? new Worker(address(RASTER), { type: "module", name: "gif" }) : null),
-  loadFullProgram: (link) => reloadWithFullProgram(link ? globalThis.bivalent.link : null, lastScriptCall),
   isUpdateWaiting,
   letUpdateIn,
   offer,
@@ -136,8 +166,7 @@ if (PLAY) {
   reloadOnChange();
   announceMissingLessons();
 }
-if (!DEVELOPMENT) addEventListener("bivalent-shown", keepForLater, { once: true });
+if (!DEVELOPMENT && !IS_EMBED && window === top) addEventListener("bivalent-shown", prefetch, { once: true });
 
-await styles;
 const { default: start } = await programScript;
-await needed(program.wasm, start(await programModule));
+await needed(PROGRAM.wasm, start(await programModule));

@@ -1,38 +1,25 @@
 // @ts-check
-// Chooses the smallest engine for a link, and replaces it with the full engine when a request needs that.
-
-/** The names that each small engine opens; see src/web/engines/. The empty name is the home page. */
-export const SMALL_ENGINES = {
-  paxos: ["", "attempts", "paxos"],
-  raft: ["raft", "multi-paxos"],
-  pbft: ["pbft"],
-  consensus: ["commit", "initially-dead", "ben-or", "chandra-toueg", "dls"],
-  others: ["lamport", "mutex", "total-order", "physical-clocks", "diagram", "ring", "register", "primary-backup", "memory"],
-  chord: ["chord", "kademlia"],
-  pastry: ["pastry", "one-hop"],
-  overlays: ["pastry", "one-hop", "chord", "kademlia"],
-};
+// Chooses the smallest engine for a link, and replaces it when a request needs another one.
 
 /**
- * True for the engines of small overlays, which are ordinary runs.
- * @param {string | undefined} engine
+ * The table that the build derives from the registry; see `EngineTable` in src/playground/parts.rs.
+ * @typedef {{ engines: Record<string, string>, overlays: string[] }} EngineTable
  */
-export const isRingEngine = (engine) => engine === "chord" || engine === "pastry";
 
 /**
  * Returns the small engine that opens an address, if there is one. A wrong guess only costs a download.
+ * @param {EngineTable} table
  * @param {string} search
  * @param {string} link The result of `unpacked`.
  */
-export function smallEngineFor(search, link) {
+export function smallEngineFor({ engines, overlays }, search, link) {
   const query = new URLSearchParams(search);
   // Only the full engine checks tasks. The encoded text of a task starts with "I".
   if (query.has("exercise") || /[?&]ask=I/.test(link)) return undefined;
   const name = query.get("lesson") ?? query.get("algorithm") ?? /^#v1\/([\w-]+)/.exec(link)?.[1] ?? link;
-  const engine = Object.entries(SMALL_ENGINES).find(([, names]) => names.includes(name))?.[0];
   // The same test as `LinkFragment::is_large_overlay`.
-  const isLarge = isRingEngine(engine) && link.startsWith("#v1/") && !/[?&](n|ids)=/.test(link);
-  return isLarge ? "overlays" : engine;
+  if (overlays.includes(name) && link.startsWith("#v1/") && !/[?&](n|ids)=/.test(link)) return "overlays";
+  return Object.hasOwn(engines, name) ? engines[name] : undefined;
 }
 
 /**
@@ -54,66 +41,78 @@ export async function unpacked(link) {
 }
 
 /**
- * A worker with a small engine, which hands over to the full engine when necessary (`serve_small` in
+ * A running worker, with the name of its small engine. The full engine has no name.
+ * @typedef {{ worker: Worker, name: string | undefined }} Engine
+ */
+
+/**
+ * A worker with a small engine, which hands over to another engine when necessary (`serve_small` in
  * src/web/lib.rs). To the page it is one `Worker` that answers every request once, in order.
  */
-export class UpgradingWorker extends EventTarget {
+export class SwitchingWorker extends EventTarget {
   /** @type {((event: MessageEvent) => void) | null} */
   onmessage = null;
   /** @type {((event: ErrorEvent) => void) | null} */
   onerror = null;
-  #worker;
-  #startFull;
-  /** @type {Uint8Array[] | null} The unanswered requests, until the full engine runs. */
+  #engine;
+  /** @type {Engine | null} The engine that has the open document, until its successor has answered. */
+  #previous = null;
+  #startNext;
+  /** @type {Uint8Array[]} The unanswered requests. */
   #pending = [];
   #isTerminated = false;
 
   /**
-   * @param {Worker} small
-   * @param {() => Promise<Worker>} startFull Resolves once the full engine runs.
+   * @param {Engine} first
+   * @param {(failed: string | undefined, link: string | undefined) => Promise<Engine>} startNext Starts the engine
+   *   for a request that the engine `failed` could not execute. `link` is what the request opens.
    */
-  constructor(small, startFull) {
+  constructor(first, startNext) {
     super();
-    this.#worker = this.#listenTo(small);
-    this.#startFull = startFull;
+    this.#engine = this.#listenTo(first);
+    this.#startNext = startNext;
   }
 
   /** @param {Uint8Array} request */
   postMessage(request) {
-    this.#pending?.push(request);
-    this.#worker.postMessage(request);
+    this.#pending.push(request);
+    this.#engine.worker.postMessage(request);
   }
 
   terminate() {
     this.#isTerminated = true;
-    this.#worker.terminate();
+    this.#engine.worker.terminate();
+    this.#previous?.worker.terminate();
   }
 
-  /** @param {Worker} worker */
-  #listenTo(worker) {
-    worker.onerror = (event) => this.onerror?.(event);
-    worker.onmessage = ({ data }) => {
-      if (data instanceof ArrayBuffer) return void this.#upgrade(data);
-      this.#pending?.shift();
+  /** @param {Engine} engine */
+  #listenTo(engine) {
+    engine.worker.onerror = (event) => this.onerror?.(event);
+    engine.worker.onmessage = ({ data }) => {
+      if (Array.isArray(data)) return void this.#handOver(data[0], data[1]);
+      this.#previous?.worker.terminate();
+      this.#previous = null;
+      this.#pending.shift();
       const event = new MessageEvent("message", { data });
       this.onmessage?.(event);
       this.dispatchEvent(event);
     };
-    return worker;
+    return engine;
   }
 
-  /** @param {ArrayBuffer} handover */
-  async #upgrade(handover) {
-    const full = await this.#startFull().catch((error) => console.warn(error));
-    if (this.#isTerminated) return full?.terminate();
-    const pending = this.#pending ?? [];
-    if (full) {
-      this.#worker.terminate();
-      this.#worker = this.#listenTo(full);
-      this.#pending = null;
-    }
+  /**
+   * @param {ArrayBuffer} handover
+   * @param {string | undefined} link
+   */
+  async #handOver(handover, link) {
+    const next = await this.#startNext(this.#engine.name, link).catch((error) => console.warn(error));
+    if (this.#isTerminated) return next?.worker.terminate();
+    // A successor that hands over at once has no document.
+    if (this.#previous) this.#engine.worker.terminate();
+    const owner = this.#previous ?? this.#engine;
+    [this.#engine, this.#previous] = next ? [this.#listenTo(next), owner] : [owner, null];
     // After `null`, the small engine answers the first request with an error and continues.
-    const messages = full ? [handover, ...pending] : [null, ...pending.slice(1)];
-    for (const message of messages) this.#worker.postMessage(message);
+    const messages = next ? [handover, ...this.#pending] : [null, ...this.#pending.slice(1)];
+    for (const message of messages) this.#engine.worker.postMessage(message);
   }
 }

@@ -34,7 +34,7 @@ export function advanceFirstPaint(fraction) {
   if (parent !== window) tell("progress", Math.min((arrived += fraction), 1));
 }
 
-/** Shows a notice with a progress bar while the full engine is downloaded. */
+/** Shows a notice with a progress bar while another engine is downloaded. */
 export function showEngineNotice() {
   const isChinese = document.documentElement.lang.startsWith("zh");
   const text = isChinese ? "正在加载模拟器的其余部分" : "Loading the rest of the simulator";

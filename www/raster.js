@@ -8,7 +8,7 @@ export default async function load() {
   return picture;
 }
 
-// Receives an animated SVG. Posts percentages, and then [bytes, missing characters] or an error message.
+// Receives an animated SVG. Posts percentages, and then the result of `gif` or an error message.
 if (globalThis.name === "gif") {
   addEventListener("message", async ({ data }) => {
     try {

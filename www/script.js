@@ -38,11 +38,6 @@ const CALLS = {
 };
 
 let ask = null;
-let lastCall = -Infinity;
-let runningCalls = 0;
-
-/** Returns the latest time at which a call was running. */
-export const lastScriptCall = () => (runningCalls > 0 ? performance.now() : lastCall);
 
 /** A run, as scripts see it; its events are `step`, `stop`, `verdict`, `decided` and `error`. */
 class Run extends EventTarget {
@@ -89,16 +84,6 @@ export function tell(event, detail) {
 }
 
 async function call(name, argument) {
-  runningCalls += 1;
-  try {
-    return await execute(name, argument);
-  } finally {
-    runningCalls -= 1;
-    lastCall = performance.now();
-  }
-}
-
-async function execute(name, argument) {
   if (!ask) throw new Error("the run is not there yet");
   const checked = CALLS[name](argument);
   if (name === "key") return undefined;

@@ -141,14 +141,17 @@ fn format_verdict(
     let word = word.say(language);
     let why = text::replace_controls(&answer.why);
     let count = group_digits(record.len() as u64);
-    let row = |row: &Evidence| {
+    let row = |row: &Evidence| -> Vec<String> {
         let Evidence { client, action, key, .. } = row;
         let key = (!key.is_empty()).then(|| say!(language, "key {key}", "键 {key}"));
         let cells = row.position(language).into_iter().chain([client.clone(), action.clone()]);
         cells.chain(key).map(|cell| text::replace_controls(&cell)).collect()
     };
     let evidence = record.evidence(&conflict(answer), language);
-    let rows: Vec<Vec<String>> = evidence.iter().map(row).collect();
+    let order = record.order_evidence(&order(answer), language);
+    let numbered = |(nth, one)| [vec![format!("{nth}.")], row(one)].concat();
+    let rows: Vec<Vec<String>> =
+        evidence.iter().map(row).chain((1..).zip(&order).map(numbered)).collect();
     say!(
         language,
         "{question}: {word}. {why} Operations checked: {count}.\n",
@@ -158,6 +161,10 @@ fn format_verdict(
 
 fn conflict(answer: &ConsistencyVerdictView) -> Vec<usize> {
     answer.conflict.iter().map(|operation| *operation as usize).collect()
+}
+
+fn order(answer: &ConsistencyVerdictView) -> Vec<usize> {
+    answer.order.iter().map(|operation| *operation as usize).collect()
 }
 
 fn as_json(
@@ -177,18 +184,25 @@ fn as_json(
     for answer in answers {
         let listed: Vec<Value> =
             record.evidence(&conflict(answer), language).into_iter().map(row).collect();
+        let ordered: Vec<Value> =
+            record.order_evidence(&order(answer), language).into_iter().map(row).collect();
         let ConsistencyVerdictView { name, status, why, order, conflict, .. } = answer;
         let holds = match status {
             VerdictStatus::Holds => json!(true),
             VerdictStatus::Violated => json!(false),
             _ => json!("unknown"),
         };
-        let line = |place: &u32| record.line(*place as usize);
+        // A link has no lines, so its operations are identified by position.
+        let line = |place: &u32| match record.line(*place as usize) {
+            0 => *place as usize,
+            line => line,
+        };
         let (order, conflict): (Vec<usize>, Vec<usize>) =
             (order.iter().map(line).collect(), conflict.iter().map(line).collect());
         all.insert(name.clone(), holds);
-        let evidence =
-            json!({ "why": why, "order": order, "conflict": conflict, "listed": listed });
+        let evidence = json!({
+            "why": why, "order": order, "ordered": ordered, "conflict": conflict, "listed": listed,
+        });
         all.insert(format!("{name}_evidence"), evidence);
     }
     Value::Object(all)

@@ -26,8 +26,8 @@ pub struct Arguments {
     /// Colour theme
     #[arg(long, value_name = "THEME", default_value = "light", value_parser = theme_parser())]
     theme: ColourTheme,
-    /// The horizontal axis: step order, Lamport time or virtual time
-    #[arg(long, value_name = "AXIS", default_value = "order", value_parser = axis_parser())]
+    /// The horizontal axis: the events that matter by causality, phases, or every step by order, Lamport time or virtual time
+    #[arg(long, value_name = "AXIS", default_value = "causal", value_parser = axis_parser())]
     axis: DiagramAxis,
     /// The clocks whose timestamps label the events; `hidden` shows question marks instead
     /// [default: the link's]
@@ -74,9 +74,13 @@ pub fn theme_parser() -> impl TypedValueParser<Value = ColourTheme> {
 
 /// Parses `--axis`.
 pub fn axis_parser() -> impl TypedValueParser<Value = DiagramAxis> {
-    PossibleValuesParser::new(["order", "lamport", "time"]).map(|name| match name.as_str() {
-        "lamport" => DiagramAxis::Lamport,
-        "time" => DiagramAxis::Time,
-        _ => DiagramAxis::Order,
-    })
+    PossibleValuesParser::new(["causal", "phase", "order", "lamport", "time"]).map(
+        |name| match name.as_str() {
+            "lamport" => DiagramAxis::Lamport,
+            "time" => DiagramAxis::Time,
+            "order" => DiagramAxis::Order,
+            "phase" => DiagramAxis::Phase,
+            _ => DiagramAxis::Causal,
+        },
+    )
 }

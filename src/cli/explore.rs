@@ -8,7 +8,7 @@ use bivalent_playground::{
 };
 use bivalent_wire::say;
 use bivalent_wire::widening::NO_BYZANTINE_PROCESS_WARNING;
-use bivalent_wire::words::{Language, Phrase, group_digits};
+use bivalent_wire::words::{Language, Phrase, group_digits, one_of};
 use bivalent_wire::{DiagnosticView, ExplorationStatus, FaultBudget, SearchTarget};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -38,9 +38,10 @@ pub struct Arguments {
     /// Maximum number of Byzantine actions by one process, if the protocol models Byzantine faults
     #[arg(long, value_name = "N")]
     lies: Option<u8>,
-    /// Searches for a decision on a value other than VALUE, instead of a violation
+    /// Searches for a decision on a value other than VALUE (a name such as X, or a number), instead
+    /// of a violation
     #[arg(long, value_name = "VALUE", conflicts_with = "random")]
-    other_than: Option<u32>,
+    other_than: Option<String>,
     /// Continues after the first counterexample until it is known to be a shortest one or memory
     /// runs out
     #[arg(long, conflicts_with_all = ["random", "other_than"])]
@@ -95,7 +96,23 @@ fn parse_reductions(text: &str) -> Result<Reductions, String> {
 }
 
 impl Arguments {
-    /// True if an option sets the fault budget, strategy, goal or resources, which disables the
+    fn target(&self, run: &Session, language: Language) -> Result<SearchTarget, String> {
+        let Some(text) = &self.other_than else { return Ok(SearchTarget::Violation) };
+        let names = run.value_names(language);
+        let named = (0..).zip(&names).find(|(_, name)| name.eq_ignore_ascii_case(text));
+        let value = text.parse().ok().or(named.map(|(value, _)| value));
+        value.map(SearchTarget::DecisionOtherThan).ok_or_else(|| {
+            let names = names.iter().filter(|name| name.parse::<u32>().is_err()).cloned();
+            let known = one_of(language, names.chain([say!(language, "a number", "数字")]));
+            say!(
+                language,
+                "--other-than: this run has no value `{text}`; expected {known}",
+                "--other-than：这次运行没有值 `{text}`；应为 {known}"
+            )
+        })
+    }
+
+    /// True if an option sets the fault budget, strategy or resources, which disables the
     /// automatic search.
     fn is_manual(&self) -> bool {
         let faults = [self.crashes, self.timeouts, self.duplicates, self.lies];
@@ -104,7 +121,6 @@ impl Arguments {
         #[cfg(not(feature = "cluster"))]
         let is_shared = false;
         faults.iter().any(Option::is_some)
-            || self.other_than.is_some()
             || self.random.is_some()
             || self.reduce.is_some()
             || self.shortest
@@ -124,6 +140,7 @@ pub fn run_model_checker(arguments: &Arguments, language: Language) -> CommandRe
     let faults = FaultBudget { crashes, timeouts, duplicates, lies };
     let link = Link::read(&arguments.link)?;
     let mut run = open_at_link_step(link.clone())?;
+    let target = arguments.target(&run, language)?;
     warn(&run, faults, language);
     let violated = run.already_violated(language).filter(|_| arguments.other_than.is_none());
     if let Some(description) =
@@ -131,11 +148,13 @@ pub fn run_model_checker(arguments: &Arguments, language: Language) -> CommandRe
     {
         let explored =
             ExplorationStatus { told: Some(description), ..ExplorationStatus::default() };
-        let target = SearchTarget::Violation;
         return report(&mut run, explored, target, json!({}), &arguments.format, language);
     }
-    if !arguments.is_manual() {
-        return explore_automatically(&link, arguments, language);
+    // More faults cannot change a decision or a chosen value.
+    let is_settled = matches!(target, SearchTarget::DecisionOtherThan(value)
+        if run.is_final(value) || run.already_reached(target, language).is_some());
+    if !arguments.is_manual() && !is_settled {
+        return explore_automatically(&link, target, arguments, language);
     }
     if let Some(count) = arguments.random {
         if let Some(threads) = arguments.workers {
@@ -157,8 +176,7 @@ fn explore_exhaustively(
     arguments: &Arguments,
     language: Language,
 ) -> CommandResult {
-    let target =
-        arguments.other_than.map_or(SearchTarget::Violation, SearchTarget::DecisionOtherThan);
+    let target = arguments.target(run, language)?;
     let strategy = (arguments.depth_first || arguments.reduce.is_some()).then(|| SearchStrategy {
         reductions: arguments.reduce.unwrap_or(Reductions::MERGING),
         is_deep: arguments.depth_first,
@@ -268,8 +286,13 @@ fn report(
 }
 
 /// Tries several search strategies with growing fault budgets, and reports the result.
-fn explore_automatically(link: &Link, arguments: &Arguments, language: Language) -> CommandResult {
-    let search = run_portfolio_search(link, arguments.seconds, language)?;
+fn explore_automatically(
+    link: &Link,
+    target: SearchTarget,
+    arguments: &Arguments,
+    language: Language,
+) -> CommandResult {
+    let search = run_portfolio_search(link, target, arguments.seconds, language)?;
     let finding = search.counterexample();
     let mut run = open_at_link_step(link.clone())?;
     let trace = finding.map(|finding| &*finding.way).or(search.stuck_trace()).map(str::to_owned);
@@ -282,12 +305,28 @@ fn explore_automatically(link: &Link, arguments: &Arguments, language: Language)
     let explored = ExplorationStatus {
         configurations: search.visited_state_count(),
         steps: finding.map_or(0, |finding| finding.steps),
-        told: Some(with_prior_violations(run.already_violated(language), &description, language)),
+        told: Some(with_prior_violations(
+            run.already_reached(target, language),
+            &description,
+            language,
+        )),
         is_stuck: finding.is_none() && trace.is_some(),
         way: trace,
         goes_on: false,
     };
-    report(&mut run, explored, SearchTarget::Violation, json!({}), &arguments.format, language)
+    // The keys of a search within fixed bounds, which scripts that pass `--other-than` may read.
+    let details = match target {
+        SearchTarget::Violation => json!({}),
+        SearchTarget::DecisionOtherThan(_) => json!({
+            "distinct_states": explored.configurations,
+            "reductions": [],
+            "stopped": null,
+            "completed_depth": null,
+            "omits_runs": true,
+            "exchanged_bytes": 0,
+        }),
+    };
+    report(&mut run, explored, target, details, &arguments.format, language)
 }
 
 /// Applies the actions in `trace` to the run and returns the run's scenario URL.

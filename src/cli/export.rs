@@ -8,6 +8,7 @@ use bivalent_playground::export::{
     Film, export, export_animation, export_history, export_overlay, rasterize,
 };
 use bivalent_playground::{Document, Link};
+use bivalent_wire::figure::GifSummary;
 use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
@@ -39,7 +40,7 @@ pub struct Arguments {
     #[arg(long, value_name = "THEME", default_value = "light", value_parser = theme_parser())]
     theme: ColourTheme,
     /// The diagram's horizontal axis in the formats svg, png and html
-    #[arg(long, value_name = "AXIS", default_value = "order", value_parser = axis_parser())]
+    #[arg(long, value_name = "AXIS", default_value = "causal", value_parser = axis_parser())]
     axis: DiagramAxis,
 }
 
@@ -149,17 +150,17 @@ fn gif(svg: ExportedFile, language: Language) -> Result<ExportedFile, Box<dyn Er
     });
     bar.finish_and_clear();
     let image = image.map_err(|why| format!("cannot make this GIF ({why}): choose fewer steps"))?;
-    let missing = image.missing;
+    let summary = GifSummary {
+        exceeds_limits: image.exceeds_limits(),
+        missing: image.missing,
+        frames: image.frames,
+        bytes: image.gif.len(),
+        merged: image.merged,
+    };
     Ok(ExportedFile {
         name: svg.name.replace(ExportFormat::AnimatedSvg.extension(), "gif"),
         media: "image/gif".to_owned(),
         content: FileContent::Bytes(image.gif),
-        remark: (!missing.is_empty()).then(|| {
-            say!(
-                language,
-                "the GIF's font lacks these characters, so they appear as boxes: {missing}; the animated SVG has them",
-                "GIF 的字体缺少这些字符，已画成方框：{missing}；SVG 动画中保留了它们"
-            )
-        }),
+        remark: summary.remark(language),
     })
 }

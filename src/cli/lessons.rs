@@ -1,9 +1,11 @@
 //! `lessons`: validates a folder of lessons and compiles them, and the catalog, for the page.
 
+use super::encoding::decode_text;
 use super::{CommandResult, Report};
 use bivalent_playground::exercises::{self, exercises};
 use bivalent_playground::export::link_svg;
 use bivalent_playground::lesson::{ParsedLesson, check, read};
+use bivalent_playground::parts::EngineTable;
 use bivalent_playground::{
     catalog, failure_tables, gallery, read_glossary, search_indexes, with_example_programs,
     without_examples,
@@ -30,6 +32,9 @@ pub struct Arguments {
     /// A Markdown file with the terms that the page explains, such as docs/glossary.md
     #[arg(long, value_name = "FILE")]
     glossary: Option<PathBuf>,
+    /// Write the files without playing the lessons and solving the exercises
+    #[arg(long, requires = "out")]
+    no_check: bool,
 }
 
 /// Validates the lessons and exercises and writes them. The error lists all problems found.
@@ -41,7 +46,10 @@ pub fn compile_lessons(arguments: &Arguments) -> CommandResult {
         let problems = check(english, chinese).into_iter();
         problems.map(|what| format!("{id}: {what}")).collect::<Vec<String>>()
     };
-    let problems: Vec<String> = lessons.iter().flat_map(of).chain(exercises::check()).collect();
+    let problems: Vec<String> = match arguments.no_check {
+        true => Vec::new(),
+        false => lessons.iter().flat_map(of).chain(exercises::check()).collect(),
+    };
     if !problems.is_empty() {
         return Err(problems.join("\n").into());
     }
@@ -52,10 +60,11 @@ pub fn compile_lessons(arguments: &Arguments) -> CommandResult {
             let spoken = [Language::English, Language::Chinese][index];
             write(&out.join(format!("exercises.{language}.bin")), &exercises(spoken))?;
         }
-        let read = |path: &PathBuf| fs::read_to_string(path).map_err(|it| path_error(path, &it));
-        let glossary = arguments.glossary.as_ref().map(read).transpose()?.unwrap_or_default();
+        let glossary =
+            arguments.glossary.as_deref().map(read_text).transpose()?.unwrap_or_default();
         write_catalog(out, &lessons, &glossary)?;
         write_failure_table(out)?;
+        write_json(&out.join("engines.json"), &EngineTable::from_registry())?;
     }
     let entry = |[english, _]: &[ParsedLesson; 2]| {
         let Lesson { id, title, beats, minutes, .. } = &english.lesson;
@@ -66,6 +75,10 @@ pub fn compile_lessons(arguments: &Arguments) -> CommandResult {
 
 fn path_error(path: &Path, error: &dyn Error) -> Box<dyn Error> {
     format!("{}: {error}", path.display()).into()
+}
+
+fn read_text(path: &Path) -> Result<String, Box<dyn Error>> {
+    fs::read(path).map(decode_text).map_err(|error| path_error(path, &error))
 }
 
 /// Reads all lessons of a folder, each in both languages.
@@ -86,7 +99,7 @@ pub fn read_lessons(folder: &Path) -> Result<Vec<[ParsedLesson; 2]>, Box<dyn Err
 
 fn read_lesson(folder: &Path, language: &str) -> Result<ParsedLesson, Box<dyn Error>> {
     let path = folder.join(language).with_extension("md");
-    let text = fs::read_to_string(&path).map_err(|error| path_error(&path, &error))?;
+    let text = read_text(&path)?;
     let id = folder.file_name().unwrap_or_default().to_string_lossy();
     read(&id, &text).map_err(|error| path_error(&path, &error))
 }
@@ -126,7 +139,8 @@ fn write_catalog(
         let catalog = catalog(&gallery, lessons, &glossary, language);
         (gallery, catalog)
     });
-    let indexes = search_indexes(&sources, &glossary);
+    let texts: Vec<_> = lessons.iter().map(|both| both.each_ref().map(|it| &it.lesson)).collect();
+    let indexes = search_indexes(&sources, &texts, &glossary);
     for ((language, source), index) in LANGUAGES.iter().zip(&mut sources).zip(&indexes) {
         // The topics are in the search index.
         source.0.subjects.clear();
@@ -138,8 +152,7 @@ fn write_catalog(
     let [(english, _), (chinese, _)] = &sources;
     let pairs = english.all().zip(chinese.all());
     let titles: BTreeMap<_, _> = pairs.map(|(en, zh)| (&en.name, [&en.title, &zh.title])).collect();
-    let path = out.join("titles.json");
-    fs::write(&path, serde_json::to_string(&titles)?).map_err(|error| path_error(&path, &error))
+    write_json(&out.join("titles.json"), &titles)
 }
 
 /// Writes the fault-tolerance table of each language, and the thumbnails of its runs for each theme.
@@ -166,4 +179,29 @@ fn write_failure_table(out: &Path) -> Result<(), Box<dyn Error>> {
 
 fn write(path: &Path, what: &impl Serialize) -> Result<(), Box<dyn Error>> {
     fs::write(path, pack(what)).map_err(|error| path_error(path, &error))
+}
+
+fn write_json(path: &Path, what: &impl Serialize) -> Result<(), Box<dyn Error>> {
+    fs::write(path, serde_json::to_string(what)?).map_err(|error| path_error(path, &error))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn lesson_is_read_as_windows_editors_save_it() {
+        let folder = std::env::temp_dir().join(format!("bivalent-lesson-{}", std::process::id()));
+        fs::create_dir_all(&folder).unwrap();
+        let text =
+            "\u{feff}---\r\ntitle: Café\r\nabout: A test\r\nminutes: 1\r\norder: 1\r\n---\r\n";
+        for bytes in [
+            text.as_bytes().to_vec(),
+            text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>(),
+        ] {
+            fs::write(folder.join("en.md"), bytes).unwrap();
+            assert_eq!(read_lesson(&folder, "en").unwrap().lesson.title, "Café");
+        }
+        fs::remove_dir_all(&folder).unwrap();
+    }
 }

@@ -29,10 +29,11 @@ const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 /// Returns an error if the run cannot be opened or searched.
 pub fn run_portfolio_search(
     link: &Link,
+    target: SearchTarget,
     seconds: u32,
     language: Language,
 ) -> Result<SearchPortfolio, Box<dyn Error>> {
-    let shared = Arc::new(Mutex::new(SearchPortfolio::new(SearchTarget::Violation, None)));
+    let shared = Arc::new(Mutex::new(SearchPortfolio::new(target, None)));
     // Opening the first run reports an invalid link before any thread starts.
     let mut first = Some(open_at_link_step(link.clone())?);
     let (done, rounds) = mpsc::channel();
@@ -44,7 +45,7 @@ pub fn run_portfolio_search(
         let shared = shared.clone();
         let done = done.clone();
         // A thread that is still in a round at the deadline ends with the process.
-        thread::spawn(move || run_rounds(&run, &shared, &done, language));
+        thread::spawn(move || run_rounds(&run, target, &shared, &done, language));
     }
     drop(done);
     let start = Instant::now();
@@ -72,13 +73,14 @@ pub fn run_portfolio_search(
 /// Takes search jobs from the shared portfolio and runs them until none are left.
 fn run_rounds(
     run: &Session,
+    target: SearchTarget,
     shared: &Mutex<SearchPortfolio>,
     done: &mpsc::Sender<Result<(), Phrase>>,
     language: Language,
 ) {
     loop {
         let Some((nth, round)) = lock(shared).assign_next_search() else { return };
-        let searched = run.search(SearchTarget::Violation, round, language);
+        let searched = run.search(target, round, language);
         let result = searched.map(|searched| lock(shared).record_result(nth, searched));
         let is_refused = result.is_err();
         // The receiver is dropped when time is up.

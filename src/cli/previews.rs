@@ -4,6 +4,7 @@
 //! playground shows them only its name. In a browser, a preview page redirects to the playground.
 
 use super::{CommandResult, Report, lessons};
+use bivalent_draw::escape_markup as escape;
 use bivalent_draw::placeholder_svg;
 use bivalent_playground::export::{link_svg, rasterize};
 use bivalent_playground::{first_link, gallery, open};
@@ -216,10 +217,6 @@ fn page(preview: &Preview, index: usize, host: &str) -> String {
          <img src=\"{name}.png\" alt=\"\" width=\"600\" height=\"315\">\n\
          <script src=\"open.js\"></script>\n</body>\n</html>\n"
     )
-}
-
-fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
 fn write(folder: &Path, name: &str, bytes: &[u8]) -> Result<usize, Box<dyn Error>> {

@@ -1,14 +1,16 @@
 //! `refute`: tests Bivalent itself, by looking for random runs on which it reports a wrong verdict.
 #![allow(clippy::disallowed_types, reason = "the time limit does not affect a run")]
 
-use super::seeds::{install_seed_panic_hook, interrupt_flag, with_seed};
+use super::seeds::interrupt_flag;
 use super::{CommandResult, OutputFormat, Report, VIOLATED, print_notice, text};
+use bivalent_engine::run::Scenario;
 use bivalent_playground::Link;
-use bivalent_validation::refute::{Refutation, check_random_run_until, check_scenario_verdicts};
+use bivalent_validation::refute::{CheckResult, Refutation, check_verdicts, random_run};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::json;
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
@@ -28,7 +30,7 @@ pub struct Arguments {
     /// Time limit, in minutes
     #[arg(long, value_name = "N", default_value_t = 1)]
     minutes: u64,
-    /// The first seed; a seed always gives the same run
+    /// The first seed. Another version may make other runs from it, so keep the links of findings
     #[arg(long, value_name = "SEED", default_value_t = 0)]
     from: u64,
     /// Number of runs, instead of a time limit
@@ -40,6 +42,29 @@ pub struct Arguments {
 
 /// Evidence that a verdict is wrong, and the seed of the run that produced it.
 type SeededRefutation = (u64, Box<Refutation>);
+
+thread_local! {
+    /// The run that this thread is generating or checking, for the message of a panic.
+    static CURRENT_RUN: RefCell<String> = const { RefCell::new(String::new()) };
+}
+
+/// The results of the checks that did not confirm their runs.
+#[derive(Default)]
+struct Findings {
+    refuted: Vec<SeededRefutation>,
+    /// The runs whose checks reached the work limit.
+    unfinished: Vec<String>,
+}
+
+impl Findings {
+    fn record(&mut self, seed: u64, scenario: &Scenario, result: CheckResult) {
+        match result {
+            CheckResult::Refuted(refutation) => self.refuted.push((seed, refutation)),
+            CheckResult::OverBudget => self.unfinished.push(link(scenario)),
+            CheckResult::Confirmed | CheckResult::Stopped => {}
+        }
+    }
+}
 
 /// Tracks the deadline and reports progress.
 struct ProgressTracker {
@@ -111,11 +136,15 @@ impl ProgressTracker {
 pub fn fuzz_verdicts(arguments: &Arguments, language: Language) -> CommandResult {
     if let Some(link) = &arguments.link {
         let scenario = Link::read(link)?.scenario;
-        let found =
-            check_scenario_verdicts(&scenario).err().map(|refutation| (scenario.seed, refutation));
-        return report(1, &Vec::from_iter(found), arguments, language);
+        let mut found = Findings::default();
+        found.record(scenario.seed, &scenario, check_verdicts(&scenario, &|| false));
+        return report(1, &found, arguments, language);
     }
-    install_seed_panic_hook();
+    let hook = std::panic::take_hook();
+    std::panic::set_hook(Box::new(move |info| {
+        hook(info);
+        CURRENT_RUN.with_borrow(|run| print_notice(&format!("this happened with {run}")));
+    }));
     let time = Duration::from_secs(arguments.minutes.saturating_mul(60));
     let until = Instant::now().checked_add(time).filter(|_| arguments.runs.is_none());
     let tracker = ProgressTracker::new(until, language);
@@ -126,39 +155,58 @@ pub fn fuzz_verdicts(arguments: &Arguments, language: Language) -> CommandResult
         arguments.from.checked_add(nth).filter(|_| is_left)
     };
     let work = |_: rayon::BroadcastContext<'_>| {
-        let mut found = Vec::new();
+        let mut found = Findings::default();
         while let Some(seed) = seeds() {
-            let result = with_seed(seed, || check_random_run_until(seed, &|| tracker.is_over()));
-            let Some(result) = result else { break };
-            tracker.count(result.is_err());
-            found.extend(result.err().map(|refutation| (seed, refutation)));
+            CURRENT_RUN.set(format!("seed {seed}"));
+            let scenario = random_run(seed);
+            CURRENT_RUN.set(link(&scenario));
+            let result = check_verdicts(&scenario, &|| tracker.is_over());
+            if result == CheckResult::Stopped {
+                break;
+            }
+            tracker.count(matches!(result, CheckResult::Refuted(_)));
+            found.record(seed, &scenario, result);
         }
         found
     };
-    let mut found: Vec<SeededRefutation> = rayon::broadcast(work).into_iter().flatten().collect();
-    found.sort_by_key(|(seed, _)| *seed);
+    let mut found = Findings::default();
+    for part in rayon::broadcast(work) {
+        found.refuted.extend(part.refuted);
+        found.unfinished.extend(part.unfinished);
+    }
+    found.refuted.sort_by_key(|(seed, _)| *seed);
+    found.unfinished.sort();
     tracker.bar.finish_and_clear();
     let is_interrupted = tracker.is_interrupted.load(Ordering::Relaxed);
     let report = report(tracker.runs.into_inner(), &found, arguments, language)?;
     Ok(report.interrupted(is_interrupted))
 }
 
-fn report(
-    runs: u64,
-    found: &[SeededRefutation],
-    arguments: &Arguments,
-    language: Language,
-) -> CommandResult {
-    let code = if found.is_empty() { 0 } else { VIOLATED };
+fn report(runs: u64, found: &Findings, arguments: &Arguments, language: Language) -> CommandResult {
+    let code = if found.refuted.is_empty() { 0 } else { VIOLATED };
     let text = match arguments.format.json {
         true => text::format_json(&as_json(runs, found))?,
-        false => format_refutations(runs, found, language),
+        false => {
+            format_refutations(runs, &found.refuted, language)
+                + &format_unfinished(&found.unfinished, language)
+        }
     };
     Ok(Report { text, notices: Vec::new(), code })
 }
 
-fn link(refutation: &Refutation) -> String {
-    Link { scenario: refutation.scenario.clone(), checks: Vec::new() }.write()
+fn link(scenario: &Scenario) -> String {
+    Link { scenario: scenario.clone(), checks: Vec::new() }.write()
+}
+
+fn format_unfinished(links: &[String], language: Language) -> String {
+    let line = |link: &String| {
+        say!(
+            language,
+            "Not fully checked, because it reached the work limit: {link}\n",
+            "达到工作量上限，没有检查完：{link}\n"
+        )
+    };
+    links.iter().map(line).collect()
 }
 
 fn format_refutations(runs: u64, found: &[SeededRefutation], language: Language) -> String {
@@ -172,14 +220,8 @@ fn format_refutations(runs: u64, found: &[SeededRefutation], language: Language)
         let count = all.len();
         output +=
             &say!(language, "{claim}: refuted {count} times\n", "{claim}：{count} 次被证伪\n");
-        for (seed, one) in all.into_iter().take(MAX_PRINTED) {
-            let what = &one.description;
-            let link = link(one);
-            output += &say!(
-                language,
-                "  seed {seed}: {what}\n  {link}\n",
-                "  种子 {seed}：{what}\n  {link}\n"
-            );
+        for (_, one) in all.into_iter().take(MAX_PRINTED) {
+            output += &format!("  {}\n  {}\n", one.description, link(&one.scenario));
         }
     }
     match found.is_empty() {
@@ -195,7 +237,8 @@ fn format_refutations(runs: u64, found: &[SeededRefutation], language: Language)
     }
 }
 
-fn as_json(runs: u64, found: &[SeededRefutation]) -> serde_json::Value {
-    let one = |(seed, it): &SeededRefutation| json!({ "seed": seed, "claim": it.claim, "told": it.description, "link": link(it) });
-    json!({ "runs": runs, "refuted": found.iter().map(one).collect::<Vec<_>>() })
+fn as_json(runs: u64, found: &Findings) -> serde_json::Value {
+    let one = |(seed, it): &SeededRefutation| json!({ "seed": seed, "claim": it.claim, "told": it.description, "link": link(&it.scenario) });
+    let refuted: Vec<_> = found.refuted.iter().map(one).collect();
+    json!({ "runs": runs, "refuted": refuted, "unfinished": found.unfinished })
 }

@@ -116,7 +116,7 @@ fn summary(view: &RunView, language: Language) -> String {
         view.lanes.iter().map(|it| property_row(it, language)).collect();
     text += &format!("\n{}", text::align_columns(0, &properties));
     let processes: Vec<Vec<String>> =
-        view.processes.iter().map(|it| process_row(it, language)).collect();
+        view.processes.iter().map(|it| process_row(it, view, language)).collect();
     text += &format!("\n{}", text::align_columns(0, &processes));
     text += &say!(language, "messages in flight: {under_way}\n", "在途消息：{under_way}\n");
     // If logs can diverge, also print which processes could be elected and which entries can be
@@ -155,10 +155,12 @@ fn property_row(property: &PropertyStatus, language: Language) -> Vec<String> {
     vec![title.clone(), verdict_title.clone(), why]
 }
 
-fn process_row(process: &ProcessView, language: Language) -> Vec<String> {
+fn process_row(process: &ProcessView, view: &RunView, language: Language) -> Vec<String> {
     let ProcessView { name, status_title, glance, decided, .. } = process;
     let value = |StateField { title, value, .. }: &StateField| format!("{title} {value}");
+    let decided = decided.map(|value| view.value_name(value));
     let decided = decided.map(|value| say!(language, "decided {value}", "已决定 {value}"));
-    let glance = glance.iter().map(value).chain(decided);
+    let mut glance: Vec<String> = glance.iter().map(value).chain(decided).collect();
+    glance.dedup();
     [name.clone(), status_title.clone()].into_iter().chain(glance).collect()
 }

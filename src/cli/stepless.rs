@@ -58,7 +58,14 @@ fn format_history(view: &HistoryView, language: Language) -> String {
     };
     let property = |property: &ConsistencyVerdictView| {
         let status = property.status.title().say(language).to_owned();
-        vec![property.title.clone(), status, property.why.clone()]
+        let told = |it: &u32| operations.get(*it as usize).map(|one| one.told.as_str());
+        let order: Vec<&str> = property.order.iter().filter_map(told).collect();
+        let why = &property.why;
+        let why = match order.join(" → ") {
+            order if order.is_empty() => why.clone(),
+            order => say!(language, "{why} Order: {order}.", "{why}顺序：{order}。"),
+        };
+        vec![property.title.clone(), status, why]
     };
     let operations = text::align_columns(0, &operations.iter().map(operation).collect::<Vec<_>>());
     let properties =

@@ -99,7 +99,12 @@ pub(crate) fn check_object<O: DataModel>(
             });
             let operations =
                 conflict_hint.operations.into_iter().map(|index| index as usize).collect();
-            Conflict { operations, is_minimal: false, reason }
+            Conflict {
+                operations,
+                is_minimal: false,
+                reason,
+                constraint: OrderConstraint::RealTime,
+            }
         });
     Err(Some(conflict))
 }
@@ -126,6 +131,7 @@ fn minimize_conflict<O: DataModel>(
         operations,
         is_minimal: true,
         reason: reason.unwrap_or(ConflictReason::NoOrder),
+        constraint: OrderConstraint::RealTime,
     })
 }
 
@@ -181,11 +187,12 @@ fn sequential_conflict<O: DataModel>(history: &History<O>, all: &[u32], limit: u
         }
     }
     let is_minimal = budget.left > 0;
+    let constraint = OrderConstraint::Program;
     if kept.len() <= conflict::MAX_CONFLICT_SIZE
         || is_minimal && kept.len() <= 2 * conflict::MAX_CONFLICT_SIZE
     {
         let operations = kept.into_iter().map(|index| index as usize).collect();
-        return Conflict { operations, is_minimal, reason: ConflictReason::NoOrder };
+        return Conflict { operations, is_minimal, reason: ConflictReason::NoOrder, constraint };
     }
     // Binary search: a longer prefix of the history has fewer legal orders.
     let mut ends: Vec<(u64, u32)> = all
@@ -205,7 +212,12 @@ fn sequential_conflict<O: DataModel>(history: &History<O>, all: &[u32], limit: u
         )
     });
     let last = ends[last.min(ends.len() - 1)].1 as usize;
-    Conflict { operations: vec![last], is_minimal: false, reason: ConflictReason::LastResponse }
+    Conflict {
+        operations: vec![last],
+        is_minimal: false,
+        reason: ConflictReason::LastResponse,
+        constraint,
+    }
 }
 
 /// An error in a proposed order of operations.

@@ -259,10 +259,7 @@ fn after(before: &Content, action: &RegisterAction) -> Option<Content> {
             Some(Value::Text(text)) => Some(format!("{text}{end}").as_str().into()),
             _ => None,
         }),
-        RegisterAction::Add(more) => Some(match before {
-            Some(Value::Number(number)) => number.checked_add(*more).map(Value::from),
-            _ => None,
-        }),
+        RegisterAction::Add(more) => Some(before.as_ref().and_then(|value| value.plus(*more))),
         RegisterAction::CompareAndSet { expected, new, was_set } => {
             let is_expected = before.as_ref() == Some(expected);
             let is_right = was_set.is_none_or(|was_set| was_set == is_expected);

@@ -33,7 +33,7 @@ fn has_increments(history: &History<Register>, all: &[u32]) -> bool {
     use RegisterAction::{Add, Append};
     let is_part =
         |it: &u32| matches!(history.operations[*it as usize].action, Append { .. } | Add(_));
-    all.iter().any(is_part)
+    history.object.is_counter() || all.iter().any(is_part)
 }
 
 /// Finds an impossible result: a value that was never written or only written later, a sum out of

@@ -1,5 +1,7 @@
 //! The results of the consistency checkers.
 
+use crate::OrderConstraint;
+
 /// The default work limit of a consistency check, in 32-bit numbers stored: about 200 MB and a few
 /// seconds.
 pub const DEFAULT_LIMIT: usize = 50_000_000;
@@ -33,6 +35,8 @@ pub struct Conflict {
     pub is_minimal: bool,
     /// The reason why the operations have no legal order.
     pub reason: ConflictReason,
+    /// The constraint that an order would have had to respect.
+    pub constraint: OrderConstraint,
 }
 
 /// The reason why operations have no legal order.

@@ -2,10 +2,13 @@
 
 use super::shape::Point;
 use super::wrap::max_text_width;
-use bivalent_wire::{DiagramAxis, ProcessView};
+use bivalent_wire::{DiagramAxis, ProcessView, RoleKind};
 
 /// The padding before the first step, in pixels.
 pub const LEFT_PADDING: f64 = 18.0;
+
+/// The distance from the edges at which a labelled event is wholly visible.
+const LABEL_MARGIN: f64 = 56.0;
 
 /// The margins around the process lines, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -24,6 +27,22 @@ impl Margins {
     /// The margins of the web page's space-time diagram and of full-size pictures.
     pub const DEFAULT: Self =
         Self { names: 40.0, above: 20.0, below: 22.0, row_height_range: (14.0, 96.0) };
+
+    /// The margins of a diagram that shows only the events that matter, and has no axis.
+    pub const CAUSAL: Self =
+        Self { names: 40.0, above: 14.0, below: 2.0, row_height_range: (30.0, 170.0) };
+
+    /// The margins of a phase figure, which has headings.
+    pub const PHASES: Self = Self { above: 40.0, ..Self::CAUSAL };
+
+    /// Returns the margins of a full-size diagram.
+    pub fn of(axis: DiagramAxis) -> Self {
+        match axis {
+            DiagramAxis::Causal => Self::CAUSAL,
+            DiagramAxis::Phase => Self::PHASES,
+            _ => Self::DEFAULT,
+        }
+    }
 
     /// The margins of a thumbnail.
     pub const THUMBNAIL: Self =
@@ -73,8 +92,9 @@ pub struct Camera {
 impl Camera {
     /// Creates a camera that shows the start of the run.
     pub fn new(axis: DiagramAxis, size: Point, rows: usize, extent: RunExtent) -> Self {
-        let margins = Margins::DEFAULT;
-        let scale = DEFAULT_STEP_SPACING / units_per_step(extent);
+        let margins = Margins::of(axis);
+        let scale =
+            if axis.shows_all() { DEFAULT_STEP_SPACING / units_per_step(extent) } else { 1.0 };
         let mut camera =
             Self { axis, size, margins, scale, left: 0.0, top: 0.0, row_height: 0.0, rows };
         camera.resize(size, rows);
@@ -102,7 +122,23 @@ impl Camera {
     /// Widens the left margin for long process names.
     pub fn fit_names(&mut self, processes: &[ProcessView]) {
         let widths = processes.iter().map(|process| max_text_width(&process.name, 13.0) + 12.0);
-        self.margins.names = widths.fold(Margins::DEFAULT.names, f64::max);
+        let least = if self.shows_roles(processes) { 56.0 } else { Margins::DEFAULT.names };
+        self.margins.names = widths.fold(least, f64::max);
+    }
+
+    /// True if the role of each process is written below its name, to tell clients from servers.
+    pub(crate) fn shows_roles(&self, processes: &[ProcessView]) -> bool {
+        let mut roles = processes.iter().filter_map(|process| process.role.as_ref());
+        !self.axis.shows_all() && roles.any(|role| role.kind == RoleKind::Client)
+    }
+
+    pub(crate) fn is_thumbnail(&self) -> bool {
+        self.margins.names < Margins::DEFAULT.names
+    }
+
+    /// Returns the width that a run can have without scrolling.
+    pub fn fitting_width(&self) -> f64 {
+        (self.plot_width() - LEFT_PADDING - 10.0).max(1.0)
     }
 
     /// Chooses the scale so that a script of `steps` steps fills the width, as far as it stays legible.
@@ -166,7 +202,8 @@ impl Camera {
         let long = extent.units * self.scale + 2.0 * LEFT_PADDING;
         // Allow the end of the run to scroll to the middle, so that there is visible space for
         // later steps.
-        self.left = self.left.clamp(0.0, (long - self.plot_width() * 0.5).max(0.0));
+        let spare = if self.axis.shows_all() { self.plot_width() * 0.5 } else { 12.0 };
+        self.left = self.left.clamp(0.0, (long - self.plot_width() + spare).max(0.0));
         self.top = self.top.clamp(0.0, self.max_top());
     }
 
@@ -221,7 +258,12 @@ impl Camera {
     pub fn scroll_to_position(&mut self, unit: f64, extent: RunExtent) {
         let x = self.axis_to_x(unit) - self.margins.names;
         let available = self.plot_width();
-        if x < available * 0.05 || x > available * 0.9 {
+        if !self.axis.shows_all() {
+            // Labels are wide, and the events before the current one explain it.
+            if !(LABEL_MARGIN..available - LABEL_MARGIN).contains(&x) {
+                self.left += x - available * 0.8 + LABEL_MARGIN * 0.5;
+            }
+        } else if x < available * 0.05 || x > available * 0.9 {
             let fits_from_start = x + self.left <= available - LEFT_PADDING * 0.5;
             self.left = if fits_from_start { 0.0 } else { self.left + x - available * 0.7 };
         }

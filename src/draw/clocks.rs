@@ -8,7 +8,7 @@ use super::event_cache::{CausalRelation, EventCache};
 use super::style::SMALL_FONT_SIZE;
 use super::wrap::max_text_width;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{EventView, HybridTimestamp, ShownClocks};
+use bivalent_wire::{EventLabel, EventView, HybridTimestamp, LabelTone, ShownClocks};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
 
@@ -106,6 +106,55 @@ impl Timestamps {
         let hybrid = self.hybrids.get(event.step as usize).map(HybridTimestamp::to_string);
         let all: Vec<String> = lamport.into_iter().chain(vector).chain(hybrid).collect();
         (!all.is_empty()).then(|| all.join(SEPARATOR))
+    }
+
+    /// True if the user has selected a clock.
+    pub fn is_any_shown(&self) -> bool {
+        self.clocks.any()
+    }
+
+    /// Returns the label of an event: its timestamp if a clock is selected, and otherwise `own`. The
+    /// note of a timestamp shows how the receiver computed it.
+    pub(crate) fn label(
+        &self,
+        events: &EventCache,
+        event: &EventView,
+        own: Option<&EventLabel>,
+    ) -> Option<EventLabel> {
+        let is_fault = own.is_some_and(|label| label.tone == LabelTone::Fault);
+        let stamp = self.format_label(event).filter(|_| !is_fault).map(|text| EventLabel {
+            process: event.process.unwrap_or_default(),
+            tone: LabelTone::Clock,
+            ..EventLabel::new(text)
+        });
+        let mut label = stamp.or_else(|| own.cloned())?;
+        if label.tone == LabelTone::Clock {
+            label.note = self.formula(events, event);
+        }
+        Some(label)
+    }
+
+    /// Returns the calculation of a receive event's timestamp, if the event follows the rule.
+    fn formula(&self, events: &EventCache, event: &EventView) -> Option<String> {
+        let sent = events.get(&event.received.as_ref()?.sent_step)?;
+        let mut causes = event.causes.iter().filter_map(|cause| events.get(cause));
+        let previous = causes.rfind(|cause| cause.process == event.process);
+        if self.clocks.vector && !self.clocks.lamport {
+            let carried = self.vectors.get(sent.step as usize)?;
+            let own = previous.and_then(|it| self.vectors.get(it.step as usize).cloned());
+            let own = format_vector(&own.unwrap_or_else(|| vec![0; carried.len()]));
+            let mut unit = vec![0; carried.len()];
+            *unit.get_mut(event.process? as usize)? = 1;
+            return Some(format!(
+                "max({own}, {}) + {}",
+                format_vector(carried),
+                format_vector(&unit)
+            ));
+        }
+        let (own, carried) = (previous.map_or(0, |it| it.lamport), sent.lamport);
+        let is_shown = self.clocks.lamport || !self.clocks.any();
+        (is_shown && event.lamport == own.max(carried) + 1)
+            .then(|| format!("max({own}, {carried}) + 1"))
     }
 
     /// Explains, for each selected clock, what its timestamps reveal about the order of two events.

@@ -1,22 +1,24 @@
 //! Lamport's space-time diagram: a line per process and an arrow per message, with time running to
 //! the right.
 
-use super::annotations::Annotations;
+use super::annotations::{Annotations, PlacedLabel};
+use super::bars::{Bar, visible_bars};
 use super::camera::{Camera, Margins};
 use super::clocks::Timestamps;
 use super::cut::Cut;
 use super::event_cache::{CausalCone, CausalRelation};
-use super::labels::badge_text;
 use super::layout::{ArrowEnd, DiagramInput, DiagramLayout, MessageArrow};
+use super::plan::main_label;
 use super::shape::{
-    Point, Primitive, Shape, TextAnchor, arrowhead_shape, baseline_offset, cross, diamond,
-    end_bar_shape, jagged_outline, lerp, parallel_line, point_before_end, square, triangle,
+    Point, Primitive, Shape, TextAnchor, arrowhead_shape, cross, diamond, end_bar_shape,
+    jagged_outline, lerp, parallel_line, point_before_end, rounded_box, square, triangle,
     unit_direction, value_shape, zigzag,
 };
+use super::stage::{Rect, capitalized, text_width};
 use super::style::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
 use super::wrap::max_text_width;
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::{DiagramAxis, EventKind, EventView, ProcessView, StatusChange};
+use bivalent_wire::{DiagramAxis, EventKind, EventView, LabelTone, ProcessView, StatusChange};
 use std::collections::BTreeMap;
 
 /// The font size of process names.
@@ -47,6 +49,10 @@ pub struct DiagramHighlights<'a> {
     pub cone: Option<&'a CausalCone>,
     /// The steps highlighted as evidence for a property being satisfied or violated.
     pub witness_steps: &'a [u32],
+    /// The steps in focus. If there are any, all others are dimmed.
+    pub focus: &'a [u32],
+    /// True to give each shape the step at which it appears, for a recording.
+    pub is_recorded: bool,
     /// The ID of the selected message.
     pub selected: Option<&'a str>,
     /// The preview of the message arrow that the user is dragging.
@@ -84,22 +90,36 @@ pub fn draw_diagram(
     camera: &Camera,
     marks: &DiagramHighlights<'_>,
 ) -> Vec<Shape> {
+    paint(run, camera, marks).0
+}
+
+/// Returns the areas of the words that [`draw_diagram`] draws between the margins.
+pub fn word_areas(
+    run: DiagramInput<'_>,
+    camera: &Camera,
+    marks: &DiagramHighlights<'_>,
+) -> Vec<Rect> {
+    paint(run, camera, marks).1
+}
+
+fn paint(
+    run: DiagramInput<'_>,
+    camera: &Camera,
+    marks: &DiagramHighlights<'_>,
+) -> (Vec<Shape>, Vec<Rect>) {
     let layout = DiagramLayout::new(run, camera);
     let mut drawing = DiagramPainter { layout, marks, shapes: Vec::new() };
     drawing.blocked_area();
-    let mut annotations = Annotations::new(layout);
-    drawing.shapes.extend(annotations.iter_mut().flat_map(Annotations::phases));
     drawing.process_lines();
-    drawing.message_arrows();
+    let bars = drawing.bars();
+    let arrows = drawing.message_arrows();
     drawing.events();
+    let areas = drawing.annotate(&arrows, &bars);
     drawing.timestamps();
-    if let Some(annotations) = &mut annotations {
-        drawing.annotate(annotations);
-    }
     drawing.cut();
     drawing.drag_preview();
     drawing.margins();
-    drawing.shapes
+    (drawing.shapes, areas)
 }
 
 struct DiagramPainter<'a> {
@@ -149,7 +169,12 @@ impl<'a> DiagramPainter<'a> {
     fn tone(&self, began: u32, ended: u32) -> ShapeTone {
         let Some(cone) = self.marks.cone else {
             let is_later = self.marks.show_current_step && ended > self.layout.run.view.step;
-            return if is_later { ShapeTone::Later } else { ShapeTone::Plain };
+            return match self.marks.focus {
+                _ if self.marks.is_recorded => ShapeTone::OfStep(ended),
+                _ if is_later => ShapeTone::Later,
+                focus if focus.is_empty() || focus.contains(&ended) => ShapeTone::Plain,
+                _ => ShapeTone::Dimmed,
+            };
         };
         match (cone.relation(began), cone.relation(ended)) {
             (CausalRelation::Same, CausalRelation::Same) => ShapeTone::Plain,
@@ -161,18 +186,169 @@ impl<'a> DiagramPainter<'a> {
         }
     }
 
-    /// Draws the stops and the names of messages, unless they would cover timestamps.
-    fn annotate(&mut self, annotations: &mut Annotations<'_>) {
-        let has_timestamps = self.shapes.iter().any(|shape| shape.role == ShapeRole::Label);
-        let tone = |began, ended| self.tone(began, ended);
-        let mut shapes = Vec::new();
-        if self.marks.show_current_step {
-            shapes = annotations.stops(&tone, !has_timestamps);
+    /// Returns the tone of an event or arrow that may stand for several steps.
+    fn tone_in_focus(&self, began: u32, ended: u32, is_focused: bool) -> ShapeTone {
+        match self.tone(began, ended) {
+            ShapeTone::Dimmed if is_focused => ShapeTone::Plain,
+            tone => tone,
+        }
+    }
+
+    /// Returns the x coordinate at which the process lines end.
+    fn end(&self) -> f64 {
+        let end = self.camera().axis_to_x(self.layout.run.end_position(self.camera().axis));
+        if self.layout.plan().is_some() { (end + 8.0).max(self.right() - 6.0) } else { end }
+    }
+
+    /// Returns the visible labels. While every step has a timestamp, there is room only for faults.
+    fn labels(&self) -> Vec<PlacedLabel<'a>> {
+        let layout = self.layout;
+        if layout.plan().is_some() {
+            let labelled = layout.visible_nodes().filter_map(|(node, at)| {
+                let tone = self.tone_in_focus(node.step, node.step, node.is_focused);
+                Some(PlacedLabel { step: node.step, at, label: node.label.as_ref()?, tone })
+            });
+            return labelled.collect();
+        }
+        let mut labels = Vec::new();
+        for event in layout.visible_events() {
+            let is_main = |label| main_label(event, label).map(|it| (label, it));
+            let mut processes: Vec<u32> = event.labels.iter().map(|label| label.process).collect();
+            processes.dedup();
+            for (process, label) in processes.into_iter().filter_map(is_main) {
+                let is_drawn = !layout.detail.is_zoomed_out || label.tone == LabelTone::Final;
+                let y = layout
+                    .process_y(process)
+                    .filter(|_| is_drawn && label.tone != LabelTone::Clock);
+                let (step, tone) = (event.step, self.tone(event.step, event.step));
+                labels.extend(y.map(|y| PlacedLabel {
+                    step,
+                    at: (layout.event_x(event), y),
+                    label,
+                    tone,
+                }));
+            }
+        }
+        labels
+    }
+
+    /// Draws all words on and between the lines, the most important first. Returns their areas.
+    fn annotate(
+        &mut self,
+        arrows: &[(MessageArrow<'a>, ShapeTone)],
+        bars: &[Bar<'_>],
+    ) -> Vec<Rect> {
+        let (layout, marks) = (self.layout, self.marks);
+        let has_timestamps = layout.plan().is_none()
+            && (marks.clocks.is_some_and(Timestamps::is_any_shown)
+                || layout.visible_events().any(|it| it.clock.is_some()));
+        let pointed = marks.cone.map(|cone| cone.step);
+        let is_hidden = |it: &PlacedLabel<'_>| {
+            marks.hide_timestamps && it.label.tone == LabelTone::Clock && pointed != Some(it.step)
+        };
+        let mut words = Annotations::new(layout, arrows);
+        words.headings();
+        let labels = self.labels();
+        let mut sizes = BTreeMap::new();
+        for placed in &labels {
+            let text = match placed.label.text.as_str() {
+                _ if has_timestamps => "",
+                _ if is_hidden(placed) => HIDDEN,
+                text => text,
+            };
+            sizes.extend(words.label(placed, text).map(|half| (placed.step, half)));
+        }
+        let size =
+            |step: u32| sizes.get(&step).copied().unwrap_or((layout.detail.dot, layout.detail.dot));
+        for (_, at) in layout.visible_nodes().filter(|(node, _)| {
+            node.label
+                .as_ref()
+                .is_some_and(|it| it.text.is_empty() && (it.mark.is_some() || it.note.is_some()))
+        }) {
+            words.keep_clear(at, 7.0);
+        }
+        let stops =
+            layout.run.view.script.stops.iter().enumerate().filter(|_| marks.show_current_step);
+        let mut titles = Vec::new();
+        for (nth, stop) in stops {
+            let (Some(at), tone) = (self.point_of(stop.step), self.tone(stop.step, stop.step))
+            else {
+                continue;
+            };
+            let is_titled =
+                marks.focus.contains(&stop.step) || layout.plan().is_none() && !has_timestamps;
+            titles.extend(
+                words
+                    .stop(nth, stop, at, tone)
+                    .filter(|_| is_titled)
+                    .map(|at| (at, &stop.title, tone)),
+            );
+        }
+        for (at, title, tone) in titles {
+            words.remark(at, (9.0, 8.0), title, ShapeRole::Label, tone);
+        }
+        // The note of the event in question comes first, in case there is no room for all.
+        let asked = pointed.unwrap_or(layout.run.view.step);
+        for is_asked in [true, false] {
+            for placed in
+                labels.iter().filter(|it| (it.step == asked) == is_asked && !is_hidden(it))
+            {
+                let is_drawn = !has_timestamps
+                    && (placed.tone != ShapeTone::Dimmed
+                        || placed.label.text.is_empty()
+                        || placed.label.tone == LabelTone::Clock);
+                let role = if placed.label.text.is_empty() && placed.label.tone == LabelTone::Fault
+                {
+                    ShapeRole::Warning
+                } else if is_asked && marks.show_current_step {
+                    ShapeRole::Label
+                } else {
+                    ShapeRole::Note
+                };
+                if let Some(note) = placed.label.note.as_ref().filter(|_| is_drawn) {
+                    words.remark(placed.at, size(placed.step), note, role, placed.tone);
+                }
+            }
+        }
+        for bar in bars.iter().filter(|_| !has_timestamps) {
+            words.bar_text(bar, self.bar_tone(bar));
         }
         if !has_timestamps || self.camera().row_height >= ROOMY_ROW_HEIGHT {
-            shapes.append(&mut annotations.message_names(&tone));
+            words.arrow_labels(arrows, marks.hide_timestamps);
         }
-        self.shapes.append(&mut shapes);
+        let areas = words.taken.iter().map(|area| area.grown_by(-1.0)).collect();
+        self.shapes.extend(words.into_shapes());
+        self.rings(&size);
+        areas
+    }
+
+    /// Returns the position of a step's event, if it is drawn.
+    fn point_of(&self, step: u32) -> Option<Point> {
+        match self.layout.plan() {
+            Some(_) => self
+                .layout
+                .visible_nodes()
+                .filter(|(node, _)| node.step == step)
+                .last()
+                .map(|(_, at)| at),
+            None => self.layout.run.events.get(&step).map(|event| self.layout.event_point(event)),
+        }
+    }
+
+    fn bar_tone(&self, bar: &Bar<'_>) -> ShapeTone {
+        match self.tone(bar.step, bar.step) {
+            tone @ (ShapeTone::Later | ShapeTone::OfStep(_)) => tone,
+            _ => ShapeTone::Plain,
+        }
+    }
+
+    fn bars(&mut self) -> Vec<Bar<'a>> {
+        let bars = visible_bars(self.layout, self.end());
+        for bar in &bars {
+            let (role, form) = bar.shape(self.camera().row_height);
+            self.shapes.push(Shape { role, tone: self.bar_tone(bar), form });
+        }
+        bars
     }
 
     // Process lines.
@@ -182,12 +358,16 @@ impl<'a> DiagramPainter<'a> {
         let turns = self.status_changes();
         let byzantine_since = self.byzantine_onsets();
         self.partitions();
-        let end = self.camera().axis_to_x(self.layout.run.end_position(self.camera().axis));
+        let end = self.end();
         let first = self.shapes.len();
         for row in 0..rows {
             let Some(process) = self.layout.run.process_at(row) else { continue };
             let y = self.camera().row_to_y(row);
-            let mut from = self.camera().axis_to_x(0.0);
+            let mut from = if self.layout.plan().is_some() {
+                self.left()
+            } else {
+                self.camera().axis_to_x(0.0)
+            };
             let mut state = LineState::Up;
             for (x, next) in turns.get(&process).into_iter().flatten() {
                 self.line_segment(state, from, *x, y);
@@ -242,7 +422,9 @@ impl<'a> DiagramPainter<'a> {
     fn status_events(&self) -> impl Iterator<Item = &'a EventView> {
         let events = self.layout.run.events;
         let steps = events.chunks().flat_map(|(_, chunk)| &chunk.status_steps);
-        steps.filter_map(|step| events.get(step)).map(|event| &**event)
+        // A phase figure has no time, so the names show the status instead.
+        let has_time = self.camera().axis != DiagramAxis::Phase;
+        steps.filter(move |_| has_time).filter_map(|step| events.get(step)).map(|event| &**event)
     }
 
     fn line_segment(&mut self, state: LineState, from: f64, to: f64, y: f64) {
@@ -266,7 +448,7 @@ impl<'a> DiagramPainter<'a> {
 
     /// Shades the rows of partitioned processes for the duration of the partition.
     fn partitions(&mut self) {
-        let end = self.camera().axis_to_x(self.layout.run.end_position(self.camera().axis));
+        let end = self.end();
         let mut since: BTreeMap<u32, f64> = BTreeMap::new();
         let mut spans = Vec::new();
         for event in self.status_events() {
@@ -295,16 +477,14 @@ impl<'a> DiagramPainter<'a> {
 
     // Messages.
 
-    fn message_arrows(&mut self) {
+    /// Draws the arrows, and returns them with their tones.
+    fn message_arrows(&mut self) -> Vec<(MessageArrow<'a>, ShapeTone)> {
         let detail = self.layout.detail;
         let near = self.marks.cone.map(|cone| cone.step);
         let mut arrows = Vec::new();
-        // The colours of requests tell nothing while there is only one request.
-        let mut marks = self.layout.visible_arrows().filter_map(|arrow| arrow.mark);
-        let shows_marks = self.layout.run.view.ledger.is_none()
-            || marks.next().is_some_and(|first| marks.any(|mark| mark != first));
+        let mut drawn = Vec::new();
         for mut arrow in self.layout.visible_arrows() {
-            arrow.mark = arrow.mark.filter(|_| shows_marks);
+            arrow.is_focused |= self.marks.focus.contains(&arrow.ended);
             let is_chosen = self.marks.selected == Some(arrow.id);
             let touches = near == Some(arrow.sent) || near == Some(arrow.ended) || is_chosen;
             if touches || arrow.ended % detail.arrow_stride == 0 {
@@ -313,13 +493,31 @@ impl<'a> DiagramPainter<'a> {
                 let tone = if is_carried {
                     ShapeTone::Concurrent
                 } else {
-                    self.tone(arrow.sent, arrow.ended)
+                    self.tone_in_focus(arrow.sent, arrow.ended, arrow.is_focused)
                 };
                 self.message_arrow(&arrow, tone, is_chosen, &mut arrows);
+                drawn.push((arrow, tone));
             }
         }
         arrows.compact_sort_by_key(|shape: &Shape| (shape.tone, shape.role));
         self.shapes.append(&mut arrows);
+        drawn
+    }
+
+    /// Returns the roles of an arrow's line and head.
+    fn arrow_roles(&self, arrow: &MessageArrow<'_>) -> (ShapeRole, ShapeRole) {
+        let mut figures = self.layout.run.view.phases.iter();
+        let phase = figures.find_map(|it| it.iter().position(|phase| phase.kind == arrow.kind));
+        let (line, head) = match phase {
+            _ if arrow.is_conflicting => (ShapeRole::Conflicting, ShapeRole::ConflictingHead),
+            Some(phase) => (ShapeRole::PhaseArrow(phase as u8), ShapeRole::PhaseHead(phase as u8)),
+            None if arrow.is_focused => (ShapeRole::Focused, ShapeRole::Name),
+            None => (ShapeRole::Arrow, ShapeRole::Head),
+        };
+        (
+            if matches!(arrow.end, ArrowEnd::InTransit(_)) { ShapeRole::InTransit } else { line },
+            head,
+        )
     }
 
     fn message_arrow(
@@ -331,7 +529,7 @@ impl<'a> DiagramPainter<'a> {
     ) {
         let detail = self.layout.detail;
         let mut add = |role, form| to.push(Shape { role, tone, form });
-        let from = arrow.from;
+        let from = arrow.via.last().copied().unwrap_or(arrow.from);
         let lost = matches!(arrow.end, ArrowEnd::LostAtReceiver | ArrowEnd::LostInTransit);
         let gap = match arrow.end {
             ArrowEnd::Arrives => detail.dot + 1.0,
@@ -340,37 +538,38 @@ impl<'a> DiagramPainter<'a> {
         };
         let end = point_before_end(from, arrow.to, gap);
         if is_chosen {
-            add(ShapeRole::Selected, Primitive::Line(from, end));
+            arrow.pieces().for_each(|(a, b)| add(ShapeRole::Selected, Primitive::Line(a, b)));
             add(ShapeRole::Selected, Primitive::Circle(arrow.to, detail.dot + 7.0));
         }
         if detail.is_zoomed_out && !is_chosen {
-            add(ShapeRole::ThinArrow, Primitive::Line(from, arrow.to));
+            add(ShapeRole::ThinArrow, Primitive::Line(arrow.from, arrow.to));
             return;
         }
-        let role = if matches!(arrow.end, ArrowEnd::InTransit(_)) {
-            ShapeRole::InTransit
-        } else {
-            ShapeRole::Arrow
-        };
+        let (role, head) = self.arrow_roles(arrow);
         // End the line inside the arrowhead, so that it does not blunt the tip.
         let neck = if lost { end } else { point_before_end(from, end, detail.head * 0.6) };
-        if arrow.forged {
-            zigzag(from, neck, ZIGZAG_SIZE * 0.75).into_iter().for_each(|tooth| add(role, tooth));
-        } else if arrow.is_duplicate() {
-            add(role, parallel_line(from, neck, 1.6));
-            add(role, parallel_line(from, neck, -1.6));
-        } else {
-            add(role, Primitive::Line(from, neck));
+        for (from, to) in arrow.pieces().take(arrow.via.len()).chain([(from, neck)]) {
+            if arrow.forged && !arrow.is_conflicting {
+                zigzag(from, to, ZIGZAG_SIZE * 0.75).into_iter().for_each(|tooth| add(role, tooth));
+            } else if arrow.is_duplicate() {
+                add(role, parallel_line(from, to, 1.6));
+                add(role, parallel_line(from, to, -1.6));
+            } else {
+                add(role, Primitive::Line(from, to));
+            }
         }
         if lost {
             add(ShapeRole::Loss, end_bar_shape(from, end, detail.head * 0.7));
         } else {
-            add(ShapeRole::Head, arrowhead_shape(from, end, detail.head));
+            add(head, arrowhead_shape(from, end, detail.head));
         }
         if arrow.end == ArrowEnd::InTransit(true) {
             add(ShapeRole::HoldBar, hold_bar(from, end, detail.head));
         }
-        if let Some(mark) = arrow.mark.filter(|_| detail.spacing >= 14.0) {
+        // In a plan, the labels at both ends show the value.
+        if let Some(mark) =
+            arrow.mark.filter(|_| detail.spacing >= 14.0 && self.layout.plan().is_none())
+        {
             let at = lerp(from, end, 0.5);
             to.push(Shape { role: ShapeRole::Value(mark), tone, form: value_shape(mark, at, 3.6) });
         }
@@ -379,6 +578,9 @@ impl<'a> DiagramPainter<'a> {
     // Events.
 
     fn events(&mut self) {
+        if self.layout.plan().is_some() {
+            return self.nodes();
+        }
         if self.marks.show_current_step {
             let x = self.layout.current_x();
             let floor = self.plot_bottom();
@@ -389,8 +591,33 @@ impl<'a> DiagramPainter<'a> {
         } else {
             self.dots();
         }
-        self.badges();
-        self.rings();
+    }
+
+    /// Draws the events of the plan as dots, which their labels then cover.
+    fn nodes(&mut self) {
+        let layout = self.layout;
+        for heading in layout.plan().into_iter().flat_map(|plan| &plan.headings) {
+            let x = self.camera().axis_to_x(heading.span.1);
+            let line = Primitive::Line((x, self.camera().margins.above), (x, self.plot_bottom()));
+            self.shapes
+                .insert(0, Shape { role: ShapeRole::Rule, tone: ShapeTone::Plain, form: line });
+        }
+        let mut dots = Vec::new();
+        for (node, at) in layout.visible_nodes() {
+            let tone = self.tone_in_focus(node.step, node.step, node.is_focused);
+            let is_ignored =
+                layout.run.events.get(&node.step).is_some_and(|it| it.ignored.is_some());
+            let role = if is_ignored && self.camera().axis == DiagramAxis::Causal {
+                ShapeRole::Hollow
+            } else {
+                ShapeRole::Dot
+            };
+            let is_noted = node.label.as_ref().is_some_and(|label| label.note.is_some());
+            let radius = layout.detail.dot * if is_noted { 1.2 } else { 0.8 };
+            dots.push(Shape { role, tone, form: Primitive::Circle(at, radius) });
+        }
+        dots.compact_sort_by_key(|shape| (shape.tone, shape.role));
+        self.shapes.append(&mut dots);
     }
 
     /// Draws events as ticks when zoomed out. Events less than a pixel apart merge.
@@ -440,50 +667,25 @@ impl<'a> DiagramPainter<'a> {
         self.shapes.append(&mut dots);
     }
 
-    /// Draws a symbol with the value on each decision event, and also on each proposal when zoomed
-    /// in.
-    fn badges(&mut self) {
-        let detail = self.layout.detail;
-        let radius = (detail.spacing * 0.45).clamp(3.2, 8.0).min(self.camera().row_height * 0.26);
-        let mut badges = Vec::new();
-        for event in self.layout.visible_events() {
-            // The start step has no badge, because several processes may propose in it.
-            let proposed =
-                event.proposed.filter(|_| !detail.is_zoomed_out && event.process.is_some());
-            let value = event.decided.or(proposed);
-            let Some(value) = value else { continue };
-            let at = self.layout.event_point(event);
-            let tone = self.tone(event.step, event.step);
-            let decided = event.decided.is_some();
-            badge(
-                (value, badge_text(&self.layout.run.view.values, value)),
-                at,
-                if decided { radius } else { radius * 0.8 },
-                decided,
-                &mut |role, form| {
-                    badges.push(Shape { role, tone, form });
-                },
-            );
-        }
-        badges.compact_sort_by_key(|shape| shape.tone);
-        self.shapes.append(&mut badges);
-    }
-
     /// Draws rings around the hovered event, the current event and the events that are evidence for
     /// a property's verdict.
-    fn rings(&mut self) {
-        let radius = self.layout.detail.dot + 5.0;
+    fn rings(&mut self, half_size: &dyn Fn(u32) -> Point) {
         let now = self.marks.show_current_step.then_some(self.layout.run.view.step);
         let pointed = self.marks.cone.map(|cone| cone.step);
-        let lit =
-            self.marks.witness_steps.iter().map(|step| (ShapeRole::Witness, *step, radius + 1.5));
-        let rings = now.iter().chain(&pointed).map(|step| (ShapeRole::Hovered, *step, radius));
-        for (role, step, radius) in lit.chain(rings).collect::<Vec<_>>() {
-            let event =
-                self.layout.run.events.get(&step).filter(|event| event.kind != EventKind::Start);
-            if let Some(event) = event {
-                let large = event.decided.map_or(0.0, |_| 6.0);
-                self.add(role, Primitive::Circle(self.layout.event_point(event), radius + large));
+        let lit = self.marks.witness_steps.iter().map(|step| (ShapeRole::Witness, *step, 6.5));
+        let rings = now.iter().chain(&pointed).map(|step| (ShapeRole::Hovered, *step, 5.0));
+        for (role, step, margin) in
+            lit.chain(rings).filter(|(_, step, _)| *step > 0).collect::<Vec<_>>()
+        {
+            let (across, down) = half_size(step);
+            if let Some(at) = self.point_of(step) {
+                self.add(
+                    role,
+                    rounded_box(
+                        Rect::from_centre(at, across, down).grown_by(margin),
+                        down + margin,
+                    ),
+                );
             }
         }
     }
@@ -492,7 +694,10 @@ impl<'a> DiagramPainter<'a> {
     /// the line away from its arrow.
     fn timestamps(&mut self) {
         let (layout, dot) = (self.layout, self.layout.detail.dot);
-        if layout.detail.is_zoomed_out || self.camera().row_height < MIN_TIMESTAMP_ROW_HEIGHT {
+        if layout.plan().is_some()
+            || layout.detail.is_zoomed_out
+            || self.camera().row_height < MIN_TIMESTAMP_ROW_HEIGHT
+        {
             return;
         }
         // Stay within half a row, and clear the ring of the current event if possible.
@@ -621,7 +826,7 @@ impl<'a> DiagramPainter<'a> {
             self.add(ShapeRole::Rule, Primitive::Line((self.left(), floor), (right, floor)));
             self.axis_labels();
         }
-        if self.marks.show_current_step {
+        if self.marks.show_current_step && self.layout.plan().is_none() {
             self.cursor_label();
         }
         self.add(ShapeRole::Margin, Primitive::Box((0.0, 0.0), (self.left(), bottom)));
@@ -636,7 +841,22 @@ impl<'a> DiagramPainter<'a> {
                 && self.left() >= Margins::DEFAULT.names
                 && max_text_width(&process.name, 12.0) < 1.7 * NAME_RADIUS;
             if y > 0.0 && y < floor && has_circle {
-                self.circled_name(process, (self.left() - NAME_RADIUS - 6.0, y));
+                let has_role = self.camera().shows_roles(&self.layout.run.view.processes);
+                let x = if has_role { self.left() * 0.5 } else { self.left() - NAME_RADIUS - 6.0 };
+                self.circled_name(process, (x, y));
+                if let Some(role) =
+                    process.role.as_ref().filter(|_| has_role && self.camera().row_height > 46.0)
+                {
+                    let title = capitalized(&role.title);
+                    let size = ((self.left() - 2.0) / text_width(&title, 1.0)).min(SMALL_FONT_SIZE);
+                    self.shapes.push(text(
+                        ShapeRole::AxisLabel,
+                        (x, y + 28.0),
+                        title,
+                        size,
+                        TextAnchor::Middle,
+                    ));
+                }
             } else if y > 0.0 && y < floor {
                 let at = (self.left() - size * 0.6, y + size * 0.34);
                 if process.traitor {
@@ -763,31 +983,6 @@ fn event_symbol(
         (_, EventKind::Lost) => add(ShapeRole::Dot, Primitive::Circle(at, radius * 0.4)),
         _ if event.ignored.is_some() => add(ShapeRole::Hollow, Primitive::Circle(at, radius * 0.9)),
         _ => add(ShapeRole::Dot, Primitive::Circle(at, radius)),
-    }
-}
-
-/// Draws the symbol that stands for a proposed or decided value. `double` adds the ring that marks
-/// a decision.
-fn badge(
-    (value, text): (u32, String),
-    at: Point,
-    radius: f64,
-    double: bool,
-    add: &mut impl FnMut(ShapeRole, Primitive),
-) {
-    if double {
-        add(ShapeRole::Ring, value_shape(value, at, radius * 1.45));
-    }
-    add(ShapeRole::Value(value), value_shape(value, at, radius));
-    if radius >= 6.0 {
-        let form = Primitive::Text {
-            at: (at.0, at.1 + baseline_offset(value, radius)),
-            text,
-            size: radius * 1.3,
-            anchor: TextAnchor::Middle,
-            bold: true,
-        };
-        add(ShapeRole::Number(value), form);
     }
 }
 

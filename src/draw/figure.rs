@@ -5,13 +5,14 @@ use super::clocks::Timestamps;
 use super::diagram::{DiagramHighlights, draw_diagram};
 use super::event_cache::EventCache;
 use super::layout::{DiagramInput, DiagramLayout, LayoutCache};
+use super::plan::PlanOptions;
 use super::shape::{Point, Primitive, Shape, TextAnchor};
 use super::style::{ShapeRole, ShapeTone};
 use super::svg::{SvgDocument, render_svg};
 use super::wrap::{max_text_width, wrap_text};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
-use bivalent_wire::{EventView, FigureOptions, RunView, StepNote, title_with_bugs};
+use bivalent_wire::{DiagramAxis, EventView, FigureOptions, RunView, StepNote, title_with_bugs};
 
 /// The size of a thumbnail.
 const THUMBNAIL_SIZE: (f64, f64) = (336.0, 168.0);
@@ -21,6 +22,13 @@ const MAX_THUMBNAIL_STEPS: u32 = 96;
 
 /// The distance between two process lines in a full-size picture.
 const ROW_HEIGHT: f64 = 42.0;
+
+/// The length from which a run is drawn by its steps, which can be compressed, and not with labels.
+const MAX_PLANNED_STEPS: usize = 500;
+
+/// The width that the events of a labelled diagram fill, and the distance between its lines.
+const PLAN_WIDTH: f64 = 720.0;
+const PLAN_ROW_HEIGHT: f64 = 68.0;
 
 /// The minimum and maximum width of a full-size picture.
 const WIDTHS: (f64, f64) = (560.0, 20_000.0);
@@ -46,17 +54,37 @@ const LINE_HEIGHT: f64 = 18.0;
 pub fn render_run_svg(
     mut view: RunView,
     events: Vec<EventView>,
-    figure: FigureOptions,
+    mut figure: FigureOptions,
     language: Language,
 ) -> String {
     // Later steps may be known, but they are not part of the link.
     view.steps = view.step;
     let mut story = EventCache::default();
     story.extend(events);
-    let index = LayoutCache::new(&view, &story);
-    let run = DiagramInput { view: &view, events: &story, cache: &index, reordering: None };
     let shown = if figure.clocks.any() { figure.clocks } else { view.clocks };
     let clocks = Timestamps::new(&story, view.processes.len(), shown);
+    figure.axis = match figure.axis {
+        DiagramAxis::Phase if view.phases.is_empty() => DiagramAxis::Causal,
+        axis => axis,
+    };
+    // Labels do not fit a thumbnail, and the marker of a note needs a place for its step.
+    let has_notes = figure.axis == DiagramAxis::Causal && !view.notes.is_empty();
+    if !figure.axis.shows_all() && (figure.small || has_notes || story.len() > MAX_PLANNED_STEPS) {
+        figure.axis = DiagramAxis::Order;
+    }
+    let options = PlanOptions {
+        axis: figure.axis,
+        width: PLAN_WIDTH,
+        row_height: PLAN_ROW_HEIGHT,
+        focus: &[],
+        clocks: &clocks,
+        instance: None,
+        language,
+    };
+    let mut index = LayoutCache::new(&view, &story);
+    index.planned_steps = 0..=view.step;
+    let index = index.planned(&view, &story, options);
+    let run = DiagramInput { view: &view, events: &story, cache: &index, reordering: None };
     let camera = camera(run, figure, clocks.required_step_spacing().max(DEFAULT_STEP_SPACING));
     let marks = DiagramHighlights {
         clocks: Some(&clocks),
@@ -105,6 +133,13 @@ fn camera(run: DiagramInput<'_>, figure: FigureOptions, spacing: f64) -> Camera 
         let shown = (f64::from(MAX_THUMBNAIL_STEPS) / steps).min(1.0);
         camera.scale = (camera.plot_width() - 2.0 * LEFT_PADDING) / (units * shown);
         camera.left = units * (1.0 - shown) * camera.scale;
+        return camera;
+    }
+    if !figure.axis.shows_all() {
+        camera.fit_names(&run.view.processes);
+        let Margins { names, above, below, .. } = camera.margins;
+        let width = (names + units + 2.0 * LEFT_PADDING).max(WIDTHS.0);
+        camera.resize((width, above + below + rows as f64 * PLAN_ROW_HEIGHT), rows);
         return camera;
     }
     let frame = camera.margins.names + 2.0 * LEFT_PADDING;

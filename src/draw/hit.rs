@@ -2,7 +2,9 @@
 
 use super::camera::Camera;
 use super::layout::{ArrowEnd, DiagramInput, DiagramLayout};
+use super::plan::half_size;
 use super::shape::{Point, distance_to_segment, point_before_end, vector_length};
+use super::stage::Rect;
 use bivalent_wire::{EventKind, EventView};
 
 /// The element of the diagram under the pointer.
@@ -48,6 +50,13 @@ pub fn hit_test(
 
 fn nearest_event(layout: &DiagramLayout<'_>, at: Point) -> Option<(u32, f64)> {
     let mut nearest: Option<(u32, f64)> = None;
+    if layout.plan().is_some() {
+        let distances = layout.visible_nodes().map(|(node, centre)| {
+            let (across, down) = half_size(node.label.as_ref());
+            (node.step, Rect::from_centre(centre, across - 4.5, down - 4.5).distance_to(at))
+        });
+        return distances.min_by(|a, b| a.1.total_cmp(&b.1));
+    }
     for event in layout.visible_events().filter(|event| event.kind != EventKind::Idle) {
         let (x, y) = layout.event_point(event);
         let y = if event.kind == EventKind::Start {
@@ -66,9 +75,10 @@ fn nearest_event(layout: &DiagramLayout<'_>, at: Point) -> Option<(u32, f64)> {
 fn nearest_arrow(layout: &DiagramLayout<'_>, at: Point, reach: f64) -> Option<(DiagramHit, f64)> {
     let mut nearest: Option<(DiagramHit, f64)> = None;
     for way in layout.visible_arrows() {
-        let tip = point_before_end(way.from, way.to, TIP_LENGTH);
+        let tip = point_before_end(way.via.last().copied().unwrap_or(way.from), way.to, TIP_LENGTH);
         let at_tip = distance_to_segment(at, tip, way.to);
-        let at_way = distance_to_segment(at, way.from, way.to);
+        let at_way =
+            way.pieces().map(|(a, b)| distance_to_segment(at, a, b)).fold(f64::MAX, f64::min);
         let can_move = matches!(
             way.end,
             ArrowEnd::Arrives | ArrowEnd::LostAtReceiver | ArrowEnd::InTransit(_)
@@ -113,9 +123,7 @@ pub fn find_neighbour_event(
 ) -> Option<u32> {
     let event = run.events.get(&step);
     let row = event.and_then(|event| event.process).and_then(|process| run.row(process));
-    let is_at = |row: usize| {
-        move |event: &&EventView| event.process.and_then(|process| run.row(process)) == Some(row)
-    };
+    let is_at = |row: usize| move |event: &&EventView| is_drawn_in(run, camera, event, row);
     match (direction, row) {
         (NavigationDirection::Back, Some(row)) => run
             .events
@@ -145,13 +153,15 @@ pub fn find_neighbour_event(
     }
 }
 
+fn is_drawn_in(run: DiagramInput<'_>, camera: &Camera, event: &EventView, row: usize) -> bool {
+    event.process.and_then(|process| run.row(process)) == Some(row)
+        && (camera.axis.shows_all() || run.cache.plan.nodes.iter().any(|it| it.step == event.step))
+}
+
 /// Returns the event in `row` that is nearest to `step` along the axis.
 fn nearest_at(run: DiagramInput<'_>, camera: &Camera, step: u32, row: usize) -> Option<u32> {
     let here = run.step_axis_position(camera.axis, step)?;
-    let at_row = run
-        .events
-        .values()
-        .filter(|event| event.process.and_then(|process| run.row(process)) == Some(row));
+    let at_row = run.events.values().filter(|event| is_drawn_in(run, camera, event, row));
     let off = |event: &EventView| (run.event_axis_position(camera.axis, event) - here).abs();
     let nearest = at_row.min_by(|a, b| off(a).total_cmp(&off(b)));
     nearest.map(|event| event.step)

@@ -38,7 +38,7 @@ pub fn value_name(names: &[String], value: u32) -> String {
 
 /// Returns the text on a value's badge: its number, or the first letter of its name.
 pub fn badge_text(names: &[String], value: u32) -> String {
-    let name = names.get(value as usize);
+    let name = names.get(value as usize).filter(|name| name.parse() != Ok(value));
     name.map_or_else(|| value.to_string(), |name| name.chars().take(1).collect())
 }
 

@@ -1,11 +1,16 @@
 //! Positions of a run's events and arrows, shared by drawing and hit testing.
 
-use super::camera::{Camera, RunExtent};
+use super::camera::{Camera, DEFAULT_STEP_SPACING, RunExtent};
 use super::event_cache::{EventCache, EventChunk};
-use super::id_spaces::{has_id_spaces, id_space_of};
+use super::id_spaces::id_space_of;
+use super::plan::{DiagramPlan, PlanArrow, PlanNode, PlanOptions, STUB_LENGTH, half_size};
 use super::shape::{Point, lerp};
-use bivalent_wire::{DiagramAxis, EventKind, EventMessage, EventView, MessageView, RunView};
+use super::stage::Rect;
+use bivalent_wire::{
+    DiagramAxis, EventKind, EventMessage, EventView, MessageView, RoleKind, RunView,
+};
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 /// The distance between steps, in pixels, below which single events cannot be distinguished.
 const MIN_DETAIL_SPACING: f64 = 2.4;
@@ -14,7 +19,7 @@ const MIN_DETAIL_SPACING: f64 = 2.4;
 const MAX_ARROWS: f64 = 800.0;
 
 /// Data about a run that is computed once and reused for every frame.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct LayoutCache {
     /// The diagram row of each process, indexed by process ID.
     rows: Vec<Option<usize>>,
@@ -24,6 +29,10 @@ pub struct LayoutCache {
     pub hides_maintenance: bool,
     /// The indexes into `RunView::messages` of the messages that no loaded event delivers or loses.
     in_transit: Vec<usize>,
+    /// The steps that the plan covers: by default, those around the current one.
+    pub planned_steps: RangeInclusive<u32>,
+    /// The events and arrows on an axis that does not show all.
+    pub plan: DiagramPlan,
     steps: u32,
     lamport: u32,
     time: u64,
@@ -46,7 +55,48 @@ impl LayoutCache {
         let time = time.max(view.now);
         let steps = view.steps.max(view.step);
         let in_transit = undelivered_messages(view, events);
-        Self { rows, order, hides_maintenance: false, in_transit, steps, lamport, time }
+        Self {
+            rows,
+            order,
+            hides_maintenance: false,
+            in_transit,
+            planned_steps: DiagramPlan::window(view.step, steps),
+            plan: DiagramPlan::default(),
+            steps,
+            lamport,
+            time,
+        }
+    }
+
+    /// Adds the plan that `options.axis` needs, if any.
+    pub fn planned(
+        mut self,
+        view: &RunView,
+        events: &EventCache,
+        options: PlanOptions<'_>,
+    ) -> Self {
+        if options.axis.shows_all() {
+            return self;
+        }
+        // Papers draw the clients above the servers.
+        let is_client = |p: &u32| {
+            view.process(*p)
+                .and_then(|it| it.role.as_ref())
+                .is_some_and(|it| it.kind == RoleKind::Client)
+        };
+        if !view.phases.is_empty() {
+            let (clients, servers): (Vec<u32>, Vec<u32>) =
+                self.order.iter().partition(|p| is_client(p));
+            self.order = [clients, servers].concat();
+            for (row, process) in self.order.iter().enumerate() {
+                self.rows[*process as usize] = Some(row);
+            }
+        }
+        self.plan = DiagramPlan::new(
+            DiagramInput { view, events, cache: &self, reordering: None },
+            options,
+        );
+        self
     }
 }
 
@@ -102,6 +152,10 @@ impl<'a> DiagramInput<'a> {
             DiagramAxis::Order => steps,
             DiagramAxis::Lamport => f64::from(self.cache.lamport),
             DiagramAxis::Time => self.cache.time as f64,
+            DiagramAxis::Causal | DiagramAxis::Phase => {
+                let units = self.cache.plan.length.max(DEFAULT_STEP_SPACING);
+                return RunExtent { steps: units / DEFAULT_STEP_SPACING, units };
+            }
         };
         RunExtent { steps, units }
     }
@@ -131,6 +185,7 @@ impl<'a> DiagramInput<'a> {
             DiagramAxis::Order => self.order_position(event.step),
             DiagramAxis::Lamport => f64::from(event.lamport),
             DiagramAxis::Time => event.time as f64,
+            DiagramAxis::Causal | DiagramAxis::Phase => self.cache.plan.position(event.step),
         }
     }
 
@@ -160,15 +215,14 @@ impl<'a> DiagramInput<'a> {
     }
 
     /// True if messages of this kind are left out.
-    fn hides_kind(&self, kind: &str) -> bool {
+    pub(crate) fn hides_kind(&self, kind: &str) -> bool {
         let space = id_space_of(self.view).filter(|_| self.cache.hides_maintenance);
         space.is_some_and(|space| space.maintenance.iter().any(|hidden| hidden == kind))
     }
 
     /// True for a timer or delivery that involves only hidden messages.
-    fn hides_event(&self, event: &EventView) -> bool {
-        has_id_spaces()
-            && self.cache.hides_maintenance
+    pub(crate) fn hides_event(&self, event: &EventView) -> bool {
+        self.cache.hides_maintenance
             && event.step != self.view.step
             && matches!(event.kind, EventKind::Timer | EventKind::Deliver | EventKind::Lost)
             && event.received.iter().chain(&event.sends).all(|it| self.hides_kind(&it.kind))
@@ -197,6 +251,15 @@ pub struct MessageArrow<'a> {
     pub from: Point,
     /// The point at which the message arrives, is lost, or currently is.
     pub to: Point,
+    /// The corners between the two ends of a curved arrow.
+    pub via: Vec<Point>,
+    pub sender: u32,
+    /// The text on the arrow.
+    pub text: Option<&'a str>,
+    /// True if the message carries another value than most in its phase figure.
+    pub is_conflicting: bool,
+    /// True if the event at which the arrow ends is in focus.
+    pub is_focused: bool,
     /// The step that sent the message.
     pub sent: u32,
     /// The step in which the message arrives or is lost; the current step if it is in transit.
@@ -209,6 +272,12 @@ pub struct MessageArrow<'a> {
 }
 
 impl MessageArrow<'_> {
+    /// Returns the straight pieces of the arrow's line.
+    pub fn pieces(&self) -> impl Iterator<Item = (Point, Point)> {
+        let via = || self.via.iter().copied();
+        [self.from].into_iter().chain(via()).zip(via().chain([self.to]))
+    }
+
     /// True if the message is a duplicate, made by the network or by the user.
     pub fn is_duplicate(&self) -> bool {
         self.id.contains('.')
@@ -260,6 +329,59 @@ impl<'a> DiagramLayout<'a> {
         Self { run, camera, detail: DetailLevel::new(camera, run.extent(camera.axis)) }
     }
 
+    /// Returns the plan, unless the axis shows every step.
+    pub fn plan(&self) -> Option<&'a DiagramPlan> {
+        (!self.camera.axis.shows_all()).then_some(&self.run.cache.plan)
+    }
+
+    /// Returns the events of the plan that are visible or nearly so, with their positions.
+    pub fn visible_nodes(&self) -> impl Iterator<Item = (&'a PlanNode, Point)> + use<'a> {
+        let layout = *self;
+        let nodes = self.plan().into_iter().flat_map(|plan| &plan.nodes);
+        let placed = nodes.map(move |node| (node, layout.node_point(node)));
+        placed.filter(move |(_, (x, _))| (-80.0..layout.camera.size.0 + 80.0).contains(x))
+    }
+
+    fn node_point(&self, node: &PlanNode) -> Point {
+        (self.camera.axis_to_x(node.position), self.process_y(node.process).unwrap_or_default())
+    }
+
+    /// Returns the arrow of a message in the plan. It begins and ends at the edges of labels.
+    fn planned_arrow(&self, plan: &'a DiagramPlan, arrow: &'a PlanArrow) -> MessageArrow<'a> {
+        let (tail, head) = (&plan.nodes[arrow.from], arrow.to.map(|to| &plan.nodes[to]));
+        let from = self.node_point(tail);
+        let to = head.map(|head| self.node_point(head)).unwrap_or_else(|| {
+            let column = plan.headings.iter().find(|heading| heading.kind == arrow.kind);
+            let reach =
+                column.map_or(STUB_LENGTH / 0.6, |it| it.span.1 - it.span.0) * self.camera.scale;
+            lerp(from, (from.0 + reach, self.process_y(arrow.receiver).unwrap_or_default()), 0.6)
+        });
+        let mut path = arrow.path(from, to);
+        for (node, margin) in [(Some(tail), 0.0), (head, 1.0 - self.detail.dot)] {
+            let (across, down) = half_size(node.and_then(|node| node.label.as_ref()));
+            if down > 5.0 && self.camera.scale >= 1.0 {
+                leave(&mut path, (across + margin, down + margin));
+            }
+            path.reverse();
+        }
+        MessageArrow {
+            id: &arrow.id,
+            kind: &arrow.kind,
+            from: path[0],
+            to: path[path.len() - 1],
+            via: path[1..path.len() - 1].to_vec(),
+            sender: tail.process,
+            text: arrow.text.as_deref(),
+            is_conflicting: arrow.is_conflicting,
+            is_focused: head.is_some_and(|head| head.is_focused),
+            sent: tail.step.min(arrow.ended),
+            ended: arrow.ended,
+            mark: arrow.mark,
+            end: arrow.end,
+            forged: arrow.forged,
+        }
+    }
+
     /// Returns the x coordinate of a step.
     pub fn step_x(&self, step: u32) -> Option<f64> {
         self.run.step_axis_position(self.camera.axis, step).map(|unit| self.camera.axis_to_x(unit))
@@ -301,12 +423,17 @@ impl<'a> DiagramLayout<'a> {
                 (f64::from(chunk.lamport_range.0), f64::from(chunk.lamport_range.1))
             }
             DiagramAxis::Time => (chunk.time_range.0 as f64, chunk.time_range.1 as f64),
+            DiagramAxis::Causal | DiagramAxis::Phase => (0.0, self.run.cache.plan.length),
         }
     }
 
     /// Returns the visible events, plus a few just outside the view.
-    pub fn visible_events(&self) -> impl Iterator<Item = &'a EventView> + use<'a> {
+    pub fn visible_events(&self) -> Box<dyn Iterator<Item = &'a EventView> + 'a> {
         let layout = *self;
+        if self.plan().is_some() {
+            let steps = self.visible_nodes().map(|(node, _)| node.step);
+            return Box::new(steps.filter_map(move |step| Some(&**layout.run.events.get(&step)?)));
+        }
         let (from, to) = layout.camera.visible_axis_range();
         // The ring or badge of an event just outside the view may still be visible.
         let edge = 12.0 / layout.camera.scale;
@@ -314,16 +441,26 @@ impl<'a> DiagramLayout<'a> {
             let (least, most) = layout.units(*number, chunk);
             most >= from - edge && least <= to + edge
         });
-        chunks.flat_map(|(_, chunk)| chunk.events()).filter(move |event| {
+        Box::new(chunks.flat_map(|(_, chunk)| chunk.events()).filter(move |event| {
             let unit = layout.run.event_axis_position(layout.camera.axis, event);
             unit >= from - edge && unit <= to + edge && !layout.run.hides_event(event)
-        })
+        }))
     }
 
     /// Returns the arrows that are visible or nearly so.
-    pub fn visible_arrows(&self) -> impl Iterator<Item = MessageArrow<'a>> + use<'a> {
+    pub fn visible_arrows(&self) -> Box<dyn Iterator<Item = MessageArrow<'a>> + 'a> {
         let layout = *self;
         let (from, to) = layout.camera.visible_axis_range();
+        if let Some(plan) = self.plan() {
+            let is_visible = move |arrow: &&PlanArrow| {
+                let start = plan.nodes[arrow.from].position;
+                let end = arrow.to.map_or(start + STUB_LENGTH, |to| plan.nodes[to].position);
+                start <= to && end >= from
+            };
+            return Box::new(
+                plan.arrows.iter().filter(is_visible).map(move |it| layout.planned_arrow(plan, it)),
+            );
+        }
         let chunks = layout.run.events.chunks().filter(move |(number, chunk)| {
             let (_, most) = layout.units(*number, chunk);
             let sent = match layout.camera.axis {
@@ -343,9 +480,9 @@ impl<'a> DiagramLayout<'a> {
         });
         let left = layout.camera.axis_to_x(from) - 8.0;
         let right = layout.camera.axis_to_x(to) + 8.0;
-        ended.chain(layout.in_transit_arrows()).filter(move |arrow| {
+        Box::new(ended.chain(layout.in_transit_arrows()).filter(move |arrow| {
             arrow.from.0 <= right && arrow.to.0 >= left && !layout.run.hides_kind(arrow.kind)
-        })
+        }))
     }
 
     fn arrival(&self, event: &'a EventView, message: &'a EventMessage) -> Option<MessageArrow<'a>> {
@@ -376,8 +513,22 @@ impl<'a> DiagramLayout<'a> {
         ended: u32,
         end: ArrowEnd,
     ) -> MessageArrow<'a> {
-        let EventMessage { ref id, ref kind, sent_step: sent, mark, forged, .. } = *message;
-        MessageArrow { id, kind, from, to, sent, ended, mark, end, forged }
+        MessageArrow {
+            id: &message.id,
+            kind: &message.kind,
+            from,
+            to,
+            via: Vec::new(),
+            sender: message.from,
+            text: message.label.text.as_deref(),
+            is_conflicting: false,
+            is_focused: false,
+            sent: message.sent_step,
+            ended,
+            mark: message.mark,
+            end,
+            forged: message.forged,
+        }
     }
 
     /// Returns the arrows of the messages in transit, drawn towards their receivers up to the
@@ -394,6 +545,11 @@ impl<'a> DiagramLayout<'a> {
                 kind: &message.kind,
                 from,
                 to: lerp(from, goal, 0.8),
+                via: Vec::new(),
+                sender: message.from,
+                text: None,
+                is_conflicting: false,
+                is_focused: false,
                 sent: message.sent_step,
                 ended: view.step,
                 mark: message.mark,
@@ -402,4 +558,19 @@ impl<'a> DiagramLayout<'a> {
             })
         })
     }
+}
+
+/// Moves the start of a path to where it leaves a box around that start, given by half its size.
+fn leave(path: &mut Vec<Point>, half: Point) {
+    let area = Rect::from_centre(path[0], half.0, half.1);
+    let is_inside = |at: Point| area.distance_to(at) == 0.0;
+    let Some(outside) = path.iter().position(|at| !is_inside(*at)).filter(|it| *it > 0) else {
+        return;
+    };
+    let (mut near, mut far) = (path[outside - 1], path[outside]);
+    for _ in 0..9 {
+        let middle = lerp(near, far, 0.5);
+        *if is_inside(middle) { &mut near } else { &mut far } = middle;
+    }
+    path.splice(..outside, [near]);
 }

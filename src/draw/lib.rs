@@ -8,6 +8,7 @@
 //! picture is byte-identical everywhere.
 
 mod annotations;
+mod bars;
 mod camera;
 mod clocks;
 mod cut;
@@ -22,6 +23,7 @@ pub mod labels;
 mod layout;
 mod markup;
 mod outline;
+mod plan;
 mod ring;
 mod shape;
 pub mod stage;
@@ -33,15 +35,16 @@ pub use camera::{Camera, MAX_VISIBLE_STEPS, Margins, RunExtent};
 pub use clocks::{Timestamps, hybrid_timestamps};
 pub use cut::{CrossingMessages, Cut};
 pub use delivery::{DeliveryObstacle, MovableDelivery};
-pub use diagram::{DiagramHighlights, DragPreview, draw_diagram};
+pub use diagram::{DiagramHighlights, DragPreview, draw_diagram, word_areas};
 pub use event_cache::{CausalCone, CausalRelation, EventCache, STEPS_PER_CHUNK};
 pub use figure::render_run_svg;
 pub use history::{history_shapes, render_history_svg};
 pub use hit::{DiagramHit, NavigationDirection, find_neighbour_event, hit_test};
-pub use id_spaces::{has_id_spaces, id_space_of, link_id_spaces};
+pub use id_spaces::id_space_of;
 pub use layout::{CutReordering, DiagramInput, DiagramLayout, LayoutCache};
 pub use markup::shapes_element;
 pub use outline::{placeholder_svg, visible_range};
+pub use plan::{DiagramPlan, PlanOptions};
 pub use ring::{ring_shapes, ring_svg};
 pub use shape::{Point, Primitive, Shape, TextAnchor, value_shape};
 pub use stage::{Selection, StageMotion, describe_link_quality};
@@ -49,4 +52,5 @@ pub use style::{
     PALETTE, PaletteColour, ShapeRole, ShapeStyle, ShapeTone, VALUE_COLOUR_COUNT, VALUE_COLOURS,
     shape_style,
 };
+pub use svg::escape as escape_markup;
 pub use wrap::{max_text_width, wrap_text};

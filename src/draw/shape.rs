@@ -1,5 +1,6 @@
 //! The primitive shapes of a drawing, and geometry helpers.
 
+use super::stage::Rect;
 use super::style::{ShapeRole, ShapeTone};
 use std::f64::consts::FRAC_1_SQRT_2;
 
@@ -189,6 +190,31 @@ pub fn cross((x, y): Point, radius: f64) -> [Primitive; 2] {
         Primitive::Line((x - r, y - r), (x + r, y + r)),
         Primitive::Line((x + r, y - r), (x - r, y + r)),
     ]
+}
+
+/// Returns a rectangle whose corners have the given radius.
+pub fn rounded_box(Rect { min, max }: Rect, radius: f64) -> Primitive {
+    const QUARTER: [Point; 7] = [
+        (1.0, 0.0),
+        (0.97, 0.26),
+        (0.87, 0.5),
+        (0.71, 0.71),
+        (0.5, 0.87),
+        (0.26, 0.97),
+        (0.0, 1.0),
+    ];
+    let ((left, top), (right, bottom)) =
+        ((min.0 + radius, min.1 + radius), (max.0 - radius, max.1 - radius));
+    if left >= right && top >= bottom {
+        return Primitive::Circle((left, top), radius);
+    }
+    let arcs = [
+        QUARTER.map(|(a, b)| (right + a * radius, bottom + b * radius)),
+        QUARTER.map(|(a, b)| (left - b * radius, bottom + a * radius)),
+        QUARTER.map(|(a, b)| (left - a * radius, top - b * radius)),
+        QUARTER.map(|(a, b)| (right + b * radius, top - a * radius)),
+    ];
+    Primitive::Polygon(arcs.concat())
 }
 
 /// Returns a square with the visual weight of a circle of `radius`.

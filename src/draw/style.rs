@@ -24,6 +24,7 @@ pub enum PaletteColour {
     Future,
     /// The colour of property violations and disallowed actions.
     Violated,
+    Holds,
     Value(u32),
     /// Text on the badge of a proposed value.
     OnValue(u32),
@@ -34,7 +35,7 @@ pub enum PaletteColour {
 pub const VALUE_COLOUR_COUNT: u32 = 5;
 
 /// Every colour except those of values: (colour, CSS custom property, light theme, dark theme).
-pub const PALETTE: [(PaletteColour, &str, &str, &str); 10] = [
+pub const PALETTE: [(PaletteColour, &str, &str, &str); 11] = [
     (PaletteColour::Background, "paper", "#ffffff", "#1c1f23"),
     (PaletteColour::Foreground, "ink", "#1b1b1a", "#e8e6e1"),
     (PaletteColour::Muted, "quiet", "#5a5852", "#a8a59d"),
@@ -45,6 +46,7 @@ pub const PALETTE: [(PaletteColour, &str, &str, &str); 10] = [
     (PaletteColour::Past, "past", "#3f5bb5", "#93acf7"),
     (PaletteColour::Future, "future", "#9a3f8f", "#e59adb"),
     (PaletteColour::Violated, "violated", "#b84a00", "#f58a4a"),
+    (PaletteColour::Holds, "holds", "#00714f", "#3cc79b"),
 ];
 
 /// The (fill, text) colours for the badges of proposed values, in both the light and the dark
@@ -77,8 +79,6 @@ impl PaletteColour {
 /// The meaning of a shape, which determines its style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ShapeRole {
-    /// The band behind a phase of the protocol.
-    Phase,
     /// The rows of partitioned processes.
     Partition,
     /// A process's line while it is up.
@@ -96,6 +96,15 @@ pub enum ShapeRole {
     ThinArrow,
     /// The head of an arrow.
     Head,
+    /// The arrow of a message in the phase with this index.
+    PhaseArrow(u8),
+    /// The arrowheads and the heading of the phase with this index.
+    PhaseHead(u8),
+    /// The arrow of a message that carries a conflicting value.
+    Conflicting,
+    ConflictingHead,
+    /// The arrow of a message in focus.
+    Focused,
     /// The arrow of a message in transit.
     InTransit,
     /// The bar in front of a message whose delivery is blocked.
@@ -109,6 +118,16 @@ pub enum ShapeRole {
     /// An event when zoomed out.
     Tick,
     Value(u32),
+    /// A box whose outline has a value's colour.
+    ValueOutline(u32),
+    /// The line of a process that stores a value.
+    ValueLine(u32),
+    /// The bar of a process that waits.
+    WaitingBar,
+    /// The box behind the name of a fault, and the bar of an error.
+    FaultBox,
+    /// A remark beside an event.
+    Note,
     /// The outer ring that marks a value's badge as decided.
     Ring,
     Number(u32),
@@ -159,6 +178,10 @@ pub enum ShapeTone {
     Concurrent,
     /// After the current step.
     Later,
+    /// Outside the focus.
+    Dimmed,
+    /// Plain, and appearing at this step of a recording.
+    OfStep(u32),
     #[default]
     Plain,
     /// In the causal future of the event under the pointer.
@@ -197,10 +220,29 @@ fn dashed(ink: PaletteColour, width: f64, dash: (f64, f64)) -> ShapeStyle {
     ShapeStyle { dash: Some(dash), ..stroked(ink, width) }
 }
 
+fn phase_colour(phase: u8) -> PaletteColour {
+    use PaletteColour::{Foreground, Highlight, Holds, Muted, Past};
+    [Muted, Highlight, Past, Holds, Foreground][usize::from(phase) % 5]
+}
+
 fn plain(role: ShapeRole) -> ShapeStyle {
     match role {
         ShapeRole::Partition | ShapeRole::BlockedArea => filled(PaletteColour::Wash),
-        ShapeRole::Phase => ShapeStyle { opacity: 0.5, ..filled(PaletteColour::Wash) },
+        ShapeRole::PhaseArrow(phase) => stroked(phase_colour(phase), 1.3),
+        ShapeRole::PhaseHead(phase) => filled(phase_colour(phase)),
+        ShapeRole::Conflicting => dashed(PaletteColour::Future, 1.8, (5.0, 3.0)),
+        ShapeRole::ConflictingHead => filled(PaletteColour::Future),
+        ShapeRole::Focused => stroked(PaletteColour::Foreground, 1.8),
+        ShapeRole::ValueOutline(value) => {
+            both(PaletteColour::Background, PaletteColour::Value(value), 2.0)
+        }
+        ShapeRole::ValueLine(value) => filled(PaletteColour::Value(value)),
+        ShapeRole::WaitingBar => ShapeStyle {
+            dash: Some((3.0, 2.0)),
+            ..both(PaletteColour::Wash, PaletteColour::Muted, 1.0)
+        },
+        ShapeRole::FaultBox => both(PaletteColour::Background, PaletteColour::Violated, 1.5),
+        ShapeRole::Note => both(PaletteColour::Muted, PaletteColour::Background, 3.0),
         ShapeRole::NameBox => both(PaletteColour::Background, PaletteColour::Faint, 1.0),
         ShapeRole::ProcessUp => stroked(PaletteColour::Faint, 1.5),
         ShapeRole::ProcessDown => dashed(PaletteColour::Muted, 1.0, (2.0, 4.0)),
@@ -251,6 +293,8 @@ fn takes_tint(role: ShapeRole) -> bool {
         ShapeRole::Arrow
             | ShapeRole::ThinArrow
             | ShapeRole::Head
+            | ShapeRole::PhaseArrow(_)
+            | ShapeRole::PhaseHead(_)
             | ShapeRole::InTransit
             | ShapeRole::Loss
             | ShapeRole::Dot
@@ -264,7 +308,8 @@ fn takes_tint(role: ShapeRole) -> bool {
 pub fn shape_style(role: ShapeRole, tone: ShapeTone) -> ShapeStyle {
     let style = plain(role);
     let tint = match tone {
-        ShapeTone::Plain => return style,
+        ShapeTone::Plain | ShapeTone::OfStep(_) => return style,
+        ShapeTone::Dimmed => return ShapeStyle { opacity: style.opacity * 0.6, ..style },
         ShapeTone::Concurrent => return ShapeStyle { opacity: style.opacity * 0.28, ..style },
         ShapeTone::Later => return ShapeStyle { opacity: style.opacity * 0.38, ..style },
         ShapeTone::Past if takes_tint(role) => PaletteColour::Past,

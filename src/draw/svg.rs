@@ -148,8 +148,9 @@ fn hundredths(value: f64) -> String {
     format!("0.{:02}", (value * 100.0).round() as i64 % 100)
 }
 
-/// Escapes a text for SVG, so that user input never becomes markup.
-fn escape(text: &str) -> String {
+/// Escapes a text for SVG or HTML, so that user input never becomes markup. The result is one line,
+/// without the characters that XML forbids.
+pub fn escape(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for c in text.chars() {
         match c {
@@ -157,6 +158,8 @@ fn escape(text: &str) -> String {
             '<' => escaped.push_str("&lt;"),
             '>' => escaped.push_str("&gt;"),
             '"' => escaped.push_str("&quot;"),
+            '\u{fffe}' | '\u{ffff}' => escaped.push(char::REPLACEMENT_CHARACTER),
+            '\u{2028}' | '\u{2029}' => escaped.push(' '),
             c if c.is_control() => escaped.push(' '),
             c => escaped.push(c),
         }

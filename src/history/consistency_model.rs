@@ -3,7 +3,7 @@
 use super::{ConsistencyVerdict, RecordedHistory, TypedHistory};
 
 use bivalent_consistency::{
-    Conflict, ConflictReason, Operation, RegisterAction, WeakModel, WeakVerdict,
+    Conflict, ConflictReason, Operation, OrderConstraint, RegisterAction, WeakModel, WeakVerdict,
 };
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ConsistencyVerdictView, VerdictStatus};
@@ -163,20 +163,32 @@ impl RecordedHistory {
             }
             _ => (WeakVerdict::Unknown, &[][..]),
         };
-        let (status, why, conflict) = match kept {
+        match kept {
             WeakVerdict::Yes => {
-                let why = phrase!("This held for every client.", "所有客户端都得到了这一保证。");
-                (VerdictStatus::Holds, why.say(language).to_owned(), Vec::new())
+                let meaning = definition(guarantee).say(language);
+                let why = say!(
+                    language,
+                    "{meaning} This held for every client.",
+                    "{meaning}所有客户端都得到了这一保证。"
+                );
+                (VerdictStatus::Holds, why, Vec::new())
             }
             WeakVerdict::NeverWritten(read) => {
                 let reason = ConflictReason::NeverWritten { read };
-                let conflict = Conflict { operations: vec![read], is_minimal: true, reason };
+                let constraint = OrderConstraint::Program;
+                let conflict =
+                    Conflict { operations: vec![read], is_minimal: true, reason, constraint };
                 let why = self.explain(&ConsistencyVerdict::No(conflict), language);
-                return (VerdictStatus::Violated, why, vec![read]);
+                (VerdictStatus::Violated, why, vec![read])
             }
             WeakVerdict::No(conflict) => {
                 let why = violation_text(guarantee, was_seen_later(operations, &conflict));
-                (VerdictStatus::Violated, why.say(language).to_owned(), conflict)
+                let why = why.say(language);
+                let why = match self.explain_weak_conflict(guarantee, &conflict, language) {
+                    Some(cycle) => say!(language, "{why} {cycle}", "{why}{cycle}"),
+                    None => why.to_owned(),
+                };
+                (VerdictStatus::Violated, why, conflict)
             }
             WeakVerdict::Unknown => {
                 let why = phrase!(
@@ -185,9 +197,7 @@ impl RecordedHistory {
                 );
                 (VerdictStatus::Unknown, why.say(language).to_owned(), Vec::new())
             }
-        };
-        let meaning = definition(guarantee).say(language);
-        (status, say!(language, "{meaning} {why}", "{meaning}{why}"), conflict)
+        }
     }
 
     /// Converts a consistency checker's verdict into the form shown to the user, with an
@@ -206,6 +216,20 @@ impl RecordedHistory {
             ConsistencyVerdict::Unknown { .. } => (VerdictStatus::Unknown, &[], &[]),
         };
         view(question, status, self.explain(verdict, language), (order, conflict), language)
+    }
+
+    /// Like [`Self::answer`], but marks every operation that the explanation counts.
+    pub(crate) fn answer_for_drawing(
+        &self,
+        question: ConsistencyModel,
+        verdict: &ConsistencyVerdict,
+        language: Language,
+    ) -> ConsistencyVerdictView {
+        let mut answer = self.answer(question, verdict, language);
+        if let ConsistencyVerdict::No(conflict) = verdict {
+            answer.conflict = self.listed(conflict).into_iter().map(|it| it as u32).collect();
+        }
+        answer
     }
 }
 

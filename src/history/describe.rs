@@ -103,7 +103,7 @@ impl RecordedHistory {
         }
     }
 
-    /// Explains a verdict in one sentence.
+    /// Explains a verdict.
     pub fn explain(&self, verdict: &ConsistencyVerdict, language: Language) -> String {
         match verdict {
             ConsistencyVerdict::Yes { order } => match self.assumed_initial_values(order, language)
@@ -154,10 +154,14 @@ impl RecordedHistory {
                 self.never_written(read, language)
             }
             // It could have been the initial value, but earlier operations rule that out.
-            ConflictReason::Stale { read, .. } if !self.value_existed(read) => {
+            ConflictReason::Stale { read, .. } | ConflictReason::ReadTooEarly { read, .. }
+                if !self.value_existed(read, u64::MAX) =>
+            {
                 self.never_written(read, language)
             }
-            ConflictReason::ReadTooEarly { read, .. } => {
+            ConflictReason::Stale { read, .. } | ConflictReason::ReadTooEarly { read, .. }
+                if !self.value_existed(read, self.end(read)) =>
+            {
                 let observation = self.observation(read, language);
                 say!(
                     language,
@@ -195,11 +199,15 @@ impl RecordedHistory {
                     "{found}，但其中缺少此前已有的一段：{added}。"
                 )
             }
-            ConflictReason::LastResponse => say!(
-                language,
-                "The history before it can be explained; with this result, no valid order remains.",
-                "在此之前的一切都能解释；加上这个返回值，就没有任何顺序能成立。"
-            ),
+            ConflictReason::LastResponse => {
+                let told =
+                    list(language, conflict.operations.iter().map(|it| self.told(*it, language)));
+                say!(
+                    language,
+                    "The history can be explained until {told}; with this result, no valid order remains.",
+                    "在“{told}”之前的一切都能解释；加上这个返回值，就没有任何顺序能成立。"
+                )
+            }
             ConflictReason::BothCurrent { values: [one, other], from, .. } => {
                 let one = value(one);
                 let other = value(other);
@@ -228,110 +236,30 @@ impl RecordedHistory {
                 }
             }
             ConflictReason::NoOrder
-                if let Some(text) = self.simple_explanation(&conflict.operations, language) =>
-            {
-                text
-            }
-            ConflictReason::NoOrder
                 if let [read] = conflict.operations[..]
                     && self.is_aborted_read(read) =>
             {
                 self.never_written(read, language)
             }
-            ConflictReason::NoOrder if conflict.operations.len() == 1 => say!(
-                language,
-                "One operation returned a result that no order explains.",
-                "有一个操作的返回值无法解释。"
-            ),
-            ConflictReason::NoOrder | ConflictReason::Stale { .. } => {
-                // The evidence for a file also lists the writes of the values that were read.
-                let count = match self.lines.first() {
-                    Some(1..) => self.with_sources(&conflict.operations).len(),
-                    _ => conflict.operations.len(),
-                };
-                say!(
-                    language,
-                    "No order of these {count} operations explains every result.",
-                    "这 {count} 个操作无论如何排序，总有返回值不对。"
-                )
+            ConflictReason::NoOrder
+                if let Some(read) = self.find_unwritten(&conflict.operations) =>
+            {
+                self.never_written(read, language)
             }
+            ConflictReason::NoOrder
+            | ConflictReason::Stale { .. }
+            | ConflictReason::ReadTooEarly { .. } => self.explain_no_order(conflict, language),
         }
     }
 
-    /// Returns a short explanation of a conflict on a lock or a queue, if there is one.
-    fn simple_explanation(&self, conflict: &[usize], language: Language) -> Option<String> {
-        let client = |index: usize| self.client(index, language);
-        match (&self.operations, conflict) {
-            (
-                TypedHistory::Lock(History { operations, .. })
-                | TypedHistory::OwnedLock(History { operations, .. }),
-                &[one, other],
-            ) if conflict.iter().all(|it| operations[*it].action == LockAction::Acquire) => {
-                let one = client(one);
-                let other = client(other);
-                Some(say!(
-                    language,
-                    "{one} and {other} held the lock at the same time.",
-                    "{one} 和 {other} 同时持有这把锁。"
-                ))
-            }
-            (
-                TypedHistory::Queue(History { operations, .. })
-                | TypedHistory::Bag(History { operations, .. }),
-                _,
-            ) => {
-                let latest = conflict.iter().rev();
-                latest
-                    .copied()
-                    .find_map(|index| self.explain_impossible_dequeue(operations, index, language))
-            }
-            _ => None,
-        }
-    }
-
-    /// Explains why the dequeue at `index` returned a value that cannot have been in the queue.
-    /// Returns `None` if it can have been.
-    fn explain_impossible_dequeue(
-        &self,
-        operations: &[Operation<QueueAction>],
-        index: usize,
-        language: Language,
-    ) -> Option<String> {
-        let taken = &operations[index];
-        let QueueAction::Dequeue(Some(Some(value))) = &taken.action else { return None };
-        let (mut added, mut gone, mut all, mut wanted) = (0, 0, 0, 0);
-        for one in operations.iter().filter(|one| one.object == taken.object) {
-            if matches!(&one.action, QueueAction::Enqueue(it) if it == value) {
-                all += 1;
-                added += usize::from(taken.end.is_none_or(|end| one.start <= end));
-            } else if one.action == taken.action {
-                wanted += 1;
-                gone += usize::from(one.end.is_some_and(|end| end < taken.start));
-            }
-        }
-        let client = self.client(index, language);
-        let text = format_value(value);
-        if added == 0 {
-            return Some(say!(
-                language,
-                "{client} dequeued {text}, which no client had enqueued.",
-                "{client} 出队得到 {text}，但当时还没有客户端把它加入队列。"
-            ));
-        }
-        if gone >= added {
-            return Some(say!(
-                language,
-                "{client} dequeued {text}, which had already been dequeued.",
-                "{client} 出队得到 {text}，但它早已被取走。"
-            ));
-        }
-        (wanted > all).then(|| {
-            say!(
-                language,
-                "{text} was dequeued more often than it was enqueued.",
-                "{text} 被取出的次数多于加入的次数。"
-            )
-        })
+    /// Returns the operation of a conflict if it is the only one, and read a value that never
+    /// existed.
+    fn find_unwritten(&self, conflict: &[usize]) -> Option<usize> {
+        let (TypedHistory::Register(history), &[read]) = (&self.operations, conflict) else {
+            return None;
+        };
+        history.operations[read].action.observed()?;
+        (!self.value_existed(read, u64::MAX)).then_some(read)
     }
 
     /// Returns the value that a register operation observed, or else the one that it stored.
@@ -351,6 +279,13 @@ impl RecordedHistory {
         let value = self.value_text(read);
         let TypedHistory::Register(history) = &self.operations else { return String::new() };
         match history.operations[read].action {
+            RegisterAction::CompareAndSet { .. } if self.is_from_run() => {
+                say!(
+                    language,
+                    "{client}'s update found {value}",
+                    "{client} 的更新发现原值为 {value}"
+                )
+            }
             RegisterAction::CompareAndSet { .. } => say!(
                 language,
                 "{client}'s compare-and-set found {value}",
@@ -380,18 +315,32 @@ impl RecordedHistory {
         }
     }
 
-    /// True if the value that an operation read was ever written, or is known to be the initial
-    /// value.
-    fn value_existed(&self, read: usize) -> bool {
+    /// True for the history of a simulated run. No protocol has a compare-and-set: there it stands
+    /// for a write or an addition whose result reveals the old value.
+    pub(super) fn is_from_run(&self) -> bool {
+        matches!(self.time_base, TimeBase::Steps(_))
+    }
+
+    fn end(&self, index: usize) -> u64 {
+        with_history!(&self.operations, history => history.operations[index].end)
+            .unwrap_or(u64::MAX)
+    }
+
+    /// True if the value that an operation read is known to be the initial value, or if another
+    /// operation that began by `time` may have produced it.
+    fn value_existed(&self, read: usize, time: u64) -> bool {
         let (TypedHistory::Register(history), Some(value)) =
             (&self.operations, self.observed_or_stored(read))
         else {
             return true;
         };
         let object = history.operations[read].object;
-        let mut all = history.operations.iter().filter(|one| one.object == object);
+        let others = history.operations.iter().enumerate().filter(|(at, _)| *at != read);
+        let mut all =
+            others.map(|(_, one)| one).filter(|one| one.object == object && one.start <= time);
         let writes = |one: &Operation<RegisterAction>| match &one.action {
             RegisterAction::Append { .. } | RegisterAction::Add(_) => true,
+            RegisterAction::CompareAndSet { new, .. } if one.end.is_none() => *new == value,
             action => action.stored() == Some(&value),
         };
         self.is_initial(&value) || all.any(writes)
@@ -410,6 +359,9 @@ impl RecordedHistory {
         let observation = self.observation(read, language);
         // The subject of the Chinese sentences.
         let reader = match (self.client(read, language), &history.operations[read].action) {
+            (client, RegisterAction::CompareAndSet { .. }) if self.is_from_run() => {
+                format!("{client} 的更新")
+            }
             (client, RegisterAction::CompareAndSet { .. }) => format!("{client} 的比较并交换"),
             (client, _) => format!("{client} "),
         };
@@ -424,23 +376,32 @@ impl RecordedHistory {
             ));
         }
         let new = format_value(action.stored()?);
-        Some(match self.is_initial(&self.observed_or_stored(read)?) {
-            true => say!(
-                language,
-                "{observation} after {new} had been written.",
-                "{new} 已经写完，{reader}后来读到的却还是 {old}。"
-            ),
-            false => say!(
-                language,
-                "{observation} after {new} had overwritten it.",
-                "{old} 已经被 {new} 取代，{reader}后来读到的却还是它。"
-            ),
-        })
+        let value = self.observed_or_stored(read)?;
+        let Operation { object, end, .. } = history.operations[read];
+        let wrote_it = |one: &Operation<RegisterAction>| {
+            one.object == object && one.end < end && one.action.stored() == Some(&value)
+        };
+        Some(
+            match self.is_initial(&value)
+                || !history.operations.iter().any(|it| it.end.is_some() && wrote_it(it))
+            {
+                true => say!(
+                    language,
+                    "{observation} after {new} had been written.",
+                    "{new} 已经写完，{reader}后来读到的却还是 {old}。"
+                ),
+                false => say!(
+                    language,
+                    "{observation} after {new} had overwritten it.",
+                    "{old} 已经被 {new} 取代，{reader}后来读到的却还是它。"
+                ),
+            },
+        )
     }
 
     /// Describes a timestamp: as a line, an index, a step or a time, depending on the history's
     /// source.
-    fn describe_time(&self, time: u64, language: Language) -> String {
+    pub(super) fn describe_time(&self, time: u64, language: Language) -> String {
         let nth = usize::try_from(time).unwrap_or(usize::MAX);
         let line = |lines: &Vec<usize>| lines.get(nth.checked_sub(1)?).copied();
         match &self.time_base {

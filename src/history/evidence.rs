@@ -4,7 +4,9 @@
 use super::failure::{FailedOperation, FailureKind};
 use super::value_text::{format_value, quoted};
 use super::{RecordedHistory, TypedHistory};
-use bivalent_consistency::{Operation, QueueAction, RegisterAction, Value};
+use bivalent_consistency::{
+    Conflict, ConflictReason, Operation, QueueAction, RegisterAction, Value,
+};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use std::collections::BTreeSet;
@@ -13,13 +15,16 @@ use std::collections::BTreeSet;
 /// scans the history.
 const MAX_CONFLICT: usize = 60;
 
-/// One operation listed as evidence for a violation.
+/// The maximum length of a history whose valid order is listed.
+const MAX_LISTED_ORDER: usize = 60;
+
+/// One operation listed as evidence for a verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Evidence {
     /// The line on which the operation was invoked, or 0 if the history is not from a file.
     pub line: usize,
-    /// The operation's `index` field, or else its position counted from 0. Set only if the file has
-    /// several operations on one line.
+    /// The operation's `index` field, or else its position counted from 0. Not set if a line number
+    /// identifies the operation.
     pub index: Option<u64>,
     /// The client, such as `client 3`.
     pub client: String,
@@ -36,8 +41,8 @@ impl Evidence {
     /// history is not from a file.
     pub fn position(&self, language: Language) -> Option<String> {
         match (self.index, self.line) {
+            (_, 0) => None,
             (Some(index), _) => Some(say!(language, "index {index}", "序号 {index}")),
-            (None, 0) => None,
             (None, line) => Some(say!(language, "line {line}", "第 {line} 行")),
         }
     }
@@ -95,14 +100,8 @@ impl RecordedHistory {
     /// Lists the operations of a conflict, with the successful or failed writes of the values that they observed.
     pub fn evidence(&self, conflict: &[usize], language: Language) -> Vec<Evidence> {
         let index = |index: u64| (!self.indices.is_empty()).then_some(index);
-        let judged = self.with_sources(conflict).into_iter().map(|at| Evidence {
-            line: self.line(at),
-            index: self.indices.get(at).copied(),
-            client: self.client(at, language),
-            action: self.deed(at, language),
-            key: self.key(at).to_owned(),
-            is_in_conflict: conflict.contains(&at),
-        });
+        let judged = self.with_sources(conflict).into_iter();
+        let judged = judged.map(|at| self.row(at, conflict.contains(&at), language));
         let mut rows: Vec<Evidence> = judged.collect();
         for read in conflict.iter().take(MAX_CONFLICT) {
             let Some(failure) = self.failure_behind(*read) else { continue };
@@ -120,6 +119,34 @@ impl RecordedHistory {
         }
         rows.sort_by_key(|row| (row.line, row.index));
         rows
+    }
+
+    /// Lists the operations of a valid order. Empty if the history is too long to read.
+    pub fn order_evidence(&self, order: &[usize], language: Language) -> Vec<Evidence> {
+        let order = order.iter().filter(|_| self.len() <= MAX_LISTED_ORDER);
+        order.map(|at| self.row(*at, false, language)).collect()
+    }
+
+    fn row(&self, at: usize, is_in_conflict: bool, language: Language) -> Evidence {
+        let line = self.line(at);
+        Evidence {
+            line,
+            index: self.indices.get(at).copied().or((line == 0).then_some(at as u64)),
+            client: self.client(at, language),
+            action: self.deed(at, language),
+            key: self.key(at).to_owned(),
+            is_in_conflict,
+        }
+    }
+
+    /// Returns the operations that the explanation of a conflict refers to, in increasing order.
+    pub fn listed(&self, conflict: &Conflict) -> Vec<usize> {
+        match conflict.reason {
+            ConflictReason::NoOrder => {
+                self.with_sources(&conflict.operations).into_iter().collect()
+            }
+            _ => conflict.operations.clone(),
+        }
     }
 
     /// Explains why a value read in the conflict cannot be the register's unknown initial value.

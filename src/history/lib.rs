@@ -15,6 +15,7 @@ pub mod lab;
 mod log;
 mod number;
 mod read;
+mod reason;
 mod source;
 mod touching;
 mod value_text;
@@ -90,6 +91,14 @@ impl DataModelKind {
 
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|model| model.name() == name)
+    }
+
+    /// Returns the register of this model that starts with `initial`.
+    fn register(self, initial: Value) -> Register {
+        match self == Self::Counter && [Value::default(), 0.into()].contains(&initial) {
+            true => Register::counter(),
+            false => Register::new(initial),
+        }
     }
 }
 
@@ -209,7 +218,7 @@ impl RecordedHistory {
             return Err(HistoryError::NoInitial { model: self.model });
         };
         let form = edn::parse_line(initial, 1).into_iter().next().unwrap_or(edn::EdnForm::Nil);
-        history.object = Register::new(parse_value(self.model, &form));
+        history.object = self.model.register(parse_value(self.model, &form));
         Ok(self)
     }
 

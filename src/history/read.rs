@@ -81,7 +81,7 @@ pub fn read(text: &str, model: Option<DataModelKind>) -> Result<RecordedHistory,
         DataModelKind::OwnedLock => build_history(OwnedLock, model, source),
         DataModelKind::Counter => {
             let initial = source.initial.as_ref().map_or(0.into(), |form| parse_value(model, form));
-            build_history(Register::new(initial), model, source)
+            build_history(model.register(initial), model, source)
         }
         DataModelKind::Register | DataModelKind::CasRegister | DataModelKind::Store => {
             let initial = source.initial.as_ref().map(|form| parse_value(model, form));

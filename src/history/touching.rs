@@ -128,8 +128,13 @@ mod tests {
         for offset in OFFSETS {
             let times = [0, offset + 10, offset + 20];
             let reason = |from, to| ConflictReason::BothCurrent { values: [0, 1], from, to };
-            let conflict =
-                Conflict { operations: vec![0, 1], is_minimal: true, reason: reason(3, 4) };
+            let constraint = bivalent_consistency::OrderConstraint::RealTime;
+            let conflict = Conflict {
+                operations: vec![0, 1],
+                is_minimal: true,
+                reason: reason(3, 4),
+                constraint,
+            };
             assert_eq!(with_original_times(conflict, &times).reason, reason(times[1], times[2]));
         }
     }

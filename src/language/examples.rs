@@ -1,14 +1,12 @@
 //! The built-in example programs and exercises.
 
-use bivalent_wire::phrase;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::Language;
 
 /// A built-in example program, with comments in both languages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Example {
     /// The name that identifies this example in URLs and file names.
     pub name: &'static str,
-    pub title: Phrase,
     text: &'static str,
     exercise: Option<&'static str>,
 }
@@ -45,67 +43,40 @@ fn in_language(text: &str, language: Language) -> String {
 pub const EXAMPLES: [Example; 11] = [
     Example {
         name: "lamport_clocks",
-        title: phrase!("Lamport clocks", "Lamport 时钟"),
         text: include_str!("programs/lamport_clocks.py"),
         exercise: Some(include_str!("programs/exercises/lamport_clocks.py")),
     },
     Example {
         name: "ring_election",
-        title: phrase!("Ring election", "环上选举"),
         text: include_str!("programs/ring_election.py"),
         exercise: None,
     },
     Example {
         name: "two_phase_commit",
-        title: phrase!("Two-phase commit", "两阶段提交"),
         text: include_str!("programs/two_phase_commit.py"),
         exercise: Some(include_str!("programs/exercises/two_phase_commit.py")),
     },
     Example {
         name: "failure_detector",
-        title: phrase!("Failure detector", "故障检测器"),
         text: include_str!("programs/failure_detector.py"),
         exercise: None,
     },
-    Example {
-        name: "broadcast",
-        title: phrase!("Reliable broadcast", "可靠广播"),
-        text: include_str!("programs/broadcast.py"),
-        exercise: None,
-    },
-    Example {
-        name: "total_order",
-        title: phrase!("Total order", "全序广播"),
-        text: include_str!("programs/total_order.py"),
-        exercise: None,
-    },
+    Example { name: "broadcast", text: include_str!("programs/broadcast.py"), exercise: None },
+    Example { name: "total_order", text: include_str!("programs/total_order.py"), exercise: None },
     Example {
         name: "lamport_order",
-        title: phrase!("Total order from clocks", "用时钟排出全序"),
         text: include_str!("programs/lamport_order.py"),
         exercise: Some(include_str!("programs/exercises/lamport_order.py")),
     },
-    Example {
-        name: "snapshot",
-        title: phrase!("Snapshot", "快照"),
-        text: include_str!("programs/snapshot.py"),
-        exercise: None,
-    },
+    Example { name: "snapshot", text: include_str!("programs/snapshot.py"), exercise: None },
     Example {
         name: "raft_election",
-        title: phrase!("Raft election", "Raft 选举"),
         text: include_str!("programs/raft_election.py"),
         exercise: Some(include_str!("programs/exercises/raft_election.py")),
     },
-    Example {
-        name: "raft_log",
-        title: phrase!("Raft log", "Raft 日志"),
-        text: include_str!("programs/raft_log.py"),
-        exercise: None,
-    },
+    Example { name: "raft_log", text: include_str!("programs/raft_log.py"), exercise: None },
     Example {
         name: "paxos",
-        title: phrase!("Paxos in fifty lines", "五十行的 Paxos"),
         text: include_str!("programs/paxos.py"),
         exercise: Some(include_str!("programs/exercises/paxos.py")),
     },

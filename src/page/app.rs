@@ -6,8 +6,8 @@ use crate::glossary::TermDefinition;
 use crate::history::HistoryEditor;
 use crate::home::HomePage;
 use crate::overlay::{OverlayPage, has_variants};
-use crate::platform::browser;
 use crate::platform::viewport::use_is_narrow_layout;
+use crate::platform::{browser, focus};
 use crate::run::announcer::Narrator;
 use crate::session::{SessionHandle, import};
 use crate::shell::dialogs::ActiveDialog;
@@ -39,7 +39,9 @@ pub fn App() -> Html {
         import::listen_for_drop_and_paste(session);
         listen_to_navigation(session);
         listen_to_fullscreen(session);
+        focus::watch_activations();
     });
+    use_effect(focus::recover_after_render);
     crate::script::use_stop_event(state.playback.playing, state.run_view());
     use_effect_with((state.language, state.theme), |(language, theme)| {
         apply_preferences(*language, *theme)
@@ -101,21 +103,16 @@ pub fn App() -> Html {
 fn document(page: &PageContext, state: &PageState) -> Html {
     let course = &state.course;
     match &state.document {
-        Some(Document::Overlay(overlay)) => crate::components::full_only(state, || {
-            html! {
-                <OverlayPage key={lesson_section_key(state)} theme={state.theme} overlay={overlay.clone()}
-                    reading={course.open_lesson.clone()} layout={state.layout.clone()}
-                    bugs={bug_buttons(page, state, &overlay.view.broken_rules, has_variants(&overlay.view))} />
-            }
-        }),
+        Some(Document::Overlay(overlay)) => html! {
+            <OverlayPage key={lesson_section_key(state)} theme={state.theme} overlay={overlay.clone()}
+                reading={course.open_lesson.clone()} layout={state.layout.clone()}
+                bugs={bug_buttons(page, state, &overlay.view.broken_rules, has_variants(&overlay.view))} />
+        },
         Some(Document::History(view)) => html! {
             <div class="places lab-places">
                 <HistoryEditor view={view.clone()} waits={course.has_unanswered_question() || course.awaits_prediction()} />
             </div>
         },
-        Some(Document::Run(view)) if crate::components::needs_full_program(view) => {
-            crate::components::full_only(state, Html::default)
-        }
         Some(Document::Run(_)) | None => html! { <RunLayout state={state.clone()} /> },
     }
 }

@@ -51,9 +51,6 @@ mod state;
 mod tests;
 mod texts;
 
-pub use bivalent_draw::link_id_spaces;
-pub use components::link_all_views;
-
 use platform::browser;
 use yew::BaseComponent;
 

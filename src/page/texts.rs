@@ -3,6 +3,7 @@
 
 use bivalent_wire::RunView;
 use bivalent_wire::phrase;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 
@@ -44,15 +45,13 @@ pub const LOADING_RUN_TEXT: Phrase = phrase!("Opening the run", "正在打开");
 
 pub const NETWORK_VIEW_TITLE: Phrase = phrase!("Stage", "舞台");
 pub const DIAGRAM_TITLE: Phrase = phrase!("Space-time diagram", "时空图");
-pub const DIAGRAM_SHORT_TITLE: Phrase = phrase!("Diagram", "时空图");
 pub const PROPERTIES_TITLE: Phrase = phrase!("Properties", "性质");
-pub const INSPECTOR_TITLE: Phrase = phrase!("Inspector", "详情");
-pub const EVENTS_TITLE: Phrase = phrase!("Events", "事件");
-pub const NEXT_EVENTS_TITLE: Phrase = phrase!("Next", "待处理");
-pub const MESSAGES_TITLE: Phrase = phrase!("Messages", "消息");
-pub const PROGRAM_EDITOR_TITLE: Phrase = phrase!("Program", "程序");
-pub const PROGRAM_REFERENCE_TITLE: Phrase = phrase!("Reference", "语言参考");
-pub const REPLICATED_LOG_TITLE: Phrase = phrase!("Log", "日志");
+pub const INSPECTOR_TITLE: Phrase = ViewKind::Inspector.title();
+pub const EVENTS_TITLE: Phrase = ViewKind::Events.title();
+pub const NEXT_EVENTS_TITLE: Phrase = ViewKind::Pending.title();
+pub const MESSAGES_TITLE: Phrase = ViewKind::Matrix.title();
+pub const PROGRAM_EDITOR_TITLE: Phrase = ViewKind::Program.title();
+pub const PROGRAM_REFERENCE_TITLE: Phrase = ViewKind::Reference.title();
 pub const QUESTION_TITLE: Phrase = phrase!("Question", "问题");
 pub const ANSWER_REQUIRED_NOTICE: Phrase =
     phrase!("Answer the question first to continue the run.", "请先回答问题，然后运行才会继续。");

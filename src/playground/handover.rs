@@ -1,4 +1,5 @@
-//! Moves the open document from a small engine to the full one.
+//! Moves the open document from a small engine to the full one, or lets another small engine open
+//! the next document.
 //!
 //! A worker's state depends only on the commands that it has executed. A small engine therefore
 //! records them, and the full engine replays them. This preserves branches, undo and redo.
@@ -19,6 +20,24 @@ pub struct Handover {
 }
 
 impl Handover {
+    /// Returns the link that the next command opens, if it opens one. Another small engine may be
+    /// able to do that.
+    pub fn link(&self) -> Option<&str> {
+        match &self.next {
+            Command::Open { link } | Command::Mend { link } => Some(link),
+            Command::Restore { kept } => kept.split_whitespace().find(|it| it.starts_with("#v1")),
+            _ => None,
+        }
+    }
+
+    /// Returns a small worker that is ready to open [`Self::link`]. It cannot replay the journal,
+    /// but passes it on if the link is invalid.
+    pub fn resume_small(self) -> SmallWorker {
+        let mut small = SmallWorker { journal: self.journal, ..SmallWorker::default() };
+        small.worker.language = self.language;
+        small
+    }
+
     /// Returns a worker in the state of the small engine, ready for the command that it could not
     /// execute.
     pub fn resume(self) -> Worker {
@@ -62,7 +81,7 @@ impl SmallWorker {
         Ok(response)
     }
 
-    /// Returns the response to request `id` for the case that the full engine could not be loaded.
+    /// Returns the response to request `id` for the case that the next engine could not be loaded.
     pub fn refuse(&self, id: u32) -> Response {
         let message = say!(
             self.worker.language,
@@ -148,6 +167,30 @@ mod tests {
         for command in [Command::Look, Command::Keep, Command::Redo].into_iter().chain(undo) {
             assert_eq!(full.execute(command.clone()), small.worker.execute(command));
         }
+    }
+
+    #[test]
+    fn another_small_engine_keeps_the_language_and_passes_on_the_run_after_an_invalid_link() {
+        let speak = Command::Speak { language: Language::Chinese };
+        let mut first = after(vec![open("#v1/paxos"), speak, act("crash.1")]);
+        let request = |link| Request { id: 0, command: open(link), lacks: None };
+
+        let mut second = first.hand_over(open("#v1/raft?n=x")).resume_small();
+        let Err(handover) = second.handle(request("#v1/raft?n=x")) else { panic!("it is invalid") };
+        assert_eq!(handover.resume().execute(Command::Look), first.worker.execute(Command::Look));
+
+        let mut second = first.hand_over(open("#v1/raft")).resume_small();
+        let Ok(response) = second.handle(request("#v1/raft")) else { panic!("it is valid") };
+        assert_eq!(Ok(response.answer), first.worker.execute(open("#v1/raft")));
+    }
+
+    #[test]
+    fn handover_names_the_link_of_saved_branches() {
+        let mut small = after(vec![open("#v1/raft?n=3"), act("crash.1")]);
+        let kept = small.worker.run().expect("a run is open").keep();
+        let handover = small.hand_over(Command::Restore { kept });
+        assert!(handover.link().is_some_and(|link| link.starts_with("#v1/raft")));
+        assert_eq!(small.hand_over(Command::List).link(), None);
     }
 
     #[test]

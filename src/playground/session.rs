@@ -12,7 +12,7 @@ use bivalent_wire::figure::Figure;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
     BranchComparison, DiagnosticView, EventBatch, EventView, ExplorationStatus, FaultBudget,
-    MessageMatrix, OperationView, RoundResult, RunView, SearchAssumptions, SearchRound,
+    GraphView, MessageMatrix, OperationView, RoundResult, RunView, SearchAssumptions, SearchRound,
     SearchTarget, SideBySideRun, StopCondition, ValenceView,
 };
 
@@ -22,10 +22,17 @@ pub struct Session {
     assumed: SearchAssumptions,
     /// The search that the next call of [`Session::explore`] continues.
     exploration: Option<ExhaustiveSearch>,
+    /// The searches behind [`Session::graph`]. `None` until its first call.
+    graph: Option<Box<flp::GraphSearch>>,
 }
 
 fn session(run: Result<Box<OpenRun>, LoadError>) -> Result<Box<Session>, OpenError> {
-    Ok(Box::new(Session { run: run?, assumed: SearchAssumptions::default(), exploration: None }))
+    Ok(Box::new(Session {
+        run: run?,
+        assumed: SearchAssumptions::default(),
+        exploration: None,
+        graph: None,
+    }))
 }
 
 /// Opens a scenario link (a whole URL or its fragment) at step 0.
@@ -236,6 +243,11 @@ impl Session {
         self.run.with_names(text)
     }
 
+    /// Returns the names of proposed values, by number. A value past the end has none.
+    pub fn value_names(&self, language: Language) -> Vec<String> {
+        self.run.value_names(language)
+    }
+
     /// Returns the events of the steps `from..to` that have been simulated.
     pub fn events(&self, from: u32, to: u32, language: Language) -> EventBatch {
         self.run.events(from, to, language)
@@ -358,9 +370,25 @@ impl Session {
         self.driver().describe_existing_violations(language)
     }
 
+    /// Says that the target of a search is reached before it starts, if it is.
+    pub fn already_reached(&self, sought: SearchTarget, language: Language) -> Option<String> {
+        self.driver().describe_start(sought, language)
+    }
+
+    /// True if `value` is chosen, so that no search can find a decision on another value.
+    pub fn is_final(&self, value: u32) -> bool {
+        self.driver().is_final(value)
+    }
+
     /// True if a search can make a process Byzantine.
     pub fn can_lie(&self) -> bool {
         self.driver().has_byzantine_candidate()
+    }
+
+    /// Returns the graph of configurations at the current step, after visiting about `more` further
+    /// states to determine their valencies. Call it again while [`GraphView::is_searching`] is true.
+    pub fn graph(&mut self, more: u32, language: Language) -> GraphView {
+        self.graph.get_or_insert_default().advance(&self.run, more, language)
     }
 
     /// Predicts, for each process, which value is decided if that process goes silent. With

@@ -116,6 +116,9 @@ impl Worker {
                 let explored = self.run()?.explore(sought, faults, more, language);
                 explored.map(Answer::Explored).map_err(|why| why.say(language).to_owned())
             }
+            Command::Graph { more } => {
+                self.query(|run| Answer::Graph(Box::new(run.graph(more, language))))
+            }
             Command::Search { sought, round } => {
                 let searched = self.run()?.search(sought, round, language);
                 let searched = searched.map(|searched| Answer::Searched(Box::new(searched)));
@@ -136,6 +139,7 @@ impl Worker {
                 let film = film.map_err(|error| error.explain(language))?;
                 Ok(Answer::Figure(Box::new(film.files(shade, step))))
             }
+            Command::At { step, query } => self.query_at(step, *query),
 
             command => self.execute_basic(command),
         }
@@ -231,10 +235,12 @@ impl Worker {
             | Command::Pose { .. }
             | Command::Outcome { .. }
             | Command::Explore { .. }
+            | Command::Graph { .. }
             | Command::Search { .. }
             | Command::Draw { .. }
             | Command::Export { .. }
-            | Command::Figure { .. } => Err(NOT_LINKED.to_owned()),
+            | Command::Figure { .. }
+            | Command::At { .. } => Err(NOT_LINKED.to_owned()),
         }
     }
 
@@ -258,6 +264,24 @@ impl Worker {
     /// Runs a query on the open run.
     fn query(&mut self, ask: impl FnOnce(&mut Session) -> Answer) -> Result<Answer, String> {
         Ok(ask(self.run()?))
+    }
+
+    /// Runs a query on a copy of the open run at `step`.
+    fn query_at(&mut self, step: u32, query: Command) -> Result<Answer, String> {
+        let language = self.language;
+        if !matches!(query, Command::Link { .. } | Command::Export { .. } | Command::Figure { .. })
+        {
+            return Err(say!(
+                language,
+                "the query of `at` must be `link`, `export` or `figure`",
+                "`at` 的查询必须是 `link`、`export` 或 `figure`"
+            ));
+        }
+        let link = self.opened()?.link(LinkEncoding::Readable);
+        let opened = Document::open(&link).map_err(|error| error.explain(language))?;
+        let mut copy = Self { opened: Some(opened), language, raster: self.raster.clone() };
+        copy.run()?.seek(step);
+        copy.execute(query)
     }
 
     fn query_overlay(&mut self, command: OverlayCommand) -> Result<Answer, String> {

@@ -5,18 +5,8 @@ use bivalent_engine::run::{Cause, Restarts};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
-use std::fmt;
 
-/// A ballot number, with its proposer if the protocol writes ballots as `round.proposer`.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct BallotNumber(pub u32, pub Option<u32>);
-
-impl fmt::Display for BallotNumber {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}", self.0)?;
-        self.1.map_or(Ok(()), |proposer| write!(f, ".{proposer}"))
-    }
-}
+pub type BallotNumber = u64;
 
 /// A ballot and the digest of its value.
 pub type Proposal = (BallotNumber, u128);
@@ -43,16 +33,15 @@ pub struct Instance<'a> {
     pub facts: Vec<Record>,
     pub processes: u32,
     pub restarts: &'a Restarts,
+    /// Returns the name of the value with a digest.
+    pub name: &'a dyn Fn(u128) -> String,
     pub language: Language,
 }
 
 impl Instance<'_> {
-    /// Returns the cause of two different decisions, if there are two.
+    /// Returns the cause of two different decisions or chosen values, if there are two.
     pub fn find_cause(&self) -> Option<Cause> {
-        let language = self.language;
-        let decisions = || self.facts.iter().filter(|(.., fact)| matches!(fact, Fact::Decides(_)));
-        let &(first, p, value) = decisions().min_by_key(|(step, ..)| *step)?;
-        let &(second, q, _) = decisions().find(|(.., other)| *other != value)?;
+        let (outcome, [first, second]) = self.two_decisions().or_else(|| self.two_choices())?;
         let rules: [fn(&Self, Record) -> Option<Cause>; 6] = [
             Self::reused_ballot,
             Self::lower_ballot_accepted,
@@ -61,10 +50,57 @@ impl Instance<'_> {
             Self::too_few_promises,
             Self::too_few_votes,
         ];
-        let cause =
+        let mut cause =
             rules.iter().find_map(|rule| self.facts.iter().find_map(|it| rule(self, *it)))?;
-        let cause = cause.show(first, say!(language, "{p} decides a value", "{p} 决定一个值"));
-        Some(cause.show(second, say!(language, "{q} decides another", "{q} 决定另一个值")))
+        cause.explanation += self.language.gap();
+        cause.explanation += &outcome;
+        Some(cause.show(first.0, first.1).show(second.0, second.1))
+    }
+
+    /// Describes two different decisions, in a sentence and as two steps with their titles.
+    fn two_decisions(&self) -> Option<(String, [(u32, String); 2])> {
+        let language = self.language;
+        let decisions = || {
+            self.facts.iter().filter_map(|&(step, p, fact)| match fact {
+                Fact::Decides(value) => Some((step, p, value)),
+                _ => None,
+            })
+        };
+        let (first, p, value) = decisions().min_by_key(|(step, ..)| *step)?;
+        let (second, q, other) = decisions().find(|(.., other)| *other != value)?;
+        let [x, y] = [value, other].map(self.name);
+        let decides = |p, x: &str| say!(language, "{p} decides {x}", "{p} 决定 {x}");
+        Some((
+            say!(language, "Both {x} and {y} are decided.", "结果 {x} 和 {y} 都被决定。"),
+            [(first, decides(p, &x)), (second, decides(q, &y))],
+        ))
+    }
+
+    /// Describes the choice of two different values, in a sentence and as two steps with their
+    /// titles.
+    fn two_choices(&self) -> Option<(String, [(u32, String); 2])> {
+        let language = self.language;
+        let choices = || {
+            self.facts.iter().filter_map(|&(step, _, fact)| match fact {
+                Fact::Accepts(proposal) if self.is_chosen(proposal, step) => Some((step, proposal)),
+                _ => None,
+            })
+        };
+        let (first, (a, value)) = choices().min()?;
+        let (second, (b, other)) = choices().filter(|(_, (_, other))| *other != value).min()?;
+        let [x, y] = [value, other].map(self.name);
+        let chosen =
+            |x: &str, b| say!(language, "{x} is chosen in ballot {b}", "{x} 在第 {b} 轮被选定");
+        Some((
+            say!(language, "Both {x} and {y} are chosen.", "结果 {x} 和 {y} 都被选定。"),
+            [(first, chosen(&x, a)), (second, chosen(&y, b))],
+        ))
+    }
+
+    /// True if a majority has accepted the proposal by `step`.
+    fn is_chosen(&self, proposal: Proposal, step: u32) -> bool {
+        let votes = self.facts.iter().filter(|it| it.0 <= step && it.2 == Fact::Accepts(proposal));
+        self.is_majority(votes.map(|(_, p, _)| *p).collect())
     }
 
     /// Returns the facts about `p` up to and including `step`.
@@ -77,102 +113,131 @@ impl Instance<'_> {
         2 * processes.len() > self.processes
     }
 
-    fn proposes(&self, p: ProcessId, b: BallotNumber) -> String {
-        say!(self.language, "{p} proposes in ballot {b}", "{p} 在轮次 {b} 提案")
+    fn proposes(&self, p: ProcessId, (b, value): Proposal) -> String {
+        let x = (self.name)(value);
+        say!(self.language, "{p} proposes {x} in ballot {b}", "{p} 在第 {b} 轮提出 {x}")
     }
 
-    fn accepts(&self, p: ProcessId, b: BallotNumber) -> String {
-        say!(self.language, "{p} accepts ballot {b}", "{p} 接受轮次 {b}")
+    fn votes(&self, p: ProcessId, (b, value): Proposal) -> String {
+        let x = (self.name)(value);
+        say!(self.language, "{p} votes for {x} in ballot {b}", "{p} 在第 {b} 轮投票给 {x}")
     }
 
     fn reused_ballot(&self, (step, p, fact): Record) -> Option<Cause> {
         let (Fact::Proposes((b, value)), language) = (fact, self.language) else { return None };
-        let (first, _) = self.past(p, step).find(
-            |(_, it)| matches!(it, Fact::Proposes((same, other)) if *same == b && *other != value),
-        )?;
+        let (first, earlier) = self.past(p, step).find_map(|(at, it)| match it {
+            Fact::Proposes((same, other)) if same == b && other != value => Some((at, other)),
+            _ => None,
+        })?;
+        let [x, y] = [earlier, value].map(self.name);
         let cause = Cause::new(
             say!(language, "{p} used ballot {b} twice", "{p} 两次使用了轮次 {b}"),
             say!(
                 language,
-                "It proposed two different values in one ballot. Paxos relies on each ballot having only one.",
-                "它在同一轮次提出了两个不同的值，而 Paxos 的前提是每个轮次只有一个值。"
+                "It proposed {x} and then {y} in one ballot. Paxos relies on each ballot having only one value.",
+                "它在同一轮先后提出了 {x} 和 {y}，而 Paxos 的前提是每一轮只有一个值。"
             ),
         );
-        let again = say!(language, "{p} proposes another value", "{p} 提出另一个值");
-        let cause = cause.blame(first, self.proposes(p, b)).blame(step, again);
+        let cause = cause.blame(first, self.proposes(p, (b, earlier)));
+        let cause = cause.blame(step, self.proposes(p, (b, value)));
         Some(cause.show_restart(self.restarts.between(p, first, step), p, language))
     }
 
     fn lower_ballot_accepted(&self, (step, p, fact): Record) -> Option<Cause> {
-        let (Fact::Accepts((b, _)), language) = (fact, self.language) else { return None };
-        let (first, title, earlier) = self.past(p, step).find_map(|(at, it)| match it {
+        let (Fact::Accepts((b, value)), language) = (fact, self.language) else { return None };
+        let (first, high, title, earlier) = self.past(p, step).find_map(|(at, it)| match it {
             Fact::Promises(high, _) if high > b => Some((
                 at,
+                high,
                 say!(language, "{p} broke its promise", "{p} 违背了承诺"),
-                say!(language, "{p} promises ballot {high}", "{p} 承诺轮次 {high}"),
+                say!(language, "{p} promises ballot {high}", "{p} 承诺第 {high} 轮"),
             )),
-            Fact::Accepts((high, _)) if high > b => Some((
+            Fact::Accepts(vote @ (high, _)) if high > b => Some((
                 at,
+                high,
                 say!(language, "{p} went back to a lower ballot", "{p} 退回到更低的轮次"),
-                self.accepts(p, high),
+                self.votes(p, vote),
             )),
             _ => None,
         })?;
         let restart = self.restarts.between(p, first, step);
         let after = restart.map(|_| say!(language, "After a restart, ", "重启之后，"));
-        let after = after.unwrap_or_default();
+        let (after, x) = (after.unwrap_or_default(), (self.name)(value));
         let explanation = say!(
             language,
-            "{after}{p} accepted ballot {b}, although it had taken part in a higher one. So both ballots could choose a value.",
-            "{after}{p} 接受了轮次 {b}，尽管它已参与更高的轮次。于是两个轮次各自选定了值。"
+            "{after}{p} voted for {x} in ballot {b}, although it had taken part in ballot {high}.",
+            "{after}{p} 在第 {b} 轮投给了 {x}，尽管它已参与第 {high} 轮。"
         );
         let cause = Cause::new(title, explanation).blame(first, earlier);
-        Some(cause.blame(step, self.accepts(p, b)).show_restart(restart, p, language))
+        Some(cause.blame(step, self.votes(p, (b, value))).show_restart(restart, p, language))
     }
 
     fn forgotten_vote(&self, (step, p, fact): Record) -> Option<Cause> {
         let (Fact::Promises(high, reported), language) = (fact, self.language) else { return None };
-        let (first, b, restart) = self.past(p, step).find_map(|(at, it)| match it {
-            Fact::Accepts((b, _)) if reported.is_none_or(|(known, _)| known < b) => {
-                Some((at, b, self.restarts.between(p, at, step)?))
+        let (first, (b, value), restart) = self.past(p, step).find_map(|(at, it)| match it {
+            Fact::Accepts(vote) if reported.is_none_or(|(known, _)| known < vote.0) => {
+                Some((at, vote, self.restarts.between(p, at, step)?))
             }
             _ => None,
         })?;
+        let x = (self.name)(value);
         let cause = Cause::new(
-            say!(language, "{p} forgot the value it had accepted", "{p} 忘了已接受的值"),
+            say!(language, "{p} forgot its vote for {x}", "{p} 忘了自己投给过 {x}"),
             say!(
                 language,
                 "After a restart, its promise for ballot {high} omitted its vote in ballot {b}. So the new proposer was free to pick another value.",
-                "重启之后，它对轮次 {high} 的承诺没有提到在轮次 {b} 接受的值，新的提案者于是可以另选一个值。"
+                "重启之后，它对第 {high} 轮的承诺没有提到第 {b} 轮的投票，新的提案者于是可以另选一个值。"
             ),
         );
-        let omits = say!(language, "{p}'s promise omits it", "{p} 的承诺漏掉了它");
-        let cause = cause.blame(first, self.accepts(p, b)).blame(step, omits);
+        let omits = say!(language, "{p}'s promise omits {x}", "{p} 的承诺漏掉了 {x}");
+        let cause = cause.blame(first, self.votes(p, (b, value))).blame(step, omits);
         Some(cause.show_restart(Some(restart), p, language))
     }
 
     fn wrong_value_proposed(&self, (step, p, fact): Record) -> Option<Cause> {
         let (Fact::Proposes((b, value)), language) = (fact, self.language) else { return None };
-        let reports = self.past(p, step).filter_map(|(at, it)| match it {
-            Fact::GetsPromise(_, promised, reported) if promised == b => Some((at, reported?)),
-            _ => None,
-        });
-        let newest = reports.max_by_key(|(_, (ballot, _))| *ballot);
-        let (first, (old, _)) = newest.filter(|(_, (_, accepted))| *accepted != value)?;
-        let cause = Cause::new(
-            say!(language, "{p} ignored the newest accepted value", "{p} 忽略了最新的已接受值"),
-            say!(
-                language,
-                "A promise reported the value of ballot {old}, the highest so far. {p} had to propose it in ballot {b}, but proposed another.",
-                "有承诺报告了轮次 {old} 的值，这是其中最高的轮次。{p} 本应在轮次 {b} 提出它，却提出了另一个值。"
+        let reports = || {
+            self.past(p, step).filter_map(|(_, it)| match it {
+                Fact::GetsPromise(from, promised, vote) if promised == b => Some((from, vote?)),
+                _ => None,
+            })
+        };
+        let (_, (high, newest)) = reports().max_by_key(|(_, (ballot, _))| *ballot)?;
+        if newest == value {
+            return None;
+        }
+        let [x, y] = [value, newest].map(self.name);
+        let older = reports().find(|(_, (_, reported))| *reported == value);
+        let (title, explanation, wrong_step) = match older {
+            Some((_, (low, _))) => (
+                say!(language, "{p} adopted {x} instead of {y}", "{p} 沿用了 {x}，而不是 {y}"),
+                say!(
+                    language,
+                    "{p} knew of votes for {x} in ballot {low} and for {y} in ballot {high}. It had to adopt the newer one, but took the older.",
+                    "{p} 知道第 {low} 轮有票投给 {x}，第 {high} 轮有票投给 {y}。它本应沿用较新的，却选了较旧的。"
+                ),
+                say!(language, "{p} adopts {x} instead of {y}", "{p} 沿用 {x}，而不是 {y}"),
             ),
-        );
-        let learns = say!(language, "{p} learns of ballot {old}", "{p} 得知轮次 {old}");
-        Some(cause.blame(step, self.proposes(p, b)).show(first, learns))
+            None => (
+                say!(language, "{p} proposed {x} instead of {y}", "{p} 提出了 {x}，而不是 {y}"),
+                say!(
+                    language,
+                    "A promise reported a vote for {y} in ballot {high}, the highest so far. {p} had to propose that value in ballot {b}.",
+                    "有承诺报告了第 {high} 轮投给 {y} 的票，这是其中最高的轮次。{p} 本应在第 {b} 轮提出这个值。"
+                ),
+                say!(language, "{p} proposes {x} instead of {y}", "{p} 提出 {x}，而不是 {y}"),
+            ),
+        };
+        let cause = Cause::new(title, explanation).blame(step, wrong_step);
+        let (voter, vote) = older.or_else(|| reports().find(|(_, it)| *it == (high, newest)))?;
+        Some(match self.past(voter, step).find(|(at, it)| *at > 0 && *it == Fact::Accepts(vote)) {
+            Some((at, _)) => cause.show(at, self.votes(voter, vote)),
+            None => cause,
+        })
     }
 
     fn too_few_promises(&self, (step, p, fact): Record) -> Option<Cause> {
-        let (Fact::Proposes((b, _)), language) = (fact, self.language) else { return None };
+        let (Fact::Proposes((b, value)), language) = (fact, self.language) else { return None };
         let promised = self.past(p, step).filter_map(|(_, it)| match it {
             Fact::GetsPromise(from, promised, _) if promised == b => Some(from),
             _ => None,
@@ -194,7 +259,7 @@ impl Instance<'_> {
                 "{n} 个接受者中只有 {count} 个向它承诺了轮次 {b}。只有多数派才一定会报告已选定的值。"
             ),
         );
-        let mut cause = cause.blame(step, self.proposes(p, b));
+        let mut cause = cause.blame(step, self.proposes(p, (b, value)));
         let stale = self.past(p, step).find_map(|(at, it)| match it {
             Fact::GetsPromise(v, other, _) if at == step && other != b => Some((v, other)),
             _ => None,
@@ -211,18 +276,17 @@ impl Instance<'_> {
 
     fn too_few_votes(&self, (step, p, fact): Record) -> Option<Cause> {
         let (Fact::Decides(value), language) = (fact, self.language) else { return None };
-        let so_far = || self.facts.iter().filter(|(at, ..)| *at <= step);
-        let is_chosen = so_far().any(|(.., vote)| {
-            matches!(vote, Fact::Accepts((_, accepted)) if *accepted == value)
-                && self.is_majority(so_far().filter(|it| it.2 == *vote).map(|it| it.1).collect())
+        let is_chosen = self.facts.iter().any(|(.., vote)| {
+            matches!(*vote, Fact::Accepts(it) if it.1 == value && self.is_chosen(it, step))
         });
         if is_chosen {
             return None;
         }
+        let x = (self.name)(value);
         let explanation = say!(
             language,
-            "No majority had accepted that value in one ballot, so another value could be chosen.",
-            "并没有多数派在同一轮次接受这个值，所以另一个值也能被选定。"
+            "No majority had voted for {x} in one ballot, so another value could be chosen.",
+            "并没有多数派在同一轮投票给 {x}，所以另一个值也能被选定。"
         );
         let votes = || self.past(p, step).filter(|(_, it)| matches!(it, Fact::GetsVote(..)));
         let last = votes().find(|(at, _)| *at == step).map(|(_, vote)| vote);
@@ -233,10 +297,10 @@ impl Instance<'_> {
             )
             .blame(first, say!(language, "{p} counts {v}'s vote", "{p} 计入 {v} 的票")),
             _ => Cause::new(
-                say!(language, "{p} decided a value that was not chosen", "{p} 决定了未被选定的值"),
+                say!(language, "{p} decided {x}, which was not chosen", "{p} 决定了未被选定的 {x}"),
                 explanation,
             ),
         };
-        Some(cause.blame(step, say!(language, "{p} decides too early", "{p} 过早做出决定")))
+        Some(cause.blame(step, say!(language, "{p} decides {x} too early", "{p} 过早决定 {x}")))
     }
 }

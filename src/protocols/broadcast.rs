@@ -10,11 +10,12 @@
 //! * **Integrity**: a message is delivered at most once, and only if it was broadcast.
 //! * **Total order**: all servers deliver the same messages in the same order.
 
-use crate::blocks::BlockList;
+use crate::common_order::CommonOrder;
+use crate::progress::{LogReplica, current_leader, describe_missing_leader};
 use crate::service::{Client, Request, StateMachine};
 use bivalent_engine::check::{
-    Invariant, Monitor, PropertyVerdict, VerdictStatus, batched_always_eventually_monitor,
-    invariant_monitor,
+    Invariant, Liveness, Monitor, PropertyVerdict, VerdictStatus, always_eventually_monitor,
+    invariant_monitor, with_blocking_faults,
 };
 use bivalent_engine::sim::{
     GlobalState, LocalState, Process, ProcessId, ProcessSet, ProcessStatus, digest_of,
@@ -45,9 +46,8 @@ pub trait AtomicBroadcast: Process {
     /// True if `message` may give its receiver a log entry at `index`.
     fn carries(message: &Self::Message, index: u32) -> bool;
 
-    /// True if too few servers are left for any leader to execute another entry or to answer a client.
-    ///
-    /// May assume that no message of a permanently crashed server is in flight.
+    /// True if too few servers are left for any leader to execute another entry or to answer a
+    /// client, even with the replies that crashed servers have already sent.
     fn lacks_quorum(all: &dyn GlobalState<Self>) -> bool;
 
     /// True if server `p` may still execute the log entry at `index` although no quorum is left.
@@ -80,26 +80,38 @@ pub const NO_QUORUM: Phrase = phrase!(
 );
 
 /// Returns the monitors for validity, agreement and integrity. They require servers with clients.
-pub fn broadcast_monitors<P: AtomicBroadcast>() -> [Box<dyn Monitor<P>>; 3] {
+pub(crate) fn broadcast_monitors<P: AtomicBroadcast + LogReplica>() -> [Box<dyn Monitor<P>>; 3] {
     let is_answered = |it: LocalState<'_, P>| it.process.client().operation.is_none();
     [
-        batched_always_eventually_monitor(
-            VALIDITY,
-            phrase!("validity", "有效性"),
-            is_answered,
-            unanswered,
-        ),
+        always_eventually_monitor(Liveness {
+            name: VALIDITY,
+            title: phrase!("validity", "有效性"),
+            predicate: is_answered,
+            obstacles: unanswered,
+            missing: describe_missing_reply,
+        }),
         Box::new(Agreement::default()),
         invariant_monitor::<P, Integrity>(),
     ]
 }
 
+fn describe_missing_reply<P: LogReplica>(
+    all: &dyn GlobalState<P>,
+    _: ProcessSet,
+    language: Language,
+) -> String {
+    let Some(leader) = current_leader(all) else { return describe_missing_leader(all, language) };
+    let clause = say!(
+        language,
+        "a client waits for the reply of the leader {leader}, which needs a quorum",
+        "客户端在等待领导者 {leader} 的答复，而这需要多数派的确认"
+    );
+    with_blocking_faults(all, clause, leader, all.ids().collect(), language)
+}
+
 /// True if nothing new can ever be committed.
 fn is_stalled<P: AtomicBroadcast>(all: &dyn GlobalState<P>) -> bool {
-    let left = all.surviving();
-    left.len() < all.processes()
-        && P::lacks_quorum(all)
-        && all.messages().all(|(_, one)| left.contains(one.id.from) || !left.contains(one.to))
+    all.surviving().len() < all.processes() && P::lacks_quorum(all)
 }
 
 /// Returns the waiting clients that can never get a reply, each with the reason.
@@ -118,16 +130,14 @@ fn unanswered<P: AtomicBroadcast>(
 /// The invariant that no two servers execute different entries at the same log index.
 #[derive(Clone, Debug)]
 pub struct TotalOrder<E> {
-    /// The first execution seen at each index, as (entry, server, step). Index 1 is at position 0.
-    /// `None` if the entry was not seen.
-    applied: BlockList<Option<(E, ProcessId, u32)>>,
+    applied: CommonOrder<E>,
     /// The highest index that each server has executed since it last started.
     last_applied: BTreeMap<ProcessId, u32>,
 }
 
 impl<E> Default for TotalOrder<E> {
     fn default() -> Self {
-        Self { applied: BlockList::default(), last_applied: BTreeMap::new() }
+        Self { applied: CommonOrder::default(), last_applied: BTreeMap::new() }
     }
 }
 
@@ -148,15 +158,12 @@ where
     ) -> Option<Self::Violation> {
         let delivered = state.process.delivered();
         let before = self.last_applied.insert(p, delivered).unwrap_or(0);
-        (before + 1..=delivered).find_map(|index| {
-            let entry = state.process.entry(index);
-            let Some(applied) = self.applied.get(index as usize - 1) else {
-                self.applied.push(entry.map(|entry| (entry, p, step)));
-                return None;
-            };
-            let (known, q, then) = (*applied)?;
-            entry.is_some_and(|entry| known != entry).then_some((index, (q, then), (p, step)))
-        })
+        for index in before + 1..=delivered {
+            if let Some(entry) = state.process.entry(index) {
+                self.applied.record(index, (p, step), entry, ());
+            }
+        }
+        self.applied.divergence().map(|it| (it.position, it.earlier.by[0], it.later.by[0]))
     }
 
     fn describe(
@@ -176,8 +183,7 @@ where
     }
 
     fn fingerprint(&self) -> u128 {
-        let applied = self.applied.iter().map(|it| it.map(|(entry, ..)| entry));
-        digest_of(&(applied.collect::<Vec<_>>(), &self.last_applied))
+        digest_of(&(self.applied.fingerprint(), &self.last_applied))
     }
 }
 

@@ -6,9 +6,6 @@ use bivalent_wire::words::Phrase;
 /// The label of the option that runs the protocol without an injected bug.
 pub const NO_BUG: Phrase = phrase!("none, as in the paper", "无，与论文一致");
 
-/// The heading of the scenarios in which the protocol has an injected bug.
-pub const INJECTED_BUGS_HEADING: Phrase = phrase!("Injected bugs", "注入的缺陷");
-
 /// The label of the timer that starts a client's next operation.
 pub const NEXT_OPERATION_TIMER: Phrase = phrase!("next operation", "下一次操作");
 

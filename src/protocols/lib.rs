@@ -2,7 +2,7 @@
 //!
 //! To add a protocol, add a folder, a `mod` line and a line in the registry below. The gallery, URL
 //! parsing, parameter sweeps, determinism tests and the browser smoke test all iterate over this
-//! list. For a fast first load, also add it to a small engine (`src/web/engines`, `www/engines.js`).
+//! list, and so do the browser's small engines.
 //! Code shared by several protocols is in the files next to the folders.
 #![deny(clippy::float_arithmetic)]
 
@@ -15,8 +15,11 @@ mod blocks;
 pub mod broadcast;
 pub mod chandra_toueg;
 pub mod chord;
+mod chosen;
 pub mod commit;
+mod common_order;
 mod consensus_text;
+pub mod content;
 pub mod diagram;
 pub mod dls;
 pub mod events;
@@ -38,6 +41,7 @@ pub mod paxos;
 pub mod pbft;
 pub mod peers;
 pub mod physical_clocks;
+mod picture;
 pub mod primary_backup;
 mod progress;
 pub mod proposals;
@@ -46,27 +50,31 @@ mod reasons;
 pub mod register;
 pub mod ring;
 mod roles;
+mod rounds;
 pub mod service;
 pub mod total_order;
+mod versions;
 
 use any::{
     BufferedProcess, Downcast, ErasedMonitor, Inline, PROTOCOL_MISMATCH, TypedState,
-    define_any_process, define_any_protocol, downcast_trace, erased_enum,
+    define_any_process, define_any_protocol, downcast_step, downcast_trace, erased_enum,
 };
 use bivalent_engine::check::{Monitor, Value};
 use bivalent_engine::run::{
     BuiltInScenario, InputError, InputSpec, MessageComplexity, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, Scenario,
 };
-use bivalent_engine::run::{Captions, Cause, IdSpace, KeyRef, Trace};
+use bivalent_engine::run::{Cause, IdSpace, KeyRef, Step, Trace};
 use bivalent_engine::sim::{
     Context, Effect, Effects, ForgeError, GlobalState, LocalClock, MessageField, Process,
     ProcessId, ProcessSet,
 };
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ProgramView, ReplicatedLogView, SummaryView};
-pub use part::Part;
+use bivalent_wire::{
+    ArrowLabel, EventLabel, GridView, ProgramView, ReplicatedLogView, SummaryView,
+};
+pub use part::{Part, SmallEngine};
 use part::{define_parts, linked};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -75,39 +83,39 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 macro_rules! registry {
-    ($($module:ident::$Protocol:ident $Message:ident $Stable:ident,)*) => {
+    ($($module:ident::$Protocol:ident $Message:ident $Stable:ident $($Engine:ident)?,)*) => {
         define_any_process! { $($module::$Protocol $Message $Stable,)* }
         define_any_protocol! { $($module::$Protocol,)* }
-        define_parts! { $($module,)* }
+        define_parts! { $($module $($Engine)?,)* }
     };
 }
 
 // Each protocol, with the storage of its messages and persistent state: types over 40 bytes go
-// behind an `Arc`.
+// behind an `Arc`. The last word is its `SmallEngine`; without one, it needs the full engine.
 registry! {
-    paxos::Paxos Inline Inline,
-    raft::Raft Arc Inline,
-    multi_paxos::MultiPaxos Arc Inline,
-    lamport_clocks::LamportClocks Inline Inline,
-    mutual_exclusion::MutualExclusion Arc Inline,
-    total_order::TotalOrder Inline Inline,
-    physical_clocks::PhysicalClocks Inline Inline,
-    diagram::Diagram Inline Inline,
-    attempts::Attempts Inline Arc,
-    commit::TwoPhaseCommit Inline Inline,
-    ring::Ring Inline Inline,
-    initially_dead::InitiallyDead Arc Arc,
-    ben_or::BenOr Inline Arc,
-    chandra_toueg::ChandraToueg Inline Arc,
-    dls::Dls Arc Arc,
-    pbft::Pbft Arc Inline,
-    register::Register Inline Inline,
-    primary_backup::PrimaryBackup Inline Inline,
-    memory::BitFlips Inline Inline,
-    chord::Chord Inline Inline,
-    pastry::Pastry Arc Inline,
-    one_hop::OneHop Arc Inline,
-    kademlia::Kademlia Arc Inline,
+    paxos::Paxos Inline Inline Paxos,
+    raft::Raft Arc Inline Raft,
+    multi_paxos::MultiPaxos Arc Inline Raft,
+    lamport_clocks::LamportClocks Inline Inline Others,
+    mutual_exclusion::MutualExclusion Arc Inline Others,
+    total_order::TotalOrder Inline Inline Others,
+    physical_clocks::PhysicalClocks Inline Inline Others,
+    diagram::Diagram Inline Inline Others,
+    attempts::Attempts Inline Arc Paxos,
+    commit::TwoPhaseCommit Inline Inline Others,
+    ring::Ring Inline Inline Others,
+    initially_dead::InitiallyDead Arc Arc Others,
+    ben_or::BenOr Inline Arc Others,
+    chandra_toueg::ChandraToueg Inline Arc Others,
+    dls::Dls Arc Arc Others,
+    pbft::Pbft Arc Inline Pbft,
+    register::Register Inline Inline Stores,
+    primary_backup::PrimaryBackup Inline Inline Stores,
+    memory::BitFlips Inline Inline Others,
+    chord::Chord Inline Inline Chord,
+    pastry::Pastry Arc Inline Pastry,
+    one_hop::OneHop Arc Inline Pastry,
+    kademlia::Kademlia Arc Inline Chord,
     own::Own Arc Inline,
 }
 

@@ -5,9 +5,10 @@
 //! and is buffered if it arrives early. Lost messages are not retransmitted, so a loss blocks the
 //! receiver forever but never violates safety.
 
+use bivalent_engine::check::with_blocking_faults;
 use bivalent_engine::sim::{Effects, GlobalState, Process, ProcessId, ProcessSet};
-use bivalent_wire::phrase;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 use std::fmt;
 
@@ -174,16 +175,32 @@ pub fn unreliable_senders<P: FifoProcess>(all: &dyn GlobalState<P>) -> ProcessSe
     all.ids().filter(|q| looks_for_losses || is_gone(q)).collect()
 }
 
-/// Returns, for each process, the senders whose next deliverable message is in flight.
-pub fn senders_in_flight<P: FifoProcess>(all: &dyn GlobalState<P>) -> Vec<ProcessSet> {
-    let mut coming = vec![ProcessSet::default(); all.processes() as usize];
+/// The channels into one process.
+#[derive(Clone, Default)]
+pub struct Inbound {
+    /// The senders whose next deliverable message is in flight.
+    coming: ProcessSet,
+    /// The number of new messages in flight from each sender, without duplicates.
+    counts: BTreeMap<ProcessId, u32>,
+}
+
+/// Returns the channels into each process.
+pub fn inbound_channels<P: FifoProcess>(all: &dyn GlobalState<P>) -> Vec<Inbound> {
+    let mut channels = vec![Inbound::default(); all.processes() as usize];
     for (_, it) in all.messages() {
+        let (from, sequence) = (it.id.from, it.message.sequence);
         let peer = all.state_of(it.to).process.peer();
-        if !peer.is_fifo || it.message.sequence == peer.received[it.id.from.0 as usize] + 1 {
-            coming[it.to.0 as usize].insert(it.id.from);
+        let inbound = &mut channels[it.to.0 as usize];
+        let received = peer.received[from.0 as usize];
+        if !peer.is_fifo || sequence == received + 1 {
+            inbound.coming.insert(from);
+        }
+        let is_new = || sequence > received && !peer.buffered.contains_key(&(from, sequence));
+        if all.processes() <= MAX_PROCESSES_FOR_SCAN && it.id.copy == 0 && is_new() {
+            *inbound.counts.entry(from).or_default() += 1;
         }
     }
-    coming
+    channels
 }
 
 /// Returns, in order, the messages from `q` that `p` will process if all in-flight messages arrive.
@@ -203,11 +220,11 @@ fn last_messages<P: FifoProcess>(
 }
 
 /// Returns the reason why `p` can never get the message that it needs from `q`, or `None` if it
-/// still can. `coming` is the entry of `p` in [`senders_in_flight`]. `is_enough` decides whether
-/// the last messages of a crashed `q` suffice.
+/// still can. `inbound` is the entry of `p` in [`inbound_channels`]. `is_enough` decides whether
+/// the last messages before a crash of `q`, or before a lost one, suffice.
 pub fn blocked_reason<P: FifoProcess>(
     all: &dyn GlobalState<P>,
-    (p, coming): (ProcessId, ProcessSet),
+    (p, inbound): (ProcessId, &Inbound),
     q: ProcessId,
     is_enough: impl Fn(&[Message<P::Body>]) -> bool,
 ) -> Option<Phrase> {
@@ -215,10 +232,17 @@ pub fn blocked_reason<P: FifoProcess>(
     let sender = all.state_of(q);
     let theirs = sender.process.peer();
     let is_gone = sender.status.is_down() || theirs.has_restarted;
-    if coming.contains(q) {
+    let undelivered = theirs.sent[p.0 as usize].saturating_sub(mine.received[q.0 as usize]);
+    if inbound.coming.contains(q) {
+        let buffered = mine.buffered.range((q, 0)..=(q, u32::MAX)).count() as u32;
+        let may_have_gap = inbound.counts.get(&q).unwrap_or(&0) + buffered < undelivered;
         // Collecting the last messages of a process takes another scan of all messages.
-        let is_readable = is_gone && mine.is_fifo && all.processes() <= MAX_PROCESSES_FOR_SCAN;
-        if !is_readable || is_enough(&last_messages(all, p, q)) {
+        if !((is_gone || may_have_gap) && mine.is_fifo && all.processes() <= MAX_PROCESSES_FOR_SCAN)
+        {
+            return None;
+        }
+        let last = last_messages(all, p, q);
+        if is_enough(&last) || !is_gone && last.len() as u32 >= undelivered {
             return None;
         }
     }
@@ -228,9 +252,37 @@ pub fn blocked_reason<P: FifoProcess>(
             "它要等所有进程的消息，而有进程已经崩溃"
         ));
     }
-    let is_lost = mine.is_fifo && theirs.sent[p.0 as usize] > mine.received[q.0 as usize];
+    let is_lost = mine.is_fifo && undelivered > 0;
     is_lost.then_some(phrase!(
         "a message to it was lost and is never retransmitted",
         "发给它的一条消息丢失了，而且不会重传"
     ))
+}
+
+/// The maximum number of processes whose waits a reason describes.
+const MAX_LISTED_WAITS: usize = 3;
+
+/// Describes what the first waiting processes lack. `wait` returns a clause about one of them, and
+/// the processes that it waits for.
+pub fn describe_waits<P: Process>(
+    all: &dyn GlobalState<P>,
+    waiting: ProcessSet,
+    language: Language,
+    wait: impl Fn(ProcessId) -> (String, ProcessSet),
+) -> String {
+    let clauses = waiting.iter().take(MAX_LISTED_WAITS).map(|p| {
+        let (clause, awaited) = wait(p);
+        with_blocking_faults(all, clause, p, awaited, language)
+    });
+    clauses.collect::<Vec<_>>().join(&say!(language, "; ", "；"))
+}
+
+/// Says that `p` waits until no earlier message can come from `unheard`.
+pub fn describe_unheard(p: ProcessId, unheard: ProcessSet, language: Language) -> String {
+    let who = list(language, unheard.iter());
+    say!(
+        language,
+        "{p} waits for a later timestamp from {who}",
+        "{p} 在等待 {who} 发来更晚的时间戳"
+    )
 }

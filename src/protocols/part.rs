@@ -39,6 +39,19 @@ impl Part {
     }
 }
 
+/// A group of protocols that the browser downloads together. Each has an entry point of the same
+/// name in `src/web/engines`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SmallEngine {
+    Paxos,
+    Raft,
+    Pbft,
+    Stores,
+    Others,
+    Chord,
+    Pastry,
+}
+
 #[cold]
 fn not_linked() -> ! {
     panic!("this engine lacks a part that it uses")
@@ -52,7 +65,7 @@ macro_rules! linked {
 }
 
 macro_rules! define_parts {
-    ($($module:ident,)*) => {
+    ($($module:ident $($Engine:ident)?,)*) => {
         /// The [`Part`] of each protocol.
         pub mod parts {
             $(pub mod $module {
@@ -66,6 +79,17 @@ macro_rules! define_parts {
                 ID_SPACES.link();
                 $($module::PART.link();)*
             }
+
+            /// Links the protocols of a small engine. The argument must be a constant.
+            #[inline(always)]
+            pub fn link(engine: crate::SmallEngine) {
+                if matches!(engine, crate::SmallEngine::Chord | crate::SmallEngine::Pastry) {
+                    ID_SPACES.link();
+                }
+                $($(if matches!(engine, crate::SmallEngine::$Engine) {
+                    $module::PART.link();
+                })?)*
+            }
         }
 
         impl AnyProtocol {
@@ -74,6 +98,12 @@ macro_rules! define_parts {
             pub fn linked() -> impl Iterator<Item = Self> {
                 let flags = [$(parts::$module::PART.is_linked(),)*];
                 Self::ALL.iter().copied().filter(move |one| flags[*one as usize])
+            }
+
+            /// Returns the small engine that contains the protocol, if any does.
+            pub fn small_engine(self) -> Option<SmallEngine> {
+                let engines: &[&[SmallEngine]] = &[$(&[$(SmallEngine::$Engine)?],)*];
+                engines[self as usize].first().copied()
             }
         }
     };

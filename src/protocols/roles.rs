@@ -1,21 +1,53 @@
 //! The roles that several protocols share.
 
-use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{RoleKind, RoleView, phrase};
+use bivalent_engine::run::{Role, Standing};
+use bivalent_wire::RoleKind::{Candidate, Follower, Leader};
+use bivalent_wire::phrase;
 
-/// Returns a leader's role titled `titles[0]`, or else a follower's role titled `titles[1]`.
-pub fn leader_or_not(leads: bool, titles: [Phrase; 2], language: Language) -> RoleView {
-    match leads {
-        true => RoleView::new(RoleKind::Leader, titles[0], language),
-        false => RoleView::new(RoleKind::Follower, titles[1], language),
-    }
+/// Returns the first of two roles for a process that leads, and otherwise the second.
+pub fn leader_or_not(leads: bool, [leader, other]: &'static [Role; 2]) -> Standing {
+    Standing::of_role(if leads { leader } else { other })
 }
 
-pub const LEADER: [Phrase; 2] = [phrase!("leader", "领导者"), phrase!("follower", "跟随者")];
-pub const PRIMARY: [Phrase; 2] = [phrase!("primary", "主节点"), phrase!("backup", "备份节点")];
-pub const COORDINATOR: [Phrase; 2] =
-    [phrase!("coordinator", "协调者"), phrase!("participant", "参与者")];
+pub const LEADER: [Role; 2] = [
+    Role::new(
+        Leader,
+        phrase!("leader", "领导者"),
+        phrase!("becomes leader of {}", "成为{}的领导者"),
+    )
+    .with_left(phrase!("steps down as leader", "不再是领导者")),
+    Role::new(Follower, phrase!("follower", "跟随者"), phrase!("becomes a follower", "成为跟随者")),
+];
 
-pub fn candidate(language: Language) -> RoleView {
-    RoleView::new(RoleKind::Candidate, phrase!("candidate", "候选人"), language)
-}
+pub const CANDIDATE: Role = Role::new(
+    Candidate,
+    phrase!("candidate", "候选人"),
+    phrase!("becomes a candidate", "成为候选人"),
+);
+
+pub const PRIMARY: [Role; 2] = [
+    Role::new(
+        Leader,
+        phrase!("primary", "主节点"),
+        phrase!("enters {} as primary", "作为主节点进入{}"),
+    )
+    .with_left(phrase!("steps down as primary", "不再是主节点")),
+    Role::new(
+        Follower,
+        phrase!("backup", "备份节点"),
+        phrase!("enters {} as a backup", "作为备份节点进入{}"),
+    ),
+];
+
+pub const COORDINATOR: [Role; 2] = [
+    Role::new(
+        Leader,
+        phrase!("coordinator", "协调者"),
+        phrase!("becomes coordinator in {}", "在{}成为协调者"),
+    ),
+    Role::new(
+        Follower,
+        phrase!("participant", "参与者"),
+        phrase!("stops coordinating", "不再担任协调者"),
+    ),
+];

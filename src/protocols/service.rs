@@ -14,7 +14,7 @@ use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
 /// A client request. Retries use the same serial number.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Request {
     pub client: ProcessId,
     /// The client's serial number for this request, starting at 1.
@@ -113,16 +113,13 @@ impl ServerOutput {
 
     pub fn describe(&self, language: Language) -> Option<String> {
         Some(match self {
-            Self::Corrected => return None,
-            Self::BecameLeader(term) => {
-                say!(language, "becomes leader of term {term}", "成为任期 {term} 的领导者")
-            }
+            Self::BecameLeader(_) | Self::Corrected => return None,
             Self::Applied(index, _) => {
                 say!(language, "applies its log up to index {index}", "把日志执行到索引 {index}")
             }
             Self::Client(output) => {
                 let description = output.describe(language);
-                say!(language, "its client {description}", "它的客户端{description}")
+                say!(language, "{description} as a client", "作为客户端{description}")
             }
         })
     }

@@ -3,6 +3,7 @@
 //! The format is defined in `src/playground/export/animation.rs`.
 
 use crate::encoder::{GifEncoder, GifImage};
+use crate::selection::FrameSelection;
 use std::error::Error;
 use std::ops::Range;
 
@@ -13,6 +14,8 @@ const COVER_DURATION: u32 = 20;
 pub struct Animation<'a> {
     /// The duration of each frame, in milliseconds.
     pub durations: Vec<u32>,
+    /// The frames at which a caption appears.
+    pub stops: Vec<usize>,
     /// The lines of markup, each with the frames that contain it.
     lines: Vec<(Range<usize>, &'a str)>,
 }
@@ -20,11 +23,14 @@ pub struct Animation<'a> {
 impl<'a> Animation<'a> {
     /// Parses an animated SVG export. Returns `None` for any other text.
     pub fn parse(svg: &'a str) -> Option<Self> {
-        let (_, durations) = svg.lines().next()?.split_once(" data-durations=\"")?;
-        let durations = durations.split('"').next()?.split(' ').map(|it| it.parse().ok());
+        let root = svg.lines().next()?;
+        let attribute = |name: &str| root.split_once(&format!(" {name}=\""))?.1.split('"').next();
+        let durations = attribute("data-durations")?.split(' ').map(|it| it.parse().ok());
+        let stops = attribute("data-stops").unwrap_or_default().split(' ');
+        let stops = stops.filter_map(|stop| stop.parse().ok()).collect();
         let lines = svg.lines().filter(|line| !line.starts_with("<style>"));
         let lines = lines.map(|line| animated_group(line).unwrap_or((0..usize::MAX, line)));
-        Some(Self { durations: durations.collect::<Option<_>>()?, lines: lines.collect() })
+        Some(Self { durations: durations.collect::<Option<_>>()?, stops, lines: lines.collect() })
     }
 
     /// Returns one frame as a still SVG.
@@ -42,8 +48,8 @@ fn animated_group(line: &str) -> Option<(Range<usize>, &str)> {
     Some((start.parse().ok()?..end.parse().ok()?, content))
 }
 
-/// Converts an animated SVG export to a GIF. `progress` receives the number of finished frames and
-/// the number of all frames.
+/// Converts an animated SVG export to a GIF, and merges steps if it would be too long or too large.
+/// `progress` receives the number of finished frames and the number of all frames.
 ///
 /// # Errors
 /// Returns an error if `svg` is not such an export or is too large.
@@ -62,9 +68,41 @@ pub fn encode_gif(
     // Thumbnails and paused GIFs show the first frame, and a run starts empty. So the last frame
     // also comes first, which is not noticeable in a loop.
     encoder.add_frame(&animation.frame(count - 1), COVER_DURATION)?;
+    let mut selection = FrameSelection::new(count, &animation.stops);
     for (index, duration) in animation.durations.iter().enumerate() {
-        encoder.add_frame(&animation.frame(index), *duration)?;
+        match selection.keeps(index, &encoder.sizes()) {
+            true => encoder.add_frame(&animation.frame(index), *duration)?,
+            false => encoder.merge_frame(*duration),
+        }
         progress(index + 1, count);
     }
     encoder.finish()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn merged_steps_keep_the_duration_and_the_stops() {
+        let frame = |index: usize| {
+            let (x, y) = (index % 20 * 2, index / 20 * 2);
+            format!("<g class=\"f{index}-400\"><path d=\"M{x} {y}h2v2h-2z\"/></g>\n")
+        };
+        let duration = |index: usize| if index % 50 == 7 { "5000" } else { "100" };
+        let svg = format!(
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"40\" height=\"40\" \
+             data-durations=\"{}\" data-stops=\"7 57 107 157 207 257 307 357\">\n\
+             <path fill=\"#fff\" d=\"M0 0H40V40H0z\"/>\n{}</svg>\n",
+            (0..400).map(duration).collect::<Vec<_>>().join(" "),
+            (0..400).map(frame).collect::<String>()
+        );
+        assert_eq!(Animation::parse(&svg).unwrap().stops.len(), 8);
+        let image = encode_gif(&svg, &mut |_, _| {}).unwrap();
+        let frames = gif::DecodeOptions::new().read_info(&image.gif[..]).unwrap().into_iter();
+        let delays: Vec<u32> = frames.map(|frame| frame.unwrap().delay.into()).collect();
+        assert!((290..300).contains(&delays.len()) && !image.exceeds_limits());
+        assert_eq!((image.frames, image.merged), (delays.len(), 401 - delays.len()));
+        assert_eq!(delays.iter().sum::<u32>() * 10, COVER_DURATION + 392 * 100 + 8 * 5000);
+    }
 }

@@ -4,6 +4,7 @@
 //! pixels transparent. Memory holds the last two frames and the compressed output.
 
 use crate::palette::{Palette, Rgb, TRANSPARENT};
+use crate::selection::{BYTE_LIMIT, FRAME_LIMIT};
 use crate::{OPTIONS, RgbImage, TOO_LARGE, find_missing_glyphs, render_tiles};
 use gif::{Encoder, Frame, Repeat};
 use resvg::usvg::Tree;
@@ -24,6 +25,16 @@ pub struct GifImage {
     pub gif: Vec<u8>,
     /// The characters that the font lacks, each listed once. They are drawn as boxes.
     pub missing: String,
+    pub frames: usize,
+    /// The number of steps that have no frame of their own.
+    pub merged: usize,
+}
+
+impl GifImage {
+    /// True if the file has too many frames or bytes for some sites.
+    pub fn exceeds_limits(&self) -> bool {
+        self.frames >= FRAME_LIMIT || self.gif.len() >= BYTE_LIMIT
+    }
 }
 
 /// Builds a GIF frame by frame.
@@ -34,6 +45,7 @@ pub struct GifEncoder {
     /// The frames so far, already compressed. They are written once the palette is complete.
     frames: Vec<Frame<'static>>,
     missing: Vec<String>,
+    merged: usize,
 }
 
 impl GifEncoder {
@@ -44,17 +56,33 @@ impl GifEncoder {
     /// if the file would exceed 50 MB.
     pub fn add_frame(&mut self, svg: &str, milliseconds: u32) -> Result<(), Box<dyn Error>> {
         let image = self.render(svg)?;
-        let delay = u16::try_from(milliseconds / 10).unwrap_or(u16::MAX).max(MIN_DELAY);
-        match (self.changes(&image), self.frames.last_mut()) {
-            (Some(frame), _) => self.frames.push(Frame { delay, ..frame }),
-            (None, Some(last)) => last.delay = last.delay.saturating_add(delay),
-            (None, None) => {}
-        }
+        let changes = self.changes(&image);
+        self.frames.extend(changes);
+        self.prolong(milliseconds);
         self.previous = Some(image);
-        if self.frames.iter().map(|frame| frame.buffer.len()).sum::<usize>() > MAX_BYTES {
+        if self.sizes().iter().sum::<usize>() > MAX_BYTES {
             return Err("it would be larger than 50 MB".into());
         }
         Ok(())
+    }
+
+    /// Leaves out a frame, and shows the previous one for its duration.
+    pub fn merge_frame(&mut self, milliseconds: u32) {
+        self.merged += 1;
+        self.prolong(milliseconds);
+    }
+
+    fn prolong(&mut self, milliseconds: u32) {
+        let delay = u16::try_from(milliseconds / 10).unwrap_or(u16::MAX).max(MIN_DELAY);
+        if let Some(last) = self.frames.last_mut() {
+            last.delay = last.delay.saturating_add(delay);
+        }
+    }
+
+    /// Returns the number of bytes that each frame takes in the file.
+    pub fn sizes(&self) -> Vec<usize> {
+        // A frame has a header, and a length before every 255 bytes.
+        self.frames.iter().map(|frame| 24 + frame.buffer.len() + frame.buffer.len() / 255).collect()
     }
 
     /// Returns the file, which loops forever.
@@ -69,7 +97,8 @@ impl GifEncoder {
         for frame in &self.frames {
             encoder.write_lzw_pre_encoded_frame(frame)?;
         }
-        Ok(GifImage { gif: encoder.into_inner()?, missing: self.missing.concat() })
+        let (frames, merged) = (self.frames.len(), self.merged);
+        Ok(GifImage { gif: encoder.into_inner()?, missing: self.missing.concat(), frames, merged })
     }
 
     fn render(&mut self, svg: &str) -> Result<RgbImage, Box<dyn Error>> {

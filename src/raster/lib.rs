@@ -12,6 +12,7 @@
 mod animation;
 mod encoder;
 mod palette;
+mod selection;
 
 pub use animation::{Animation, encode_gif};
 pub use encoder::GifImage;

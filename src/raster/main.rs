@@ -43,7 +43,8 @@ pub fn rasterize(svg: &str, scale: f32) -> Result<PngImage, JsError> {
 }
 
 /// Converts an animated SVG export to a GIF, and calls `progress` with the percentage done. Returns
-/// the file's bytes and the characters that the font lacks.
+/// the file's bytes, the characters that the font lacks, the numbers of frames and of merged steps,
+/// and whether the file exceeds the limits of some sites.
 ///
 /// # Errors
 /// Returns an error if `svg` is invalid or too large.
@@ -53,7 +54,9 @@ pub fn gif(svg: &str, progress: &Progress) -> Result<Vec<JsValue>, JsError> {
         progress.call(JsValue::NULL, done * 100 / total);
     });
     let image = image.map_err(|error| JsError::new(&error.to_string()))?;
-    Ok(vec![image.gif.into(), image.missing.into()])
+    let exceeds_limits = image.exceeds_limits();
+    let (frames, merged) = (image.frames.into(), image.merged.into());
+    Ok(vec![image.gif.into(), image.missing.into(), frames, merged, exceeds_limits.into()])
 }
 
 fn main() {}

@@ -57,6 +57,9 @@ impl LocalizedError for RunFileError {
             RunFileError::NotARun => {
                 "这不是 Bivalent 的运行文件：缺少 \"format\": \"bivalent-run\"".to_owned()
             }
+            RunFileError::Version(0) => {
+                "`version` 必须是从 1 开始的整数，例如 `\"version\": 1`".to_owned()
+            }
             RunFileError::Version(version) => {
                 format!("此文件的版本是 {version}，而本页面读取版本 1：请重新加载页面")
             }

@@ -71,8 +71,8 @@ pub enum RunFileError {
     /// The file is JSON but not an exported run.
     #[error("this is not a Bivalent run: `\"format\": \"{FORMAT}\"` is missing")]
     NotARun,
-    /// The file has an unsupported format version.
-    #[error("this file has version {0}; this page reads version {VERSION}: reload the page")]
+    /// The file has an unsupported format version; 0 if `version` is missing or no whole number.
+    #[error("{}", describe_version(*.0))]
     Version(u64),
     /// A field has the wrong type.
     #[error("in `scenario`, line {line}, column {column}: {what}")]
@@ -83,6 +83,15 @@ pub enum RunFileError {
     /// The file is in another recognized format, and is not an exported run.
     #[error("{0}")]
     OtherKind(FileKind),
+}
+
+fn describe_version(version: u64) -> String {
+    match version {
+        0 => format!("`version` must be a whole number from 1, as in `\"version\": {VERSION}`"),
+        _ => format!(
+            "this file has version {version}; this page reads version {VERSION}: reload the page"
+        ),
+    }
 }
 
 /// A scenario as it is stored in a file.
@@ -102,7 +111,7 @@ struct ScenarioJson {
 #[derive(Deserialize)]
 struct FileHeader {
     format: Option<serde_json::Value>,
-    version: Option<u64>,
+    version: Option<serde_json::Value>,
 }
 
 #[derive(Deserialize)]
@@ -222,8 +231,9 @@ fn read(text: &str) -> Result<Link, RunFileError> {
     if head.format != Some(FORMAT.into()) {
         return Err(RunFileError::NotARun);
     }
-    if head.version != Some(VERSION) {
-        return Err(RunFileError::Version(head.version.unwrap_or(0)));
+    let version = head.version.as_ref().and_then(serde_json::Value::as_u64).unwrap_or(0);
+    if version != VERSION {
+        return Err(RunFileError::Version(version));
     }
     let body: FileBody = serde_json::from_str(text).map_err(|error| RunFileError::Form {
         what: error.to_string().split(" at line ").next().unwrap_or_default().to_owned(),

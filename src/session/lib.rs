@@ -9,6 +9,7 @@ mod event_counts;
 mod explain;
 mod file;
 mod link;
+mod lookup;
 mod overlay;
 mod rounds;
 mod run;

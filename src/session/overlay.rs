@@ -1,16 +1,12 @@
 //! The identifier space of an overlay that runs on the common engine: its view, and changes to its nodes.
 
 use crate::OpenRun;
-use bivalent_engine::run::{
-    IdSpace, InputSpec, LoggedEffect, Protocol, ProtocolText, RunError, Scenario,
-};
-use bivalent_engine::sim::{Action, Event, Process, ProcessId};
+use bivalent_engine::run::{BranchCause, IdSpace, Protocol, ProtocolText, RunError, Scenario};
+use bivalent_engine::sim::ProcessId;
 use bivalent_protocols::parts::ID_SPACES;
-use bivalent_wire::identifiers::{IdSpaceView, LookupTrace};
+use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::words::Language;
-
-/// The number of steps after its request for which a lookup is shown.
-const MAX_LOOKUP_STEPS: u32 = 5000;
+use std::iter::successors;
 
 impl OpenRun {
     /// Returns the identifiers of the nodes, if the protocol is an overlay. It is inlined so that
@@ -30,58 +26,31 @@ impl OpenRun {
 
     pub(crate) fn overlay_view(&self, space: &IdSpace, language: Language) -> IdSpaceView {
         let engine = self.tree.current_run().engine();
-        let lookup = self.latest_lookup(space);
-        let key = lookup.as_ref().map(|lookup| lookup.key);
+        let request = self.latest_key_request(space);
+        let key = request.map(|request| request.key);
         let mut view = self.protocol().overlay(space, engine, key, language);
         for ((p, node), home) in (0..).map(ProcessId).zip(&mut view.nodes).zip(space.positions()) {
             node.id = space.id(p);
             node.is_moved = engine.position(p) != home;
         }
+        let lookup = request.and_then(|request| self.trace_lookup(space, request, &view.nodes));
         IdSpaceView { format: space.format, is_tree: space.is_tree, lookup, ..view }
     }
 
-    /// Returns the progress of the latest request that has a key.
-    fn latest_lookup(&self, space: &IdSpace) -> Option<LookupTrace> {
-        let (protocol, now) = (self.protocol(), self.current_step());
-        let log = self.tree.current_run().log();
-        let inputs = protocol.inputs(&self.scenario().settings);
-        let past = self.scenario().interventions.iter().rev().skip_while(|it| it.step > now);
-        let mut recent = past.take_while(|it| now - it.step < MAX_LOOKUP_STEPS);
-        let (start, origin, key) = recent.find_map(|intervention| {
-            let Action::Input(p, text) = &intervention.action else { return None };
-            let key = space.key(InputSpec::parse_key(inputs, text).ok()??.1)?;
-            let step = intervention.step;
-            let is_applied = matches!(log.step_record(step)?.event, Event::Intervention(_));
-            let is_rejected = log.effects(step).iter().any(is_refusal);
-            (is_applied && !is_rejected).then_some((step, p.0, key))
-        })?;
-        let sought = space.key_ref(key);
-        let mut lookup = LookupTrace { key, origin, ..LookupTrace::default() };
-        for step in start..=now {
-            let effects = log.effects(step);
-            if let Event::Deliver { id, to, origin } = log.step_record(step)?.event
-                && let Some(sent) = log.sent_message(origin).filter(|sent| sent.step >= start)
-                && protocol.lookup_key(sent.message) == Some(sought)
-                && !effects
-                    .iter()
-                    .any(|it| matches!(it, LoggedEffect::Lost { id: lost, .. } if *lost == id))
-                && !lookup.hops.contains(&(id.from.0, to.0))
-            {
-                lookup.hops.push((id.from.0, to.0));
-            }
-            let results = effects.iter().filter_map(|effect| match effect {
-                LoggedEffect::Output(_, output) => protocol.lookup_result(output),
-                _ => None,
-            });
-            lookup.owner = results.filter(|(key, _)| *key == sought).map(|it| it.1.0).next_back();
-            if lookup.owner.is_some() {
-                break;
-            }
-        }
-        Some(lookup)
+    /// True if the current branch descends from an empty run that new identifiers have started.
+    pub(crate) fn has_new_identifiers(&self) -> bool {
+        let find = |id| self.tree.branches().iter().find(|branch| branch.id == id);
+        let mut ancestors = successors(Some(self.tree.current_branch()), |it| find(it.parent?));
+        self.id_space().is_some()
+            && ancestors.any(|it| {
+                let Scenario { name, interventions, .. } = &it.scenario;
+                matches!(it.cause, BranchCause::Set { .. })
+                    && name.is_none()
+                    && interventions.is_empty()
+            })
     }
 
-    /// Restarts the run with other identifiers, given as `BITS&IDS&JOINS`.
+    /// Starts an empty run with other identifiers, given as `BITS&IDS&JOINS`.
     pub(crate) fn set_identifiers(&mut self, values: &str) -> Result<(), RunError> {
         let (bits, lists) = values.split_once('&').unwrap_or((values, ""));
         let (ids, joins) = lists.split_once('&').unwrap_or((lists, ""));
@@ -105,10 +74,6 @@ impl OpenRun {
             _ => Ok(()),
         }
     }
-}
-
-fn is_refusal<P: Process>(effect: &LoggedEffect<P>) -> bool {
-    matches!(effect, LoggedEffect::Ignored(..) | LoggedEffect::Rejected(..))
 }
 
 #[cfg(test)]

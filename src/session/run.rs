@@ -233,10 +233,20 @@ impl OpenRun {
     fn apply(&mut self, actions: &[Action], keeps_script: bool) -> Result<(), RunError> {
         self.remember_previous();
         let at = self.tree.current_run().step();
-        // The script must not deliver a message that the user has just held or delayed.
+        let space = self.id_space();
+        let has_key =
+            |it: &&Action| space.as_ref().and_then(|ids| self.requested_key(ids, it)).is_some();
+        let scripted = self.scenario().interventions.iter().map(|it| &it.action);
+        let replaced: Vec<Action> = match actions.iter().any(|it| has_key(&it)) {
+            true => scripted.filter(has_key).cloned().collect(),
+            false => Vec::new(),
+        };
+        // The script must not deliver a message that the user has just held or delayed, nor replace
+        // the user's lookup with its own.
         let is_overridden = |later: &Action| {
             let message = later.affected_message();
             message.is_some() && actions.iter().any(|now| now.affected_message() == message)
+                || replaced.contains(later)
         };
         let script = &self.script;
         let keep = |later: &Action| keeps_script && script.contains(later) && !is_overridden(later);
@@ -300,8 +310,7 @@ impl OpenRun {
         let to = to.min(from.saturating_add(MAX_EVENTS));
         let mut events: Vec<EventView> =
             (from..to).map_while(|step| describe::event_view(log, step, language)).collect();
-        let names = self.names();
-        events.iter_mut().for_each(|event| names.in_event(event));
+        self.names().apply(&mut events);
         EventBatch { branch: self.tree.current_branch().id, from, events }
     }
 
@@ -310,7 +319,7 @@ impl OpenRun {
         let machine = self.tree.current_run();
         let mut verdicts = machine.verdicts(language);
         let names = self.names();
-        verdicts.iter_mut().for_each(|it| names.in_text(&mut it.why));
+        verdicts.iter_mut().for_each(|it| names.apply(&mut it.why));
         machine.verdict_timelines().map(|(name, _)| name).zip(verdicts).collect()
     }
 

@@ -45,19 +45,25 @@ impl OpenRun {
     ) -> bool {
         let now = self.tree.current_run().engine().configuration();
         let Some(earlier) = &self.previous else { return false };
+        let is_field = |entry: &StateEntry| {
+            [entry.name, entry.title].iter().any(|label| label.say(language) == field)
+        };
+        // The field as it is shown, and in the notation of scripts.
         let read = |configuration: &Configuration<AnyProcess>| {
-            let slot = configuration.get(p)?;
+            let Some(slot) = configuration.get(p) else { return [None, None] };
             let n = configuration.process_count();
             let ProcessSummary { highlights, state, stable, .. } =
                 self.protocol().process_summary(&slot.process, &slot.stable, n, language);
-            let mut all = highlights.into_iter().chain(state).chain(stable);
-            let is_field = |entry: &StateEntry| {
-                [entry.name, entry.title].iter().any(|label| label.say(language) == field)
-            };
-            all.find(is_field).map(|entry| self.with_names(entry.value))
+            let shown = highlights.into_iter().chain(state).chain(stable).find(is_field);
+            let mut scripted = self.protocol().script_entries(&slot.process, language).into_iter();
+            [shown, scripted.find(is_field)].map(|entry| Some(self.with_names(entry?.value)))
         };
-        let before = read(&earlier.configuration);
-        let now = read(now);
-        before != now && value.is_none_or(|value| now.as_deref() == Some(value))
+        let [shown_before, scripted_before] = read(&earlier.configuration);
+        let [shown, scripted] = read(now);
+        let has_changed = match scripted.is_some() || scripted_before.is_some() {
+            true => scripted != scripted_before,
+            false => shown != shown_before,
+        };
+        has_changed && value.is_none_or(|it| [shown, scripted].contains(&Some(it.to_owned())))
     }
 }

@@ -6,6 +6,5 @@ mod json;
 fn main() {
     #[cfg(debug_assertions)]
     json::main();
-    bivalent_page::link_all_views();
     bivalent_page::start_embed();
 }

@@ -19,12 +19,11 @@ pub fn serve_full() {
     parts::link_all();
     let worker = Rc::new(RefCell::new(Worker::default()));
     listen(move |scope, data| {
-        if data.is_instance_of::<ArrayBuffer>() {
-            let handover = unpack::<Handover>(&Uint8Array::new(data).to_vec());
-            *worker.borrow_mut() = handover.map(Handover::resume).unwrap_or_default();
+        if let Some(handover) = decode_handover(data) {
+            *worker.borrow_mut() = handover.resume();
         }
         let Some(request) = decode_request(data) else { return };
-        if matches!(request.command, Command::Export { format: ExportFormat::Png, .. }) {
+        if needs_rasterizer(&request.command) {
             return export_png(worker.clone(), request, scope.clone());
         }
         worker.borrow_mut().handle(request, &mut |response| post_response(scope, &response));
@@ -33,27 +32,34 @@ pub fn serve_full() {
 
 /// Answers the page's requests with the parts that the caller has linked.
 ///
-/// If a request needs the full engine, the worker posts a [`Handover`] as an `ArrayBuffer` and ignores
-/// further requests. www/engines.js then replaces the worker, or sends `null` if it cannot.
+/// If a request needs another engine, the worker posts an array of a [`Handover`] and the link to
+/// open, if any, and ignores further requests. www/engines.js then replaces the worker, or sends
+/// `null` if it cannot.
 pub fn serve_small() {
     let mut worker = SmallWorker::default();
     let mut blocked_on = None;
-    listen(move |scope, data| match (blocked_on, decode_request(data)) {
-        (Some(id), None) => {
-            blocked_on = None;
-            post_response(scope, &worker.refuse(id));
+    listen(move |scope, data| {
+        if let Some(handover) = decode_handover(data) {
+            worker = handover.resume_small();
         }
-        (None, Some(request)) => {
-            let id = request.id;
-            match worker.handle(request) {
-                Ok(response) => post_response(scope, &response),
-                Err(handover) => {
-                    blocked_on = Some(id);
-                    let _ = scope.post_message(&Uint8Array::from(&pack(&handover)[..]).buffer());
+        match (blocked_on, decode_request(data)) {
+            (Some(id), None) => {
+                blocked_on = None;
+                post_response(scope, &worker.refuse(id));
+            }
+            (None, Some(request)) => {
+                let id = request.id;
+                match worker.handle(request) {
+                    Ok(response) => post_response(scope, &response),
+                    Err(handover) => {
+                        blocked_on = Some(id);
+                        let packed = Uint8Array::from(&pack(&handover)[..]).buffer();
+                        let _ = scope.post_message(&Array::of2(&packed, &handover.link().into()));
+                    }
                 }
             }
+            _ => {}
         }
-        _ => {}
     });
 }
 
@@ -69,8 +75,19 @@ fn listen(mut receive: impl FnMut(&DedicatedWorkerGlobalScope, &JsValue) + 'stat
     on_message.forget();
 }
 
+fn decode_handover(data: &JsValue) -> Option<Handover> {
+    unpack(&Uint8Array::new(data.dyn_ref::<ArrayBuffer>()?).to_vec())
+}
+
 fn decode_request(data: &JsValue) -> Option<Request> {
     unpack(&data.dyn_ref::<Uint8Array>()?.to_vec())
+}
+
+fn needs_rasterizer(command: &Command) -> bool {
+    match command {
+        Command::At { query, .. } => needs_rasterizer(query),
+        _ => matches!(command, Command::Export { format: ExportFormat::Png, .. }),
+    }
 }
 
 /// Answers a PNG export once the rasterizer is loaded. Other requests are served in the meantime.

@@ -5,6 +5,7 @@ use super::events::{EventBatch, MessageMatrix};
 use super::explore::{ExplorationStatus, RoundResult};
 use super::failures::FailureRow;
 use super::gallery::Gallery;
+use super::graph::GraphView;
 use super::history::HistoryView;
 use super::overlay::OverlayAnswer;
 use super::settings::DiagnosticView;
@@ -55,7 +56,9 @@ pub enum Answer {
     Explored(ExplorationStatus),
     /// The result of one bounded search for a counterexample.
     Searched(Box<RoundResult>),
-    /// The valence of the run: which values can still be decided.
+    /// The graph of configurations, with the valencies found so far.
+    Graph(Box<GraphView>),
+    /// The predicted decision for each choice of a silent process.
     Outlook(ValenceView),
     /// The number of reruns, and of those that violated the property.
     Retried { violated: u32, runs: u32 },

@@ -93,15 +93,16 @@ pub enum EntryKind {
     Scenario,
     Bug,
     Exercise,
+    LessonPart,
 }
 
 /// A search result. `names`, `keywords` and `text` are [normalized](normalize) and hold both
-/// languages.
+/// languages, except the `text` of a lesson part.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct SearchEntry {
     pub kind: EntryKind,
     /// The link of a scenario or bug, or the name of an algorithm, lesson or exercise. Empty for a
-    /// term.
+    /// term, and `LESSON/INDEX` for a lesson part.
     pub target: String,
     pub title: String,
     /// The title of the entry's algorithm, or the translation of a term.

@@ -69,8 +69,13 @@ pub enum Command {
     Assume { assumed: SearchAssumptions },
     /// Returns one row (from 0) of the table that compares the protocols under each failure model.
     Fail { row: u32 },
-    /// Returns the valence of the run (which values can still be decided): for each process, the
-    /// value decided if it is silent from now on.
+    /// Returns the graph of configurations at the current step. Its searches continue with each
+    /// request, until the answer says that they have finished.
+    Graph {
+        /// The approximate number of further states to visit.
+        more: u32,
+    },
+    /// Predicts, for each process, the value decided if it is silent from now on.
     Foresee {
         /// True to also look for a next step that keeps the run undecided.
         advise: bool,
@@ -216,6 +221,9 @@ pub enum Command {
     /// Applies user actions like `act`, but keeps the run's later scripted faults where they remain
     /// possible.
     Intervene { act: String },
+    /// Answers a `link`, `export` or `figure` command as if the run were at another step. The open
+    /// run is unchanged.
+    At { step: u32, query: Box<Command> },
 }
 
 /// The format of an exported file.
@@ -321,6 +329,7 @@ impl Command {
                 | Self::Search { .. }
                 | Self::Assume { .. }
                 | Self::Foresee { .. }
+                | Self::Graph { .. }
                 | Self::Fail { .. }
                 | Self::Judge { .. }
                 | Self::Attempt { .. }
@@ -337,6 +346,7 @@ impl Command {
                 | Self::Link { .. }
                 | Self::Export { .. }
                 | Self::Figure { .. }
+                | Self::At { .. }
                 | Self::List
                 | Self::Look
         )
@@ -423,11 +433,22 @@ impl fmt::Display for ShownClocks {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Axis"))]
 #[serde(rename_all = "camelCase")]
 pub enum DiagramAxis {
-    /// Step order, in which every cause precedes its effect.
-    #[default]
+    /// Every step in order, in which every cause precedes its effect.
     Order,
     Lamport,
     Time,
+    /// Only the events that matter, spaced by causality.
+    #[default]
+    Causal,
+    /// One instance of the protocol, with a column per kind of message.
+    Phase,
+}
+
+impl DiagramAxis {
+    /// True if the axis has a place for every step.
+    pub fn shows_all(self) -> bool {
+        !matches!(self, Self::Causal | Self::Phase)
+    }
 }
 
 /// The colour theme of a drawing.

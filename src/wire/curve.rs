@@ -16,4 +16,20 @@ pub struct TimeSeriesView {
     pub since: u64,
     /// An explanation of the bound.
     pub promised: String,
+    /// The measurements of the processes, whose greatest difference is the quantity.
+    #[serde(default)]
+    pub series: Vec<Series>,
+}
+
+/// The course of one process's clock relative to real time.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Series {
+    pub process: u32,
+    /// (virtual time, offset) pairs in order, in microseconds. A jump is two points at one time.
+    pub points: Vec<(u64, i64)>,
+    /// The current rate at which the offset grows, in parts per million.
+    pub drift: i32,
+    /// True if the process is down, so that its clock does not count.
+    pub is_down: bool,
 }

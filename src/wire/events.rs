@@ -1,5 +1,6 @@
 //! Views of the event log, and the message counts computed from it.
 
+use super::annotation::{ArrowLabel, EventLabel};
 use super::status::{EventKind, StatusChange};
 use serde::{Deserialize, Serialize};
 
@@ -55,6 +56,9 @@ pub struct EventView {
     pub cut_off: Option<Vec<u32>>,
     /// The processes that became Byzantine.
     pub turned: Vec<u32>,
+    /// The event's labels in the diagram; empty if it does not matter by itself.
+    #[serde(default)]
+    pub labels: Vec<EventLabel>,
 }
 
 /// A message as part of a send or receive event.
@@ -79,6 +83,9 @@ pub struct EventMessage {
     pub lost: Option<String>,
     /// True if a Byzantine process forged the message or sent it outside the protocol.
     pub forged: bool,
+    /// The way in which the diagram treats the message.
+    #[serde(default)]
+    pub label: ArrowLabel,
 }
 
 /// Message counts by sender, receiver and kind, up to one step.

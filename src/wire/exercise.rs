@@ -21,6 +21,12 @@ impl ExerciseList {
         self.all().find(|it| is_same(&it.link) || it.previous_link.as_ref().is_some_and(is_same))
     }
 
+    /// Returns the other exercises: first those after the one with this name, then those before it.
+    pub fn after<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a ExerciseView> {
+        let is_other = move |exercise: &&ExerciseView| exercise.name != name;
+        self.all().skip_while(is_other).skip(1).chain(self.all().take_while(is_other))
+    }
+
     /// Finds an exercise by its name in URLs.
     pub fn named(&self, name: &str) -> Option<&ExerciseView> {
         self.all().find(|exercise| exercise.name == name)

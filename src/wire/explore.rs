@@ -73,6 +73,9 @@ pub struct SearchScope {
     /// True if the protocol has periodic rounds, of which randomized searches take more.
     #[serde(default)]
     pub has_rounds: bool,
+    /// The names of proposed values, by number. A value past the end has none.
+    #[serde(default)]
+    pub values: Vec<String>,
 }
 
 /// The progress of a search, or its result.

@@ -1,7 +1,7 @@
 //! A figure: the fields of a link that say how to present it in an article.
 //!
 //! ```text
-//! field = "fig-view=" view                   ; stage, diagram, logs, game, history, route, code
+//! field = "fig-view=" view                   ; stage, diagram, phases, grid, logs, quorums, game, ...
 //!       / "fig-names=" name *( "," name )    ; percent-encoded; an empty name keeps the default
 //!       / "fig-from=" step / "fig-to=" step / "fig-poster=" step
 //!       / "fig-loop=" ( "0" / "1" )
@@ -33,59 +33,57 @@ pub const MAX_STEP: u32 = 200_000;
 pub const LOOP_PAUSE_MS: u32 = 2000;
 const CAPTIONS: &str = "notes";
 
-/// The picture that a figure shows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(rename_all = "lowercase")]
-pub enum FigureView {
-    Stage,
-    Diagram,
-    Logs,
-    /// The stage with the FLP game.
-    Game,
-    History,
-    /// The latest lookup or membership event of an overlay network.
-    Route,
-    Code,
-}
+#[deprecated = "merged into `ViewKind`"]
+pub type FigureView = ViewKind;
 
-impl FigureView {
-    pub const ALL: [Self; 7] = [
-        Self::Stage,
-        Self::Diagram,
-        Self::Logs,
-        Self::Game,
-        Self::History,
-        Self::Route,
-        Self::Code,
-    ];
+/// The views that a figure can show, with their names in links.
+const VIEWS: [(ViewKind, &str); 10] = [
+    (ViewKind::Network, "stage"),
+    (ViewKind::Diagram, "diagram"),
+    (ViewKind::Log, "logs"),
+    (ViewKind::Game, "game"),
+    (ViewKind::History, "history"),
+    (ViewKind::Route, "route"),
+    (ViewKind::Program, "code"),
+    (ViewKind::Quorums, "quorums"),
+    (ViewKind::Grid, "grid"),
+    (ViewKind::Phases, "phases"),
+];
 
-    /// Returns the view's name in links.
+#[allow(non_upper_case_globals, reason = "these stand for variants")]
+impl ViewKind {
+    #[deprecated = "renamed to `Network`"]
+    pub const Stage: Self = Self::Network;
+    #[deprecated = "renamed to `Log`"]
+    pub const Logs: Self = Self::Log;
+    #[deprecated = "renamed to `Program`"]
+    pub const Code: Self = Self::Program;
+    #[deprecated = "use `in_figures`"]
+    pub const ALL: [Self; 7] =
+        [VIEWS[0].0, VIEWS[1].0, VIEWS[2].0, VIEWS[3].0, VIEWS[4].0, VIEWS[5].0, VIEWS[6].0];
+
+    /// Returns the views that a figure can show.
+    pub fn in_figures() -> impl Iterator<Item = Self> {
+        VIEWS.into_iter().map(|(view, _)| view)
+    }
+
+    /// Returns the view's name in links, which is empty if no figure can show it.
     pub fn name(self) -> &'static str {
-        ["stage", "diagram", "logs", "game", "history", "route", "code"][self as usize]
+        VIEWS.iter().find(|(view, _)| *view == self).map_or("", |(_, name)| name)
     }
 
-    pub fn title(self) -> Phrase {
-        match self {
-            Self::Stage => phrase!("Network", "网络"),
-            Self::Diagram => phrase!("Diagram", "时空图"),
-            Self::Logs => phrase!("Logs", "日志"),
-            Self::Game => phrase!("FLP game", "FLP 游戏"),
-            Self::History => phrase!("History", "操作历史"),
-            Self::Route => phrase!("Route", "路由"),
-            Self::Code => phrase!("Code", "代码"),
-        }
-    }
-
-    /// True if a run has this view.
+    /// True if a figure of this run can show the view.
     pub fn is_available(self, run: &RunView) -> bool {
         match self {
-            Self::Stage | Self::Diagram => true,
-            Self::Logs => run.ledger.is_some(),
-            Self::Game => run.scenario.as_deref() == Some("undecided"),
+            Self::Network | Self::Diagram => true,
+            Self::Log => run.ledger.is_some(),
+            Self::Game => run.opens.0 == Self::Game,
             Self::History => run.lanes.iter().any(|property| property.history.is_some()),
-            Self::Route => false,
-            Self::Code => run.program.is_some(),
+            Self::Program => run.program.is_some(),
+            Self::Grid => run.grid.is_some(),
+            Self::Phases => !run.phases.is_empty(),
+            Self::Quorums => run.tolerated.is_some(),
+            _ => false,
         }
     }
 
@@ -93,10 +91,14 @@ impl FigureView {
     pub fn default_for(run: &RunView) -> Self {
         match run.opens.0 {
             _ if Self::Game.is_available(run) => Self::Game,
-            _ if run.protocol == "raft" => Self::Logs,
-            ViewKind::Diagram => Self::Diagram,
-            ViewKind::Program if run.program.is_some() => Self::Code,
-            _ => Self::Stage,
+            _ if run.protocol == "raft" => Self::Log,
+            // Existing figure links of these protocols mean the network.
+            _ if ["commit", "register", "primary-backup", "memory"].contains(&&*run.protocol) => {
+                Self::Network
+            }
+            Self::Diagram | Self::Phases => Self::Diagram,
+            Self::Program if run.program.is_some() => Self::Program,
+            _ => Self::Network,
         }
     }
 }
@@ -124,10 +126,51 @@ impl CaptionPause {
     }
 }
 
+/// The properties of an exported GIF that its author may need to know.
+pub struct GifSummary {
+    /// The characters that the font lacks.
+    pub missing: String,
+    pub frames: usize,
+    pub bytes: usize,
+    /// The number of steps that have no frame of their own.
+    pub merged: usize,
+    pub exceeds_limits: bool,
+}
+
+impl GifSummary {
+    /// Returns the remark that is shown with the file, if it needs one.
+    pub fn remark(&self, language: Language) -> Option<String> {
+        let Self { missing, frames, bytes, merged, exceeds_limits } = self;
+        let size = format!("{}.{} MB", bytes / 1_000_000, bytes / 100_000 % 10);
+        let mut remarks = Vec::new();
+        if *exceeds_limits {
+            remarks.push(say!(
+                language,
+                "the GIF has {frames} frames and {size}, but WeChat takes at most 300 frames, and GitHub 5 MB from another host or 10 MB as an upload: choose fewer steps or captions",
+                "此 GIF 有 {frames} 帧、{size}，而微信最多接受 300 帧，GitHub 最多接受 5 MB 的外链图片或 10 MB 的上传文件：请减少步数或说明文字"
+            ));
+        } else if *merged > 0 {
+            remarks.push(say!(
+                language,
+                "to stay below 300 frames and 5 MB, the GIF merges {merged} of its steps into earlier frames; it has {frames} frames and {size}, and the animated SVG has every step",
+                "为了不超过 300 帧和 5 MB，GIF 将 {merged} 步合并到了之前的帧中，现有 {frames} 帧、{size}；SVG 动画保留了每一步"
+            ));
+        }
+        if !missing.is_empty() {
+            remarks.push(say!(
+                language,
+                "the GIF's font lacks these characters, so they appear as boxes: {missing}; the animated SVG has them",
+                "GIF 的字体缺少这些字符，已画成方框：{missing}；SVG 动画中保留了它们"
+            ));
+        }
+        (!remarks.is_empty()).then(|| remarks.join(&say!(language, "; ", "；")))
+    }
+}
+
 /// The presentation of a run, an overlay network or a history. Every part is optional.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Figure {
-    pub view: Option<FigureView>,
+    pub view: Option<ViewKind>,
     /// The names of the processes, or of a history's clients, by number.
     pub names: Vec<String>,
     pub from: Option<u32>,
@@ -158,8 +201,8 @@ impl LocalizedError for FigureError {
 }
 
 const A_VIEW: Phrase = phrase!(
-    "stage, diagram, logs, game, history, route or code",
-    "以下之一：stage、diagram、logs、game、history、route、code"
+    "stage, diagram, phases, grid, logs, quorums, game, history, route or code",
+    "以下之一：stage、diagram、phases、grid、logs、quorums、game、history、route、code"
 );
 const A_STEP: Phrase = phrase!("a step from 0 to 200000", "不超过 200000 的步数");
 const A_FLAG: Phrase = phrase!("0 or 1", "数字 0 或 1");
@@ -253,7 +296,7 @@ impl Figure {
         let step = || parse_number(text, MAX_STEP).map(Some).ok_or_else(|| invalid(&A_STEP));
         match key {
             "fig-view" => {
-                let view = FigureView::ALL.into_iter().find(|view| view.name() == text);
+                let view = ViewKind::in_figures().find(|view| view.name() == text);
                 self.view = Some(view.ok_or_else(|| invalid(&A_VIEW))?);
             }
             "fig-names" => {

@@ -8,7 +8,7 @@
 //! ```
 //!
 //! The fields are interpreted by the code that opens a run (`session/link.rs`) or an overlay
-//! network (`overlay/open/link.rs`). Only the page reads the question (`question.rs`). A link is
+//! network (`overlay/open/link.rs`). Only the page reads the question (`question/`). A link is
 //! untrusted input: its size is limited, it is never evaluated, and parsing never panics.
 
 use super::question::{unescaped, without_question};

@@ -30,7 +30,7 @@ pub struct HistoryView {
     /// True if the history is drawn as a timeline. False for imported files that are too large or
     /// use other data types; only their verdicts are shown.
     pub is_drawn: bool,
-    /// Descriptions of the conflicting operations, if `is_drawn` is false.
+    /// The conflicting operations or a valid order, as text, if `is_drawn` is false.
     pub listed: Vec<String>,
     /// The interval in which each value had to be current, if there is one register and all values
     /// are distinct.

@@ -141,6 +141,27 @@ pub struct LookupTrace {
     pub hops: Vec<(u32, u32)>,
     /// The process that the lookup returned, once it has finished.
     pub owner: Option<u32>,
+    #[serde(default)]
+    pub status: LookupStatus,
+    /// The process that a misdelivered lookup should have returned.
+    #[serde(default)]
+    pub true_owner: Option<u32>,
+}
+
+/// The verdict on a lookup.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum LookupStatus {
+    /// It is in progress.
+    #[default]
+    Running,
+    /// It returned a node that owned the key at some step of the lookup, or that has the value.
+    Correct,
+    /// It returned another node.
+    Misdelivered,
+    /// It ended without a result, or was lost.
+    Failed,
 }
 
 /// A table of one node, such as its finger table.

@@ -1,6 +1,7 @@
 //! Lessons, generated at build time from `www/lessons/` and fetched by the page on demand. Texts
 //! are HTML, rendered from Markdown in which raw HTML is rejected.
 
+use crate::Focus;
 use serde::{Deserialize, Serialize};
 
 /// The list of all lessons.
@@ -52,6 +53,9 @@ pub struct LessonSection {
     pub does: Option<String>,
     /// The node of the overlay network that is selected when the section begins.
     pub look: Option<u32>,
+    /// The view that the section opens, and the steps that are highlighted once its run has played.
+    #[serde(default)]
+    pub focus: Focus,
     /// The introductory text.
     pub text: String,
     /// A question to be answered before the run plays.

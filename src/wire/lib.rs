@@ -4,6 +4,7 @@
 //! back. The embed's script interface and the browser tests use the same types. The page learns
 //! about a run only through them.
 
+mod annotation;
 mod answer;
 mod branches;
 pub mod catalog;
@@ -15,8 +16,11 @@ mod exercise;
 mod explore;
 mod failures;
 pub mod figure;
+mod focus;
 pub mod fragment;
 mod gallery;
+mod graph;
+mod grid;
 mod history;
 mod hybrid;
 pub mod identifiers;
@@ -29,6 +33,7 @@ pub mod presentation;
 mod process_view;
 pub mod property;
 mod question;
+mod quorums;
 mod replicated_log;
 mod role;
 mod script;
@@ -45,13 +50,14 @@ pub mod widening;
 pub mod words;
 mod worksheet;
 
+pub use annotation::{ArrowLabel, BarChange, BarTone, EventLabel, LabelTone, PhaseView};
 pub use answer::{Answer, ConditionResult, ExportedFile, FileContent, LogUpdate, Response};
 pub use branches::{BranchComparison, BranchView, ComparedBranch, CounterpartRun, StepNote};
 pub use command::{
     ColourTheme, Command, DiagramAxis, ExportFormat, FigureOptions, Request, ShownClocks,
     StopCondition,
 };
-pub use curve::TimeSeriesView;
+pub use curve::{Series, TimeSeriesView};
 pub use events::{
     EventBatch, EventMessage, EventView, MessageComplexityView, MessageMatrix, MessageMatrixCell,
 };
@@ -61,9 +67,16 @@ pub use explore::{
     SearchRound, SearchScope, SearchTarget, SuggestedAssumption,
 };
 pub use failures::{FailureCell, FailureRow};
+pub use focus::Focus;
 pub use gallery::{
     ExpectedVerdict, Gallery, MilestoneTarget, MilestoneView, ProtocolView, ScenarioView,
     SearchTopic,
+};
+pub use graph::{
+    FLP_LESSON, FLP_LINK, FLP_NAME, FLP_TITLE, GraphMove, GraphNode, GraphView, Valency, has_graph,
+};
+pub use grid::{
+    CellForm, GridCell, GridGroup, GridLink, GridQuorum, GridRemark, GridRow, GridSymbol, GridView,
 };
 pub use history::{
     ConsistencyVerdictView, HistoryValue, HistoryView, MAX_CLIENTS, MAX_OBJECTS, ObjectType,
@@ -81,6 +94,7 @@ pub use question::{
     AnswerKey, MAX_QUESTION_TEXT, OPTION_COUNT_RANGE, Question, QuestionError, QuestionKind,
     Submission, TaskRestrictions, TaskSpec, without_question,
 };
+pub use quorums::QuorumSystem;
 pub use replicated_log::{
     LogEntryView, LogRowView, QuorumProgress, ReplicaView, ReplicatedLogView, SceneView,
     SideBySideRun, SummaryLineView, SummarySectionView, SummaryView,

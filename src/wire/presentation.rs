@@ -1,9 +1,10 @@
 //! Hints on how to present a protocol: the views that open first, and the labels of its actions.
 
 use crate::words::Phrase;
+use crate::{RunView, phrase};
 use serde::{Deserialize, Serialize};
 
-/// A view with which a run can open.
+/// A view of a run: a tab of the page, or the picture of a figure.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
@@ -25,6 +26,63 @@ pub enum ViewKind {
     History,
     Inspector,
     Events,
+    /// The events that can happen next.
+    Pending,
+    /// Message counts by sender and receiver.
+    Matrix,
+    /// The reference of the language of programs.
+    Reference,
+    /// The graph of configurations, coloured by valency.
+    Game,
+    /// The latest lookup or membership event of a large overlay.
+    Route,
+    /// The processes by ballots, rounds or the like.
+    Grid,
+    /// The messages of one instance of the protocol, with a column per phase.
+    Phases,
+    /// Two overlapping quorums.
+    Quorums,
+}
+
+impl ViewKind {
+    /// True if the page offers this view for a run.
+    pub fn has_tab(self, run: &RunView) -> bool {
+        match self {
+            Self::Program | Self::Reference => run.program.is_some(),
+            Self::Curve => run.curve.is_some(),
+            Self::Log => run.ledger.is_some(),
+            Self::Grid => run.grid.is_some(),
+            Self::Phases => !run.phases.is_empty(),
+            Self::Quorums => run.tolerated.is_some(),
+            Self::History => run.has_history,
+            Self::Processes => run.ledger.is_none() && !run.by_hand,
+            Self::Game => run.opens.0 == Self::Game,
+            Self::Route => false,
+            _ => true,
+        }
+    }
+
+    pub const fn title(self) -> Phrase {
+        match self {
+            Self::Network => phrase!("Network", "网络"),
+            Self::Diagram => phrase!("Diagram", "时空图"),
+            Self::Curve => phrase!("Skew", "时钟偏差"),
+            Self::Program => phrase!("Program", "程序"),
+            Self::Log => phrase!("Log", "日志"),
+            Self::Processes => phrase!("Processes", "进程"),
+            Self::History => phrase!("History", "操作历史"),
+            Self::Inspector => phrase!("Inspector", "详情"),
+            Self::Events => phrase!("Events", "事件"),
+            Self::Pending => phrase!("Next", "待处理"),
+            Self::Matrix => phrase!("Messages", "消息"),
+            Self::Reference => phrase!("Reference", "语言参考"),
+            Self::Game => phrase!("Configurations", "格局图"),
+            Self::Route => phrase!("Route", "路由"),
+            Self::Grid => phrase!("Grid", "表格"),
+            Self::Phases => phrase!("Phases", "阶段图"),
+            Self::Quorums => phrase!("Quorums", "法定人数"),
+        }
+    }
 }
 
 /// A protocol's presentation hints.
@@ -32,8 +90,18 @@ pub enum ViewKind {
 pub struct Presentation {
     /// The views that open in the first and the second pane.
     pub opens: (ViewKind, ViewKind),
+    /// True if the page offers the history of the clients' operations.
+    pub has_history: bool,
     /// The protocol's word for its leader, if it has one.
     pub leader: Option<Phrase>,
+    /// The columns of each phase figure: (kind of message, purpose).
+    pub phases: &'static [&'static [(&'static str, Phrase)]],
+    /// The properties that the status line always names, if the first ones are not the main ones.
+    pub main_properties: &'static [&'static str],
+    /// An explanation of each Byzantine behaviour, by name, the most instructive first.
+    pub behaviours: &'static [(&'static str, Phrase)],
+    /// The template for [`QuorumSystem::attack_link`](crate::QuorumSystem::attack_link).
+    pub quorum_attack: Option<&'static str>,
 }
 
 impl Presentation {
@@ -41,7 +109,35 @@ impl Presentation {
     pub const DEFAULT: Self = Self::new(ViewKind::Network, ViewKind::Processes);
 
     pub const fn new(first: ViewKind, second: ViewKind) -> Self {
-        Self { opens: (first, second), leader: None }
+        Self {
+            opens: (first, second),
+            has_history: false,
+            leader: None,
+            phases: &[],
+            main_properties: &[],
+            behaviours: &[],
+            quorum_attack: None,
+        }
+    }
+
+    pub const fn with_phases(self, phases: &'static [&'static [(&'static str, Phrase)]]) -> Self {
+        Self { phases, ..self }
+    }
+
+    pub const fn with_quorum_attack(self, template: &'static str) -> Self {
+        Self { quorum_attack: Some(template), ..self }
+    }
+
+    pub const fn with_history(self) -> Self {
+        Self { has_history: true, ..self }
+    }
+
+    pub const fn with_main_properties(self, main_properties: &'static [&'static str]) -> Self {
+        Self { main_properties, ..self }
+    }
+
+    pub const fn with_behaviours(self, behaviours: &'static [(&'static str, Phrase)]) -> Self {
+        Self { behaviours, ..self }
     }
 
     pub const fn with_leader(self, leader: Phrase) -> Self {
@@ -59,4 +155,7 @@ pub struct ActionHints {
     pub leader: Option<String>,
     /// True if the protocol has bugs that can be injected.
     pub has_bugs: bool,
+    /// The Byzantine behaviours, the most instructive first: (identifier, explanation).
+    #[serde(default)]
+    pub behaviours: Vec<(String, String)>,
 }

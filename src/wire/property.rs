@@ -3,6 +3,9 @@
 /// Safety: no two processes decide differently.
 pub const AGREEMENT: &str = "agreement";
 
+/// Safety of Paxos: majorities accept at most one value, in each slot.
+pub const ONE_CHOSEN: &str = "one-chosen";
+
 /// Only proposed values are decided; in broadcast, a correct sender's message is delivered.
 pub const VALIDITY: &str = "validity";
 
@@ -11,3 +14,27 @@ pub const TERMINATION: &str = "termination";
 
 /// The run stays within the failure and timing assumptions of the algorithm.
 pub const ASSUMPTIONS: &str = "assumptions";
+
+/// One-Hop's assumption that no join overlaps with another membership event.
+pub const SEPARATE_JOINS: &str = "separate-joins";
+
+/// True if the property is a condition on the run, and not a guarantee of the algorithm.
+pub fn is_assumption(property: &str) -> bool {
+    matches!(property, ASSUMPTIONS | SEPARATE_JOINS)
+}
+
+/// The maximum number of main properties.
+const MAX_MAIN: usize = 3;
+
+/// Returns the main properties among `all`, in their order: the `preferred` ones, agreement,
+/// validity and termination, and then the first others.
+pub fn main_properties(all: &[&str], preferred: &[&str]) -> Vec<String> {
+    let ranked = preferred.iter().chain(&[AGREEMENT, VALIDITY, TERMINATION]).chain(all);
+    let mut main = Vec::new();
+    for name in ranked.filter(|name| all.contains(name) && !is_assumption(name)) {
+        if main.len() < MAX_MAIN && !main.contains(&name) {
+            main.push(name);
+        }
+    }
+    all.iter().filter(|name| main.contains(name)).map(|name| (*name).to_owned()).collect()
+}

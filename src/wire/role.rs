@@ -28,12 +28,15 @@ pub struct RoleView {
     pub title: String,
     /// The process's term, ballot or view: (number, display text such as `term 2`).
     pub term: Option<(u32, String)>,
+    /// True for a leader that nobody elected, such as the proposer with the highest ballot.
+    #[serde(default)]
+    pub is_unelected: bool,
 }
 
 impl RoleView {
     /// Creates a role without a term.
     pub fn new(kind: RoleKind, title: Phrase, language: Language) -> Self {
-        Self { kind, title: title.say(language).to_owned(), term: None }
+        Self { kind, title: title.say(language).to_owned(), ..Self::default() }
     }
 
     /// Adds a term. `word` is the protocol's name for it, such as "view".
@@ -75,6 +78,11 @@ impl ProcessView {
 }
 
 impl RunView {
+    /// Returns the name of a proposed value, or its number if it has none.
+    pub fn value_name(&self, value: u32) -> String {
+        self.values.get(value as usize).cloned().unwrap_or_else(|| value.to_string())
+    }
+
     /// Returns the leader. If several processes believe they lead, returns the one with the highest
     /// term.
     pub fn leader(&self) -> Option<&ProcessView> {

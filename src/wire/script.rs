@@ -1,5 +1,6 @@
 //! The script of a run: its length, its faults, its stops, and the cause of its violation.
 
+use crate::Focus;
 use serde::{Deserialize, Serialize};
 
 /// The planned course of a run. It includes steps that have not been played yet.
@@ -10,7 +11,7 @@ pub struct ScriptView {
     pub length: u32,
     /// The injected faults and repairs, in the order of their steps.
     pub faults: Vec<ScriptedFault>,
-    /// The steps at which playback pauses, in order. A step has at most one stop.
+    /// The steps that have a caption, in order. A step has at most one stop.
     pub stops: Vec<Stop>,
     /// The first violation of a safety property, if the script or the steps so far contain one.
     pub violation: Option<ViolationView>,
@@ -27,9 +28,11 @@ impl ScriptView {
         self.stops.iter().rposition(|stop| stop.step <= step)
     }
 
-    /// Returns the first step after `step` that is a stop or the end of the script.
+    /// Returns the first step after `step` that is the end of the script or a stop other than a
+    /// milestone.
     pub fn next_pause(&self, step: u32) -> Option<u32> {
-        let pauses = self.stops.iter().map(|stop| stop.step).chain([self.length]);
+        let stops = self.stops.iter().filter(|stop| !stop.is_milestone);
+        let pauses = stops.map(|stop| stop.step).chain([self.length]);
         pauses.filter(|pause| *pause > step).min()
     }
 }
@@ -71,6 +74,12 @@ pub struct Stop {
     pub title: String,
     /// One or two sentences, or nothing. For a note: its whole text, which is never markup.
     pub caption: String,
+    /// What the pictures highlight at this stop.
+    #[serde(default)]
+    pub focus: Focus,
+    /// True for an event that narrates free play, such as a new leader. Playback does not pause at it.
+    #[serde(default)]
+    pub is_milestone: bool,
 }
 
 impl Stop {

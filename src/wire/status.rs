@@ -1,7 +1,7 @@
 //! The statuses of properties, processes and events, as the page and scripts see them.
 
 use crate::phrase;
-use crate::property::ASSUMPTIONS;
+use crate::property::is_assumption;
 use crate::words::Phrase;
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -58,11 +58,11 @@ impl VerdictStatus {
         }
     }
 
-    /// Returns the display name for the given property. Chinese says that an assumption "fails",
-    /// not that it is impossible.
+    /// Returns the display name for the given property. An assumption that can no longer hold is
+    /// called broken.
     pub fn title_on(self, property: &str) -> Phrase {
-        match (self, property) {
-            (VerdictStatus::Impossible, ASSUMPTIONS) => phrase!("impossible", "不成立"),
+        match self {
+            VerdictStatus::Impossible if is_assumption(property) => phrase!("broken", "不成立"),
             _ => self.title(),
         }
     }

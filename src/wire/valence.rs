@@ -1,8 +1,9 @@
-//! The valence of a run, in the sense of the FLP proof: the decisions that are still reachable.
+//! Predictions of a run's decision if one process is slow, and the result of the FLP adversary.
 
 use serde::{Deserialize, Serialize};
 
-/// The valence of a run: for each process, the value decided if it is silent from now on.
+/// For each process, the value decided if it is silent from now on. Each prediction comes from one
+/// run, so it rules no value out.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Outlook"))]
 pub struct ValenceView {

@@ -1,8 +1,10 @@
 //! The view of a run at one step: plain data, with texts in one language.
 
+use super::annotation::PhaseView;
 use super::branches::{BranchView, CounterpartRun, StepNote};
 use super::command::ShownClocks;
 use super::curve::TimeSeriesView;
+use super::grid::GridView;
 use super::history::OperationView;
 use super::identifiers::IdSpaceView;
 use super::presentation::{ActionHints, ViewKind};
@@ -61,6 +63,9 @@ pub struct RunView {
     pub digest: String,
     /// The properties with their verdicts.
     pub lanes: Vec<PropertyStatus>,
+    /// The names of up to three properties that are always shown.
+    #[serde(default)]
+    pub main_properties: Vec<String>,
     /// The processes by number.
     pub processes: Vec<ProcessView>,
     /// The messages in transit. Of very many, only the next to arrive and those that are held.
@@ -126,11 +131,23 @@ pub struct RunView {
     pub conducts: Vec<(String, String)>,
     /// The number of Byzantine processes tolerated, if the protocol has such faults.
     pub tolerated: Option<u32>,
-    /// The latest client operations, if the run opens with their history. Times are steps.
+    /// The template of a link in which f of n replicas try to get quorums for two requests.
+    #[serde(default)]
+    pub quorum_attack: Option<String>,
+    /// True if the page offers the history of the clients' operations.
+    #[serde(default)]
+    pub has_history: bool,
+    /// The latest client operations, if the page offers their history. Times are steps.
     #[serde(default)]
     pub operations: Vec<OperationView>,
     /// The replicated log, if the protocol has one.
     pub ledger: Option<ReplicatedLogView>,
+    /// The grid of ballots, rounds or the like, if the protocol has one.
+    #[serde(default)]
+    pub grid: Option<GridView>,
+    /// The columns of each phase figure of the protocol.
+    #[serde(default)]
+    pub phases: Vec<Vec<PhaseView>>,
     /// A summary of the protocol's progress, if it provides one.
     pub account: Option<SummaryView>,
     /// A quantity plotted over time, if one of the properties sets a bound on it.
@@ -183,8 +200,8 @@ pub struct NextStep {
 }
 
 impl NextStep {
-    /// Returns the duration of the step in playback at normal speed, in milliseconds. Virtual time
-    /// is ignored: manually ordered steps all have the same time, and viewers follow events.
+    /// Returns the duration of the step at normal speed, in milliseconds, where playback takes one
+    /// event at a time instead of following the clock.
     pub fn duration(&self) -> u32 {
         match (self.violates, self.matters, self.process) {
             // Slow down, so that the viewer sees what causes the violation.

@@ -99,6 +99,20 @@ pub fn one_of(language: Language, items: impl IntoIterator<Item = impl ToString>
     join_with_conjunction(items, language, "或", " or ")
 }
 
+/// True if an author's `texts` refer to a value by its number, and to none by its letter. `names`
+/// has the name of each value, by number.
+pub fn refers_to_numbers<'a>(texts: impl Iterator<Item = &'a String>, names: &[String]) -> bool {
+    let is_letter = |name: &String| name.len() == 1 && name.parse::<u8>().is_err();
+    let mut has_number = false;
+    for word in texts.flat_map(|text| text.split(|it: char| !it.is_ascii_alphanumeric())) {
+        if names.iter().any(|name| name == word && is_letter(name)) {
+            return false;
+        }
+        has_number |= word.parse().ok().and_then(|it: usize| names.get(it)).is_some_and(is_letter);
+    }
+    has_number
+}
+
 /// Formats thousandths as a percentage, without the percent sign.
 pub fn percent(thousandths: impl Into<u64>) -> String {
     let thousandths = thousandths.into();

@@ -1,4 +1,4 @@
-// Every screen can be read by everybody: axe finds no fault, and nothing has to be scrolled sideways.
+// Every screen can be read by everybody: axe finds no fault, every target is large enough, and nothing has to be scrolled sideways.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -6,6 +6,7 @@ import { SCREENS, reach } from "../../tools/screens.mjs";
 import { accessible } from "./axe.mjs";
 import { phone } from "./story.mjs";
 import { chromium } from "./support.mjs";
+import { largeEnough } from "./targets.mjs";
 
 /** What a reader may have chosen. Each screen is seen in one way, and all ways are seen. */
 const WAYS = ["light", "dark"].flatMap((theme) =>
@@ -21,6 +22,7 @@ for (const [nth, screen] of SCREENS.entries()) {
       ...way, before: screen.before, touch: !!way.viewport, reducedMotion: "reduce", panels: "",
     });
     await reach(page, screen);
+    await largeEnough(page);
     await accessible(page);
     // A phone's window grows with what is in it.
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);

@@ -15,7 +15,19 @@ export async function accessible(page) {
   const violations = await page.evaluate(async (values) => {
     // All rules run, but axe describes only the elements that fail.
     const options = { runOnly: { type: "tag", values }, resultTypes: ["violations"] };
-    return (await globalThis.axe.run(document, options)).violations;
+    const { violations } = await globalThis.axe.run(document, options);
+    // A target that has scrolled halfway under a sticky header is judged in the middle of its pane.
+    const sizes = violations.find(({ id }) => id === "target-size");
+    for (const node of sizes?.nodes ?? []) {
+      const target = document.querySelector(node.target[0]);
+      const panes = [];
+      for (let pane = target; pane; pane = pane.parentElement) panes.push([pane, pane.scrollLeft, pane.scrollTop]);
+      target.scrollIntoView({ block: "center", inline: "nearest", behavior: "instant" });
+      const again = await globalThis.axe.run(target, { runOnly: ["target-size"] });
+      if (again.violations.length === 0) sizes.nodes = sizes.nodes.filter((other) => other !== node);
+      for (const [pane, left, top] of panes) pane.scrollTo({ left, top, behavior: "instant" });
+    }
+    return violations;
   }, tags);
   // What an open menu half covers is pressed once that is closed; what is in the menu has to be free.
   const covered = await page.evaluate((targets) => {

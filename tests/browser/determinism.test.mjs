@@ -4,8 +4,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { isRingEngine, SMALL_ENGINES } from "../../www/engines.js";
-import { chromium, firefox, until } from "./support.mjs";
+import { chromium, engineTable, firefox, until } from "./support.mjs";
 
 const golden = (name) =>
   readFileSync(new URL(`../${name}.golden`, import.meta.url), "utf8").trimEnd().split("\n");
@@ -30,12 +29,17 @@ for (const [name, browser] of Object.entries({ Chromium: chromium, Firefox: fire
   });
 }
 
-for (const [engine, names] of Object.entries(SMALL_ENGINES)) {
+const table = engineTable();
+const namesOf = { overlays: table.overlays };
+for (const [name, engine] of Object.entries(table.engines)) if (name) (namesOf[engine] ??= []).push(name);
+
+for (const [engine, names] of Object.entries(namesOf)) {
   test(`the small engine "${engine}" gives the same runs`, async (t) => {
     const { open } = await chromium(t);
     const programs = [];
     const before = (page) => page.on("request", (it) => programs.push(...(it.url().match(/engine-.*\.wasm/) ?? [])));
-    const page = await open(`#v1/${names.at(-1)}${isRingEngine(engine) ? "?n=4" : ""}`, { before });
+    const isSmallOverlay = engine !== "overlays" && table.overlays.includes(names.at(-1));
+    const page = await open(`#v1/${names.at(-1)}${isSmallOverlay ? "?n=4" : ""}`, { before });
     await until(() => page.evaluate(() => globalThis.bivalent?.command("look").catch(() => null)), "the first run");
     await skipPainting(page);
     const [file, compute] = engine === "overlays" ? ["overlays", overlays] : ["determinism", runs];
@@ -85,7 +89,7 @@ async function pictures(_, sum) {
   await bivalent.command({ speak: { language: "zh-Hans" } });
   const lines = [];
   for (const { link, until } of gallery.protocols.flatMap((it) => it.scenarios)) {
-    for (const axis of ["order", "lamport", "time"]) {
+    for (const axis of ["order", "lamport", "time", "causal"]) {
       const figure = { axis, shade: "light", small: axis === "order" };
       const { drawing } = await bivalent.command({ draw: { link, step: until, figure } });
       lines.push(`${link} ${axis} ${await sum(drawing)}`);

@@ -50,10 +50,26 @@ export async function inView(page, ...steps) {
   for (const end of steps) await until(() => isInView(page, end), `step ${end} to be in view`);
 }
 
-/** Opens a run and waits until all its events are drawn. */
+/** Returns the points of the events that the labelled diagram draws, by step. */
+export async function nodes(page) {
+  const box = await page.locator(".diagram-drawing").boundingBox();
+  const all = (await fact(page, "nodes")).split(" ").map((node) => node.split(":").map(Number));
+  return new Map(all.map(([step, x, y]) => [step, { x: box.x + x, y: box.y + y }]));
+}
+
+/** Opens a run with every step in its diagram. */
 export async function opened(open, hash, least, options = {}) {
+  const page = await labelled(open, hash, least, options);
+  const all = page.locator(".diagram").getByRole("button", { name: /^(Show all|显示全部)$/ });
+  if (await all.count()) await all.click();
+  await until(async () => (await fact(page, "nodes")) === "", "every step");
+  return page;
+}
+
+/** Opens a run and waits until its diagram has all events. */
+export async function labelled(open, hash, least, options = {}) {
   const page = await open(hash, options);
-  await page.locator('[data-process="0"]').waitFor();
+  await page.locator(".place").first().waitFor();
   if (options.touch) await showView(page, options.language === "zh-CN" ? "时空图" : "Diagram");
   await until(async () => (await events(page)) > least, `${least} events`);
   await until(async () => (await fact(page, "unit")) !== null, "the first frame");

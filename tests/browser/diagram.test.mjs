@@ -4,7 +4,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { caption, events, fact, inView, isInView, opened, placeOf, point } from "./diagram.mjs";
+import { caption, events, fact, inView, isInView, labelled, nodes, opened, placeOf, point } from "./diagram.mjs";
+import { showView } from "./frame.mjs";
 import { openList } from "./navigation.mjs";
 import { phone } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
@@ -21,7 +22,7 @@ const number = async (page, name) => Number(await fact(page, name));
 
 /** Shows all of the run, from its first step to `last`. */
 async function fitted(page, last) {
-  await page.getByRole("button", { name: "Show all" }).click();
+  await page.getByRole("button", { name: "Zoom to fit" }).click();
   await inView(page, 0, last);
 }
 
@@ -53,7 +54,7 @@ test("clocks tell what happened before what, or that they cannot tell", async (t
   await until(() => page.evaluate(() => location.hash.includes("lamport.vector")), "both clocks in the link");
   // With its timestamps the run takes more room than there is.
   await until(async () => !(await isInView(page, 27)), "room for the timestamps");
-  await page.getByRole("button", { name: "Show all" }).click();
+  await page.getByRole("button", { name: "Zoom to fit" }).click();
   await inView(page, 27, 43);
   const pointAt = (event, p) =>
     until(async () => {
@@ -270,16 +271,15 @@ test("while a run plays, however fast, its events are drawn and the present stay
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/paxos?learn=off&retry=45&spread=0&jitter=0", 0);
   await page.locator(".speed select").selectOption({ label: "Fastest" });
-  if ((await page.locator('.tool.primary[aria-label="Play"]').count()) > 0) {
-    await page.locator(".tool.primary").click();
-  }
-  await until(async () => (await step(page)) > 500, "500 steps");
-  // What is drawn keeps up with what happens.
-  await until(async () => (await events(page)) > 0.9 * (await step(page)), "its events");
-  await page.locator(".tool.primary").click();
-  await page.locator('.tool.primary[aria-label="Play"]').waitFor();
-  // What was under way when it was told to pause may still come: the present is asked for each time.
-  await until(async () => isInView(page, await step(page)), "the present to be in view");
+  await page.evaluate(() => bivalent.play());
+  // A slow machine takes more steps per frame and skips their events, so the share of drawn events is not checked.
+  await until(async () => (await events(page)) > 500, "500 events while it plays");
+  await page.evaluate(() => bivalent.pause());
+  // The engine answers in order, so no step is under way after this.
+  const present = await page.evaluate(async () => (await bivalent.view()).step);
+  await until(async () => (await step(page)) === present, "the present");
+  await inView(page, present);
+  await until(() => placeOf(page, present).catch(() => null), "the present event to be drawn");
 });
 
 test("the fault tolerance table draws its runs in the theme's colours", async (t) => {
@@ -293,4 +293,28 @@ test("the fault tolerance table draws its runs in the theme's colours", async (t
   assert.ok(await picture.evaluate((image) => image.decode().then(() => image.naturalWidth > 0)));
   await page.emulateMedia({ colorScheme: "dark" });
   await until(async () => (await source()).includes("#1c1f23"), "dark pictures");
+});
+
+test("the diagram draws what matters, and an arrowhead can be dragged there too", async (t) => {
+  const { open } = await chromium(t);
+  const page = await labelled(open, "#v1/lamport?n=3&name=happened-before&at=25", 25);
+  const drawn = await nodes(page);
+  assert.ok(drawn.has(25) && drawn.size < 20, "timer firings are left out");
+  await page.mouse.move(drawn.get(25).x, drawn.get(25).y);
+  await until(async () => (await caption(page)).startsWith("Step 25 at p2"), "the caption");
+  await drag(page, drawn.get(15), { x: drawn.get(21).x + 30, y: drawn.get(21).y });
+  await until(async () => (await fragment(page)).includes("&do="), "the moved arrival");
+  await page.getByRole("button", { name: "Show all" }).click();
+  await until(async () => (await fact(page, "nodes")) === "", "every step in order");
+});
+
+test("the phase figure shows one sequence number at a time", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/pbft?requests=2&at=200");
+  await showView(page, "Phases");
+  const name = (text) => page.locator(".instances", { hasText: text }).waitFor();
+  await name("View 0, sequence number 2");
+  await page.getByRole("button", { name: "Previous figure" }).click();
+  await name("View 0, sequence number 1");
+  await accessible(page);
 });

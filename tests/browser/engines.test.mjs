@@ -1,11 +1,13 @@
-// A first visit starts with a small engine, which hands over to the full engine when a request needs that.
+// A first visit starts with a small engine, which hands over to another engine when a request needs that.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { deflateRawSync } from "node:zlib";
 import { smallEngineFor, unpacked } from "../../www/engines.js";
 import { accessible } from "./axe.mjs";
-import { chromium, until } from "./support.mjs";
+import { openList } from "./navigation.mjs";
+import { chromium, engineTable, until } from "./support.mjs";
 
 const FULL_ENGINE = /\/engine-[0-9A-Z]+\.(wasm|js)$/;
 
@@ -16,8 +18,11 @@ test("an address selects its engine", async () => {
     "#v1/multi-paxos?n=3": "raft",
     [packed]: "pbft",
     "?lesson=raft": "raft",
-    "?algorithm=dls": "consensus",
+    "?algorithm=dls": "others",
     "#v1/pastry": "overlays",
+    "#v1/pastry?n=8": "pastry",
+    "#v1/history": "stores",
+    "#v1/constructor": undefined,
     "#v1/own": undefined,
     "#v1/paxos?ask=IVRhc2s": undefined,
     "#v1z/damaged": undefined,
@@ -25,7 +30,7 @@ test("an address selects its engine", async () => {
   };
   for (const [address, engine] of Object.entries(expected)) {
     const { search, hash } = new URL(address, "http://localhost/");
-    assert.equal(smallEngineFor(search, await unpacked(hash)), engine, address);
+    assert.equal(smallEngineFor(engineTable(), search, await unpacked(hash)), engine, address);
   }
 });
 
@@ -87,30 +92,94 @@ for (const lost of [".wasm", ".js"]) {
   });
 }
 
-test("a link of another protocol opens in the same page", async (t) => {
+/** Returns the engines that a page has downloaded, in order. */
+const engines = (page) =>
+  page.evaluate(() =>
+    performance.getEntriesByType("resource").flatMap(({ name }) => {
+      const found = /\/engine-(?:([a-z]+)-)?\w+\.wasm$/.exec(name);
+      return found ? [found[1] ?? "full"] : [];
+    }));
+
+const isOpen = (page, protocol) =>
+  until(() => page.evaluate(async (name) => (await bivalent.view())?.protocol === name, protocol), protocol);
+
+const openLink = (page, link) =>
+  page.evaluate((link) => bivalent.command({ open: { link } }).then(() => "opened", (error) => error.message), link);
+
+test("another protocol opens with its own small engine, and Back restores the branches", async (t) => {
   const page = await paxosWithCrash(t, (route) => route.continue());
+  await until(() => page.url().includes("crash.1"), "the address");
+  const before = await page.evaluate(() => bivalent.view());
   await page.evaluate(() => void (location.hash = "#v1/raft"));
-  await until(() => page.evaluate(async () => (await bivalent.view()).protocol === "raft"), "Raft");
-});
-
-test("the light page reloads as the full one for an overlay, and Back returns to the run", async (t) => {
-  const { open } = await chromium(t, { fresh: true });
-  const page = await open("#v1/paxos?n=3&at=6", { light: true });
-  await page.locator('[data-process="0"]').waitFor();
-  const programs = () =>
-    page.evaluate(() => performance.getEntriesByType("resource").flatMap((it) => it.name.match(/page-.*wasm/) ?? []));
-  assert.match((await programs()).join(), /^page-light-\w+\.wasm$/);
-  await page.evaluate(() => void (location.hash = "#v1/pastry?nodes=64"));
-  await page.locator("canvas.ring").waitFor();
-  assert.match((await programs()).join(), /^page-\w+\.wasm$/);
+  await isOpen(page, "raft");
   await page.goBack();
-  await until(() => page.evaluate(async () => (await bivalent.view())?.step === 6).catch(() => false), "the run");
+  await isOpen(page, "paxos");
+  assert.equal((await page.evaluate(() => bivalent.view())).digest, before.digest);
+  assert.deepEqual(await engines(page), ["paxos", "raft"]);
 });
 
-test("the light frame reloads as the full one when a script opens a history", async (t) => {
+for (const isDown of [false, true]) {
+  test(`an invalid link of another protocol keeps the run${isDown ? ", also without the full engine" : ""}`, async (t) => {
+    const page = await paxosWithCrash(t, (route) => (isDown ? route.abort() : route.continue()));
+    const before = await page.evaluate(() => bivalent.view());
+    assert.match(await openLink(page, "#v1/raft?n=many"), isDown ? /could not be downloaded/ : /`n`/);
+    assert.deepEqual(await page.evaluate(() => bivalent.view()), before);
+    assert.equal(await openLink(page, "#v1/raft"), "opened");
+    // The browser logs the failed request.
+    if (isDown) page.faults.length = 0;
+  });
+}
+
+test("a first visitor goes to Raft, Chord, an exercise and through the PBFT lesson with one page load", async (t) => {
+  const { open } = await chromium(t, { fresh: true });
+  let loads = 0;
+  const before = (page) => page.on("request", (request) => (loads += request.isNavigationRequest()));
+  const page = await open("", { before, reducedMotion: "reduce" });
+  await page.locator("#skeleton").waitFor({ state: "detached" });
+  await page.locator('.tiles [data-algorithm="raft"]').click();
+  await isOpen(page, "raft");
+  await page.goBack();
+  await page.locator('.tiles [data-algorithm="chord"]').click();
+  await isOpen(page, "chord");
+  assert.deepEqual(await engines(page), ["paxos", "raft", "chord"]);
+
+  await openList(page, "All exercises");
+  await page.locator("dialog").getByRole("button", { name: /One late message/ }).first().click();
+  await page.locator(".question").first().waitFor();
+
+  await openList(page, "All lessons");
+  await page.locator("dialog").getByText("PBFT").first().click();
+  const title = page.locator(".lesson-beat h2");
+  const parts = readFileSync(new URL("../../www/lessons/liars/en.md", import.meta.url), "utf8").match(/(?<=^## ).*(?= \{#)/gm);
+  for (const [index, part] of parts.entries()) {
+    await title.filter({ hasText: part }).waitFor();
+    await page.locator(".stage, .diagram-room").first().waitFor();
+    if (index + 1 < parts.length) await page.locator(".lesson-next").click();
+  }
+  assert.equal(loads, 1);
+});
+
+test("an embed opens a history without a reload", async (t) => {
   const { open } = await chromium(t, { fresh: true });
   const page = await open("embed.html?embed=1#v1/paxos");
   await page.locator('[data-process="0"]').waitFor();
   assert.ok((await page.evaluate(() => bivalent.command({ open: { link: "#v1/history" } }))).lab);
   await page.locator(".lab").waitFor();
+  assert.deepEqual(await engines(page), ["paxos", "stores"]);
 });
+
+for (const prefetch of [true, false]) {
+  test(`an idle page ${prefetch ? "fetches" : "under Save-Data does not fetch"} the full engine and the offline copy`, async (t) => {
+    const { open } = await chromium(t, { fresh: true });
+    const page = await open("#v1/paxos?at=3", { prefetch, serviceWorkers: "allow", before: (page) => page.clock.install() });
+    await page.locator('[data-process="0"]').waitFor();
+    await page.evaluate(() => bivalent.view());
+    await page.clock.runFor(10_000);
+    if (prefetch) await until(() => page.evaluate(() => Boolean(navigator.serviceWorker.controller)), "the offline copy");
+    const requested = [];
+    page.on("request", (request) => requested.push(request.url()));
+    assert.equal(await openLink(page, "#v1/raft"), "opened");
+    assert.equal(requested.some((url) => /engine-raft-\w+\.wasm/.test(url)), !prefetch);
+    assert.equal(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length), Number(prefetch));
+  });
+}

@@ -367,7 +367,7 @@ async function plays(evaluate, wait) {
   await press(0);
   assert.equal(await where(), 1);
   const tokens = () =>
-    evaluate(() => [...document.querySelectorAll("#stage g[transform]")].map((g) => g.getAttribute("transform")).join());
+    evaluate(() => [...document.querySelectorAll(".picture g[transform]")].map((g) => g.getAttribute("transform")).join());
   await press(1);
   const before = await tokens();
   await wait(async () => (await tokens()) !== before, "something moves");
@@ -379,9 +379,9 @@ async function plays(evaluate, wait) {
     place.dispatchEvent(new Event("input", { bubbles: true }));
   });
   assert.equal(await where(), 6);
-  assert.equal(await evaluate(() => document.querySelector("#note").textContent), "<b>here</b>;#");
+  assert.equal(await evaluate(() => document.querySelector(".captions .shown").lastChild.textContent), "<b>here</b>;#");
   assert.match(await evaluate(() => document.querySelector("#happened").textContent), /p0/);
-  assert.equal(await evaluate(() => document.querySelectorAll("#stage .status-crashed").length), 1);
+  assert.equal(await evaluate(() => document.querySelectorAll(".picture .status-crashed").length), 1);
   await evaluate(() => document.querySelector('#events li[data-step="30"]').click());
   assert.equal(await where(), 30);
 }

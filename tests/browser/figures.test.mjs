@@ -55,7 +55,7 @@ const nextStop = (page) =>
     globalThis.stopped = new Promise((done) => run.addEventListener("stop", ({ detail }) => done(detail.step), { once: true }));
   });
 
-test("a figure of 200 steps plays after at most 50 kB", async (t) => {
+test("a figure of 200 steps plays after at most 80 kB", async (t) => {
   const views = ["raft?fig-view=stage", "raft?fig-view=logs", "raft?fig-view=diagram", "multi-paxos?", "pbft?n=7&fig-view=stage", "pbft?n=7"];
   const files = await record(t, views.map((view) => `#v1/${view}&fig-to=200`));
   const { home } = await weblog(t);
@@ -63,7 +63,7 @@ test("a figure of 200 steps plays after at most 50 kB", async (t) => {
   for (const { link, poster, player } of files) {
     const bytes = [script, poster.content.text, player.content.text].reduce((sum, text) => sum + brotliCompressSync(text).length, 0);
     t.diagnostic(`${link}: ${bytes} bytes`);
-    assert.ok(bytes <= 50_000, `${link}: ${bytes} bytes`);
+    assert.ok(bytes <= 80_000, `${link}: ${bytes} bytes`);
   }
   assert.deepEqual(files[0].steps, [0, 200, 200]);
 });

@@ -17,7 +17,7 @@ export async function useTool(page, name) {
   await tool.click();
 }
 
-/** Opens "More" in the menu of a process. */
+/** Opens "More" in the menu of a process or message. */
 export const openMore = (page) => page.locator(".menu > details > summary").last().click();
 
 /** Opens the list of all properties, and the reason of one. */

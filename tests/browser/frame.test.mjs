@@ -20,6 +20,13 @@ test("each algorithm opens with the views it is known by, and names itself", asy
     ["paxos", "Network,Processes"],
     ["lamport", "Diagram,Events"],
     ["physical-clocks", "Skew,Network"],
+    ["commit", "Diagram,Votes"],
+    ["ben-or", "Rounds,Events"],
+    ["chandra-toueg", "Rounds,Network"],
+    ["dls", "Phases,Network"],
+    ["mutex", "Diagram,Queues"],
+    ["register", "Diagram,Replicas"],
+    ["memory", "Diagram,Bits"],
     ["diagram", "Diagram"],
     ["own", "Program,Network"],
     ["raft", "Network,Log"],
@@ -69,8 +76,8 @@ test("menus, reasons and other tabs neither move nor cover the network", async (
     const { x, width } = await locator.boundingBox();
     return x >= before.x + before.width - 1 || x + width <= before.x + 1;
   };
-  assert.deepEqual(await page.locator(".lane-title:visible").allTextContents(), ["agreement"]);
-  await page.locator(".lane-head:visible").click();
+  assert.deepEqual(await page.locator(".lane-title:visible").allTextContents(), ["one value chosen", "agreement", "validity", "termination"]);
+  await page.locator(".lane-head", { hasText: "agreement" }).click();
   assert.ok(await isBeside(page.locator(".explanation")), "the reason");
   await page.locator(".verdict-counts").click();
   assert.ok(await isBeside(page.locator(".verdicts > ul")), "the list of properties");

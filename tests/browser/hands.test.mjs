@@ -255,18 +255,23 @@ test("every verb on a message, by menu", async (t) => {
   await on(() => deed(page, "Duplicate").click());
   await written(page, new RegExp(`dup\\.${name}`));
   await on(async () => {
+    await openMore(page);
     await menu(page).getByLabel("change its arrival by (ms)").fill("33");
     await deed(page, "Later").click();
   });
   await written(page, new RegExp(`delay\\.${name}\\.33`));
   await on(async () => {
+    await openMore(page);
     await menu(page).getByLabel("change its arrival by (ms)").fill("11");
     await deed(page, "Earlier").click();
   });
   await written(page, new RegExp(`hurry\\.${name}\\.11`));
+  await on(() => deed(page, "Delay").click());
+  await written(page, new RegExp(`delay\\.${name}\\.100`));
   await on(() => deed(page, "Hold").click());
   await page.locator(`[data-message="${name}"].held`).waitFor();
   await on(async () => {
+    await openMore(page);
     const hold = menu(page).getByRole("button", { name: /^Hold/ });
     await until(async () => /is already held/.test(await hold.innerText()), "the reason");
     assert.equal(await hold.getAttribute("aria-disabled"), "true");
@@ -278,7 +283,10 @@ test("every verb on a message, by menu", async (t) => {
   await page.keyboard.press("Enter");
   await deed(page, "Drop").click();
   await written(page, new RegExp(`drop\\.${name}\\.1`));
-  await on(() => deed(page, "Deliver now").click());
+  await on(async () => {
+    await openMore(page);
+    await deed(page, "Deliver now").click();
+  });
   await written(page, new RegExp(`next\\.${name}(;|&|$)`));
 });
 
@@ -329,7 +337,8 @@ test("every verb on a message, a process and a link, by key", async (t) => {
   await page.locator(".toast", { hasText: "p1 is not down" }).waitFor();
   // Once something was possible that is no longer news: it does not stay as long as it would by itself.
   await page.keyboard.press("c");
-  await page.locator(".toast").waitFor({ state: "detached", timeout: 5000 });
+  await page.locator(`${p1}.status-crashed`).waitFor();
+  assert.equal(await page.locator(".toast").count(), 0);
 
   await page.keyboard.press("?");
   const help = page.locator("dialog");

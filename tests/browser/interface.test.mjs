@@ -57,9 +57,11 @@ test("a run plays and pauses by messages", async (t) => {
   const step = () => page.evaluate(() => document.querySelector("bivalent-run").view().then(({ step }) => step));
   await page.evaluate(() => document.querySelector("bivalent-run").play());
   await until(async () => (await step()) > 2, "the run to go on");
-  const { step: at } = await page.evaluate(() => document.querySelector("bivalent-run").pause());
+  await page.evaluate(() => document.querySelector("bivalent-run").pause());
+  // The engine answers in order, so this includes the steps that were under way.
+  const at = await step();
   await page.evaluate(() => new Promise((done) => setTimeout(done, 300)));
-  assert.ok((await step()) - at <= 1, "what was asked for before may still arrive");
+  assert.equal(await step(), at);
 
   const { step: end, over } = await page.evaluate(() => document.querySelector("bivalent-run").seek(200));
   assert.ok(over && end > 3);

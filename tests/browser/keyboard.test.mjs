@@ -132,7 +132,7 @@ test("a view is made alone, and a division moved, by keyboard", async (t) => {
   await page.keyboard.press("Enter");
   await page.locator('.presenting').waitFor();
   await page.keyboard.press("Escape");
-  await until(async () => (await page.locator(".places[data-alone]").count()) === 0, "all views");
+  await until(async () => (await page.locator(".presenting, .places[data-alone]").count()) === 0, "all views");
   await tabTo(page, ".divider");
   const value = () => page.evaluate(() => Number(document.activeElement.ariaValueNow));
   const before = await value();

@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { accessible } from "./axe.mjs";
 import { showView } from "./frame.mjs";
 import { openList } from "./navigation.mjs";
-import { chromium, firefox, until } from "./support.mjs";
+import { chromium, firefox, patience, until } from "./support.mjs";
 
 const folder = join(dirname(fileURLToPath(import.meta.url)), "..", "..", "www", "lessons");
 
@@ -23,9 +23,9 @@ function beats(lesson, language) {
 }
 
 const beat = (page, title) =>
-  page.locator(".lesson-beat h2", { hasText: title }).waitFor({ timeout: 30_000 });
+  page.locator(".lesson-beat h2", { hasText: title }).waitFor();
 /** Waits until an overlay has finished its work. With 100,000 nodes that takes long on a busy machine. */
-const idle = (page) => page.locator(".overlay-work").waitFor({ state: "detached", timeout: 120_000 });
+const idle = (page) => page.locator(".overlay-work").waitFor({ state: "detached", timeout: 4 * patience });
 const step = (page) =>
   page.evaluate(() => Number(/\d+/.exec(document.querySelector(".where")?.textContent ?? "")?.[0]));
 
@@ -61,8 +61,8 @@ test("an answer is judged at once, is still there on the way back, and is not in
   const page = await open("?lesson=liars&beat=2");
   await beat(page, beats("liars", "en")[1].title);
   const header = page.locator("header.top");
-  await header.locator(".crumb.algorithm", { hasText: "PBFT" }).waitFor();
-  assert.equal(await header.locator("h1").innerText(), "Lesson");
+  await header.locator(".crumb.algorithm", { hasText: "Lessons" }).waitFor();
+  assert.equal(await header.locator("h1").innerText(), "PBFT");
   assert.equal(await page.locator(".lesson-turn select").inputValue(), "1");
   await page.locator(".lesson-turn select").selectOption("4");
   await beat(page, beats("liars", "en")[4].title);
@@ -109,7 +109,6 @@ test("a lesson that there is not is told, and the page works without it", async 
   await page.getByRole("alert").waitFor();
   await page.locator(".stage").waitFor();
   assert.equal(await page.locator(".lesson").count(), 0);
-  page.faults.length = 0; // the browser reports the missing file itself
 });
 
 test("a lesson can be read by everybody, at every size, in both themes and languages", async (t) => {
@@ -172,7 +171,7 @@ for (const [viewport, touch, lesson, language] of [
         await begin.click();
         await idle(page);
         const skip = page.locator(".go");
-        for (const deadline = Date.now() + 30_000; (await skip.count()) && Date.now() < deadline; ) {
+        for (const deadline = Date.now() + patience; (await skip.count()) && Date.now() < deadline; ) {
           assert.deepEqual(await places(page), first, `${title}: as it goes on`);
           await skip.click({ timeout: 1000 }).catch(() => {});
         }
@@ -343,10 +342,10 @@ test("what is expected of an overlay is asked before it is done", async (t) => {
   const page = await open("?lesson=keys&beat=3", { reducedMotion: "reduce" });
   await beat(page, "A hundred times as many");
   assert.equal(await page.locator(".reveal").count(), 0, "nothing is revealed yet");
-  await page.locator(".overlay-told", { hasText: /100.000 nodes/ }).waitFor({ timeout: 120_000 });
+  await page.locator(".overlay-told", { hasText: /100.000 nodes/ }).waitFor({ timeout: 4 * patience });
   await page.getByRole("button", { name: "About 4." }).click();
-  await page.locator(".reveal", { hasText: "65,536" }).waitFor({ timeout: 60_000 });
-  await page.locator(".measures", { hasText: "Mean hops: 3.97" }).waitFor({ timeout: 120_000 });
+  await page.locator(".reveal", { hasText: "65,536" }).waitFor({ timeout: 2 * patience });
+  await page.locator(".measures", { hasText: "Mean hops: 3.97" }).waitFor({ timeout: 4 * patience });
 });
 
 test("what a broken promise shows of itself can be pressed beside a lesson", async (t) => {
@@ -377,11 +376,11 @@ test("a lookup in hand can be sent on with a thumb, beside the lesson", async (t
   await met(page).waitFor();
 });
 
-test("beside a lesson the lists take turns with the diagram, and the text stays", async (t) => {
+test("beside a lesson the lists take turns with the quorums, and the text stays", async (t) => {
   const { open } = await chromium(t);
   const page = await open("?lesson=liars&beat=1", { reducedMotion: "reduce" });
   await beat(page, "Four replicas");
-  await page.locator(".place-second .diagram").waitFor();
+  await page.locator(".place-second .quorums").waitFor();
   await showView(page, "Log");
   await page.locator(".place-second .ledger").waitFor();
   await page.locator(".lesson-beat").focus();
@@ -389,8 +388,9 @@ test("beside a lesson the lists take turns with the diagram, and the text stays"
   await page.locator(".place-second .matrix").waitFor();
   await beat(page, "Four replicas");
   await accessible(page);
-  await showView(page, "Diagram");
-  await page.locator(".place-second .diagram").waitFor();
+  await showView(page, "Quorums");
+  await page.locator(".place-second .quorums").waitFor();
+  await page.locator(".place-first .diagram").waitFor();
 });
 
 test("after the last step the other lessons are offered", async (t) => {

@@ -37,7 +37,7 @@ const settled = (page) => until(() => outcome(page), "the run or a reason");
 
 /** Opens a link while a file is spoiled, and again once the server is well. */
 async function visit(open, link, trouble) {
-  const page = await open(link, { light: true });
+  const page = await open(link);
   const found = await settled(page);
   page.faults.length = 0;
   trouble.file = null;
@@ -87,10 +87,10 @@ for (const [name, browser] of Object.entries({ Chromium: chromium, Firefox: fire
         return asking.map(([kind, link]) => ({ ...one, kind, link }));
       }
       // A sample: each file of the home page with every other fault, and the kinds of links in turn.
-      if (!/^(index|page-boot|page-light|engine-paxos|guard|style)/.test(one.file)) return [];
+      if (!/^(index|page-boot|page-[0-9A-Z]|engine-paxos|guard|style)/.test(one.file)) return [];
       const isChosen = (files.indexOf(one.file) + faults.indexOf(one.fault)) % 2 === 0;
       if (name === "Firefox" ? one.fault !== "missing" : !isChosen) return [];
-      const [kind, link] = /^(engine|page-light)/.test(one.file) ? kinds[0] : kinds[nth % kinds.length];
+      const [kind, link] = one.file.startsWith("engine") ? kinds[0] : kinds[nth % kinds.length];
       return [{ ...one, kind, link }];
     });
     for (const { file, fault, kind, link } of chosen) {
@@ -107,7 +107,7 @@ const opened = (page) => until(async () => (await outcome(page)) === "open", "th
 
 test("a first visit opens another protocol after the network is lost", async (t) => {
   const { open } = await chromium(t, { server: { revalidate: true } });
-  const page = await open("", { serviceWorkers: "allow", light: true });
+  const page = await open("", { serviceWorkers: "allow" });
   await opened(page);
   await until(() => page.evaluate(() => Boolean(navigator.serviceWorker.controller)), "the service worker");
   await page.context().setOffline(true);
@@ -119,7 +119,7 @@ test("a first visit opens another protocol after the network is lost", async (t)
 test("who was here before finds every kind of run without a network, in a new tab and after F5", async (t) => {
   // A server that has files asked for anew is one whose cache time is over.
   const { open } = await chromium(t, { server: { revalidate: true } });
-  const page = await open("", { serviceWorkers: "allow", light: true });
+  const page = await open("", { serviceWorkers: "allow" });
   await opened(page);
   await kept(page);
   const home = page.url().replace(/#.*/, "");

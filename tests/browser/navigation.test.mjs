@@ -94,8 +94,6 @@ test("natural guesses open the algorithm or its lesson, and an unknown name is e
     else await at(page, outcome);
     await page.locator('[data-process="0"], .lesson-beat').first().waitFor();
     if (typeof outcome !== "string") assert.equal(await page.locator(".toast").count(), 0, guess);
-    // A lesson's file is tried before the catalog.
-    page.faults.splice(0, Infinity, ...page.faults.filter((fault) => !fault.includes("404")));
     await page.release();
   }
 });

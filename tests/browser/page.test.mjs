@@ -84,14 +84,14 @@ test("a run fills the screen to present it, and is led by the keys of a clicker"
   const page = await opened(open, undefined, { viewport: { width: 1280, height: 720 } });
   await page.keyboard.press("f");
   await page.locator('.presenting').waitFor();
-  const { width, height } = await page.locator(".stage-drawing").boundingBox();
-  assert.ok(width >= 1200 && height >= 540, `${width} × ${height} px`);
+  const { width, height } = await page.locator(".panes").boundingBox();
+  assert.ok(width >= 1200 && height >= 430, `${width} × ${height} px`);
   await page.keyboard.press("PageDown");
   await stepIs(page, 1);
   await page.keyboard.press("PageUp");
   await stepIs(page, 0);
   await page.keyboard.press("Escape");
-  await until(async () => (await page.locator(".places[data-alone]").count()) === 0, "all views");
+  await until(async () => (await page.locator(".presenting, .places[data-alone]").count()) === 0, "all views");
 });
 
 test("a run of Paxos plays to its end, and its promises are judged", async (t) => {

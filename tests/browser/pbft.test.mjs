@@ -70,6 +70,18 @@ test("a primary is turned and tells one backup something else; the others agree 
   assert.match(await fragment(page), /do=turn\.0\.hand;4:forge\.0-3\.request\.4/);
 });
 
+test("the row of actions makes a replica Byzantine and explains each behaviour", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/pbft?n=5&clients=1", still);
+  await page.getByRole("button", { name: "Make Byzantine" }).click();
+  await menu(page).getByText("Sends nothing, so it looks crashed.").waitFor();
+  await menu(page).getByText("4 replicas tolerate 1 Byzantine.").waitFor();
+  await accessible(page);
+  await menu(page).getByRole("button", { name: "p2", exact: true }).click();
+  await menu(page).getByRole("button", { name: "silent", exact: true }).click();
+  await rewritten(page, /turn\.2\.silent/);
+});
+
 test("what others signed is shown as what it is: to be copied or withheld, never changed", async (t) => {
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pbft?do=cut.4-0;turn.1.hand&at=7", still);
@@ -144,10 +156,11 @@ test("the log fills vote by vote, and tells how a view came about", async (t) =>
   await stepIs(page, 5);
   await page.getByRole("tab", { name: "Log" }).click();
   const log = page.locator(".ledger");
-  const phase = (row, column) => log.locator(".phases tbody tr").nth(row).locator("td").nth(column);
-  assert.match(await phase(2, 1).innerText(), /prepared: reached, .*3.*\(p0, p1 and p2\)/);
-  assert.match(await phase(3, 1).innerText(), /prepared: not yet/);
-  assert.equal(await phase(2, 1).locator(".vote.have").count(), 3);
+  const rows = log.getByRole("table", { name: "Certificates" }).locator(".log-row");
+  const phase = (row, column) => rows.nth(row).getByRole("cell").nth(column);
+  assert.match(await phase(2, 1).getAttribute("aria-label"), /prepared: reached, .*3.*\(p0, p1 and p2\)/);
+  assert.match(await phase(3, 1).getAttribute("aria-label"), /prepared: not yet/);
+  assert.deepEqual(await phase(2, 1).locator("text").allTextContents(), ["3 votes", "0 1 2"]);
   assert.equal(await log.locator(".account").count(), 0, "nobody has asked for another view");
   await page.goto(page.url().replace(/at=\d+.*/, "at=65"));
   await page.reload();

@@ -62,3 +62,8 @@ export async function create(browser, options) {
   const context = await browser.newContext(options);
   return { context, newPage: () => context.newPage(), release: () => context.close() };
 }
+
+/** Runs in a page, and reports Save-Data to it. */
+export function saveData() {
+  Object.defineProperty(navigator, "connection", { value: { saveData: true } });
+}

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { command } from "./command.mjs";
-import { chromium, until } from "./support.mjs";
+import { chromium, patience, until } from "./support.mjs";
 
 const TWO_LEADERS = `leader = None
 
@@ -148,7 +148,7 @@ test("whether a program is right is tried out, and a run that breaks it can be w
   await type(page, ONE_AFTER_THE_OTHER);
   await until(() => verdict(page, "never two waiting"), "another promise is judged");
   await ask();
-  await tried.getByRole("button", { name: "Replay it" }).click({ timeout: 60_000 });
+  await tried.getByRole("button", { name: "Replay it" }).click({ timeout: 2 * patience });
   await until(async () => (await page.locator("body").innerText()).includes("never_two_waiting` was violated"), "the run");
 });
 

@@ -50,6 +50,54 @@ test("a student enters a ring, reads a table and a path, and repairs a crash", a
   await page.locator(".id-space .id-pointer.id-dead").waitFor({ state: "detached" });
 });
 
+async function lookUp(page, from, key) {
+  await button(page, "Look up").click();
+  await page.getByLabel("From node").selectOption({ label: from });
+  const field = page.getByLabel("Key", { exact: true });
+  await field.fill(key);
+  await field.press("Enter");
+}
+
+test("a student who starts from the list of algorithms gets the answer for their own ring and key", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("", { panels: "" });
+  await button(page, "Algorithms").click();
+  await page.locator(".algorithm-groups a", { hasText: "Chord" }).click();
+  await node(page, "N56").waitFor();
+  await playFast(page);
+  await button(page, "Change").click();
+  const ids = page.getByLabel("identifiers", { exact: true });
+  await ids.fill("0, 16, 32, 48");
+  await ids.press("Enter");
+  await ids.waitFor({ state: "detached" });
+  await page.locator(".happened", { hasText: "Nothing more will happen" }).waitFor();
+  assert.equal(await page.locator(".lookup-path").count(), 0);
+
+  await lookUp(page, "N16", "60");
+  await page.locator(".lookup-path.lookup-correct").waitFor();
+  await page.locator(".happened", { hasText: "Nothing more will happen" }).waitFor();
+  assert.equal(await page.locator(".lookup-path").innerText(), "Lookup of 60: N16 → N48 → N0; result: N0");
+});
+
+test("a lookup in a paused run plays to its answer, and a wrong answer is not green", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/chord?ids=0,4,7,12,32,50&joins=45&do=ask.6.join;10:ask.1.lookup.20&at=10", { panels: "" });
+  await page.locator(".lookup-path", { hasText: "Lookup of 20: N4; in progress" }).waitFor();
+  await playFast(page);
+  await lookUp(page, "N0", "40");
+  await page.locator(".lookup-path", { hasText: /Lookup of 40.*result: N50, but the owner is N45/ }).waitFor();
+  const style = (selector, property) => page.locator(selector).first().evaluate((it, name) => getComputedStyle(it)[name], property);
+  const colours = [await style(".lookup-path", "color"), await style(".id-result", "stroke"), await style(".id-hop .id-line", "stroke")];
+  assert.deepEqual(colours, Array(3).fill(await style(".id-stripe", "stroke")), "they have the colour of conflicts");
+});
+
+test("a dropped lookup breaks an assumption, and the summary calls it that", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/chord?ids=8,24,40&do=ask.0.lookup.20;drop.0-1&at=30", { panels: "" });
+  assert.match(await page.locator(".premises").innerText(), /^Assumption broken at step 3/);
+  assert.match(await page.locator(".verdict-counts").textContent(), /1 broken/);
+});
+
 test("on a phone, the ring, a node's table and the verdicts are on one screen", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/chord?ids=0,4,7,12,32,50", { viewport: phone, touch: true, reducedMotion: "reduce", panels: "" });

@@ -2,20 +2,24 @@
 // sizes and times, and compares two builds.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { launch } from "../../tools/chromium.mjs";
 import { KINDS, load } from "../../tools/loading.mjs";
-import { SMALL_ENGINES } from "../../www/engines.js";
 import { SHARE_PROCESS, borrow } from "./profiles.mjs";
-import { dist } from "./support.mjs";
+import { dist, engineTable, until } from "./support.mjs";
 
-/** The limits in bytes, with Brotli. New features must fit within them. */
-const LIMITS = { paxosEmbed: 720_000, embed: 850_000, home: 1_000_000, page: 1_150_000 };
+/**
+ * The limits in bytes, with Brotli. They are an alarm: if a feature needs more, raise them. Do not add a variant of a
+ * program to meet one. The editor of programs needs the full engine, so its tile has a limit of its own.
+ */
+const LIMITS = { embed: 1_000_000, page: 1_400_000, tile: 600_000, editorTile: 2_000_000, total: 4_000_000 };
 
-function limitOf(link) {
-  if (link.startsWith("embed")) return link.includes("#v1/paxos") ? LIMITS.paxosEmbed : LIMITS.embed;
-  return link === "" ? LIMITS.home : LIMITS.page;
+function assertWithin(t, { bytes, sent }, limit) {
+  const table = [...sent].map(([name, size]) => `${String(size).padStart(8)}  ${name}`);
+  t.diagnostic(`${bytes} bytes`);
+  assert.ok(bytes <= limit, `${bytes} bytes of at most ${limit}\n${table.join("\n")}`);
 }
 
 /** The golden files name every protocol and overlay. Users' own programs need the full engine. */
@@ -29,13 +33,46 @@ test("no link downloads more than its limit", async (t) => {
   const browser = await launch(SHARE_PROCESS);
   t.after(() => browser.close());
   const links = [...names].flatMap((name) => [`#v1/${name}`, `embed.html?embed=1#v1/${name}`]);
-  const small = SMALL_ENGINES.overlays.flatMap((name) => [`#v1/${name}?n=8`, `embed.html?embed=1#v1/${name}?n=8`]);
+  const small = engineTable().overlays.flatMap((name) => [`#v1/${name}?n=8`, `embed.html?embed=1#v1/${name}?n=8`]);
   for (const link of new Set([...Object.values(KINDS), ...links, ...small])) {
     await t.test(link || "home page", async (t) => {
-      const { bytes, sent } = await load(browser, dist, link, { profileFor: borrow });
-      const table = [...sent].map(([name, size]) => `${String(size).padStart(8)}  ${name}`);
-      t.diagnostic(`${bytes} bytes`);
-      assert.ok(bytes <= limitOf(link), `${bytes} bytes of at most ${limitOf(link)}\n${table.join("\n")}`);
+      const limit = link.startsWith("embed") ? LIMITS.embed : LIMITS.page;
+      assertWithin(t, await load(browser, dist, link, { profileFor: borrow }), limit);
     });
   }
+});
+
+test("no tile of the home page downloads more than its limit", async (t) => {
+  const browser = await launch(SHARE_PROCESS);
+  t.after(() => browser.close());
+  const tiles = readFileSync(join(dist, "index.html"), "utf8").match(/(?<=data-algorithm=")[\w-]+/g);
+  for (const name of tiles) {
+    await t.test(name, async (t) => {
+      const next = async (page) => {
+        await page.locator(`.tiles [data-algorithm="${name}"]`).click();
+        // The page writes a digest into the address once the engine has opened the run.
+        await until(() => name === "history" || name === "own" || page.url().match(`#v1/${name}.*[?&]d=`), name);
+        await page.locator({ own: ".cm-editor", history: ".lab" }[name] ?? ".stage, .diagram-room").first().waitFor();
+        await page.locator(".engine-loading").waitFor({ state: "detached" });
+      };
+      const found = await load(browser, dist, "", { profileFor: borrow, next });
+      assertWithin(t, found, name === "own" ? LIMITS.editorTile : LIMITS.tile);
+      const engines = [...found.sent.keys()].flatMap((file) => /^\/engine-(?:([a-z]+)-)?\w+\.wasm$/.exec(file)?.slice(1) ?? []);
+      const { "": home, [name]: engine } = engineTable().engines;
+      assert.deepEqual(engines, engine === home ? [] : [engine]);
+    });
+  }
+});
+
+test("a first visit with its offline copy stays within its limit", async (t) => {
+  const browser = await launch(SHARE_PROCESS);
+  t.after(() => browser.close());
+  const { sent } = await load(browser, dist, "", { profileFor: borrow });
+  const stored = readFileSync(join(dist, "sw.js"), "utf8").match(/[^"]+(?=",\s*"sha256-)/g).filter((name) => name !== "./");
+  assert.ok(stored.some((name) => /^engine-\w+\.wasm$/.test(name)), "the full engine is stored");
+  for (const name of [...stored, "sw.js"]) {
+    const path = join(dist, name);
+    sent.set(`/${name}`, (statSync(`${path}.br`, { throwIfNoEntry: false }) ?? statSync(path)).size);
+  }
+  assertWithin(t, { bytes: [...sent.values()].reduce((sum, size) => sum + size), sent }, LIMITS.total);
 });

@@ -173,6 +173,28 @@ test("distance is time: a scale, and latencies while a process is dragged", asyn
   assert.match(await page.locator(".latencies text").first().textContent(), /^\d+\.\d ms$/);
   await page.mouse.up();
   await until(async () => (await page.locator(".latencies").count()) === 0, "the drag to end");
+  await page.locator(".happened", { hasText: /p0 moves and is now \d+ ms from p1 and \d+ ms from p2/ }).waitFor();
+});
+
+test("the three properties of consensus and the gestures are named, also on a phone", async (t) => {
+  const { open } = await chromium(t);
+  for (const options of [still, { ...still, viewport: phone, touch: true }]) {
+    const page = await at(open, "#v1/paxos?n=3", 1, options);
+    assert.deepEqual(await page.locator(".lane-title:visible").allTextContents(), ["agreement", "validity", "termination"]);
+    assert.match(await page.locator(".gestures").innerText(), /Drag.*drop.*crash/s);
+    await page.release();
+  }
+});
+
+test("a message offers Drop first and a process Crash", async (t) => {
+  const { open } = await chromium(t);
+  const page = await at(open, "#v1/paxos?n=3&proposers=1", 1);
+  for (const [thing, first] of [[tokens(page).first(), /^Drop/], [process(page, 1), /^Crash/]]) {
+    await thing.locator(".body-of").click();
+    assert.match(await menu(page).locator(".deed").first().innerText(), first);
+    await accessible(page);
+    await page.keyboard.press("Escape");
+  }
 });
 
 test("with reduced motion nothing travels while the run goes on", async (t) => {

@@ -4,7 +4,7 @@
 // request to another host.
 
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { after } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
@@ -12,14 +12,16 @@ import { fileURLToPath } from "node:url";
 import puppeteer from "puppeteer-core";
 import { launch } from "../../tools/chromium.mjs";
 import { serve } from "../../tools/serve.mjs";
-import { SHARE_PROCESS, borrow, create } from "./profiles.mjs";
-import { FULL_PROGRAM } from "../../www/light.js";
+import { SHARE_PROCESS, borrow, create, saveData } from "./profiles.mjs";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..", "..");
 export const dist = process.env.BIVALENT_DIST ?? join(root, "dist");
 
+/** Returns the table of small engines that the build derived from the registry. */
+export const engineTable = () => JSON.parse(readFileSync(join(dist, "lessons", "engines.json"), "utf8"));
+
 /** How long a condition may take to come true; a machine under load is slow, not wrong. */
-const patience = Number(process.env.BIVALENT_PATIENCE_MS ?? 30_000);
+export const patience = Number(process.env.BIVALENT_PATIENCE_MS ?? 30_000);
 
 /** A graphics card made of software; without one the browser draws by itself, which is faster. */
 const graphics = ["--use-angle=swiftshader", "--enable-unsafe-swiftshader"];
@@ -76,7 +78,7 @@ export async function ready(page) {
  * be emptied by a test that provokes faults on purpose.  With `card` the browser draws with a graphics card; `letters` is how high its letters
  * are, in pixels. `server` goes to `serve`.
  *
- * With `light`, the page may start as the light program, as it does on a first visit.
+ * The page saves data, so that it fetches nothing while idle, unless `prefetch` is set or service workers are allowed.
  *
  * Profiles come from a pool (profiles.mjs), unless the test is about loading or sets `fresh`. `page.release()` closes a page
  * early and returns its profile to the pool.
@@ -131,7 +133,7 @@ export async function chromium(t, { base = "/", root = dist, friends = [], card 
         // A frame may be kept from keeping anything.
       }
     }, options.panels ?? "diagram inspector tabs");
-    if (!options.light) await page.addInitScript(useFullPage, FULL_PROGRAM);
+    if (!(options.prefetch ?? options.serviceWorkers === "allow")) await page.addInitScript(saveData);
     await page.addInitScript(() => {
       addEventListener("securitypolicyviolation", ({ violatedDirective, blockedURI }) =>
         console.error(`policy: ${violatedDirective} blocked ${blockedURI}`),
@@ -168,11 +170,11 @@ export async function firefox(t, { base = "/", root = dist, friends = [], server
     for (const page of pages) assert.deepEqual(page.faults, []);
   });
 
-  async function open(hash = "", { viewport, light } = {}) {
+  async function open(hash = "", { viewport } = {}) {
     const page = await profile.newPage();
     page.setDefaultTimeout(patience);
     if (viewport) await page.setViewport(viewport);
-    if (!light) await page.evaluateOnNewDocument(useFullPage, FULL_PROGRAM);
+    await page.evaluateOnNewDocument(saveData);
     page.faults = [];
     pages.push(page);
     page.on("console", (message) => {
@@ -192,11 +194,6 @@ function watch(page, requested, served) {
   const isServed = served.some((url) => new URL(url).origin === origin);
   const inside = isServed || ["data:", "blob:", "file:"].includes(protocol);
   if (!inside) page.faults.push(`request to another host: ${requested}`);
-}
-
-/** The light page reloads when it meets an overlay or a question, which would interrupt a test. */
-function useFullPage(name) {
-  if (window === top && !location.pathname.endsWith("embed.html")) window.name = name;
 }
 
 /** Has the worker's answers reach the page `late`, as on a slow machine. */

@@ -8,7 +8,6 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
 import { serve } from "../../tools/serve.mjs";
-import { FULL_PROGRAM } from "../../www/light.js";
 import { dist, until } from "./support.mjs";
 
 async function freePort() {
@@ -65,10 +64,6 @@ test("the page starts in WebKit, has its colours, and computes the native digest
   await send(`element/${await until(() => crash().catch(() => null), "the menu")}/click`, {});
   await until(() => evaluate(() => document.querySelector('[data-process="1"].status-crashed') !== null), "the crash");
 
-  // The light page would reload for a user's program.
-  await evaluate((name) => void (window.name = name), FULL_PROGRAM);
-  await send("refresh", {});
-  await until(() => evaluate(() => document.querySelector('[data-process="2"]') !== null), "the full page");
   const golden = readFileSync(new URL("../determinism.golden", import.meta.url), "utf8").trimEnd().split("\n");
   for (const line of golden.filter((_, i) => i % 10 === 0)) {
     const [link] = line.split(" ");

@@ -1,7 +1,6 @@
 //! Finds identical solutions across all files.
 
 use super::GradedSubmission;
-use super::names::canonical_name;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 use std::collections::BTreeMap;
@@ -39,11 +38,10 @@ pub fn flag_duplicates(marks: &mut [GradedSubmission], language: Language) {
             (mark.group, mark.same, mark.same_as) = (Some(number), named.join(" "), lines);
         }
     }
-    let mut links: BTreeMap<&str, (&str, &str)> = BTreeMap::new();
+    let mut links: BTreeMap<&str, (&str, usize)> = BTreeMap::new();
     for mark in marks {
-        let (first, name) = *links.entry(&mark.link).or_insert((&mark.place, &mark.name));
-        let is_resubmission =
-            !name.is_empty() && canonical_name(name) == canonical_name(&mark.name);
+        let (first, owner) = *links.entry(&mark.link).or_insert((&mark.place, mark.owner));
+        let is_resubmission = !mark.name.is_empty() && owner == mark.owner;
         let is_accepted = mark.why.is_none() || mark.result == super::judge::Grade::Solved;
         if first != mark.place && !is_resubmission && !mark.signed.is_empty() && is_accepted {
             let bounds = mark.why.take().map(|it| it + language.gap()).unwrap_or_default();

@@ -13,6 +13,9 @@ use std::sync::Arc;
 /// The maximum number of nested encodings that are removed from a URL.
 const MAX_LAYERS: usize = 8;
 
+/// The maximum number of places that are tried as the end of a link that is broken into lines.
+const MAX_ENDS: usize = 64;
+
 /// Markup and invisible characters that editors insert so that a long word can wrap.
 const BREAKS: [&str; 8] =
     ["<wbr>", "<wbr/>", "<wbr />", "\u{ad}", "\u{200b}", "\u{200c}", "\u{2060}", "\u{feff}"];
@@ -37,18 +40,61 @@ pub struct FoundLink {
 
 /// Returns the distinct Bivalent URLs in `text`.
 pub fn find_links(text: &str) -> Vec<FoundLink> {
-    if !text.contains("v1") {
+    if !text.contains("v1") && !text.contains("#v") {
         return text.split_whitespace().find_map(built_in_sheet).into_iter().collect();
     }
+    find_in_words(&join_wrapped_links(&without_markup(text)))
+}
+
+fn without_markup(text: &str) -> String {
     let text = BREAKS.iter().fold(without_entities(text), |text, it| text.replace(it, ""));
-    let found = find_in_words(&text);
-    if found.iter().any(is_intact) || !text.contains(char::is_whitespace) {
-        return found;
+    ["<br>", "<br/>", "<br />"].iter().fold(text, |text, it| text.replace(it, "\n"))
+}
+
+/// Joins the links that a mail program broke into lines. The line breaks move to the end of the
+/// link's last line, so that later lines keep their numbers.
+pub fn join_wrapped_links(text: &str) -> String {
+    // Mail programs quote each line with `>`.
+    let words = text.split_whitespace().map(|word| word.trim_start_matches('>'));
+    let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
+    let offset = |word: &str| word.as_ptr().addr() - text.as_ptr().addr();
+    let is_start = |word: &str| word.contains("://") || word.contains("#v1");
+    let mut joined = String::new();
+    let (mut copied, mut breaks) = (0, 0);
+    let mut copy = |joined: &mut String, part: &str, more_breaks: usize| {
+        match part.split_once('\n') {
+            Some((line, rest)) => {
+                joined.extend([line, &"\n".repeat(1 + std::mem::take(&mut breaks)), rest]);
+            }
+            None => joined.push_str(part),
+        }
+        breaks += more_breaks;
+    };
+    for pieces in words.chunk_by(|_, word| !is_start(word)).filter(|pieces| is_start(pieces[0])) {
+        let Some((link, last)) = wrapped_link(pieces) else { continue };
+        let (start, end) = (offset(pieces[0]), offset(last) + last.len());
+        copy(&mut joined, &text[copied..start], text[start..end].matches('\n').count());
+        joined += &link;
+        copied = end;
     }
-    // Mail programs break long links into lines, and quote each line with `>`.
-    let lines = text.lines().map(|line| line.trim_start_matches(['>', ' ']));
-    let joined = find_in_words(&lines.flat_map(str::split_whitespace).collect::<String>());
-    if joined.iter().any(is_intact) { joined } else { found }
+    copy(&mut joined, &text[copied..], 0);
+    joined
+}
+
+/// Returns the link that several of the first `pieces` form, and its last piece.
+fn wrapped_link<'a>(pieces: &[&'a str]) -> Option<(String, &'a str)> {
+    let has_link = |text: &str| find_in_words(&without_markup(text)).iter().any(is_intact);
+    if pieces.len() == 1 || has_link(pieces[0]) {
+        return None;
+    }
+    // The lines of a link are equally long, so it cannot end in the middle of such a series.
+    let length = |index: usize| pieces.get(index).map(|piece| piece.len());
+    let may_end = |at: &usize| length(at - 1) != length(*at) || length(at + 1) != length(*at);
+    let ends = (1..pieces.len()).filter(may_end).take(MAX_ENDS);
+    ends.chain([pieces.len() - 1]).find_map(|end| {
+        let link = pieces[..=end].concat();
+        has_link(&link).then_some((link, pieces[end]))
+    })
 }
 
 /// Expands a URL with `?exercise=a,b` into a worksheet of those built-in exercises. A word that
@@ -61,6 +107,17 @@ fn built_in_sheet(word: &str) -> Option<FoundLink> {
 /// True if `text` contains the URL of a solution.
 pub fn has_solution(text: &str) -> bool {
     find_links(text).iter().any(|found| found.kind == LinkKind::Solution)
+}
+
+/// Returns the name with which a solution, or the first signed one of a worksheet, is signed.
+pub fn signature(link: &str) -> Option<String> {
+    let signature = |link: &str| {
+        Some(Question::of_link(link).ok()??.solution?.by).filter(|name| !name.is_empty())
+    };
+    match Worksheet::of_link(link) {
+        Ok(Some(sheet)) => sheet.tasks.iter().find_map(|task| signature(task)),
+        _ => signature(link),
+    }
 }
 
 fn is_intact(found: &FoundLink) -> bool {
@@ -244,6 +301,23 @@ mod tests {
             ] {
                 let expected = FoundLink { link: link.as_str().into(), kind: LinkKind::Solution };
                 assert_eq!(find_links(&text), [expected], "{text}");
+            }
+        }
+    }
+
+    #[test]
+    fn link_is_restored_at_every_line_width_between_other_text() {
+        let sheet = Worksheet { title: "Week 1".to_owned(), tasks: vec![solution("Ann"), task()] };
+        for link in [solution("Ann"), sheet.link().expect("it has tasks")] {
+            let address = format!("https://example.org/{link}");
+            let safe = safe_link(&address);
+            for (width, address) in (16..80).map(|it| (it, &address)).chain([(72, &safe)]) {
+                let lines = address.as_bytes().chunks(width).map(String::from_utf8_lossy);
+                let wrapped = lines.collect::<Vec<_>>().join("\r\n> ");
+                let text = format!("Hello, for {} see\n{wrapped}\nBest regards\nAnn", task());
+                let found: Vec<_> = find_links(&text).into_iter().map(|it| it.link).collect();
+                assert_eq!(found, [task().into(), link.as_str().into()], "{text}");
+                assert_eq!(join_wrapped_links(&text).lines().count(), text.lines().count());
             }
         }
     }

@@ -1,33 +1,38 @@
 //! `mark`: grades submitted solutions by replaying each one.
 
+mod columns;
 mod duplicates;
 mod folding;
+mod header;
+mod ids;
+mod input;
 mod judge;
 mod links;
 mod names;
+mod students;
 mod table;
 mod titles;
 mod totals;
 mod workbook;
 
+use self::columns::ChosenColumns;
 use self::duplicates::flag_duplicates;
 use self::judge::{Grade, GradedSolution};
 use self::names::{Roster, SignatureOwner};
+use self::students::{Claim, Class};
 use self::table::{StudentRow, Table};
 use self::totals::{StudentTotal, count_solved_tasks};
 use super::{CommandResult, OutputFormat, Report, text};
 use bivalent_playground::exercises;
 use bivalent_playground::task::LinkInterventions;
-use bivalent_wire::words::{Language, Phrase, clip, list};
+use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{Question, Worksheet, without_question};
 use bivalent_wire::{phrase, say};
 use indicatif::ProgressBar;
 use rayon::prelude::*;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs::File;
-use std::io::{self, Read};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::Arc;
 
 /// The maximum number of bytes read from a file.
@@ -42,9 +47,13 @@ pub struct Arguments {
     /// The link of the assigned task or worksheet; solutions to other tasks do not count
     #[arg(long, value_name = "LINK")]
     task: Option<String>,
-    /// The column with student names, by title or number [default: inferred from the column titles]
+    /// The column with student names, by title or number [default: inferred]
     #[arg(long, value_name = "COLUMN")]
     name: Option<String>,
+    /// The column that identifies students, such as their number or email address, by title or
+    /// number [default: inferred]
+    #[arg(long, value_name = "COLUMN")]
+    id: Option<String>,
     /// Prints CSV, for spreadsheets
     #[arg(long, conflicts_with = "json")]
     csv: bool,
@@ -76,8 +85,9 @@ struct GradedSubmission {
     group: Option<usize>,
     why: Option<String>,
     link: Arc<str>,
+    /// The index of the student who handed it in.
     #[serde(skip)]
-    id: String,
+    owner: usize,
     #[serde(skip)]
     way: Arc<str>,
     /// The submission's line number for display, with the file name if there are several files.
@@ -110,8 +120,6 @@ struct Row<'a> {
     /// The line number, prefixed with the file name if there are several files.
     location: String,
     entry: &'a StudentRow,
-    /// True if the table identifies the student.
-    is_named: bool,
 }
 
 /// A task, with the numbers of correct and of all submissions.
@@ -125,33 +133,30 @@ struct TaskSummary {
 
 /// Grades all submissions in the given files.
 pub fn grade_submissions(arguments: &Arguments, language: Language) -> CommandResult {
-    let mut tables = Vec::new();
-    let mut empty = Vec::new();
     let mut tasks = assigned_tasks(arguments.task.as_deref(), language)?;
     let is_assigned = !tasks.is_empty();
-    for file in &arguments.files {
-        let name = file.display().to_string();
-        let read = read(file, arguments.name.as_deref(), language);
-        // One unreadable file must not stop the grading of the others.
-        let read = read?.unwrap_or_else(|why| {
-            empty.push(format!("{name}: {why}"));
-            Vec::new()
-        });
-        let mut entries = read.iter().flat_map(|(_, table)| &table.entries);
-        if !read.is_empty() && entries.all(|entry| entry.links.is_empty()) {
-            empty.push(say!(
-                language,
-                "{name}: no solution link found; a link starts with #v1/ or with the page's URL",
-                "{name}：其中没有解答的链接；链接以 #v1/ 或页面地址开头"
-            ));
-        }
-        tables.extend(read);
+    let chosen = ChosenColumns { name: arguments.name.as_deref(), id: arguments.id.as_deref() };
+    let (tables, mut notices) =
+        input::read_files(&arguments.files, chosen, arguments.totals, language)?;
+    let rows = rows(&tables);
+    let submissions = submissions(&rows);
+    let claims = claims(&submissions);
+    let class = Class::new(&claims);
+    let overused = class.overused_id().map(|id| {
+        say!(
+            language,
+            "different students have the same id, such as {id}; choose another column with --id",
+            "不同的学生有相同的学号或账号，例如 {id}；请用 --id 指定其他列"
+        )
+    });
+    let ambiguous = tables.iter().filter_map(|(file, table)| table.layout.refusal(file, language));
+    let refusals: Vec<String> = ambiguous.chain(overused).collect();
+    if let Some(why) = refusals.first().filter(|_| arguments.totals) {
+        return Err(say!(language, "cannot total: {why}", "无法统计：{why}").into());
     }
-    // Fail only if no file has a submission, so that one empty file does not block the others.
-    if empty.len() == arguments.files.len() {
-        return Err(empty.join("\n").into());
-    }
-    let marks = grade_rows(&rows(&tables), &mut tasks, is_assigned, language);
+    notices.extend(refusals.into_iter().chain(class.doubts(&claims, language)));
+    let notices = notices.iter().map(|notice| text::replace_controls(notice)).collect();
+    let marks = grade_all(&submissions, &class, &mut tasks, is_assigned, language);
     let task = |(number, (_, text))| TaskSummary { number, text, solved: 0, of: 0 };
     let mut tasks: Vec<TaskSummary> = (1..).zip(tasks).map(task).collect();
     for mark in &marks {
@@ -159,7 +164,7 @@ pub fn grade_submissions(arguments: &Arguments, language: Language) -> CommandRe
         tasks[number - 1].of += 1;
         tasks[number - 1].solved += usize::from(mark.result == Grade::Solved);
     }
-    let totals = arguments.totals.then(|| count_solved_tasks(&marks, tasks.len()));
+    let totals = arguments.totals.then(|| count_solved_tasks(&class.students, &marks, tasks.len()));
     let text = if arguments.format.json {
         text::format_json(&JsonOutput {
             solutions: &marks,
@@ -170,63 +175,7 @@ pub fn grade_submissions(arguments: &Arguments, language: Language) -> CommandRe
         let rows = table_rows(&marks, totals.as_deref(), arguments.csv, language);
         if arguments.csv { spreadsheet(rows)? } else { format_table(&tasks, rows, language) }
     };
-    Ok(Report { text, notices: empty, ..Report::default() })
-}
-
-/// The named tables of a file, or the reason why its format is not supported.
-type Tables = std::result::Result<Vec<(String, Table)>, String>;
-
-/// Reads a text file, or the sheets of a workbook that have solutions.
-fn read(
-    file: &Path,
-    column: Option<&str>,
-    language: Language,
-) -> std::result::Result<Tables, String> {
-    let name = file.display().to_string();
-    let bytes = bytes(file).map_err(|error| format!("cannot read {name}: {error}"))?;
-    let no_column = |titles: String| {
-        let column = clip(column.unwrap_or_default());
-        say!(
-            language,
-            "{name} has no column `{column}`; available: {titles}",
-            "{name} 中没有名为 `{column}` 的列；现有：{titles}"
-        )
-    };
-    let mut sheets = match workbook::read_workbook(&bytes) {
-        Err(error) => return Ok(Err(error.describe(language))),
-        Ok(None) => {
-            return Ok(Ok(vec![(
-                name.clone(),
-                table::parse_submissions(bytes, column).map_err(no_column)?,
-            )]));
-        }
-        Ok(Some(sheets)) => sheets,
-    };
-    let has_solution = |(_, lines): &workbook::Sheet| {
-        lines.iter().flat_map(|(_, cells)| cells).any(|cell| links::has_solution(cell))
-    };
-    match sheets.iter().any(has_solution) {
-        true => sheets.retain(has_solution),
-        false => sheets.resize(1, workbook::Sheet::default()),
-    }
-    let is_single = sheets.len() == 1;
-    let table = |(sheet, lines): workbook::Sheet| {
-        let table = table::parse_rows(lines.into_iter(), column).map_err(no_column)?;
-        Ok((if is_single { name.clone() } else { format!("{name}[{sheet}]") }, table))
-    };
-    sheets.into_iter().map(table).collect::<std::result::Result<_, String>>().map(Ok)
-}
-
-/// Reads a file, or standard input for `-`.
-fn bytes(file: &Path) -> io::Result<Vec<u8>> {
-    let source: Box<dyn Read> =
-        if file == Path::new("-") { Box::new(io::stdin()) } else { Box::new(File::open(file)?) };
-    let mut bytes = Vec::new();
-    source.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes)?;
-    match bytes.len() as u64 > MAX_FILE_BYTES {
-        true => Err(io::Error::other("the file is larger than 256 MiB")),
-        false => Ok(bytes),
-    }
+    Ok(Report { text, notices, ..Report::default() })
 }
 
 /// Returns a key that identifies a task by its question and the URL of its starting scenario.
@@ -272,34 +221,60 @@ fn rows(tables: &[(String, Table)]) -> Vec<Row<'_>> {
             let line = entry.line;
             let location =
                 if tables.len() > 1 { format!("{file}:{line}") } else { line.to_string() };
-            Row { file, location, entry, is_named: table.has_names }
+            Row { file, location, entry }
         })
     });
     all.collect()
 }
 
-/// Grades the submissions in `rows`, in order. Unless tasks were assigned, appends each newly seen
-/// task to `tasks`.
-fn grade_rows(
-    rows: &[Row],
-    tasks: &mut Vec<(String, String)>,
-    is_assigned: bool,
-    language: Language,
-) -> Vec<GradedSubmission> {
-    let mut all: Vec<(usize, Arc<str>)> = Vec::new();
+/// A link that was handed in; empty for a row without one.
+struct Submission<'a> {
+    row: &'a Row<'a>,
+    link: Arc<str>,
+    signed: String,
+    /// Submissions with the same hash get the same grade.
+    hash: [u8; 32],
+}
+
+/// Returns the submissions in `rows`, one for each task of a worksheet.
+fn submissions<'a>(rows: &'a [Row<'a>]) -> Vec<Submission<'a>> {
+    let mut all: Vec<(&Row, Arc<str>)> = Vec::new();
     let mut interned: BTreeSet<Arc<str>> = BTreeSet::new();
-    for (nth, row) in rows.iter().enumerate() {
+    for row in rows {
         let links: Vec<Arc<str>> = row.entry.links.iter().flat_map(task_links).collect();
         for link in if links.is_empty() { vec![Arc::default()] } else { links } {
             let link = interned.get(&link).cloned().unwrap_or(link);
             interned.insert(link.clone());
-            all.push((nth, link));
+            all.push((row, link));
         }
     }
-    let identities: Vec<_> =
-        all.par_iter().map(|(_, link)| judge::signature_and_hash(link)).collect();
+    let submission = |(row, link): (&'a Row<'a>, Arc<str>)| {
+        let (signed, hash) = judge::signature_and_hash(&link);
+        Submission { row, link, signed, hash }
+    };
+    all.into_par_iter().map(submission).collect()
+}
+
+fn claims<'a>(submissions: &'a [Submission<'a>]) -> Vec<Claim<'a>> {
+    let claim = |Submission { row, signed, .. }: &'a Submission<'a>| Claim {
+        row: row.entry,
+        place: &row.location,
+        signed,
+    };
+    submissions.iter().map(claim).collect()
+}
+
+/// Grades `submissions`, in order. Unless tasks were assigned, appends each newly seen task to
+/// `tasks`.
+fn grade_all(
+    submissions: &[Submission],
+    class: &Class,
+    tasks: &mut Vec<(String, String)>,
+    is_assigned: bool,
+    language: Language,
+) -> Vec<GradedSubmission> {
     let distinct: BTreeMap<[u8; 32], &str> =
-        identities.iter().zip(&all).map(|((_, hash), (_, link))| (*hash, &**link)).collect();
+        submissions.iter().map(|it| (it.hash, &*it.link)).collect();
     let bar = ProgressBar::new(distinct.len() as u64);
     let judged: BTreeMap<[u8; 32], (GradedSolution, Option<String>)> = distinct
         .into_par_iter()
@@ -311,21 +286,24 @@ fn grade_rows(
         })
         .collect();
     bar.finish_and_clear();
-    let mut marks: Vec<GradedSubmission> = Vec::with_capacity(all.len());
-    let roster = Roster::from_entries(rows.iter().map(|row| row.entry));
+    let mut marks: Vec<GradedSubmission> = Vec::with_capacity(submissions.len());
+    let roster = Roster::new(&class.students);
     let numbered = tasks.iter().enumerate().rev();
     let mut numbers: BTreeMap<String, usize> =
         numbered.map(|(at, (key, _))| (key.clone(), at + 1)).collect();
-    for ((nth, link), (signed, hash)) in all.into_iter().zip(identities) {
-        let Row { file, ref location, entry, is_named } = rows[nth];
-        let (judged, key) = &judged[&hash];
+    for (Submission { row, link, signed, hash }, &owner) in submissions.iter().zip(&class.owners) {
+        let Row { file, ref location, entry } = **row;
+        let (judged, key) = &judged[hash];
+        let student = &class.students[owner];
+        let name = [entry.name.as_str(), student.name].into_iter().find(|name| !name.is_empty());
+        let name = name.filter(|_| student.is_listed()).map_or_else(|| student.id(), str::to_owned);
         let missing = if entry.has_text { NO_LINK } else { NO_SUBMISSION };
         let mut mark = GradedSubmission {
             file: file.to_owned(),
             place: location.clone(),
             line: entry.line,
-            name: entry.name.clone(),
-            id: entry.ids.join(" "),
+            name,
+            owner,
             task: None,
             result: judged.result,
             steps: judged.steps,
@@ -341,8 +319,8 @@ fn grade_rows(
                 judged.why.clone()
             },
             way: judged.canonical_form.clone(),
-            signed,
-            link,
+            signed: signed.clone(),
+            link: link.clone(),
         };
         if let (Some((question, _)), Some(key)) = (&judged.task, key) {
             if !is_assigned && !numbers.contains_key(key) {
@@ -360,10 +338,10 @@ fn grade_rows(
                 ));
             }
         }
-        match is_named.then(|| roster.identify_signer(nth, &mark.signed)) {
+        match student.is_listed().then(|| roster.identify_signer(owner, signed)) {
             None | Some(SignatureOwner::Own) => {}
             Some(SignatureOwner::Other(other)) => {
-                let location = Some(rows[other].location.as_str());
+                let location = Some(class.students[other].place);
                 mark.result = Grade::Unread;
                 mark.why =
                     Some(judge::describe_signature_mismatch(location, &mark.signed, language));
@@ -491,7 +469,17 @@ fn spreadsheet(
 
 #[cfg(test)]
 mod tests {
+    use super::ids::{Id, IdKind};
     use super::*;
+
+    fn grade(
+        tables: &[(String, Table)],
+        tasks: &mut Vec<(String, String)>,
+    ) -> Vec<GradedSubmission> {
+        let rows = rows(tables);
+        let submissions = submissions(&rows);
+        grade_all(&submissions, &Class::new(&claims(&submissions)), tasks, true, Language::English)
+    }
 
     #[test]
     fn csv_cells_cannot_be_read_as_formulas() {
@@ -530,15 +518,15 @@ mod tests {
         let entry = |(nth, (link, _)): (usize, &(String, Grade))| StudentRow {
             line: nth + 2,
             other_cells: vec![format!("s{}", nth + 1)],
-            ids: vec![format!("s{}", nth + 1)],
+            ids: Vec::from_iter(Id::read(&format!("s{}", nth + 1), &IdKind::Number)),
             links: links::find_links(link).into_iter().map(|found| found.link).collect(),
             ..StudentRow::default()
         };
         let table =
-            Table { entries: handed.iter().enumerate().map(entry).collect(), has_names: true };
+            Table { entries: handed.iter().enumerate().map(entry).collect(), ..Table::default() };
         let mut tasks = assigned_tasks(Some(&task), Language::English).expect("it sets a task");
         let class = [("class.csv".to_owned(), table)];
-        let marks = grade_rows(&rows(&class), &mut tasks, true, Language::English);
+        let marks = grade(&class, &mut tasks);
         let results: Vec<Grade> = marks.iter().map(|mark| mark.result).collect();
         assert_eq!(results, handed.each_ref().map(|(_, result)| *result), "{marks:#?}");
         assert_eq!((&marks[0].same_as[..], marks[0].acts), (&[3, 9][..], 1));
@@ -550,10 +538,10 @@ mod tests {
 
         let alone = |entry: &StudentRow| {
             let entries = vec![StudentRow { line: 2, ..entry.clone() }];
-            (format!("{}.csv", entry.other_cells[0]), Table { entries, has_names: true })
+            (format!("{}.csv", entry.other_cells[0]), Table { entries, ..Table::default() })
         };
         let files: Vec<_> = class[0].1.entries.iter().map(alone).collect();
-        let apart = grade_rows(&rows(&files), &mut tasks, true, Language::English);
+        let apart = grade(&files, &mut tasks);
         let judged = |marks: &[GradedSubmission]| {
             Vec::from_iter(marks.iter().map(|it| (it.result, it.group)))
         };

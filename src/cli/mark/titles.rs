@@ -15,12 +15,17 @@ pub enum ColumnRole {
     FamilyName,
     GivenName,
     StudentNumber,
-    /// An email address, or a number that may be the student's.
+    Email,
+    /// A number that may be the student's.
     Id,
     UserName,
     Time,
     /// The model answer provided by the lecturer.
     RightAnswer,
+    /// The student's answer to a question.
+    Answer,
+    /// A column about another person, a group, or the submission itself.
+    Unrelated,
     Unknown,
 }
 
@@ -43,10 +48,11 @@ const FULL_NAME: &[&str] = &[
     "nombrecompleto",
     "姓名",
     "氏名",
+    "全名",
     "的名字",
 ];
 const PERSON: &[&str] =
-    &["student", "participant", "respondent", "learner", "学生", "提交者", "提交人"];
+    &["student", "participant", "respondent", "learner", "学生", "學生", "提交者", "提交人"];
 const FAMILY_NAME: &[&str] = &[
     "lastname",
     "surname",
@@ -59,13 +65,99 @@ const FAMILY_NAME: &[&str] = &[
     "姓氏",
 ];
 const GIVEN_NAME: &[&str] = &["firstname", "givenname", "forename", "vorname", "prenom"];
-const USER_NAME: &[&str] = &["user", "login", "benutzer", "anmeldename", "用户名", "账号", "帐号"];
-const STUDENT_NUMBER: &[&str] =
-    &["matr", "studentid", "studentno", "studentnumber", "idnumber", "netid", "学号"];
-const EMAIL: &[&str] = &["mail", "邮箱", "邮件"];
-const TIME: &[&str] = &["timestamp", "zeitstempel", "时间", "日期"];
-const RIGHT_ANSWER: &[&str] =
-    &["rightanswer", "correctanswer", "richtigeantwort", "正确答案", "标准答案", "参考答案"];
+const USER_NAME: &[&str] = &[
+    "username",
+    "userid",
+    "login",
+    "netid",
+    "benutzername",
+    "anmeldename",
+    "用户名",
+    "用戶名",
+    "使用者名稱",
+    "账号",
+    "帐号",
+    "帳號",
+    "賬號",
+];
+const STUDENT_NUMBER: &[&str] = &[
+    "matrik",
+    "matric",
+    "matrn",
+    "studentid",
+    "studentno",
+    "studentnum",
+    "idnumber",
+    "sisuserid",
+    "orgdefinedid",
+    "学号",
+    "學號",
+    "学籍",
+    "學籍",
+    "学生编号",
+    "學生編號",
+    "学生证",
+    "學生證",
+    "学工号",
+];
+const EMAIL: &[&str] = &["email", "mailad", "邮箱", "邮件", "郵箱", "郵件", "電郵", "信箱"];
+const TIME: &[&str] = &["timestamp", "zeitstempel", "duration", "时间", "時間", "日期"];
+const RIGHT_ANSWER: &[&str] = &[
+    "rightanswer",
+    "correctanswer",
+    "richtigeantwort",
+    "正确答案",
+    "标准答案",
+    "参考答案",
+    "正確答案",
+    "標準答案",
+    "參考答案",
+];
+const ANSWER: &[&str] = &[
+    "link", "url", "answer", "solution", "response", "antwort", "链接", "連結", "答案", "解答",
+    "作答",
+];
+/// Words for a submission. Its number differs between the attempts of one student.
+const SUBMISSION: &[&str] = &[
+    "response",
+    "respondent",
+    "submission",
+    "collector",
+    "record",
+    "receipt",
+    "entry",
+    "serial",
+    "session",
+    "question",
+    "row",
+];
+/// Columns that forms add, or whose numbers are not student numbers.
+const METADATA: &[&str] = &[
+    "phone",
+    "mobile",
+    "ipaddress",
+    "language",
+    "status",
+    "score",
+    "序号",
+    "序號",
+    "答卷",
+    "来源",
+    "來源",
+    "来自",
+    "班级",
+    "班級",
+    "小组",
+    "小組",
+    "组别",
+    "組別",
+    "课程",
+    "課程",
+    "手机",
+    "手機",
+    "电话",
+    "電話",
+];
 /// Words in column titles that refer to someone other than the student.
 const OTHER_PEOPLE: &[&str] = &[
     "teacher",
@@ -80,6 +172,10 @@ const OTHER_PEOPLE: &[&str] = &[
     "助教",
     "组长",
     "队友",
+    "教師",
+    "老師",
+    "組長",
+    "隊友",
 ];
 /// Words for other things that have names or numbers, such as groups and courses.
 const THINGS: &[&str] = &[
@@ -96,7 +192,6 @@ const THINGS: &[&str] = &[
     "school",
     "task",
     "exercise",
-    "question",
     "attempt",
     "form",
     "gruppe",
@@ -114,27 +209,35 @@ impl ColumnRole {
         let has = |all: &[&str]| all.iter().any(|part| joined.contains(part));
         let has_word = |all: &[&str]| all.iter().any(|word| words.contains(word));
         let is_thing = THINGS.iter().any(|thing| words.iter().any(|word| word.starts_with(thing)));
+        let is_numbered = joined.ends_with("id") || has_word(&["id", "number", "no"]);
         match () {
             () if is(RIGHT_ANSWER) => Self::RightAnswer,
-            () if has(OTHER_PEOPLE) => Self::Unknown,
+            () if has(OTHER_PEOPLE) => Self::Unrelated,
             () if is(NAME) => Self::Name,
             () if has(FULL_NAME) || has(FAMILY_NAME) && has(GIVEN_NAME) => Self::FullName,
             () if has(FAMILY_NAME) || is(&["姓"]) => Self::FamilyName,
             () if has(GIVEN_NAME) || is(&["名"]) => Self::GivenName,
             () if is(PERSON) => Self::FullName,
-            () if is_thing => Self::Unknown,
-            () if has(USER_NAME) => Self::UserName,
-            () if has_word(NAME) || joined.ends_with("name") => Self::OtherName,
             () if has(STUDENT_NUMBER) => Self::StudentNumber,
-            () if has(EMAIL) || has_word(&["id", "number"]) => Self::Id,
+            () if has(EMAIL) || has_word(&["mail"]) => Self::Email,
+            () if is_thing || has(METADATA) => Self::Unrelated,
+            () if has(USER_NAME) || is(&["user", "benutzer"]) => Self::UserName,
+            () if words.first() == Some(&"name") => Self::Name,
+            () if has_word(NAME) || joined.ends_with("name") => Self::OtherName,
+            () if is_numbered && has(SUBMISSION) => Self::Unrelated,
+            () if has_word(&["id", "number"]) => Self::Id,
             () if has(TIME) || has_word(&["time", "date"]) => Self::Time,
+            () if has(ANSWER) => Self::Answer,
             () => Self::Unknown,
         }
     }
 
     /// True if the column identifies the student.
     pub fn identifies_student(self) -> bool {
-        !matches!(self, Self::Time | Self::RightAnswer | Self::Unknown)
+        !matches!(
+            self,
+            Self::Time | Self::RightAnswer | Self::Answer | Self::Unrelated | Self::Unknown
+        )
     }
 }
 

@@ -2,11 +2,11 @@
 
 use super::GradedSubmission;
 use super::judge::Grade;
-use super::names::canonical_name;
+use super::students::Student;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use serde::Serialize;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 pub const COLUMN_TITLES: [Phrase; 5] = [
     phrase!("name", "姓名"),
@@ -40,26 +40,33 @@ impl StudentTotal {
     }
 }
 
-/// Counts the solved tasks of each student, in row order. Rows with the same name and id are one
-/// student, and a task counts once.
-pub fn count_solved_tasks(marks: &[GradedSubmission], of: usize) -> Vec<StudentTotal> {
-    let mut totals = Vec::new();
-    let mut indexes = BTreeMap::new();
-    for mark in marks {
-        let name = match mark.student() {
-            "" if mark.id.is_empty() => &mark.place,
-            name => name,
-        };
-        let index =
-            *indexes.entry((canonical_name(name), mark.id.to_lowercase())).or_insert(totals.len());
-        if index == totals.len() {
-            let name = name.to_owned();
-            let id = mark.id.clone();
-            totals.push(StudentTotal { name, id, solved: 0, of, tasks: BTreeSet::new() });
-        }
-        let total = &mut totals[index];
-        total.tasks.extend(mark.task.filter(|_| mark.result == Grade::Solved));
+/// Counts the solved tasks of each student. A task counts once.
+pub fn count_solved_tasks(
+    students: &[Student],
+    marks: &[GradedSubmission],
+    of: usize,
+) -> Vec<StudentTotal> {
+    let total = |student: &Student| {
+        let id = student.id();
+        let name = [student.name, &id, student.place].into_iter().find(|it| !it.is_empty());
+        let name = name.unwrap_or_default().to_owned();
+        StudentTotal { name, id, solved: 0, of, tasks: BTreeSet::new() }
+    };
+    let mut totals: Vec<StudentTotal> = students.iter().map(total).collect();
+    for mark in marks.iter().filter(|mark| mark.result == Grade::Solved) {
+        let total = &mut totals[mark.owner];
+        total.tasks.extend(mark.task);
         total.solved = total.tasks.len();
     }
+    // In a list of links, a line of other text is not a student.
+    let is_student = |it: &Student| {
+        it.is_listed()
+            || it.rows.iter().any(|row| !row.links.is_empty() || row.other_cells.len() > 1)
+    };
     totals
+        .into_iter()
+        .zip(students)
+        .filter(|(_, it)| is_student(it))
+        .map(|(total, _)| total)
+        .collect()
 }

@@ -160,6 +160,7 @@ fn lines(
     budget: &mut Budget,
 ) -> Result<Vec<RawRow>, WorkbookError> {
     let hyperlinks = workbook.hyperlinks_by_sheet_name(sheet)?;
+    let merges = workbook.merge_cells_by_sheet_name(sheet)?;
     let mut rows: BTreeMap<u32, Vec<String>> = BTreeMap::new();
     let mut reader = workbook.worksheet_cells_reader(sheet)?;
     while let Some(cell) = reader.next_cell_with_formula()? {
@@ -186,6 +187,19 @@ fn lines(
         target.extend(hyperlink.location.map(|location| format!("#{location}")));
         budget.spend(0, target.len())?;
         add_target(text, &target);
+    }
+    // A cell that is merged over several rows belongs to each of them.
+    for merged in merges {
+        let (top, column) = (merged.start.0, merged.start.1 as usize);
+        let Some(text) = rows.get(&top).and_then(|cells| cells.get(column)) else { continue };
+        budget.spend(0, text.len())?;
+        let text = text.clone();
+        for (_, cells) in rows.range_mut(top..=merged.end.0.max(top)).skip(1) {
+            let width = cells.len().max(column + 1);
+            budget.spend(1 + width - cells.len(), text.len())?;
+            cells.resize(width, String::new());
+            cells[column].clone_from(&text);
+        }
     }
     Ok(rows.into_iter().map(|(row, cells)| (row as usize + 1, cells)).collect())
 }

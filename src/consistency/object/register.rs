@@ -26,10 +26,11 @@ impl Value {
         }
     }
 
-    fn plus(&self, more: i64) -> Option<Value> {
+    /// Adds to a number. "No value" counts as 0. Returns `None` for other texts and on overflow.
+    pub fn plus(&self, more: i64) -> Option<Value> {
         match self {
             Self::Number(number) => number.checked_add(more).map(Self::Number),
-            Self::Text(_) => None,
+            Self::Text(text) => text.is_empty().then_some(Self::Number(more)),
         }
     }
 
@@ -109,6 +110,8 @@ pub struct Register {
     has_failed_cas: bool,
     /// True if the history has additions, which can turn any number into one that was read.
     has_sums: bool,
+    /// True if a read may also return "no value" until the first addition.
+    is_counter: bool,
 }
 
 /// The state of a register, abstracted to what the recorded results can distinguish.
@@ -119,6 +122,8 @@ pub enum RegisterState {
     Observed(u32, u32),
     /// A number, in a history with additions.
     Number(i64),
+    /// No value, in a counter or a history with additions.
+    Absent,
     /// A value that is not a prefix of any observed value.
     Other,
     /// The unknown initial value, possibly modified.
@@ -164,7 +169,13 @@ impl SymbolicValue {
         if !self.suffix.is_empty() {
             return RegisterState::Other;
         }
-        let excluded = self.excluded.iter().filter_map(|value| value.plus(more)).collect();
+        // Adding to 0 and to no value gives the same sum.
+        let may_be_absent = self.can_be(&Value::default());
+        let numbers = self.excluded.iter().filter(|value| match value {
+            Value::Number(number) => *number != 0 || !may_be_absent,
+            Value::Text(_) => false,
+        });
+        let excluded = numbers.filter_map(|value| value.plus(more)).collect();
         RegisterState::UnknownInitial(Box::new(Self {
             is_number: true,
             excluded,
@@ -210,7 +221,19 @@ impl Register {
             length: 0,
             has_failed_cas: false,
             has_sums: false,
+            is_counter: false,
         }
+    }
+
+    /// Creates a counter that starts at 0. Until the first addition, a read may also return "no
+    /// value", as stores do for a key that does not exist yet.
+    pub fn counter() -> Self {
+        Self { is_counter: true, ..Self::new(0.into()) }
+    }
+
+    /// Returns whether this is a [counter](Self::counter).
+    pub fn is_counter(&self) -> bool {
+        self.is_counter
     }
 
     /// Creates a register that may start with any value that `exclusions` allows.
@@ -226,6 +249,7 @@ impl Register {
     fn state_of(&self, value: &Value) -> RegisterState {
         match value {
             Value::Number(number) if self.has_sums => return RegisterState::Number(*number),
+            Value::Text(text) if self.has_sums && text.is_empty() => return RegisterState::Absent,
             _ => {}
         }
         let index = self.observed.partition_point(|observed| observed < value);
@@ -241,6 +265,10 @@ impl Register {
         match state {
             RegisterState::UnknownInitial(first) => first.can_be(value),
             RegisterState::Other => false,
+            RegisterState::Absent => match value {
+                Value::Number(number) => self.is_counter && *number == 0,
+                Value::Text(text) => text.is_empty(),
+            },
             _ => *state == self.state_of(value),
         }
     }
@@ -261,6 +289,7 @@ impl Register {
                     }
                     after => after,
                 },
+                RegisterState::Absent => self.state_of(&end.into()),
                 _ => RegisterState::Other,
             };
         };
@@ -282,9 +311,11 @@ impl DataModel for Register {
     type State = RegisterState;
 
     fn initial_state(&self) -> RegisterState {
-        self.initial
-            .as_ref()
-            .map_or_else(|| RegisterState::UnknownInitial(Box::default()), |it| self.state_of(it))
+        match &self.initial {
+            _ if self.is_counter => RegisterState::Absent,
+            Some(initial) => self.state_of(initial),
+            None => RegisterState::UnknownInitial(Box::default()),
+        }
     }
 
     fn initial_state_of(&self, object: u32) -> RegisterState {
@@ -307,9 +338,10 @@ impl DataModel for Register {
     ) -> Option<RegisterState> {
         match action {
             RegisterAction::Read(None) => Some(state.clone()),
-            RegisterAction::Read(Some(value)) => {
-                self.is(state, value).then(|| self.state_of(value))
-            }
+            RegisterAction::Read(Some(value)) => self.is(state, value).then(|| match state {
+                RegisterState::Absent => RegisterState::Absent,
+                _ => self.state_of(value),
+            }),
             RegisterAction::Write(value) => Some(self.state_of(value)),
             RegisterAction::Append { end, before: None } => Some(self.append(state, end)),
             RegisterAction::Append { end, before: Some(before) } => {
@@ -320,6 +352,7 @@ impl DataModel for Register {
                 RegisterState::Number(number) => {
                     number.checked_add(*more).map_or(RegisterState::Other, RegisterState::Number)
                 }
+                RegisterState::Absent => RegisterState::Number(*more),
                 RegisterState::UnknownInitial(first) => first.add(*more),
                 _ => RegisterState::Other,
             }),
@@ -457,9 +490,12 @@ impl DataModel for Register {
     }
 
     fn fast_check(history: &History<Self>, all: &[u32]) -> Option<Result<Vec<u32>, ConflictHint>> {
-        let quick = stale::find_impossible_result(history, all)
-            .map(Err)
-            .or_else(|| zones::linearize_distinct_writes(history, all));
+        let impossible = stale::find_impossible_result(history, all).map(Err);
+        // The other checks assume that a state has only one value.
+        if history.object.is_counter {
+            return impossible;
+        }
+        let quick = impossible.or_else(|| zones::linearize_distinct_writes(history, all));
         quick.or_else(|| greedy::linearize_greedily(history, all).map(Ok))
     }
 

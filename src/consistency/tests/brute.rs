@@ -61,6 +61,7 @@ impl ReferenceModel for Register {
                 vec![format!("{text}{end}").as_str().into()]
             }
             (RegisterAction::Add(more), Value::Number(number)) => vec![(number + more).into()],
+            (RegisterAction::Add(more), _) if *now == Value::default() => vec![(*more).into()],
             // No read returns the result of these.
             (RegisterAction::Append { .. }, Value::Number(_))
             | (RegisterAction::Add(_), Value::Text(_)) => vec!["nonsense".into()],

@@ -1,25 +1,21 @@
 //! Positions of the processes and messages in the network drawing at a point of playback. It has no
 //! browser dependencies.
-//!
-//! A message leaves its sender, waits at a free spot on its track (its line to the receiver),
-//! and travels the rest while the step that delivers it is played. When playback is too fast to
-//! follow single steps, each message instead moves steadily, timed to arrive at its step.
 
 use super::geometry::{Rect, StageViewport, Track};
 use super::id_space::IdLayout;
 use super::legend::LegendEntry;
 use super::links::{link_label_areas, process_areas};
+use super::motion::{Origin, Playhead, PreviousFrame, StageMotion, Trajectory};
 use super::pill::{Pill, PillForm};
 use super::placement::Spot;
 use super::process_label::ProcessLabel;
 use super::scale::link_legend_area;
+use crate::id_space_of;
 use crate::shape::Point;
-use crate::{has_id_spaces, id_space_of};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::Language;
 use bivalent_wire::{IdentityRc, MessageView, ProcessView, RunView};
 use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
 
 /// Up to this many messages are separate, focusable elements. More are merged into a few SVG paths,
 /// unless they can be bundled.
@@ -43,77 +39,8 @@ const MIN_STACK_SIZE: usize = 4;
 /// The positions at which a message in a crowd may wait, as fractions of the way to its receiver.
 const REST_POSITIONS: [f64; 6] = [0.5, 0.38, 0.26, 0.44, 0.32, 0.2];
 
-/// The fraction of a step in which a new message moves to its waiting position.
-const DEPARTURE_DURATION: f64 = 0.5;
-
-/// The playback state that animates the network drawing.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct StageMotion {
-    /// The playback position: a step number plus the fraction of the next step that has been
-    /// played.
-    pub playhead: f64,
-    /// True while the run is playing.
-    pub playing: bool,
-    /// True if all messages move continuously instead of one per step.
-    pub flows: bool,
-}
-
 /// The process that is being dragged, with its position under the pointer: (process, x, y).
 pub type DraggedProcess = Option<(u32, i32, i32)>;
-
-/// The previous frame, from which messages continue to move.
-#[derive(Default)]
-pub struct PreviousFrame {
-    pub layout: Option<Rc<StageLayout>>,
-    /// The playback position.
-    pub playhead: f64,
-    /// The positions of the messages, in the order of `RunView::messages`.
-    pub positions: Vec<Point>,
-}
-
-/// For each message of the previous frame, by ID: the fraction of the way that it has travelled,
-/// and its waiting position.
-pub(super) type PreviousPositions<'a> = BTreeMap<&'a str, (f64, Spot)>;
-
-impl PreviousFrame {
-    fn messages(&self) -> PreviousPositions<'_> {
-        let Some(picture) = &self.layout else { return PreviousPositions::new() };
-        let tokens = picture.channels.iter().flat_map(|channel| &channel.tokens);
-        let known = |token: &MessageToken| {
-            let message = &picture.view.messages[token.message_index];
-            (message.id.as_str(), (token.trajectory.at(self.playhead), token.rest))
-        };
-        tokens.map(known).collect()
-    }
-
-    /// True if `view` is the view of the previous frame or a later step.
-    fn leads_to(&self, view: &IdentityRc<RunView>) -> bool {
-        let follows =
-            |picture: &Rc<StageLayout>| picture.view == *view || picture.view.step < view.step;
-        self.layout.as_ref().is_some_and(follows)
-    }
-}
-
-/// A message's linear movement between two playback positions, in fractions of the way to its
-/// receiver.
-#[derive(Clone, Copy, Debug, PartialEq)]
-struct Trajectory {
-    /// The playback position and the fraction of the way travelled when the movement starts.
-    start: (f64, f64),
-    /// The playback position and the fraction of the way travelled when the movement ends.
-    end: (f64, f64),
-}
-
-impl Trajectory {
-    fn at(&self, playhead: f64) -> f64 {
-        let (start, from) = self.start;
-        let (end, to) = self.end;
-        if playhead >= end || start >= end {
-            return to;
-        }
-        from + (to - from) * ((playhead - start) / (end - start)).max(0.0)
-    }
-}
 
 /// The marker of a message in transit, or of a stack of messages.
 #[derive(Clone, Debug, PartialEq)]
@@ -126,16 +53,16 @@ pub struct MessageToken {
     /// The index, within the channel, of the marker that is drawn for this message.
     representative: usize,
     /// The message's waiting position.
-    rest: Spot,
+    pub(super) rest: Spot,
     /// The content of the marker; `None` in a crowd and for a hidden message.
     pub(super) pill: Option<Pill>,
-    trajectory: Trajectory,
+    pub(super) trajectory: Trajectory,
 }
 
 impl MessageToken {
     /// True if the marker is at its waiting position, and stays there during this step.
-    pub(super) fn is_waiting(&self, playhead: f64) -> bool {
-        self.trajectory.end.1 == self.rest.part && self.trajectory.at(playhead) == self.rest.part
+    pub(super) fn is_waiting(&self, playhead: Playhead) -> bool {
+        self.trajectory.rests_at(self.rest.part, playhead)
     }
 }
 
@@ -171,9 +98,12 @@ pub struct StageLayout {
     pub(super) process_areas: Vec<Rect>,
     pub(super) legend: Vec<LegendEntry>,
     pub(super) id_layout: Option<IdLayout>,
+    /// The area and the text of the sentence about a quorum's band.
+    pub(super) band_caption: Option<(Rect, String)>,
     is_crowded: bool,
+    glides: bool,
     /// The playback state; `None` if the user prefers reduced motion.
-    motion: Option<StageMotion>,
+    pub(super) motion: Option<StageMotion>,
 }
 
 impl StageLayout {
@@ -193,8 +123,16 @@ impl StageLayout {
         };
         let links = messages_by_link(view);
         let count = view.messages.len();
-        let is_crowded =
-            count > MAX_SEPARATE_MESSAGES && (count > MAX_BUNDLED.0 || links.len() > MAX_BUNDLED.1);
+        let can_bundle = count <= MAX_BUNDLED.0
+            && links.len() <= MAX_BUNDLED.1
+            && !motion.is_some_and(|motion| motion.playing && motion.on_clock);
+        let is_crowded = count > MAX_SEPARATE_MESSAGES && !can_bundle;
+        let is_near = |it: &StageLayout| {
+            it.viewport == viewport && it.view.step.abs_diff(view.step) <= 1 && !it.is_crowded
+        };
+        let glides = motion.is_some_and(|motion| !motion.playing)
+            && moved.is_none()
+            && before.layout.as_deref().is_some_and(is_near);
         let radius = match count {
             _ if !is_crowded => 10.0,
             SMALL_MARKER_THRESHOLD.. => 4.5,
@@ -213,7 +151,9 @@ impl StageLayout {
             process_areas: Vec::new(),
             legend: Vec::new(),
             id_layout: None,
+            band_caption: None,
             is_crowded,
+            glides,
             motion,
         };
         if let Some(space) = id_space_of(view) {
@@ -222,6 +162,8 @@ impl StageLayout {
         } else {
             picture.place_process_labels();
         }
+        picture.band_caption = picture.place_band_caption();
+        picture.taken.extend(picture.band_caption.as_ref().map(|(area, _)| *area));
         picture.process_areas = process_areas(&picture);
         picture.taken.extend(link_label_areas(&picture));
         picture.channels = picture.build_channels(&links, before);
@@ -244,7 +186,9 @@ impl StageLayout {
     pub(super) fn message_areas(&self) -> Vec<Rect> {
         let mut areas = Vec::new();
         for ChannelLayout { track, tokens, .. } in &self.channels {
-            for MessageToken { pill, rest, .. } in tokens {
+            let waits =
+                |it: &&MessageToken| !self.moves_on_clock(&self.view.messages[it.message_index]);
+            for MessageToken { pill, rest, .. } in tokens.iter().filter(waits) {
                 let at = track.point_at(rest.part);
                 areas.extend(pill.as_ref().map(|pill| pill.bounds(at).translated_by(rest.offset)));
             }
@@ -253,15 +197,13 @@ impl StageLayout {
     }
 
     /// Returns the playback position at which this layout starts.
-    pub fn start_playhead(&self) -> f64 {
-        self.motion.map_or(f64::from(self.view.step), |motion| motion.playhead)
+    pub fn start_playhead(&self) -> Playhead {
+        self.motion.map_or_else(|| Playhead::within(&self.view, 0.0), |motion| motion.playhead)
     }
 
-    /// Returns the virtual time at a playback position, in microseconds.
-    pub fn virtual_time_at(&self, playhead: f64) -> f64 {
-        let now = self.view.now as f64;
-        let next = self.view.coming.as_ref().map_or(now, |coming| coming.time as f64);
-        now + (next - now) * (playhead - f64::from(self.view.step)).clamp(0.0, 1.0)
+    /// True if the messages should glide from the previous frame, as after a pause or a single step.
+    pub fn glides(&self) -> bool {
+        self.glides
     }
 
     /// True if there are too many messages to draw each as a separate element.
@@ -270,9 +212,8 @@ impl StageLayout {
     }
 
     /// Returns the geometry of the ring or tree, if the run is an overlay.
-    #[inline(always)]
     pub fn id_layout(&self) -> Option<&IdLayout> {
-        if has_id_spaces() { self.id_layout.as_ref() } else { None }
+        self.id_layout.as_ref()
     }
 
     /// True if there are few enough processes to draw a line between every two.
@@ -310,7 +251,7 @@ impl StageLayout {
 
     /// Returns the positions of the messages at a playback position, in the order of
     /// `RunView::messages`.
-    pub fn message_positions(&self, playhead: f64) -> Vec<Point> {
+    pub fn message_positions(&self, playhead: Playhead) -> Vec<Point> {
         let mut positions = vec![(0.0, 0.0); self.view.messages.len()];
         for channel in &self.channels {
             self.position_tokens(channel, playhead, &mut positions);
@@ -327,7 +268,12 @@ impl StageLayout {
 
     /// Positions a channel's message markers. In a crowd, a marker that overlaps an earlier one
     /// moves sideways.
-    fn position_tokens(&self, channel: &ChannelLayout, playhead: f64, positions: &mut [Point]) {
+    fn position_tokens(
+        &self,
+        channel: &ChannelLayout,
+        playhead: Playhead,
+        positions: &mut [Point],
+    ) {
         if !self.is_crowded {
             for token in &channel.tokens {
                 let (x, y) = channel.track.point_at(token.trajectory.at(playhead));
@@ -360,19 +306,20 @@ impl StageLayout {
     }
 
     fn build_channels(&self, links: &[Vec<usize>], before: &PreviousFrame) -> Vec<ChannelLayout> {
-        let known = before.messages();
-        let bundles = if self.is_crowded { Vec::new() } else { self.place_messages(links, &known) };
-        let in_crowd = |message: &MessageView| {
+        let messages = &self.view.messages;
+        let origins = self.origins(before);
+        let follows = before.leads_to(&self.view);
+        let bundles =
+            if self.is_crowded { Vec::new() } else { self.place_messages(links, &origins) };
+        let in_crowd = |(message, origin): (&MessageView, &Origin)| {
             let spread = message.sent_step.wrapping_mul(7).wrapping_add(message.to * 3) as usize;
-            let any =
-                Spot { part: REST_POSITIONS[spread % REST_POSITIONS.len()], ..Spot::default() };
-            known.get(message.id.as_str()).map_or(any, |(_, rest)| *rest)
+            let part = REST_POSITIONS[spread % REST_POSITIONS.len()];
+            origin.rest.unwrap_or(Spot { part, ..Spot::default() })
         };
-        let mut rests: Vec<Spot> = self.view.messages.iter().map(in_crowd).collect();
+        let mut rests: Vec<Spot> = messages.iter().zip(&origins).map(in_crowd).collect();
         for bundle in &bundles {
             bundle.members.iter().for_each(|index| rests[*index] = bundle.spot);
         }
-        let courses = self.trajectories(&rests, &known, before.leads_to(&self.view));
         let channel = |link: &Vec<usize>| {
             let message = &self.view.messages[link[0]];
             let line = self.track_between(message.from, message.to)?;
@@ -382,7 +329,12 @@ impl StageLayout {
                 representative: nth,
                 rest: rests[index],
                 pill: None,
-                trajectory: courses[index],
+                trajectory: self.trajectory(
+                    &messages[index],
+                    origins[index],
+                    rests[index].part,
+                    follows,
+                ),
             };
             let tokens = link.iter().enumerate().map(token).collect();
             let mut channel = ChannelLayout { line, track: line.shortened(self.radius), tokens };
@@ -391,6 +343,12 @@ impl StageLayout {
             }
             for bundle in bundles.iter().filter(|bundle| link.contains(&bundle.members[0])) {
                 self.bundle(&mut channel, &bundle.members, bundle.form);
+            }
+            for token in channel.tokens.iter_mut().filter(|_| !self.is_crowded) {
+                let index = token.message_index;
+                if self.moves_on_clock(&messages[index]) {
+                    token.pill = Some(self.pill(&[index], self.moving_form(origins[index].form)));
+                }
             }
             Some(channel)
         };
@@ -416,59 +374,9 @@ impl StageLayout {
         }
     }
 
-    /// Returns each message's movement until the next step. If `follows`, it starts from its
-    /// position in the previous frame.
-    fn trajectories(
-        &self,
-        rests: &[Spot],
-        known: &PreviousPositions<'_>,
-        follows: bool,
-    ) -> Vec<Trajectory> {
-        let messages = &self.view.messages;
-        let step = f64::from(self.view.step);
-        let Some(motion) = self.motion else {
-            return rests
-                .iter()
-                .map(|rest| Trajectory { start: (0.0, rest.part), end: (0.0, rest.part) })
-                .collect();
-        };
-        let coming = self.view.coming.as_ref().and_then(|coming| coming.message.as_deref());
-        let turns = if motion.flows { self.queue_positions() } else { Vec::new() };
-        let course = |(index, (message, rest)): (usize, (&MessageView, &Spot))| {
-            let is_new = follows || message.sent_step == self.view.step;
-            let previous = known.get(message.id.as_str()).filter(|_| follows && motion.playing);
-            let from = match previous {
-                Some((part, _)) => *part,
-                None if motion.playing && is_new => 0.0,
-                None => rest.part,
-            };
-            // A message that fast playback carried past its waiting position does not return.
-            let is_past = previous.is_some_and(|(part, rest)| *part > rest.part);
-            let end = match turns.get(index) {
-                _ if !motion.playing => (step, rest.part),
-                _ if coming == Some(&message.id) => (step + 1.0, 1.0),
-                Some(&turn) if !message.held => (step + 1.0 + turn, 1.0),
-                _ => (step + DEPARTURE_DURATION, if is_past { from } else { rest.part }),
-            };
-            Trajectory { start: (motion.playhead, from), end }
-        };
-        messages.iter().zip(rests).enumerate().map(course).collect()
-    }
-
-    /// Returns, for each message, the number of pending events that are due before it.
-    fn queue_positions(&self) -> Vec<f64> {
-        let messages = &self.view.messages;
-        let timers = self.view.processes.iter().flat_map(|process| &process.timers);
-        let mut dues: Vec<u64> = messages.iter().filter(|m| !m.held).map(|m| m.due).collect();
-        dues.extend(timers.map(|timer| timer.due));
-        dues.compact_sort();
-        let turn = |message: &MessageView| dues.partition_point(|due| *due < message.due) as f64;
-        messages.iter().map(turn).collect()
-    }
-
     /// Merges message markers that stay together until the next event into stacks.
     fn stack(&self, channel: &mut ChannelLayout) {
-        let moments = [self.start_playhead(), f64::from(self.view.step + 1)];
+        let moments = [self.start_playhead(), Playhead::within(&self.view, 1.0)];
         let near = 2.0 * self.radius / channel.track.length().max(1.0);
         let together = |a: &MessageToken, b: &MessageToken| {
             moments.iter().all(|&at| (a.trajectory.at(at) - b.trajectory.at(at)).abs() < near)
@@ -546,6 +454,7 @@ mod tests {
     use crate::shape::vector_length;
     use crate::stage::HIT_RADIUS;
     use bivalent_wire::NextStep;
+    use std::rc::Rc;
 
     fn process(id: u32, x: i32, y: i32) -> ProcessView {
         ProcessView { id, name: format!("p{id}"), x, y, ..ProcessView::default() }
@@ -569,20 +478,32 @@ mod tests {
     }
 
     /// Returns the layout of a view that is playing, continued from a previous frame.
-    fn playing(view: &IdentityRc<RunView>, before: &PreviousFrame, flows: bool) -> Rc<StageLayout> {
+    fn playing(
+        view: &IdentityRc<RunView>,
+        before: &PreviousFrame,
+        on_clock: bool,
+    ) -> Rc<StageLayout> {
         let frame = StageViewport::new((1000.0, 600.0), &view.processes);
-        let motion = StageMotion { playhead: f64::from(view.step), playing: true, flows };
+        let motion = StageMotion { playhead: Playhead::within(view, 0.0), playing: true, on_clock };
         Rc::new(StageLayout::new(view, frame, Language::English, &[], None, Some(motion), before))
     }
 
     /// Returns the frame at the end of a layout's step.
     fn played(picture: &Rc<StageLayout>) -> PreviousFrame {
-        let playhead = f64::from(picture.view.step + 1);
+        let playhead = Playhead::within(&picture.view, 1.0);
         PreviousFrame { layout: Some(picture.clone()), playhead, positions: Vec::new() }
     }
 
+    fn at_step(step: f64) -> Playhead {
+        Playhead { step, time: 0.0 }
+    }
+
+    fn at_time(time: f64) -> Playhead {
+        Playhead { step: 0.0, time }
+    }
+
     /// Returns the fraction of its track that a message has covered.
-    fn part(picture: &StageLayout, index: usize, playhead: f64) -> f64 {
+    fn part(picture: &StageLayout, index: usize, playhead: Playhead) -> f64 {
         let mut tokens = picture.channels.iter().flat_map(|channel| &channel.tokens);
         let token = tokens.find(|token| token.message_index == index).expect("it is drawn");
         token.trajectory.at(playhead)
@@ -593,30 +514,40 @@ mod tests {
         let first = playing(&view(0, Vec::new(), None), &PreviousFrame::default(), false);
         let both = vec![message("0-0", 1, 0, 10), message("0-1", 2, 0, 20)];
         let second = playing(&view(1, both, Some("0-0")), &played(&first), false);
-        assert_eq!([1.0, 2.0].map(|at| part(&second, 0, at)), [0.0, 1.0], "its turn is at once");
-        let waits = part(&second, 1, 2.0);
-        assert!(part(&second, 1, 1.0) == 0.0 && waits > 0.1 && waits <= 0.5);
+        assert_eq!(
+            [1.0, 2.0].map(|at| part(&second, 0, at_step(at))),
+            [0.0, 1.0],
+            "its turn is at once"
+        );
+        let waits = part(&second, 1, at_step(2.0));
+        assert!(part(&second, 1, at_step(1.0)) == 0.0 && waits > 0.1 && waits <= 0.5);
         let left = vec![message("0-1", 2, 0, 20)];
         let third = playing(&view(2, left, Some("0-1")), &played(&second), false);
-        assert_eq!([2.0, 3.0].map(|at| part(&third, 0, at)), [waits, 1.0]);
+        assert_eq!([2.0, 3.0].map(|at| part(&third, 0, at_step(at))), [waits, 1.0]);
     }
 
     #[test]
-    fn flowing_messages_never_move_backwards() {
-        let all: Vec<_> = (0..10).map(|nth| message(&format!("0-{nth}"), 1, 0, nth)).collect();
-        let mut before = PreviousFrame::default();
-        let mut parts = vec![0.0];
-        for step in 0..9 {
-            let messages = all[step as usize..].to_vec();
-            let next = messages[0].id.clone();
-            let picture = playing(&view(step, messages, Some(&next)), &before, true);
-            let last = picture.view.messages.len() - 1;
-            parts.push(part(&picture, last, f64::from(step) + 1.0));
-            before = played(&picture);
+    fn messages_on_the_clock_move_together_and_stay_in_place_at_a_pause() {
+        let view = view(1, vec![message("0-0", 1, 0, 10), message("0-1", 2, 0, 20)], Some("0-0"));
+        let moving = playing(&view, &PreviousFrame::default(), true);
+        let playhead = at_time(6.0);
+        assert_eq!([0, 1].map(|index| part(&moving, index, playhead)), [0.6, 0.3]);
+        let mut before = PreviousFrame { playhead, ..played(&moving) };
+        for playing in [false, true] {
+            let motion = Some(StageMotion { playhead, playing, on_clock: true });
+            let next = StageLayout::new(
+                &view,
+                moving.viewport,
+                Language::English,
+                &[],
+                None,
+                motion,
+                &before,
+            );
+            assert_eq!(next.message_positions(playhead), moving.message_positions(playhead));
+            assert_eq!(part(&next, 0, at_time(10.0)), if playing { 1.0 } else { 0.6 });
+            before.layout = Some(Rc::new(next));
         }
-        assert!(parts.is_sorted(), "{parts:?}");
-        let calm = playing(&view(9, all[9..].to_vec(), None), &before, false);
-        assert!(part(&calm, 0, 10.0) >= parts[9], "a slower speed takes nothing back");
     }
 
     #[test]
@@ -624,7 +555,7 @@ mod tests {
         let pair = vec![message("0-0", 1, 0, 10), message("0-1", 1, 0, 20)];
         let picture = playing(&view(0, pair, Some("0-0")), &PreviousFrame::default(), false);
         for at in [0.0, 0.3, 1.0] {
-            let positions = picture.message_positions(at);
+            let positions = picture.message_positions(at_step(at));
             let apart =
                 vector_length((positions[0].0 - positions[1].0, positions[0].1 - positions[1].1));
             assert!(apart > HIT_RADIUS, "{apart}");
@@ -640,14 +571,9 @@ mod tests {
         let first = playing(&view(0, Vec::new(), None), &PreviousFrame::default(), false);
         let all = vec![named("0-0", 1, 10), named("0-1", 2, 20), named("0-2", 1, 30)];
         let picture = playing(&view(1, all, Some("0-0")), &played(&first), false);
-        let labels_at = |playhead: f64| -> Vec<Rect> {
-            let positions = picture.message_positions(playhead);
-            let shrunken = picture.shrunken_messages(&positions, playhead);
-            let tokens = picture.channels.iter().flat_map(|channel| &channel.tokens);
-            let shown = tokens.filter(|token| !shrunken[token.message_index]);
-            shown
-                .filter_map(|it| Some(it.pill.as_ref()?.bounds(positions[it.message_index])))
-                .collect()
+        let labels_at = |step: f64| -> Vec<Rect> {
+            let playhead = at_step(step);
+            picture.shown_labels(&picture.message_positions(playhead), playhead)
         };
         for tick in 0..=20 {
             let labels = labels_at(1.0 + f64::from(tick) / 20.0);
@@ -682,7 +608,10 @@ mod tests {
         let held = |id: &str, to| MessageView { held: true, ..message(id, to, 0, 1000) };
         let all = vec![held("0-0", 1), held("0-1", 2), held("0-2", 1)];
         let picture = playing(&view(3, all, None), &PreviousFrame::default(), true);
-        assert_eq!(picture.message_positions(3.0), picture.message_positions(3.9));
+        assert_eq!(
+            picture.message_positions(at_time(0.0)),
+            picture.message_positions(at_time(900.0))
+        );
     }
 
     #[test]

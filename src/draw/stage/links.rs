@@ -1,6 +1,7 @@
 //! Draws the network links, showing which are lossy, slow or cut, and the regions of a partition.
 
 use super::StageScene;
+use super::band::draw_band;
 use super::element::{SvgElement, group_element, path_element, text_element};
 use super::geometry::{
     Rect, StageViewport, Track, convex_hull, end_bar_path, hull_contains, line_path, point_at_turn,
@@ -76,7 +77,8 @@ struct LinkPainter<'a> {
     labels: Vec<LinkLabel>,
 }
 
-/// Draws the bottom layer: the regions of a partition, an overlay's ring, and the network links.
+/// Draws the bottom layer: the regions of a partition, a quorum's band, an overlay's ring, and the
+/// network links.
 pub fn draw_links(scene: &StageScene<'_>) -> SvgElement {
     let StageScene { picture, language, highlights } = *scene;
     let view = &*picture.view;
@@ -108,7 +110,7 @@ pub fn draw_links(scene: &StageScene<'_>) -> SvgElement {
     });
     let links = group_element("links").with_children(pairs.iter().filter_map(pair));
     let ring = id_space_of(view).and_then(|space| draw_id_space(scene, space));
-    let layers = regions.into_iter().chain(ring).chain([links]);
+    let layers = regions.into_iter().chain(draw_band(picture)).chain(ring).chain([links]);
     group_element("").with_key("links").with_children(layers)
 }
 

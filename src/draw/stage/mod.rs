@@ -3,18 +3,22 @@
 //!
 //! The page adds pointer and keyboard handling. An exported HTML page plays the same drawing.
 
+mod band;
 mod batch;
 mod element;
 mod geometry;
+mod graph;
+mod grid;
 mod id_space;
 mod layout;
 mod legend;
 mod links;
-mod log_grid;
+mod motion;
 mod pill;
 mod placement;
 mod process;
 mod process_label;
+mod quorums;
 mod scale;
 mod selection;
 mod spacing;
@@ -22,19 +26,21 @@ mod text;
 mod tokens;
 
 pub use batch::{batch_paths, draw_message_batch};
-pub use element::{SvgElement, draw_value_badge, hatch_pattern};
+pub use element::{SvgElement, draw_value_badge, hatch_pattern, value_class};
 pub use geometry::{
     Rect, StageViewport, Tenths, extend_line, line_path, round_to_tenths, side_of_line,
 };
-pub use id_space::{IdLayout, describe_lookup};
-pub use layout::{
-    ChannelLayout, DraggedProcess, MessageToken, PreviousFrame, StageLayout, StageMotion,
-    partition_groups,
-};
+pub use graph::{GraphOptions, GraphPicture, draw_graph};
+pub use grid::{GridOptions, GridPicture, draw_certificates, draw_grid, draw_log_grid};
+pub use id_space::{IdLayout, describe_lookup, lookup_class};
+pub use layout::{ChannelLayout, DraggedProcess, MessageToken, StageLayout, partition_groups};
 pub use legend::draw_token_legend;
 pub use links::{describe_link_quality, draw_links, visible_links};
-pub use log_grid::{LogGrid, draw_log_grid};
+pub use motion::{Playhead, PreviousFrame, StageMotion, is_under_way};
 pub use process::{draw_process, is_process_unchanged, timer_dashes};
+pub use quorums::{
+    QuorumPicture, draw_quorum_sets, draw_quorums, quorum_conclusion, shared_and_correct,
+};
 pub use scale::{draw_latencies, draw_link_legend, draw_scale_bar};
 pub use selection::Selection;
 pub use spacing::HIT_RADIUS;

@@ -215,7 +215,8 @@ impl Pill {
 /// Returns the content to show after the name, unless it is long or a symbol already shows it.
 fn detail(message: &MessageView) -> Option<&str> {
     let text = message.label.detail.as_ref().unwrap_or(&message.text);
-    let is_on_badge = message.mark.is_some_and(|value| value.to_string() == *text);
+    let is_on_badge =
+        message.label.detail.is_none() && message.mark.is_some_and(|it| it.to_string() == *text);
     let fits = !text.is_empty() && text_width(text, FONT_SIZE) <= MAX_DETAIL_WIDTH;
     (fits && !is_on_badge).then_some(text)
 }

@@ -5,13 +5,18 @@
 //! tokens, then each link gets a single bundle, and finally a bundle shows only its size.
 
 use super::geometry::{Rect, point_at_turn};
-use super::layout::{PreviousPositions, StageLayout};
+use super::layout::StageLayout;
+use super::motion::Origin;
 use super::pill::{Pill, PillForm};
 use crate::shape::Point;
 use bivalent_wire::MessageView;
+use bivalent_wire::compact::CompactSort;
 
 /// With more messages than this, their content is omitted.
 const MAX_DETAILED_MESSAGES: usize = 8;
+
+/// The area of the panel that each moving message needs for its name to be readable most of the time.
+const AREA_PER_NAME: f64 = 24_000.0;
 
 /// This many messages of one kind on one link are bundled even if there is room.
 const MIN_FORCED_BUNDLE: usize = 4;
@@ -62,20 +67,19 @@ fn look_alike(a: &MessageView, b: &MessageView) -> bool {
 }
 
 impl StageLayout {
-    /// Bundles and places the messages. `links` lists the messages of each link in order of arrival.
-    pub(super) fn place_messages(
-        &self,
-        links: &[Vec<usize>],
-        known: &PreviousPositions<'_>,
-    ) -> Vec<Bundle> {
+    /// Bundles and places the messages that wait. `links` lists the messages of each link in order
+    /// of arrival.
+    pub(super) fn place_messages(&self, links: &[Vec<usize>], known: &[Origin]) -> Vec<Bundle> {
         use PillForm::{Count, Detailed, Named, Token};
-        let is_sparse = self.view.messages.len() <= MAX_DETAILED_MESSAGES && !self.viewport.brief;
+        let waits = |index: &usize| !self.moves_on_clock(&self.view.messages[*index]);
+        let waiting = |link: &Vec<usize>| link.iter().copied().filter(waits).collect();
+        let links: &[Vec<usize>] = &links.iter().map(waiting).collect::<Vec<_>>();
         let named: [(Grouping, &[PillForm]); 3] = [
             (Grouping::Separate, &[Detailed, Named]),
             (Grouping::Separate, &[Named]),
             (Grouping::ByKind, &[Named]),
         ];
-        for (grouping, forms) in named.into_iter().skip(usize::from(!is_sparse)) {
+        for (grouping, forms) in named.into_iter().skip(usize::from(!self.has_room_for_details())) {
             if let Ok(bundles) = self.try_placing(links, &vec![grouping; links.len()], forms, known)
             {
                 return bundles;
@@ -98,6 +102,21 @@ impl StageLayout {
         attempt(Token).or_else(|_| attempt(Count)).unwrap_or_default()
     }
 
+    fn has_room_for_details(&self) -> bool {
+        self.view.messages.len() <= MAX_DETAILED_MESSAGES && !self.viewport.brief
+    }
+
+    /// Returns the form of a marker that moves on the clock. It keeps its `previous` one.
+    pub(super) fn moving_form(&self, previous: Option<PillForm>) -> PillForm {
+        let room = self.viewport.width * self.viewport.height / AREA_PER_NAME;
+        match previous {
+            Some(form) if form != PillForm::Count => form,
+            _ if self.view.messages.len() as f64 > room => PillForm::Token,
+            _ if self.has_room_for_details() => PillForm::Detailed,
+            _ => PillForm::Named,
+        }
+    }
+
     /// Returns the marker for messages on one link.
     pub(super) fn pill(&self, members: &[usize], form: PillForm) -> Pill {
         let first = &self.view.messages[members[0]];
@@ -115,11 +134,9 @@ impl StageLayout {
         links: &[Vec<usize>],
         groupings: &[Grouping],
         forms: &[PillForm],
-        known: &PreviousPositions<'_>,
+        known: &[Origin],
     ) -> Result<Vec<Bundle>, usize> {
-        let previous = |members: &[usize]| {
-            members.iter().find_map(|it| Some(known.get(self.view.messages[*it].id.as_str())?.1))
-        };
+        let previous = |members: &[usize]| members.iter().find_map(|it| known[*it].rest);
         let mut groups = Vec::new();
         let mut new = Vec::new();
         for members in links.iter().zip(groupings).flat_map(|(link, it)| self.group(link, *it)) {
@@ -190,7 +207,7 @@ impl StageLayout {
     }
 
     /// Returns a free spot for a marker, and the area that it covers there. The spot is on the
-    /// link, unless the marker `may_leave` it.
+    /// link, unless the marker `may_leave` it, and as near to the `previous` one as possible.
     fn find_spot(
         &self,
         members: &[usize],
@@ -217,10 +234,14 @@ impl StageLayout {
         if let Some(found) = previous.filter(is_near).and_then(fit) {
             return Some(found);
         }
+        let mut parts = REST_POSITIONS;
+        if let Some(Spot { part: wanted, .. }) = previous {
+            parts.compact_sort_by(|a, b| (a - wanted).abs().total_cmp(&(b - wanted).abs()));
+        }
         for aside in SIDESTEPS {
             let (x, y) = track.point_beside(0.0, aside);
             let offset = (x - track.from.0, y - track.from.1);
-            let found = REST_POSITIONS.iter().find_map(|&part| fit(Spot { part, offset }));
+            let found = parts.iter().find_map(|&part| fit(Spot { part, offset }));
             if found.is_some() {
                 return found;
             }

@@ -172,6 +172,7 @@ fn symbol(process: &ProcessView, radius: f64) -> Option<SvgElement> {
     let is_small = radius < SMALL_RADIUS;
     let symbol = match role_kind(process) {
         _ if process.status == ProcessStatus::Stopped => path_element("crossed", CROSS_PATH),
+        _ if process.role.as_ref().is_some_and(|role| role.is_unelected) => return None,
         RoleKind::Leader | RoleKind::Candidate if !is_small => path_element("crown", CROWN_PATH),
         _ => return None,
     };
@@ -181,7 +182,9 @@ fn symbol(process: &ProcessView, radius: f64) -> Option<SvgElement> {
 
 /// Returns the name of a process's decision, if it has one and there is room for it.
 fn decision_name<'a>(view: &'a RunView, process: &ProcessView, radius: f64) -> Option<&'a String> {
-    view.values.get(process.decided? as usize).filter(|_| radius >= SMALL_RADIUS)
+    let name = view.values.get(process.decided? as usize)?;
+    (radius >= SMALL_RADIUS && *name != labels::badge_text(&view.values, process.decided?))
+        .then_some(name)
 }
 
 /// Returns the area of a process's decision, relative to the centre of the process.
@@ -222,6 +225,7 @@ fn aria_label(view: &RunView, process: &ProcessView, language: Language) -> Stri
     );
     parts.extend(byzantine_label(language, process));
     parts.extend(process.doomed.map(|effects| scheduled_crash_label(language, effects)));
+    parts.dedup();
     let summary = parts.join(&say!(language, ", ", "，"));
     let hint = MENU_HINT.say(language);
     say!(language, "{summary}. {hint}", "{summary}。{hint}")

@@ -58,6 +58,8 @@ const DETAILS: [Detail; 5] =
 enum Line {
     /// A term, ballot or view: its number and its text.
     Term(u32, String),
+    /// Two lines side by side: one that ends with a badge, and the words after it.
+    Joined(Box<[Line; 2]>),
     Text {
         name: String,
         value: String,
@@ -75,6 +77,7 @@ impl Line {
 
     fn size(&self) -> Point {
         match self {
+            Self::Joined(parts) => (parts[0].size().0 + 3.0 + parts[1].size().0, LINE_HEIGHT),
             Self::Term(_, text) => (text_width(text, FONT_SIZE) + 12.0, CHIP_HEIGHT + 2.0),
             Self::Text { name, value, badge, .. } => {
                 let gap = if name.is_empty() || value.is_empty() { 0.0 } else { 4.0 };
@@ -90,6 +93,13 @@ impl Line {
         let (x, y) = area.centre();
         let (name, value, class, badge) = match self {
             Self::Text { name, value, class, badge } => (name, value, class, badge),
+            Self::Joined(parts) => {
+                let [first, second] = [0, 1].map(|nth| parts[nth].size().0 / 2.0);
+                let part = |x, half| Rect::from_centre((x, y), half, LINE_HEIGHT / 2.0);
+                let mut elements = parts[0].draw(part(area.min.0 + first, first), 1.0);
+                elements.extend(parts[1].draw(part(area.max.0 - second, second), 0.0));
+                return elements;
+            }
             Self::Term(number, text) => {
                 let chip = Rect::from_centre((x, y), area.size().0 / 2.0, CHIP_HEIGHT / 2.0);
                 let parts = [rect_element("", chip, 5.0), text_element("", (x, y + 4.3), text)];
@@ -293,12 +303,21 @@ impl StageLayout {
             None => badge_text(&self.view.values, value),
         };
         let badge = field.mark.map(|value| (value, letters(value)));
-        let is_on_badge = badge.as_ref().is_some_and(|(_, letters)| *letters == field.value);
-        Line::Text {
+        // A badge replaces the value with which the field begins.
+        let rest = badge.as_ref().and_then(|(_, letters)| {
+            let rest = field.value.strip_prefix(letters).filter(|_| !letters.is_empty())?;
+            (rest.is_empty() || rest.starts_with([' ', '（'])).then(|| rest.trim_start())
+        });
+        let class = if field.changed { "changed" } else { "" };
+        let line = Line::Text {
             name: if is_named { field.title.clone() } else { String::new() },
-            value: if is_on_badge { String::new() } else { field.value.clone() },
-            class: if field.changed { "changed" } else { "" },
+            value: if rest.is_some() { String::new() } else { field.value.clone() },
+            class,
             badge,
+        };
+        match rest.filter(|rest| !rest.is_empty()) {
+            Some(rest) => Line::Joined(Box::new([line, Line::plain(rest.to_owned(), class)])),
+            None => line,
         }
     }
 }

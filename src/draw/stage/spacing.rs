@@ -3,6 +3,7 @@
 
 use super::geometry::{Rect, Track, point_at_turn};
 use super::layout::{MessageToken, StageLayout};
+use super::motion::Playhead;
 use crate::shape::{Point, vector_length};
 use bivalent_wire::compact::CompactSort;
 
@@ -60,7 +61,7 @@ impl StageLayout {
     /// drawn small until it has passed the obstacle.
     ///
     /// Waiting messages keep their labels, so that only moving ones change.
-    pub fn shrunken_messages(&self, positions: &[Point], playhead: f64) -> Vec<bool> {
+    pub fn shrunken_messages(&self, positions: &[Point], playhead: Playhead) -> Vec<bool> {
         let mut shrunken = vec![false; positions.len()];
         let mut areas = Vec::new();
         for is_waiting in [true, false] {
@@ -80,6 +81,14 @@ impl StageLayout {
             }
         }
         shrunken
+    }
+
+    /// Returns the areas of the message labels that are drawn at full size.
+    pub fn shown_labels(&self, positions: &[Point], playhead: Playhead) -> Vec<Rect> {
+        let shrunken = self.shrunken_messages(positions, playhead);
+        let tokens = self.channels.iter().flat_map(|channel| &channel.tokens);
+        let shown = tokens.filter(|token| !shrunken[token.message_index]);
+        shown.filter_map(|it| Some(it.pill.as_ref()?.bounds(positions[it.message_index]))).collect()
     }
 
     /// Returns the index of the drawn message nearest to `at`, if `at` is within its click target.

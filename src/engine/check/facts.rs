@@ -4,7 +4,7 @@
 //! fact) is extracted from each process's state, and a predicate over all facts returns the
 //! processes that violate the property.
 
-use crate::check::{Monitor, PropertyVerdict, VerdictStatus};
+use crate::check::{Monitor, PropertyVerdict, VerdictStatus, describe_pending};
 use crate::sim::{
     GlobalState, LocalState, Process, ProcessId, ProcessSet, ProcessStatus, digest_of,
 };
@@ -18,10 +18,6 @@ const NEVER_VIOLATED: Phrase = phrase!("It has held at every step.", "到目前�
 
 /// A function that extracts a fact from the state of a process.
 type Fact<P, F> = fn(LocalState<'_, P>) -> F;
-
-/// A function that explains, for each waiting process that can never satisfy a liveness property,
-/// why not.
-type ObstaclesOf<P> = fn(&dyn GlobalState<P>, ProcessSet) -> Vec<(ProcessId, Phrase)>;
 
 /// Creates the monitor of an invariant over one value per process, which `fact` extracts.
 /// `violation` returns the processes whose values together violate the invariant, or an empty set
@@ -192,73 +188,33 @@ impl<P: Process, I: Invariant<P>> Monitor<P> for InvariantMonitor<P, I, I::Viola
     }
 }
 
-/// Creates the monitor of a liveness property: the predicate eventually holds at every process that
-/// has not crashed permanently. `obstacle` explains why it never can at a process, if that is
-/// known.
-pub fn eventually_monitor<P: Process>(
-    name: &'static str,
-    title: Phrase,
-    predicate: Fact<P, bool>,
-    obstacle: fn(&dyn GlobalState<P>, ProcessId) -> Option<Phrase>,
-) -> Box<dyn Monitor<P>> {
-    let waiting = ProcessSet::default();
-    let done = Some(ProcessSet::default());
-    Box::new(Eventually {
-        name,
-        title,
-        predicate,
-        obstacles: Obstacles::Each(obstacle),
-        waiting,
-        done,
-    })
+/// A liveness property: a predicate must hold at every process that has not crashed permanently.
+pub struct Liveness<P: Process> {
+    pub name: &'static str,
+    pub title: Phrase,
+    pub predicate: Fact<P, bool>,
+    /// Returns the waiting processes that can never satisfy the predicate, each with the reason.
+    pub obstacles: ObstaclesOf<P>,
+    /// Describes what the waiting processes lack, in a clause.
+    pub missing: fn(&dyn GlobalState<P>, ProcessSet, Language) -> String,
+}
+
+type ObstaclesOf<P> = fn(&dyn GlobalState<P>, ProcessSet) -> Vec<(ProcessId, Phrase)>;
+
+/// Creates the monitor of a liveness property that each process must satisfy once.
+pub fn eventually_monitor<P: Process>(property: Liveness<P>) -> Box<dyn Monitor<P>> {
+    let nobody = ProcessSet::default();
+    Box::new(Eventually { property, waiting: nobody, done: Some(nobody) })
 }
 
 /// Creates the monitor of a recurring liveness property. Unlike with [`eventually_monitor`], it
 /// becomes unsatisfied again whenever the predicate is false at some process.
-pub fn always_eventually_monitor<P: Process>(
-    name: &'static str,
-    title: Phrase,
-    predicate: Fact<P, bool>,
-    obstacle: fn(&dyn GlobalState<P>, ProcessId) -> Option<Phrase>,
-) -> Box<dyn Monitor<P>> {
-    let waiting = ProcessSet::default();
-    let obstacles = Obstacles::Each(obstacle);
-    Box::new(Eventually { name, title, predicate, obstacles, waiting, done: None })
+pub fn always_eventually_monitor<P: Process>(property: Liveness<P>) -> Box<dyn Monitor<P>> {
+    Box::new(Eventually { property, waiting: ProcessSet::default(), done: None })
 }
-
-/// Like [`always_eventually_monitor`], but `obstacles` explains in one call, and so in one scan of
-/// the messages, which waiting processes can never satisfy the predicate.
-pub fn batched_always_eventually_monitor<P: Process>(
-    name: &'static str,
-    title: Phrase,
-    predicate: Fact<P, bool>,
-    obstacles: ObstaclesOf<P>,
-) -> Box<dyn Monitor<P>> {
-    let waiting = ProcessSet::default();
-    let obstacles = Obstacles::Together(obstacles);
-    Box::new(Eventually { name, title, predicate, obstacles, waiting, done: None })
-}
-
-/// A function that explains why processes can never satisfy a liveness property, per process or for
-/// all at once.
-enum Obstacles<P: Process> {
-    Each(fn(&dyn GlobalState<P>, ProcessId) -> Option<Phrase>),
-    Together(ObstaclesOf<P>),
-}
-
-impl<P: Process> Clone for Obstacles<P> {
-    fn clone(&self) -> Self {
-        *self
-    }
-}
-
-impl<P: Process> Copy for Obstacles<P> {}
 
 struct Eventually<P: Process> {
-    name: &'static str,
-    title: Phrase,
-    predicate: Fact<P, bool>,
-    obstacles: Obstacles<P>,
+    property: Liveness<P>,
     waiting: ProcessSet,
     /// The processes at which the predicate has held, if once is enough.
     done: Option<ProcessSet>,
@@ -266,27 +222,22 @@ struct Eventually<P: Process> {
 
 impl<P: Process> Eventually<P> {
     fn is_waiting(&self, slot: LocalState<'_, P>) -> bool {
-        slot.status != ProcessStatus::Stopped && !(self.predicate)(slot)
+        slot.status != ProcessStatus::Stopped && !(self.property.predicate)(slot)
     }
 
     /// Returns the waiting processes that can never reach the goal, with the reasons.
     fn obstacles(&self, engine: &dyn GlobalState<P>) -> Vec<(ProcessId, Phrase)> {
-        match self.obstacles {
-            Obstacles::Each(why) => {
-                self.waiting.iter().filter_map(|p| Some((p, why(engine, p)?))).collect()
-            }
-            Obstacles::Together(why) => why(engine, self.waiting),
-        }
+        (self.property.obstacles)(engine, self.waiting)
     }
 }
 
 impl<P: Process> Monitor<P> for Eventually<P> {
     fn name(&self) -> &'static str {
-        self.name
+        self.property.name
     }
 
     fn title(&self) -> Phrase {
-        self.title
+        self.property.title
     }
 
     fn on_state(&mut self, _: u32, p: ProcessId, slot: LocalState<'_, P>) {
@@ -324,16 +275,13 @@ impl<P: Process> Monitor<P> for Eventually<P> {
 
     fn verdict(&self, engine: &dyn GlobalState<P>, language: Language) -> PropertyVerdict {
         let obstacles = self.obstacles(engine);
-        let who = list(language, self.waiting.iter());
         let why = match (self.waiting.is_empty(), obstacles.is_empty()) {
             (true, _) => say!(language, "No process is waiting.", "没有进程在等待。"),
             (false, false) => describe_obstacles(&obstacles, language),
-            (false, true) if engine.is_quiescent() => say!(
-                language,
-                "Still pending at {who}, and no more events are scheduled.",
-                "{who} 仍在等待，且没有待处理的事件。"
-            ),
-            (false, true) => say!(language, "Still pending at {who}.", "{who} 仍在等待。"),
+            (false, true) => {
+                let missing = (self.property.missing)(engine, self.waiting, language);
+                describe_pending(engine, self.waiting, &missing, language)
+            }
         };
         PropertyVerdict { status: self.status(engine), why, witness: Vec::new() }
     }
@@ -343,7 +291,7 @@ impl<P: Process> Monitor<P> for Eventually<P> {
     }
 
     fn clone_box(&self) -> Box<dyn Monitor<P>> {
-        Box::new(Self { ..*self })
+        Box::new(Self { property: Liveness { ..self.property }, ..*self })
     }
 }
 

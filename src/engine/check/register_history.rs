@@ -1,6 +1,6 @@
 //! Checks whether the responses that clients received are linearizable or sequentially consistent.
 
-use super::replication::{KEY_COUNT, StoreKey};
+use super::store::{KEY_COUNT, StoreKey};
 use super::verdict::PropertyVerdict;
 use crate::sim::{ProcessId, digest_of};
 use bivalent_consistency::{IncrementalChecker, Operation, OrderConstraint, RegisterAction, Value};
@@ -176,7 +176,7 @@ impl RegisterHistory {
                     ),
                 }
             };
-            let all = list(language, conflict.operations.iter().map(one));
+            let all = list(language, record.listed(conflict).iter().map(one));
             why +=
                 &say!(language, " These contradict each other: {all}.", "互相矛盾的操作：{all}。");
         }

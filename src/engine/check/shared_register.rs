@@ -4,7 +4,7 @@ use super::consensus::ProgressObstacle;
 use super::register_history::{
     RegisterEvent, RegisterHistory, consistency_model_names, to_history_value,
 };
-use super::replication::StoreKey;
+use super::store::StoreKey;
 use super::value::Value;
 use super::verdict::{Monitor, PropertyVerdict, VerdictClaim, describe_storage_losses};
 use super::waits::MessageWait;

@@ -3,9 +3,9 @@
 use super::value::Value;
 use crate::sim::{GlobalState, LocalState, MessageId, Process, ProcessId, ProcessSet, digest_of};
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{OperationView, TimeSeriesView, VerdictStatus};
+use bivalent_wire::{phrase, say};
 
 /// The status of a property, with the evidence.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,13 +34,34 @@ pub enum VerdictClaim {
 
 impl PropertyVerdict {
     /// Appends a cause to the explanation, and adds the steps that show it.
-    pub(super) fn with_cause(self, (cause, steps): (String, Vec<u32>), language: Language) -> Self {
+    pub fn with_cause(self, (cause, steps): (String, Vec<u32>), language: Language) -> Self {
         let Self { status, why, witness } = self;
         let why = say!(language, "{why} {cause}.", "{why}{cause}。");
         let mut witness = [witness, steps].concat();
         witness.compact_sort();
         witness.dedup();
         Self { status, why, witness }
+    }
+}
+
+/// Returns a monitor's verdict. The reason for a violation names the disks that were lost before
+/// it, unless the monitor has named those that matter.
+pub fn verdict_with_lost_disks<P: Process>(
+    monitor: &dyn Monitor<P>,
+    engine: &dyn GlobalState<P>,
+    language: Language,
+) -> PropertyVerdict {
+    let verdict = monitor.verdict(engine, language);
+    let is_named = engine.storage_losses().iter().any(|(step, _)| verdict.witness.contains(step));
+    // A restart can also be evidence because the property fails in that very step.
+    let is_named = is_named && verdict.why.contains(phrase!("disk", "磁盘").say(language));
+    if verdict.status != VerdictStatus::Violated || !monitor.depends_on_algorithm() || is_named {
+        return verdict;
+    }
+    let step = verdict.witness.last().copied().unwrap_or(engine.step_count());
+    match describe_storage_losses(engine, engine.ids().collect(), step, language) {
+        Some(cause) => verdict.with_cause(cause, language),
+        None => verdict,
     }
 }
 

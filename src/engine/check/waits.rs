@@ -1,7 +1,6 @@
 //! Wait-for relations between processes, and the faults that currently block them: crashes, pauses,
 //! cut links.
 
-use super::replication::SequenceNumber;
 use super::verdict::VerdictClaim;
 use crate::sim::{GlobalState, PARTS_PER_THOUSAND, Process, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::words::{Language, Phrase, concat_spaced, list, one_of};
@@ -26,7 +25,7 @@ pub struct MessageWait {
     /// The view (the term of a primary) in which the process waits, if it matters.
     pub view: Option<u32>,
     /// The sequence number that the messages are for, if it matters.
-    pub sequence: Option<SequenceNumber>,
+    pub sequence: Option<u32>,
 }
 
 impl MessageWait {
@@ -38,16 +37,12 @@ impl MessageWait {
         Self { who, kind, need, from, sent, idle, spent, view: None, sequence: None }
     }
 
-    pub(super) fn claim(&self) -> VerdictClaim {
+    pub fn claim(&self) -> VerdictClaim {
         VerdictClaim::Awaits { who: self.who, kind: self.kind, need: self.need, from: self.from }
     }
 
     /// Describes the wait, including the faults that block it.
-    pub(super) fn describe<P: Process>(
-        &self,
-        engine: &dyn GlobalState<P>,
-        language: Language,
-    ) -> String {
+    pub fn describe<P: Process>(&self, engine: &dyn GlobalState<P>, language: Language) -> String {
         let MessageWait { who, need, from, sent, idle, spent, view, sequence, .. } = *self;
         let kind = self.kind.say(language);
         let whom = match from.len() > need {
@@ -85,7 +80,7 @@ impl MessageWait {
 
 /// True if a message from `q` can currently reach `p`: one that is in transit, or a reply to a
 /// request from `p`.
-pub(super) fn can_hear_from<P: Process>(
+pub fn can_hear_from<P: Process>(
     engine: &dyn GlobalState<P>,
     p: ProcessId,
     q: ProcessId,
@@ -119,6 +114,40 @@ pub(super) fn append_blocking_faults<P: Process>(
     match describe_blockers(engine, p, who, language) {
         Some(why) => say!(language, "{sentence} ({why})", "{sentence}（{why}）"),
         None => sentence,
+    }
+}
+
+/// Appends to `clause` the faults that keep `p` from exchanging messages with the processes in `others`.
+pub fn with_blocking_faults<P: Process>(
+    engine: &dyn GlobalState<P>,
+    clause: String,
+    p: ProcessId,
+    others: ProcessSet,
+    language: Language,
+) -> String {
+    let nobody = ProcessSet::default();
+    let clause =
+        append_blocking_faults(engine, clause, p, (others, nobody, nobody, nobody), language);
+    match engine.state_of(p).status {
+        ProcessStatus::Paused => {
+            say!(language, "{clause}, and {p} is paused", "{clause}，而且 {p} 已暂停")
+        }
+        _ => clause,
+    }
+}
+
+/// Writes the reason for a pending verdict, given a clause that says what is `missing`.
+pub fn describe_pending<P: Process>(
+    engine: &dyn GlobalState<P>,
+    waiting: ProcessSet,
+    missing: &str,
+    language: Language,
+) -> String {
+    let who = list(language, waiting.iter());
+    let why = say!(language, "Still pending at {who}: {missing}.", "{who} 尚未完成：{missing}。");
+    match engine.is_quiescent() {
+        true => say!(language, "{why} No more events are scheduled.", "{why}已没有待发生的事件。"),
+        false => why,
     }
 }
 

@@ -46,6 +46,26 @@ pub struct IdSpace {
     pub members: u32,
 }
 
+/// An output of an overlay's node that the view of a lookup depends on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OverlayEvent {
+    Joined,
+    Left,
+    Finished(LookupResult),
+}
+
+/// The end of a lookup, a put or a get.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LookupResult {
+    pub key: KeyRef,
+    /// The node that started it. Default: the node that reports the result.
+    pub origin: Option<ProcessId>,
+    /// `None` if it failed.
+    pub found: Option<ProcessId>,
+    /// True if the node that was found has the value, so that it need not be the key's owner.
+    pub is_replica: bool,
+}
+
 impl IdSpace {
     /// The parameter `ids`.
     pub const IDS: Parameter = Parameter::new_text(
@@ -171,6 +191,11 @@ impl IdSpace {
     /// Returns the identifier of a process.
     pub fn id(&self, p: ProcessId) -> u32 {
         self.ids[p.0 as usize]
+    }
+
+    /// True if a process that exists in both spaces has another name in this one.
+    pub fn renames(&self, old: &Self) -> bool {
+        self.format.radix != old.format.radix || self.ids.iter().zip(&old.ids).any(|(a, b)| a != b)
     }
 
     /// Returns the name of a process: `N24` in base 10, otherwise its digits.

@@ -5,6 +5,7 @@
 //! snapshots, verdicts and branches are derived from it and can be discarded. This module is
 //! independent of the page.
 
+mod built_in;
 mod cause;
 mod changes;
 mod errors_zh;
@@ -18,6 +19,8 @@ mod parameter;
 mod presentation;
 mod protocol;
 mod scenario;
+mod standing;
+mod step;
 mod time_machine;
 mod tree;
 
@@ -25,10 +28,11 @@ pub use bivalent_wire::intervention::{
     Intervention, InterventionError, action_verb_list, format_actions, letter_for_verb,
     verb_for_letter,
 };
+pub use built_in::{BuiltInScenario, Caption, RunSpec, ScenarioSpec};
 pub use cause::{Cause, KeyStep, Restarts, Trace, Transfer};
 pub use changes::{describe_changed_parameters, title_with_changes};
 pub use fault_injection::random_faults;
-pub use identifiers::{IdSpace, KeyRef, NODE_COUNTS, TypedKey};
+pub use identifiers::{IdSpace, KeyRef, LookupResult, NODE_COUNTS, OverlayEvent, TypedKey};
 pub use intervention::{describe_action, describe_crashes, describe_schedule};
 pub use log::{LogReader, LoggedEffect, SentMessage, StepRecord};
 pub use parameter::{
@@ -38,10 +42,10 @@ pub use parameter::{
 pub use presentation::{
     MessageComplexity, MessageCount, ProcessSummary, ProtocolText, StateEntry, quorum_progress,
 };
-pub use protocol::{
-    BuiltInScenario, Captions, InputError, InputSpec, Milestone, Protocol, ProtocolInfo,
-};
+pub use protocol::{InputError, InputSpec, Milestone, Protocol, ProtocolInfo};
 pub use scenario::{DeclaredDefaults, MAX_INTERVENTIONS, MAX_PROCESSES, Scenario, ScenarioError};
+pub use standing::{Epoch, Role, Standing, StandingChange};
+pub use step::{Step, Trigger};
 pub use time_machine::{
     DigestMismatch, MAX_STEPS, MonitoredProperty, RunState, StepPreview, TimeMachine,
 };

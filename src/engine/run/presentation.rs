@@ -2,16 +2,19 @@
 //! events.
 
 use super::cause::{Cause, Trace};
-use super::identifiers::{IdSpace, KeyRef};
+use super::identifiers::{IdSpace, KeyRef, OverlayEvent};
 use super::parameter::ProtocolSettings;
-use super::protocol::{Captions, Protocol};
+use super::protocol::Protocol;
+use super::scenario::Scenario;
+use super::step::{Step, Trigger};
 use crate::check::Value;
-use crate::sim::{GlobalState, Process, ProcessId};
+use crate::sim::{GlobalState, Process, ProcessId, ProcessSet};
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
-    MessageLabel, ProgramView, QuorumProgress, ReplicatedLogView, RoleView, SummaryView,
+    ArrowLabel, EventLabel, GridView, MessageLabel, ProgramView, QuorumProgress, ReplicatedLogView,
+    SummaryView,
 };
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -102,14 +105,70 @@ pub trait ProtocolText: Protocol {
         language: Language,
     ) -> ProcessSummary;
 
-    /// Returns the role of process `p` of `n`, if the protocol has roles.
-    fn role(&self, _: &Self::Process, _p: ProcessId, _n: u32, _: Language) -> Option<RoleView> {
-        None
+    /// Returns entries that the summary does not show, or shows in another notation, and that stop
+    /// conditions can refer to.
+    fn script_entries(&self, _: &Self::Process, _: Language) -> Vec<StateEntry> {
+        Vec::new()
     }
 
     /// Returns the label of a message in the network drawing.
     fn message_label(&self, _: &<Self::Process as Process>::Message, _: Language) -> MessageLabel {
         MessageLabel::default()
+    }
+
+    /// Returns the labels of a step in the diagram; none if it does not matter by itself. By default,
+    /// every step that has an effect is a dot, and proposals and decisions are named.
+    fn labels(&self, step: &Step<'_, Self::Process>, language: Language) -> Vec<EventLabel> {
+        let name = |Value(value)| match self.value_names().get(value as usize) {
+            Some(name) => name.say(language).to_owned(),
+            None => value.to_string(),
+        };
+        let named = step.outputs.iter().filter_map(|output| match self.values(output) {
+            (Some(value), _) => {
+                let text = name(value);
+                Some(
+                    EventLabel::result(say!(language, "decides {text}", "决定 {text}"))
+                        .with_mark(value.0),
+                )
+            }
+            (_, Some(value)) => Some(EventLabel::start(name(value)).with_mark(value.0)),
+            _ => None,
+        });
+        let is_idle = matches!(step.trigger, Trigger::Start | Trigger::Timer(_))
+            && step.sent.is_empty()
+            && step.outputs.is_empty();
+        named.chain((!is_idle && !step.is_ignored).then(EventLabel::default)).collect()
+    }
+
+    /// Like `labels`, for labels that depend on settings or on the past. `earlier` yields the steps
+    /// before this one, the latest first. `all` is the state at any step, for its settings only.
+    fn labels_in_run<'a>(
+        &self,
+        step: &Step<'a, Self::Process>,
+        _earlier: impl Iterator<Item = Step<'a, Self::Process>>,
+        _all: &dyn GlobalState<Self::Process>,
+        language: Language,
+    ) -> Vec<EventLabel> {
+        self.labels(step, language)
+    }
+
+    /// Returns the way in which the diagram treats a message. By default, its arrow names its kind.
+    fn arrow_label(
+        &self,
+        message: &<Self::Process as Process>::Message,
+        language: Language,
+    ) -> ArrowLabel {
+        ArrowLabel::new(self.kind(message).1.say(language))
+    }
+
+    /// Returns the protocol's grid. `steps` collects the latest steps, oldest first.
+    fn grid<'a>(
+        &self,
+        _steps: impl FnOnce() -> Vec<Step<'a, Self::Process>>,
+        _: &dyn GlobalState<Self::Process>,
+        _: Language,
+    ) -> Option<GridView> {
+        None
     }
 
     /// The kind of a message, as an index in the protocol's list.
@@ -150,7 +209,13 @@ pub trait ProtocolText: Protocol {
         say!(language, "{p} picks option {option}", "{p} 选择了第 {option} 项")
     }
 
-    /// Describes an output of `p` in a sentence, or returns `None` if it is not worth showing.
+    /// Describes a whole step in one clause, if that reads better than its event and its effects.
+    fn describe_step(&self, _: &Step<'_, Self::Process>, _: Language) -> Option<String> {
+        None
+    }
+
+    /// Describes an output as a verb phrase whose subject is `p`, or returns `None` if it is not
+    /// worth showing.
     fn describe_output(
         &self,
         p: ProcessId,
@@ -169,6 +234,12 @@ pub trait ProtocolText: Protocol {
     /// The names of proposed values, by number; empty if they are shown as numbers.
     fn value_names(&self) -> &'static [Phrase] {
         &[]
+    }
+
+    /// Returns the names of the values in a scenario, by number, if the protocol's texts write
+    /// values as [`Value::placeholder`]. A value past the end appears as its number.
+    fn placeholder_names(&self, _: &Scenario) -> Option<Vec<String>> {
+        None
     }
 
     /// Returns the value that an output makes final: a decision, or the response of a store.
@@ -207,11 +278,18 @@ pub trait ProtocolText: Protocol {
         None
     }
 
-    /// Returns the key and the node that was found, if this output ends a lookup.
-    fn lookup_result(
-        &self,
-        _output: &<Self::Process as Process>::Output,
-    ) -> Option<(KeyRef, ProcessId)> {
+    /// Returns what an output means for an overlay's membership or lookups.
+    fn overlay_event(&self, _output: &<Self::Process as Process>::Output) -> Option<OverlayEvent> {
+        None
+    }
+
+    /// True if a message or a running node is still working on a lookup of `key`.
+    fn is_lookup_active(&self, _: &IdSpace, _: &dyn GlobalState<Self::Process>, _key: u32) -> bool {
+        false
+    }
+
+    /// Returns the one of an overlay's `members` that should own a key.
+    fn key_owner(&self, _: &IdSpace, _key: u32, _members: ProcessSet) -> Option<ProcessId> {
         None
     }
 
@@ -283,11 +361,6 @@ pub trait ProtocolText: Protocol {
     /// rejects it.
     fn is_accepted_by_default(&self, _message: &<Self::Process as Process>::Message) -> bool {
         false
-    }
-
-    /// Returns the captions of the protocol's main scenarios.
-    fn captions(&self) -> Captions {
-        &[]
     }
 
     /// Looks for the cause of a violation. `trace` collects the run up to it.

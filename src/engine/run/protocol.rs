@@ -1,9 +1,11 @@
 //! The `Protocol` trait, which every protocol implements, and its metadata.
 
+use super::built_in::BuiltInScenario;
 use super::identifiers::IdSpace;
 use super::parameter::{Parameter, ProtocolSettings, SettingError};
 use super::scenario::Scenario;
-use crate::check::{Monitor, VerdictStatus};
+use super::standing::Standing;
+use crate::check::Monitor;
 use crate::sim::{CanvasPosition, LocalClock, Process, ProcessId};
 use bivalent_wire::intervention::Intervention;
 use bivalent_wire::presentation::Presentation;
@@ -104,6 +106,12 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     /// The process's own Lamport clock, if the protocol keeps one. That clock then numbers the events of the run.
     fn logical_clock(&self, _process: &Self::Process) -> Option<u64> {
         None
+    }
+
+    /// Returns the role and the term, view or ballot of process `p` of `n`. The network drawing shows
+    /// the role, and event lines state every change.
+    fn standing(&self, _process: &Self::Process, _p: ProcessId, _n: u32) -> Standing {
+        Standing::default()
     }
 
     /// True if process `from` ever sends to process `to`. By default every process sends to all.
@@ -221,70 +229,4 @@ pub enum InputError {
     /// The number is out of its range.
     #[error(transparent)]
     Number(#[from] SettingError),
-}
-
-/// The captioned stops of built-in scenarios: for each scenario's name, a list of (step, title,
-/// caption).
-pub type Captions = &'static [(&'static str, &'static [(u32, Phrase, Phrase)])];
-
-/// A built-in scenario with its expected verdicts.
-#[derive(Clone, Debug)]
-pub struct BuiltInScenario {
-    /// The scenario's name in URLs and scripts.
-    pub name: &'static str,
-    /// The display name.
-    pub title: Phrase,
-    /// A description of the scenario.
-    pub about: Phrase,
-    /// The idea that the scenario illustrates.
-    pub idea: Phrase,
-    /// The scenario; `at` is the step at which the verdicts are expected.
-    pub scenario: Scenario,
-    /// The expected verdicts, by property.
-    pub expect: Vec<(&'static str, VerdictStatus)>,
-    /// The control experiment: this scenario without the fault or bug that its title names. All its
-    /// properties hold in the end, except progress at a process that stays partitioned.
-    pub control: Option<Scenario>,
-    /// The equivalent scenario under another protocol: (protocol name, scenario name).
-    pub counterpart: Option<(&'static str, &'static str)>,
-    /// The steps at which this scenario and its `counterpart` are compared, each with a caption. If
-    /// empty, they are compared after their last steps.
-    pub scenes: &'static [(u32, Phrase)],
-}
-
-impl BuiltInScenario {
-    /// Creates a built-in scenario that has no control experiment and no counterpart under another
-    /// protocol.
-    pub fn new(
-        name: &'static str,
-        title: Phrase,
-        about: Phrase,
-        idea: Phrase,
-        scenario: Scenario,
-        expect: Vec<(&'static str, VerdictStatus)>,
-    ) -> Self {
-        Self {
-            name,
-            title,
-            about,
-            idea,
-            scenario,
-            expect,
-            control: None,
-            counterpart: None,
-            scenes: &[],
-        }
-    }
-
-    /// Returns a function that builds a scenario from the expected statuses of the first `N` of
-    /// `properties`. The other properties are expected to hold.
-    pub fn builder_for_properties<const N: usize>(
-        properties: &'static [&'static str],
-    ) -> impl Fn(&'static str, Phrase, Phrase, Phrase, Scenario, [VerdictStatus; N]) -> Self {
-        |name, title, about, idea, scenario, statuses| {
-            let statuses = statuses.into_iter().chain(std::iter::repeat(VerdictStatus::Holds));
-            let expect = properties.iter().copied().zip(statuses).collect();
-            Self::new(name, title, about, idea, scenario, expect)
-        }
-    }
 }

@@ -1,5 +1,6 @@
 //! The tree of runs: branches, undo and redo.
 
+use super::identifiers::IdSpace;
 use super::manual::ManualRun;
 use super::protocol::{InputError, Protocol};
 use super::scenario::{MAX_INTERVENTIONS, Scenario, ScenarioError};
@@ -524,6 +525,15 @@ impl<P: Protocol> RunTree<P> {
         }
         let given: Vec<&str> = others.iter().map(|other| other.0).chain([parameter]).collect();
         self.protocol().settle(&mut scenario, &given).map_err(ScenarioError::from)?;
+        let [old, new] = [&self.current_branch().scenario, &scenario]
+            .map(|it| self.protocol().id_space(it.processes, &it.settings));
+        // Interventions name nodes by number, so they mean something else on another ring.
+        if let Some((old, new)) = old.zip(new)
+            && (parameter == IdSpace::IDS.name || new.renames(&old))
+        {
+            (scenario.name, scenario.interventions) = (None, Vec::new());
+            scenario.notes.clear();
+        }
         scenario.at = 0;
         let scenario = without_refused(self.protocol(), scenario, 0)?;
         let machine = TimeMachine::new(self.protocol().clone(), &scenario)?;

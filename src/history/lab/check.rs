@@ -58,9 +58,10 @@ impl DrawnHistory {
         if record.is_empty() {
             return Vec::new();
         }
-        let judge = |question| record.judge(question, MAX_STATES, language);
+        let found = [record.linearizable(MAX_STATES), record.sequential(MAX_STATES)];
+        let answer = |(question, verdict)| record.answer_for_drawing(question, verdict, language);
         let mut verdicts: Vec<ConsistencyVerdictView> =
-            ConsistencyModel::STRONG.map(judge).to_vec();
+            ConsistencyModel::STRONG.into_iter().zip(&found).map(answer).collect();
         if !self.order.is_empty() {
             verdicts.push(self.check_proposed_order(record, language));
         }

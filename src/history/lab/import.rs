@@ -62,7 +62,8 @@ impl ImportedHistory {
             indices.iter().filter_map(index).map(|index| index as u32).collect()
         };
         let answers = ConsistencyModel::STRONG.iter().zip(&self.verdicts);
-        let answers = answers.map(|(question, it)| self.record.answer(*question, it, language));
+        let answers =
+            answers.map(|(question, it)| self.record.answer_for_drawing(*question, it, language));
         answers
             .map(|answer| ConsistencyVerdictView {
                 order: drawn(&answer.order),
@@ -99,13 +100,17 @@ impl ImportedHistory {
         self.drawn.get(nth).map(|index| self.record.told(*index, language))
     }
 
-    /// Describes the operations that violate linearizability. Empty if the editor draws any part of
-    /// the history.
-    pub fn conflict_descriptions(&self, language: Language) -> Vec<String> {
-        let ConsistencyVerdict::No(conflict) = &self.verdicts[0] else { return Vec::new() };
-        if self.is_drawn() {
-            return Vec::new();
-        }
+    /// Describes the operations that violate linearizability, or the linearization of a short
+    /// history. Empty if the editor draws any part of the history.
+    pub fn evidence_descriptions(&self, language: Language) -> Vec<String> {
+        let rows = match &self.verdicts[0] {
+            _ if self.is_drawn() => Vec::new(),
+            ConsistencyVerdict::Yes { order } => self.record.order_evidence(order, language),
+            ConsistencyVerdict::No(conflict) => {
+                self.record.evidence(&conflict.operations, language)
+            }
+            ConsistencyVerdict::Unknown { .. } => Vec::new(),
+        };
         let describe = |row: Evidence| {
             let position = row.position(language).unwrap_or_default();
             let Evidence { client, action, key, .. } = row;
@@ -120,7 +125,6 @@ impl ImportedHistory {
                 ),
             }
         };
-        let rows = self.record.evidence(&conflict.operations, language);
         rows.into_iter().take(MAX_OPERATIONS).map(describe).collect()
     }
 }
@@ -201,6 +205,11 @@ fn initial_value(record: &RecordedHistory, verdict: &ConsistencyVerdict) -> Valu
         }
         _ => None,
     };
+    // The editor has no counters, but it can add to an empty register.
+    let reads_nil = |one: &Operation<_>| one.action == RegisterAction::Read(Some(Value::default()));
+    if history.object.is_counter() && history.operations.iter().any(reads_nil) {
+        return Value::default();
+    }
     let initial = history.object.initial_value().cloned();
     initial.or_else(|| Some(assumed()?.1)).unwrap_or_default()
 }

@@ -6,11 +6,12 @@ use super::errors::REPLAY_FAILED;
 use super::exhaustive::{ExhaustiveSearch, Outcome, Snapshot};
 use super::liveness::Liveness;
 use crate::explore::{CounterexampleKind, CounterexampleTrace, ModelChecker, Reductions};
-use bivalent_engine::check::VerdictStatus;
-use bivalent_engine::sim::{Action, Event, FailureModel, Process};
+use bivalent_engine::check::{Value, VerdictClaim, VerdictStatus, verdict_with_lost_disks};
+use bivalent_engine::run::ProtocolText;
+use bivalent_engine::sim::{Action, Event, FailureModel, Process, Recovery};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_session::{Link, OpenRun, describe};
-use bivalent_wire::property::ASSUMPTIONS;
+use bivalent_wire::property::is_assumption;
 use bivalent_wire::widening::{
     describe_omitted_runs, describe_unchecked_properties, describe_unreached_handlers,
 };
@@ -31,7 +32,8 @@ impl Driver<'_> {
             all.filter(|it| it.status(run_state.engine()) == VerdictStatus::Violated).collect();
         let sentences = violated.iter().map(|monitor| {
             let title = property_name(language, monitor.title().say(language));
-            let why = self.run.with_names(monitor.verdict(run_state.engine(), language).why);
+            let why = verdict_with_lost_disks(monitor.as_ref(), run_state.engine(), language).why;
+            let why = self.run.with_names(why);
             say!(
                 language,
                 "At the start of the search (step {step}), {title} is already violated. {why}",
@@ -54,21 +56,43 @@ impl Driver<'_> {
             Outcome::Found { counterexample, min_steps, .. } => {
                 // One move of a declared model can take several steps.
                 let min_steps = min_steps.filter(|_| !search.current().has_global_moves());
-                describe_counterexample(sought, counterexample, min_steps, language)
+                describe_counterexample(self.run, sought, counterexample, min_steps, language)
                     + &self.describe_context(counterexample, language)
             }
             Outcome::Exhausted => self.describe_exhausted(search, language),
             Outcome::OutOfMemory => self.describe_out_of_memory(search, progress, language),
         };
-        Some(
-            match self
-                .describe_existing_violations(language)
-                .filter(|_| sought == SearchTarget::Violation)
-            {
-                Some(violated) => violated + language.gap() + &text,
-                None => text,
-            },
-        )
+        Some(match self.describe_start(sought, language) {
+            Some(start) => start + language.gap() + &text,
+            None => text,
+        })
+    }
+
+    /// Says that the target of a search was reached before it starts, if it was.
+    pub fn describe_start(&self, sought: SearchTarget, language: Language) -> Option<String> {
+        let SearchTarget::DecisionOtherThan(value) = sought else {
+            return self.describe_existing_violations(language);
+        };
+        let all = self.start().engine().configuration();
+        let summaries = all.process_ids().filter_map(|p| {
+            let (state, n) = (all.state_of(p), all.process_count());
+            let summary =
+                self.run.protocol().process_summary(&state.process, &state.stable, n, language);
+            Some((p, summary.decided.filter(|it| it.0 != value)?))
+        });
+        let (p, other) = summaries.min()?;
+        let other = self.run.value_name(other.0, language);
+        let text = say!(language, "{p} has already decided {other}.", "{p} 已经决定了 {other}。");
+        Some(self.run.with_names(text))
+    }
+
+    /// True if `value` is chosen, and no crash that a search injects can undo that.
+    pub fn is_final(&self, value: u32) -> bool {
+        let engine = self.start().engine();
+        let forgets = |p| engine.crash_semantics_of(p).recovery == Recovery::Amnesia;
+        let mut claims = self.start().monitors().iter().flat_map(|it| it.claims(engine));
+        claims.any(|claim| claim == VerdictClaim::ValueLocked { value: Value(value) })
+            && !engine.configuration().process_ids().any(forgets)
     }
 
     fn describe_exhausted(&self, search: &ExhaustiveSearch, language: Language) -> String {
@@ -84,8 +108,17 @@ impl Driver<'_> {
                 let titles = property_list(search.current(), language);
                 say!(language, "No run violates {titles}.", "没有运行违反{titles}。")
             }
-            SearchTarget::DecisionOtherThan(value) => {
+            SearchTarget::DecisionOtherThan(value) if self.is_final(value) => {
+                let value = self.run.value_name(value, language);
                 say!(language, "Only {value} can be decided now.", "现在只可能决定 {value}。")
+            }
+            SearchTarget::DecisionOtherThan(value) => {
+                let value = self.run.value_name(value, language);
+                say!(
+                    language,
+                    "No run within these bounds decides a value other than {value}.",
+                    "在这些限制内，没有运行会决定 {value} 以外的值。"
+                )
             }
         };
         let covered = self.describe_bounds(search, language);
@@ -248,7 +281,7 @@ impl Driver<'_> {
         let verdicts = replayed.iter().flat_map(|run| run.verdicts(language));
         let reasons = verdicts.filter(|(name, verdict)| {
             *name == counterexample.property.0
-                || (*name, verdict.status) == (ASSUMPTIONS, VerdictStatus::Impossible)
+                || is_assumption(name) && verdict.status == VerdictStatus::Impossible
         });
         let why = match counterexample.kind {
             CounterexampleKind::Safety { .. } => reasons
@@ -277,7 +310,7 @@ impl Driver<'_> {
                 .all(|(_, status)| status != VerdictStatus::Violated)
         };
         let is_rule_at_fault = !bugs.is_empty() && is_fixed && replay(link).is_some_and(is_safe);
-        let text = describe_counterexample(sought, counterexample, None, language);
+        let text = describe_counterexample(self.run, sought, counterexample, None, language);
         Counterexample {
             told: text,
             way: counterexample.actions_text(),
@@ -352,6 +385,7 @@ pub(super) fn property_list(search: &ModelChecker<AnyProtocol>, language: Langua
 
 /// Describes a counterexample, and the lower bound on its length if one is known.
 fn describe_counterexample(
+    run: &OpenRun,
     sought: SearchTarget,
     counterexample: &CounterexampleTrace,
     min_steps: Option<u32>,
@@ -360,11 +394,14 @@ fn describe_counterexample(
     let steps = counterexample.trace.len();
     let text = match sought {
         SearchTarget::Violation => counterexample.describe(language),
-        SearchTarget::DecisionOtherThan(value) => say!(
-            language,
-            "Found: a value other than {value} is decided {steps} steps from here.",
-            "找到了：再走 {steps} 步，决定的就不是 {value}。"
-        ),
+        SearchTarget::DecisionOtherThan(value) => {
+            let value = run.value_name(value, language);
+            say!(
+                language,
+                "Found: a value other than {value} is decided {steps} steps from here.",
+                "找到了：再走 {steps} 步，决定的就不是 {value}。"
+            )
+        }
     };
     let bound = match min_steps {
         None => return text,

@@ -62,6 +62,7 @@ impl Driver<'_> {
             .filter(|it| it.is_violated().is_none() || it.is_goal_reached().is_some())
             .filter(|it| !(checks_liveness && it.must_hold_eventually()));
         SearchScope {
+            values: self.run.value_names(language),
             is_program,
             has_buttons: !self.buttons().is_empty(),
             is_lossless: self.is_lossless(),

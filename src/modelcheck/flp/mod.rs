@@ -1,18 +1,25 @@
 //! The adversary of the FLP impossibility proof (Fischer, Lynch and Paterson 1985). It only delays
 //! messages, yet prevents a decision.
 //!
-//! `valence` estimates a configuration's valence: it compares the value decided without further
-//! faults with the values decided when one process is paused. While they differ, the configuration
-//! is bivalent. `proof` plays the strategy of the proof against any protocol.
+//! | file | contents |
+//! |---|---|
+//! | `graph`, `moves` | the graph of configurations that the user walks |
+//! | `valency` | the valencies in that graph, from the model checker |
+//! | `proof`, `resist` | the strategy of the proof against any protocol, for the command |
+//! | `valence`, `foresee` | the decision that a run reaches if one process is paused |
 #![deny(clippy::float_arithmetic)]
 
 mod foresee;
+mod graph;
+mod moves;
 mod proof;
 #[cfg(feature = "cli")]
 mod resist;
 mod valence;
+mod valency;
 
 pub use foresee::estimate_valence;
+pub use graph::GraphSearch;
 pub use proof::{FlpAdversary, GameRecord, GameStatus, MoveCycle};
 #[cfg(feature = "cli")]
 pub use resist::play_adversary;

@@ -61,7 +61,7 @@ pub fn play_adversary(
     let mut text = if protocol.info().is_store {
         describe_store_result(status, stages, language)
     } else {
-        describe_consensus_result(status, stages, language)
+        describe_consensus_result(run, status, stages, language)
     };
     if let Some(MoveCycle { length, times }) = found {
         text += &say!(
@@ -109,7 +109,12 @@ fn describe_store_result(status: GameStatus, stages: u32, language: Language) ->
     }
 }
 
-fn describe_consensus_result(status: GameStatus, stages: u32, language: Language) -> String {
+fn describe_consensus_result(
+    run: &OpenRun,
+    status: GameStatus,
+    stages: u32,
+    language: Language,
+) -> String {
     match status {
         GameStatus::Bivalent => say!(
             language,
@@ -126,10 +131,13 @@ fn describe_consensus_result(status: GameStatus, stages: u32, language: Language
             "A process has decided while another value was still possible. So two processes can decide differently: the protocol violates agreement.",
             "一个进程已做出决定，而另一个值仍有可能。因此两个进程可能决定不同的值：该协议违反一致性。"
         ),
-        GameStatus::Univalent(value) => say!(
-            language,
-            "There is no choice left to delay: in every run that was tried from here, {value} is decided.",
-            "没有什么可以拖延的：从这里起尝试过的每次运行都决定 {value}。"
-        ),
+        GameStatus::Univalent(value) => {
+            let value = run.value_name(value.0, language);
+            say!(
+                language,
+                "There is no choice left to delay: in every run that was tried from here, {value} is decided.",
+                "没有什么可以拖延的：从这里起尝试过的每次运行都决定 {value}。"
+            )
+        }
     }
 }

@@ -42,6 +42,11 @@ pub fn quorum() -> Html {
     stroked_icon("M11 3a7 7 0 0 1 6 6M17 11a7 7 0 0 1-6 6M9 17a7 7 0 0 1-6-6")
 }
 
+/// The icon of dragging: arrows in four directions.
+pub fn drag() -> Html {
+    stroked_icon("M10 2v16M2 10h16M8 4l2-2 2 2M8 16l2 2 2-2M4 8l-2 2 2 2M16 8l2 2-2 2")
+}
+
 pub fn timer() -> Html {
     stroked_icon("M10 3a7 7 0 1 1-7 7")
 }

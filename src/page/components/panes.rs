@@ -21,7 +21,7 @@ const PRESENT: Phrase = phrase!("Present: stage and explanation only", "演示�
 /// A pane: its tabs and the content of the open one.
 pub struct PaneView {
     pub pane: Pane,
-    pub titles: Vec<Phrase>,
+    pub titles: Vec<String>,
     /// The index of the open tab.
     pub open: usize,
     pub onopen: Callback<usize>,
@@ -35,7 +35,7 @@ pub struct PaneView {
 impl PaneView {
     pub fn render(self, page: &PageContext, layout: &LayoutState) -> Html {
         let language = page.language;
-        let words: Vec<AttrValue> = self.titles.iter().map(|it| it.say(language).into()).collect();
+        let words: Vec<AttrValue> = self.titles.iter().map(|it| it.clone().into()).collect();
         let title = words.get(self.open).cloned().unwrap_or_default();
         let label = if self.pane == Pane::First { MAIN_VIEWS } else { OTHER_VIEWS };
         let session = page.session.clone();

@@ -9,7 +9,7 @@ mod playback;
 mod run;
 
 use self::playback::use_figure_playback;
-use crate::components::{full_only, icons, needs_full_program};
+use crate::components::icons;
 use crate::context::PageContext;
 use crate::course::question::render_question_panel;
 use crate::history::HistoryEditor;
@@ -169,15 +169,12 @@ pub fn Embed() -> Html {
         EmbedContext { session: &session, state: &state, figure: &figure, options, is_authors };
     let parts = state.document.as_ref().map(|document| {
         let parts = match document {
-            Document::Run(view) if needs_full_program(view) => {
-                EmbedParts { picture: full_only(&state, Html::default), ..EmbedParts::default() }
-            }
             Document::Run(view) => run::run_parts(&embed, view, &playback, &shows_network),
             Document::Overlay(overlay) => overlay_parts(&context, &embed, overlay),
             Document::History(view) => EmbedParts {
-                picture: full_only(&state, || html! {
+                picture: html! {
                     <HistoryEditor view={view.clone()} waits={state.course.has_unanswered_question()} />
-                }),
+                },
                 caption: figure.captions.last().filter(|_| is_authors).map(|it| caption(&it.text)).unwrap_or_default(),
                 ..EmbedParts::default()
             },
@@ -307,20 +304,17 @@ fn overlay_parts(
     let text = authors.map_or_else(|| embedded::status_text(language, view), |it| it.text.clone());
     EmbedParts {
         bugs: view.broken_rules.clone(),
-        picture: full_only(
-            embed.state,
-            || html! { <EmbeddedRing theme={embed.state.theme} overlay={overlay.clone()} readonly={embed.options.readonly} /> },
-        ),
+        picture: html! {
+            <EmbeddedRing theme={embed.state.theme} overlay={overlay.clone()} readonly={embed.options.readonly} />
+        },
         caption: caption(&text),
         warnings: view.warnings.clone(),
-        controls: full_only(embed.state, || {
-            html! {
-                <>
-                    { embedded::render_embed_controls(page, overlay, embed.options.readonly) }
-                    { embedded::verdict_line(language, view, embed.figure) }
-                </>
-            }
-        }),
+        controls: html! {
+            <>
+                { embedded::render_embed_controls(page, overlay, embed.options.readonly) }
+                { embedded::verdict_line(language, view, embed.figure) }
+            </>
+        },
         ..EmbedParts::default()
     }
 }

@@ -1,51 +1,55 @@
 //! The views of a run that an embed can show.
 
-use crate::components::full_only;
 use crate::context::use_page_context;
 use crate::platform::files;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
 use crate::run::curve::TimeSeriesChart;
 use crate::run::diagram::Diagram;
-use crate::run::flp_game::FlpGame;
-use crate::run::replicated_log::LogGrid;
+use crate::run::graph::{GraphSearch, render_graph};
+use crate::run::quorums::render_quorums;
+use crate::run::replicated_log::{Grid, GridContent};
 use crate::run::stage::render_network_view;
 use crate::state::{IdentityRc, PageState};
-use bivalent_wire::figure::{Figure, FigureView};
+use bivalent_wire::figure::Figure;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{Answer, Command, FigureOptions, ProgramView, RunView};
 use yew::prelude::*;
 
 /// The number of lines of a program that stay visible above those of the last step.
 const CONTEXT_LINES: u32 = 3;
 
-pub fn render_picture(state: &PageState, view: &IdentityRc<RunView>, shown: FigureView) -> Html {
+pub fn render_picture(state: &PageState, view: &IdentityRc<RunView>, shown: ViewKind) -> Html {
     let theme = state.theme;
-    let network = |game: Html| {
-        html! {
-            <>
-                { render_network_view(state, view) }
-                { game }
-                if let Some(curve) = view.curve.clone() { <TimeSeriesChart {curve} now={view.now} /> }
-            </>
-        }
-    };
     match shown {
-        FigureView::Stage | FigureView::Route => network(Html::default()),
-        FigureView::Logs => html! {
+        ViewKind::Game => html! {
+            <>
+                <GraphSearch view={view.clone()} game={state.game.clone()} />
+                { render_graph(state, view) }
+            </>
+        },
+        ViewKind::Log => html! {
             <div class="ledger">
-                if let Some(log) = view.ledger.clone() { <LogGrid {log} /> }
+                if let Some(log) = view.ledger.clone() { <Grid content={GridContent::Log(log)} /> }
             </div>
         },
-        FigureView::Diagram => {
-            html! { <FigureDiagram state={state.clone()} view={view.clone()} /> }
+        ViewKind::Grid => html! {
+            <div class="ledger">
+                if let Some(grid) = view.grid.clone() { <Grid content={GridContent::Own(grid, Vec::new())} /> }
+            </div>
+        },
+        ViewKind::Diagram | ViewKind::Phases => {
+            html! { <FigureDiagram state={state.clone()} view={view.clone()} has_phases={shown == ViewKind::Phases} /> }
         }
-        _ => full_only(state, || match shown {
-            FigureView::History => html! { <HistoryPicture {theme} link={history_link(view)} /> },
-            FigureView::Code => view.program.as_ref().map(listing).unwrap_or_default(),
-            _ => {
-                network(html! { <FlpGame view={view.clone()} playing={state.playback.playing} /> })
-            }
-        }),
+        ViewKind::Quorums => render_quorums(view),
+        ViewKind::History => html! { <HistoryPicture {theme} link={history_link(view)} /> },
+        ViewKind::Program => view.program.as_ref().map(listing).unwrap_or_default(),
+        _ => html! {
+            <>
+                { render_network_view(state, view) }
+                if let Some(curve) = view.curve.clone() { <TimeSeriesChart {curve} now={view.now} /> }
+            </>
+        },
     }
 }
 
@@ -53,18 +57,19 @@ pub fn render_picture(state: &PageState, view: &IdentityRc<RunView>, shown: Figu
 struct FigureDiagramProps {
     state: PageState,
     view: IdentityRc<RunView>,
+    has_phases: bool,
 }
 
 /// The diagram without the script's stops, whose letters differ from those of the captions.
 #[component]
-fn FigureDiagram(FigureDiagramProps { state, view }: &FigureDiagramProps) -> Html {
+fn FigureDiagram(FigureDiagramProps { state, view, has_phases }: &FigureDiagramProps) -> Html {
     let view = use_memo(view.clone(), |view| {
         let mut view = (**view).clone();
         view.script.stops.clear();
         IdentityRc::new(view)
     });
     html! {
-        <Diagram theme={state.theme} view={(*view).clone()} log={state.log.clone()}
+        <Diagram theme={state.theme} view={(*view).clone()} log={state.log.clone()} {has_phases}
             hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} />
     }
 }
@@ -96,7 +101,7 @@ struct HistoryPictureProps {
 #[component]
 fn HistoryPicture(props: &HistoryPictureProps) -> Html {
     let page = use_page_context();
-    let alt = FigureView::History.title().say(page.language);
+    let alt = ViewKind::History.title().say(page.language);
     let source = use_state_eq(|| None::<String>);
     let shade = use_resolved_theme(props.theme);
     let set_source = source.setter();

@@ -7,7 +7,8 @@ use crate::components::{IconButton, Tabs, icons, speed_select};
 use crate::run::properties::PropertyList;
 use crate::state::{IdentityRc, PropertyHighlight, SelectionAction};
 use crate::texts;
-use bivalent_wire::figure::{Figure, FigureView};
+use bivalent_wire::figure::Figure;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Command, RunView, StepNote, Stop, VerdictStatus, phrase};
 use web_sys::HtmlInputElement;
@@ -25,11 +26,11 @@ pub fn run_parts(
 ) -> EmbedParts {
     let EmbedContext { state, figure, options, .. } = *embed;
     let language = state.language;
-    let is_usable = |it: &FigureView| *it == FigureView::History || it.is_available(view);
-    let own = figure.view.filter(is_usable).unwrap_or_else(|| FigureView::default_for(view));
-    let has_tabs = !options.readonly && !matches!(own, FigureView::Stage | FigureView::Game);
+    let is_usable = |it: &ViewKind| *it == ViewKind::History || it.is_available(view);
+    let own = figure.view.filter(is_usable).unwrap_or_else(|| ViewKind::default_for(view));
+    let has_tabs = !options.readonly && own != ViewKind::Network;
     let is_network = has_tabs && **shows_network;
-    let words = [own, FigureView::Stage].map(|it| AttrValue::from(it.title().say(language)));
+    let words = [own, ViewKind::Network].map(|it| AttrValue::from(it.title().say(language)));
     let set_network = shows_network.setter();
     let onopen = Callback::from(move |index: usize| set_network.set(index == 1));
     // The captions may give away the answer.
@@ -49,7 +50,7 @@ pub fn run_parts(
                 <Tabs label={VIEWS.say(language)} words={words.to_vec()} open={usize::from(is_network)} {onopen} />
             }
         },
-        picture: render_picture(state, view, if is_network { FigureView::Stage } else { own }),
+        picture: render_picture(state, view, if is_network { ViewKind::Network } else { own }),
         caption: match (is_explaining, current) {
             (true, _) => {
                 let mut view = (**view).clone();

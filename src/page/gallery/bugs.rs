@@ -5,6 +5,7 @@ use super::filter::Query;
 use super::scenarios::open_scenario;
 use super::switcher::search_field;
 use crate::context::{PageContext, use_page_context};
+use crate::search::find_counterexample;
 use crate::state::{Document, LayoutAction};
 use bivalent_wire::catalog::{Bug, normalize};
 use bivalent_wire::words::Phrase;
@@ -23,6 +24,7 @@ const FILTER: Phrase = phrase!("Filter the bugs", "筛选缺陷");
 const NO_MATCH: Phrase = phrase!("No bug matches.", "没有匹配的缺陷。");
 const INJECT: Phrase = phrase!("Inject", "注入");
 const REMOVE: Phrase = phrase!("Remove", "移除");
+const SEARCH: Phrase = phrase!("Search for a violation", "搜索违反性质的运行");
 const WATCH: Phrase = phrase!("Open its scenario", "打开场景");
 
 /// Longer lists have a filter.
@@ -110,6 +112,11 @@ fn entry(
             .execute_command(Command::Set { parameter: parameter.clone(), value: value.clone() });
         session.dispatch(LayoutAction::Close);
     });
+    let can_search = !bug.is_large && page.session.state().course.open_question.is_none();
+    let search = restored.filter(|_| can_search).map(|_| {
+        let session = page.session.clone();
+        button(SEARCH, Callback::from(move |_| find_counterexample(&session)))
+    });
     let watch = |scenario: &ScenarioView| {
         let (session, link) = (page.session.clone(), scenario.link.clone());
         button(WATCH, Callback::from(move |_| open_scenario(&session, &link)))
@@ -122,6 +129,7 @@ fn entry(
             }
             <p class="bug-actions">
                 { button(if restored.is_some() { REMOVE } else { INJECT }, toggle) }
+                { for search }
                 { for scenario.map(watch) }
             </p>
         </li>

@@ -9,6 +9,10 @@ enum Match {
     AlgorithmName,
     /// The query is one of the entry's names.
     Name,
+    /// The entry's names contain the query as whole words.
+    ExactInName,
+    /// The entry's descriptions contain a query of several words as it is.
+    ExactInText,
     /// The entry's names contain every word.
     PartOfName,
     /// The query names a topic that the entry illustrates.
@@ -17,6 +21,17 @@ enum Match {
     Text,
     /// The query names the scenario's algorithm, or a topic of it.
     Algorithm,
+}
+
+/// Words that need not occur in a result, unless the query has no others.
+const STOP_WORDS: &str = "a after an and are can do does how if in is of the to what when why with";
+
+/// Removes an English inflection, so that the rest begins the other forms of the word.
+fn stem(word: &str) -> &str {
+    let stem = |(ending, least): (&str, usize)| {
+        word.strip_suffix(ending).filter(|stem| stem.len() >= least)
+    };
+    [("ing", 3), ("ed", 4), ("es", 4), ("s", 4)].into_iter().find_map(stem).unwrap_or(word)
 }
 
 pub struct Query(String);
@@ -35,7 +50,8 @@ impl Query {
         for entry in &index.entries {
             let found = self.classify(entry);
             if entry.kind == EntryKind::Algorithm {
-                is_algorithm_named = found.is_some_and(|found| found != Match::Text);
+                is_algorithm_named =
+                    found.is_some_and(|it| !matches!(it, Match::Text | Match::ExactInText));
             }
             let inherits = is_algorithm_named && entry.kind == EntryKind::Scenario;
             matches.extend(found.or(inherits.then_some(Match::Algorithm)).map(|it| (it, entry)));
@@ -44,6 +60,8 @@ impl Query {
         for rank in [
             Match::AlgorithmName,
             Match::Name,
+            Match::ExactInName,
+            Match::ExactInText,
             Match::PartOfName,
             Match::Topic,
             Match::Text,
@@ -62,9 +80,16 @@ impl Query {
     fn classify(&self, entry: &SearchEntry) -> Option<Match> {
         let SearchEntry { names, keywords, text, .. } = entry;
         let is_name = names.split('|').any(|name| name == self.0);
+        // As a topic, the query also finds the algorithm's scenarios.
+        let is_algorithm_topic =
+            || entry.kind == EntryKind::Algorithm && self.names_topic(keywords);
         Some(match () {
             () if is_name && entry.kind == EntryKind::Algorithm => Match::AlgorithmName,
             () if is_name => Match::Name,
+            () if self.is_phrase_of(names) => Match::ExactInName,
+            () if self.0.contains(' ') && self.is_phrase_of(text) && !is_algorithm_topic() => {
+                Match::ExactInText
+            }
             () if self.occurs_in(&[names]) => Match::PartOfName,
             () if self.names_topic(keywords) => Match::Topic,
             () if self.occurs_in(&[names, text]) => Match::Text,
@@ -72,10 +97,19 @@ impl Query {
         })
     }
 
+    /// Returns true if a normalized text contains the query, and not as part of longer words.
+    fn is_phrase_of(&self, text: &str) -> bool {
+        let is_letter = |it: char| it.is_ascii_alphanumeric();
+        text.match_indices(&self.0).any(|(at, found)| {
+            !text[..at].ends_with(is_letter) && !text[at + found.len()..].starts_with(is_letter)
+        })
+    }
+
     /// Returns true if every word of the query begins a word in one of the normalized `texts`.
     pub fn occurs_in(&self, texts: &[&str]) -> bool {
-        self.0.split(' ').all(|word| {
-            let word = word.strip_suffix('s').filter(|stem| stem.len() > 3).unwrap_or(word);
+        let is_stop_word = |word: &str| STOP_WORDS.split(' ').any(|it| it == word);
+        let has_others = !self.0.split(' ').all(is_stop_word);
+        self.0.split(' ').filter(|word| !(has_others && is_stop_word(word))).map(stem).all(|word| {
             texts.iter().any(|text| {
                 let is_start =
                     |at: usize| !text[..at].ends_with(|it: char| it.is_ascii_alphabetic());
@@ -103,7 +137,7 @@ impl Query {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bivalent_playground::{catalog, gallery, read_glossary, search_indexes};
+    use bivalent_playground::{catalog, gallery, lesson, read_glossary, search_indexes};
     use bivalent_wire::LessonEntry;
     use bivalent_wire::fragment::LinkFragment;
     use bivalent_wire::words::Language::{Chinese, English};
@@ -119,7 +153,13 @@ mod tests {
             let catalog = catalog(&gallery, lessons.to_vec(), &glossary, language);
             (gallery, catalog)
         });
-        search_indexes(&sources, &glossary)
+        let read = |id: &str, language: &str| {
+            let path =
+                format!("{}/../../www/lessons/{id}/{language}.md", env!("CARGO_MANIFEST_DIR"));
+            lesson::read(id, &std::fs::read_to_string(path).unwrap()).unwrap().lesson
+        };
+        let texts = ids.map(|id| [read(id, "en"), read(id, "zh-Hans")]);
+        search_indexes(&sources, &texts.each_ref().map(<[_; 2]>::each_ref), &glossary)
     });
 
     /// Returns the results as `Kind name`. A term is named by both its titles.
@@ -196,6 +236,30 @@ mod tests {
                 assert!(all[0].starts_with(first), "{query}: {all:?}");
             }
         }
+    }
+
+    #[test]
+    fn keywords_of_a_question_find_the_lesson_part_that_answers_it() {
+        for (language, query, lesson) in [
+            (0, "highest-numbered proposal", "paxos"),
+            (0, "delayed prepare", "paxos"),
+            (0, "partitioned follower higher term", "log"),
+            (0, "participant crashes after voting yes", "adversary"),
+            (0, "atomic broadcast", "log"),
+            (1, "原子广播", "log"),
+        ] {
+            let all = found(&INDEXES[language], query);
+            let part = format!("LessonPart {lesson}/");
+            assert!(all.iter().any(|it| it.starts_with(&part)), "{query}: {all:?}");
+        }
+    }
+
+    #[test]
+    fn the_exact_term_precedes_words_that_begin_like_it() {
+        let all = Query::new("pre-vote").unwrap().search(&INDEXES[0]);
+        let is_exact = |it: &&SearchEntry| format!("{} {}", it.names, it.text).contains("pre vote");
+        assert!(is_exact(&all[0]), "{}", all[0].title);
+        assert!(all.is_sorted_by_key(|it| !is_exact(it)));
     }
 
     #[test]

@@ -5,6 +5,7 @@ use super::filter::Query;
 use super::lessons::resume_lesson;
 use super::scenarios::{list_button, open_scenario};
 use crate::context::{PageContext, use_page_context};
+use crate::platform::browser;
 use crate::session::lesson;
 use crate::texts;
 use bivalent_wire::catalog::{EntryKind, SearchEntry, SearchIndex};
@@ -85,6 +86,7 @@ fn heading(kind: EntryKind) -> Phrase {
         EntryKind::Algorithm => super::switcher::ALGORITHMS,
         EntryKind::Term => phrase!("Terms", "术语"),
         EntryKind::Lesson => texts::LESSONS_LABEL,
+        EntryKind::LessonPart => phrase!("Parts of lessons", "课程小节"),
         EntryKind::Scenario => phrase!("Scenarios", "场景"),
         EntryKind::Bug => phrase!("Bugs", "缺陷"),
         EntryKind::Exercise => texts::EXERCISES_LABEL,
@@ -97,6 +99,11 @@ fn result(page: &PageContext, entry: &SearchEntry) -> Html {
     let onclick = Callback::from(move |_| match kind {
         EntryKind::Algorithm => session.go_to_algorithm(&target),
         EntryKind::Lesson => resume_lesson(&session, &target),
+        EntryKind::LessonPart => {
+            let (id, index) = target.split_once('/').unwrap_or((&target, ""));
+            browser::close_open_dialog();
+            lesson::open_lesson(&session, id, index.parse().unwrap_or(0));
+        }
         EntryKind::Exercise => lesson::go_to_exercise(&session, &target),
         EntryKind::Scenario | EntryKind::Bug | EntryKind::Term => open_scenario(&session, &target),
     });

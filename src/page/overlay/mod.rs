@@ -118,7 +118,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
     let kinds = [PictureKind::Ring, PictureKind::Plane];
     let first = PaneView {
         pane: Pane::First,
-        titles: if shows_both { vec![BOTH] } else { vec![RING, PLANE] },
+        titles: titles(if shows_both { &[BOTH] } else { &[RING, PLANE] }, page.language),
         open: usize::from(!shows_both && *kind == PictureKind::Plane),
         onopen: set(&kind).reform(move |index: usize| kinds[index]),
         can_split,
@@ -144,7 +144,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
     // Both sections scroll and may have no focusable content, so they must be focusable themselves.
     let second = PaneView {
         pane: Pane::Second,
-        titles: TAB_TITLES.to_vec(),
+        titles: titles(&TAB_TITLES, page.language),
         open: **tab,
         onopen: set(tab),
         can_split: false,
@@ -440,4 +440,8 @@ fn property_row(
             if let Some(witness) = witness { <p class="lane-witness">{ witness }</p> }
         </li>
     }
+}
+
+fn titles(tabs: &[Phrase], language: Language) -> Vec<String> {
+    tabs.iter().map(|tab| tab.say(language).to_owned()).collect()
 }

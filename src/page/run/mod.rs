@@ -11,7 +11,7 @@
 //! | replicated logs, and one scenario under two protocols | `replicated_log/`, `side_by_side` |
 //! | the clients' operations | `client_history` |
 //! | the editor for a user's protocol, and its checks | `program/` |
-//! | FLP as a game | `flp_game` |
+//! | the graph of configurations, and the decision if a process is slow | `graph/`, `forecast` |
 //! | suggested next actions, screen-reader announcements | `suggestions`, `announcer` |
 
 pub mod announcer;
@@ -21,7 +21,8 @@ pub mod client_history;
 pub mod curve;
 pub mod diagram;
 pub mod events;
-pub mod flp_game;
+mod forecast;
+pub mod graph;
 pub mod inspector;
 pub mod matrix;
 pub mod menu;
@@ -31,6 +32,7 @@ pub mod pending;
 pub mod process_table;
 pub mod program;
 pub mod properties;
+pub mod quorums;
 pub mod replicated_log;
 pub mod shortcuts;
 pub mod side_by_side;

@@ -3,7 +3,7 @@
 use crate::components::use_field_value;
 use crate::context::{PageContext, use_page_context};
 use crate::state::{Selection, SelectionAction};
-use bivalent_draw::stage::{capitalized, describe_lookup};
+use bivalent_draw::stage::{capitalized, describe_lookup, lookup_class};
 use bivalent_wire::identifiers::{IdSpaceView, PeerCell, PeerTable};
 use bivalent_wire::words::Language;
 use bivalent_wire::{RunView, say};
@@ -48,9 +48,9 @@ fn NodeSelect(props: &NodeSelectProps) -> Html {
 pub fn node_tables(view: &RunView, space: &IdSpaceView, p: u32, language: Language) -> Html {
     let tables = space.nodes.get(p as usize).map_or(&[][..], |node| &node.tables);
     html! {
-        <div class="node-tables">
+        <div class={classes!("node-tables", space.lookup.as_ref().map(lookup_class))}>
             if let Some(lookup) = &space.lookup {
-                <p class="lookup-path">{ describe_lookup(view, lookup, language) }</p>
+                <p class={classes!("lookup-path", lookup_class(lookup))}>{ describe_lookup(view, lookup, language) }</p>
             }
             { for tables.iter().map(|it| table(view, it, language)) }
         </div>

@@ -19,8 +19,8 @@ fn field<'a>(process: &'a ProcessView, name: &str) -> Option<&'a StateField> {
 }
 
 /// A value with its badge. The text is hidden if the badge already shows it.
-fn value(text: &str, mark: Option<u32>, double: bool) -> Html {
-    let is_on_badge = mark.is_some_and(|mark| mark.to_string() == text);
+fn value(names: &[String], text: &str, mark: Option<u32>, double: bool) -> Html {
+    let is_on_badge = mark.is_some_and(|mark| value_name(names, mark) == text && text.len() <= 3);
     html! {
         <>
             if let Some(value) = mark { <ValueBadge {value} {double} /> }
@@ -47,7 +47,7 @@ pub fn ProcessTable(props: &ProcessTableProps) -> Html {
         let own = own.map(|it| html! { <small>{ format!("{} {}", it.title, it.value) }</small> });
         let cell = |column: &&StateField| {
             let Some(it) = field(process, &column.name) else { return html! { <td /> } };
-            html! { <td class={classes!(it.changed.then_some("changed"))}>{ value(&it.value, it.mark, false) }</td> }
+            html! { <td class={classes!(it.changed.then_some("changed"))}>{ value(&view.values, &it.value, it.mark, false) }</td> }
         };
         let decision = process.decided.map_or("–".to_owned(), |it| value_name(&view.values, it));
         html! {
@@ -57,7 +57,7 @@ pub fn ProcessTable(props: &ProcessTableProps) -> Html {
                     <span class="part">{ role.map(|role| capitalized(role)) }{ for own }</span>
                 </th>
                 { for columns.iter().map(cell) }
-                <td>{ value(&decision, process.decided, true) }</td>
+                <td>{ value(&view.values, &decision, process.decided, true) }</td>
             </tr>
         }
     };

@@ -1,7 +1,7 @@
 //! The list of properties with their verdicts and explanations.
 
 use super::avoidability::Avoidability;
-use super::flp_game::{ValenceSummary, is_flp_game};
+use super::forecast::Forecast;
 use crate::components::{IconButton, VerdictStrip, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
@@ -45,54 +45,40 @@ pub fn PropertyList(props: &PropertyListProps) -> Html {
     }
 }
 
-/// The maximum number of violated properties that the summary names.
+/// The maximum number of violated properties that the summary names besides the main ones.
 const MAX_NAMED: usize = 2;
 
-/// The verdicts in the order in which the summary lists them.
-const BY_URGENCY: [VerdictStatus; 5] = [
-    VerdictStatus::Violated,
-    VerdictStatus::Impossible,
-    VerdictStatus::Holds,
-    VerdictStatus::Pending,
-    VerdictStatus::Unknown,
-];
-
-/// One line that names the violated properties and counts the others. It opens into the list of
-/// all properties with their reasons and their verdicts over time.
+/// One line that names the main properties and the violated ones, and counts the others. It opens
+/// into the list of all properties with their reasons and their verdicts over time.
 #[component]
 pub fn PropertySummary(props: &PropertyListProps) -> Html {
     let page = &use_page_context();
     let is_open = use_state_eq(|| false);
     let expanded = props.highlight.as_ref().filter(|highlight| highlight.is_expanded);
-    let mut rows = Vec::new();
-    let mut counts = Vec::new();
-    for verdict in BY_URGENCY {
-        let mut counted = 0;
-        let properties = props.view.lanes.iter().filter(|property| property.verdict == verdict);
-        for (nth, property) in properties.enumerate() {
-            let is_named = verdict == VerdictStatus::Violated && nth < MAX_NAMED;
-            counted += usize::from(!is_named);
-            let highlight = expanded.filter(|highlight| highlight.property == property.name);
-            let details = html! {
-                <>
-                    // The extra step gives a verdict that changed in the last step some width.
-                    if *is_open { <VerdictStrip lane={property.clone()} steps={props.view.steps + 1} /> }
-                    if let Some(highlight) = highlight {
-                        { explanation(page, props, property, highlight) }
-                    } else if *is_open {
-                        <p class="lane-why">{ glossary::text(page, &property.why) }</p>
-                    }
-                </>
-            };
-            rows.push(entry(page, props, property, is_named.then_some("named"), details));
-        }
-        if counted > 0 {
-            let word = verdict_word(verdict, counted, page.language);
-            counts.push(html! {
-                <span>{ icons::verdict(verdict) }{ counted }<span class="count-word">{ word }</span></span>
-            });
-        }
-    }
+    let (main, others): (Vec<_>, Vec<_>) =
+        props.view.lanes.iter().partition(|it| props.view.main_properties.contains(&it.name));
+    let (mut violated, mut counted): (Vec<_>, Vec<_>) =
+        others.into_iter().partition(|it| it.verdict == VerdictStatus::Violated);
+    counted.splice(0..0, violated.drain(violated.len().min(MAX_NAMED)..));
+    let row = |property: &PropertyStatus, class| {
+        let highlight = expanded.filter(|highlight| highlight.property == property.name);
+        let details = html! {
+            <>
+                // The extra step gives a verdict that changed in the last step some width.
+                if *is_open { <VerdictStrip lane={property.clone()} steps={props.view.steps + 1} /> }
+                if let Some(highlight) = highlight {
+                    { explanation(page, props, property, highlight) }
+                } else if *is_open {
+                    <p class="lane-why">{ glossary::text(page, &property.why) }</p>
+                }
+            </>
+        };
+        entry(page, props, property, class, details)
+    };
+    let groups = [(&violated, Some("named")), (&main, Some("named main")), (&counted, None)];
+    let rows = groups.iter().flat_map(|(group, class)| group.iter().map(|it| row(it, *class)));
+    let rows: Vec<Html> = rows.collect();
+    let counts = counts(&counted, page.language);
     let set_open = {
         let session = page.session.clone();
         let is_open = is_open.setter();
@@ -129,13 +115,30 @@ pub fn PropertySummary(props: &PropertyListProps) -> Html {
     }
 }
 
-/// Returns the words that follow the number of properties with a verdict.
-fn verdict_word(verdict: VerdictStatus, count: usize, language: Language) -> String {
-    let word = match (verdict, language) {
-        (VerdictStatus::Holds, Language::English) if count > 1 => "hold",
-        _ => verdict.title().say(language),
+/// Counts the properties that are not named: those that have failed by verdict, then the rest.
+fn counts(properties: &[&PropertyStatus], language: Language) -> Vec<Html> {
+    let has_failed = |it: &&PropertyStatus| {
+        matches!(it.verdict, VerdictStatus::Violated | VerdictStatus::Impossible)
     };
-    say!(language, " {word} ", " 项{word} ")
+    let (mut failed, rest): (Vec<_>, Vec<_>) = properties.iter().copied().partition(has_failed);
+    let mut counts = Vec::new();
+    // The verdict's title tells broken assumptions from guarantees that are impossible.
+    while let Some(PropertyStatus { verdict, verdict_title, .. }) = failed.first().copied() {
+        let before = failed.len();
+        failed.retain(|it| it.verdict_title != *verdict_title);
+        let word = say!(language, " {verdict_title} ", " 项{verdict_title} ");
+        counts.push(html! {
+            <span>{ icons::verdict(*verdict) }{ before - failed.len() }<span class="count-word">{ word }</span></span>
+        });
+    }
+    let text = match (rest.len(), rest.iter().all(|it| it.verdict == VerdictStatus::Holds)) {
+        (0, _) => return counts,
+        (1, true) => say!(language, "1 more holds", "另有 1 项成立"),
+        (count, true) => say!(language, "{count} more hold", "另有 {count} 项成立"),
+        (count, false) => say!(language, "{count} more", "另有 {count} 项"),
+    };
+    counts.push(html! { <span class="count-rest">{ text }</span> });
+    counts
 }
 
 fn entry(
@@ -157,8 +160,12 @@ fn entry(
         };
         session.dispatch(SelectionAction::ToggleHighlight(lit));
     });
-    // The icons for "holds" and "pending" suffice. Other verdicts also get a visible label.
-    let needs_label = !matches!(property.verdict, VerdictStatus::Holds | VerdictStatus::Pending);
+    // The icon for "holds" suffices, and that for "pending" where all properties share a row.
+    let needs_label = match property.verdict {
+        VerdictStatus::Holds => false,
+        VerdictStatus::Pending => class.is_some(),
+        _ => true,
+    };
     let word = classes!(
         "verdict-word",
         format!("verdict-{}", property.verdict),
@@ -201,8 +208,8 @@ fn explanation(
                 <Avoidability key={format!("{}-{step}", current_branch_id(&props.view))} property={property.name.clone()}
                     title={property.title.clone()} {step} />
             }
-            if property.name == TERMINATION && !is_flp_game(&props.view) {
-                <ValenceSummary view={props.view.clone()} />
+            if property.name == TERMINATION && !bivalent_wire::has_graph(props.view.scenario.as_deref()) {
+                <Forecast view={props.view.clone()} />
             }
         </div>
     }

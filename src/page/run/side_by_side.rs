@@ -1,6 +1,6 @@
 //! Compares the same scenario under two protocols, showing their logs side by side, scene by scene.
 
-use super::replicated_log::LogGrid;
+use super::replicated_log::{Grid, GridContent};
 use crate::components::Tabs;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
@@ -62,7 +62,7 @@ fn side(page: &PageContext, title: &str, SceneView { about, link, ledger }: &Sce
     html! {
         <div class="telling">
             <h3>{ title }</h3>
-            <LogGrid log={ledger.clone()} />
+            <Grid content={GridContent::Log(ledger.clone())} />
             <p aria-live="polite">{ about }</p>
             <button type="button" class="chip" {onclick}>
                 { OPEN.say(language) }<span class="hidden">{ " (" }{ title }{ ")" }</span>

@@ -4,7 +4,7 @@ use super::properties::{PropertyListProps, PropertySummary};
 use crate::components::icons;
 use crate::context::use_page_context;
 use crate::texts;
-use bivalent_wire::property::ASSUMPTIONS;
+use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::Language;
 use bivalent_wire::{RunView, VerdictStatus};
 use yew::prelude::*;
@@ -31,8 +31,8 @@ pub fn StatusLine(props: &PropertyListProps) -> Html {
 /// Renders the notes on the current step, the protocol's assumptions if they no longer hold, and
 /// warnings.
 pub fn notices(view: &RunView, language: Language) -> Html {
-    let assumptions = view.lanes.iter().find(|property| property.name == ASSUMPTIONS);
-    let exceeded = assumptions.filter(|property| property.verdict == VerdictStatus::Impossible);
+    let mut assumptions = view.lanes.iter().filter(|property| is_assumption(&property.name));
+    let exceeded = assumptions.find(|property| property.verdict == VerdictStatus::Impossible);
     html! {
         <div class="caption notices">
             { for view.notes.iter().filter(|note| note.step == view.step).map(|note| html! {

@@ -1,7 +1,6 @@
 //! Buttons that suggest what to do next, depending on whether the run is in progress, has finished
 //! or has violated a property.
 
-use super::flp_game::FLP_GAME_URL_FRAGMENT;
 use crate::context::{PageContext, use_page_context};
 use crate::session::lesson;
 use crate::state::outcome::RunOutcome;
@@ -195,7 +194,7 @@ impl Suggestion {
             Self::Watch(step) => session.play_from(Some(*step)),
             Self::Compare(_) => session.dispatch(LayoutAction::OpenDialog(Dialog::SideBySide)),
             Self::Harder => session.navigate_to(CORRECT_PROTOCOL_LINK, true),
-            Self::Stall => session.navigate_to(FLP_GAME_URL_FRAGMENT, false),
+            Self::Stall => session.navigate_to(bivalent_wire::FLP_LINK, false),
         }
     }
 }

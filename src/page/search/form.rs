@@ -8,8 +8,9 @@ use crate::context::{PageContext, use_page_context};
 use crate::gallery::counterexample::{bug_scenario_hint, find_bug_scenario};
 use crate::session::SessionHandle;
 use crate::state::{
-    IdentityRc, LayoutAction, OpenQuestion, PageAction, Panel, SideTab, current_branch_id,
+    IdentityRc, LayoutAction, OpenQuestion, PageAction, SideTab, current_branch_id,
 };
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, Phrase, group_digits, property_name};
 use bivalent_wire::{
     Answer, Command, Counterexample, FaultBudget, ParameterView, RunView, SearchAssumptions,
@@ -314,7 +315,7 @@ fn show_counterexample(
         return play_counterexample(session, start.step, finding);
     }
     apply_counterexample(session, finding);
-    session.dispatch(LayoutAction::ShowPanel(Panel::Diagram));
+    session.dispatch(LayoutAction::ShowPanel(ViewKind::Diagram));
 }
 
 /// The full result of a search that ended without a counterexample.

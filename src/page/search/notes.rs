@@ -3,7 +3,7 @@
 
 use super::play::button;
 use super::search_after;
-use crate::components::{full_only, icons};
+use crate::components::icons;
 use crate::context::PageContext;
 use crate::session::SessionHandle;
 use bivalent_wire::words::Phrase;
@@ -19,11 +19,10 @@ pub fn assumption_notes(page: &PageContext, finding: &Counterexample) -> Html {
     let state = page.session.state();
     // A task fixes its assumptions.
     let has_offers = !finding.suggestions.is_empty() && state.course.open_question.is_none();
-    let offers = || finding.suggestions.iter().map(|it| offer(page, it)).collect();
     html! {
         <>
             if !finding.assumptions.is_empty() { <p class="quiet small">{ &finding.assumptions }</p> }
-            if has_offers { { full_only(&state, offers) } }
+            if has_offers { { for finding.suggestions.iter().map(|it| offer(page, it)) } }
         </>
     }
 }

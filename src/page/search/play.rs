@@ -2,7 +2,7 @@
 
 use super::form::{SearchForm, explain_counterexample};
 use super::notes::{assumption_notes, liveness_replays};
-use crate::components::{full_only, icons, stop_class};
+use crate::components::{icons, stop_class};
 use crate::context::{PageContext, use_page_context};
 use crate::glossary;
 use crate::session::SessionHandle;
@@ -100,7 +100,7 @@ pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Htm
                 }
             }
             if let Some(finding) = found {
-                if finding.is_liveness { { full_only(state, || liveness_replays(page, finding)) } }
+                if finding.is_liveness { { liveness_replays(page, finding) } }
                 { assumption_notes(page, finding) }
             }
             if let Some(start) = &state.search {
@@ -143,7 +143,7 @@ fn stop_list(page: &PageContext, view: &RunView, is_violated: bool, playing: boo
     let (script, language) = (&view.script, page.language);
     let current = script.current_stop(view.step);
     let is_key = is_violated && script.stops.iter().all(|stop| stop.kind != StopKind::Caption);
-    let is_last = script.stops.last().is_none_or(|last| last.step <= view.step);
+    let is_last = script.stops.iter().all(|stop| stop.is_milestone || stop.step <= view.step);
     let (icon, label) = match (playing, is_last) {
         (true, _) => (icons::pause(), texts::PAUSE_LABEL),
         (false, true) => (icons::play(), PLAY_TO_END),

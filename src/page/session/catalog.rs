@@ -125,7 +125,7 @@ impl SessionHandle {
             // The worker answers in order, so the run is open when this answer arrives.
             session.send_request_then(Command::Look, move |answer| {
                 let can_play =
-                    matches!(answer, Answer::View(view) if !view.quiescent && !view.by_hand);
+                    matches!(answer, Answer::View(view) if !view.quiescent && !view.by_hand && !bivalent_wire::has_graph(view.scenario.as_deref()));
                 if can_play && !browser::prefers_reduced_motion() {
                     browser::next_frame(move |_| player.play());
                 }

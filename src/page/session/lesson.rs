@@ -101,8 +101,18 @@ pub fn reload_in_language(session: &SessionHandle, language: Language, id: &str)
     fetch(session, language, id, None);
 }
 
+/// True if the table of titles in the page's HTML has no lesson with this identifier.
+fn is_unlisted(id: &str) -> bool {
+    let titles = browser::document().and_then(|page| page.get_element_by_id("titles"));
+    let titles = titles.and_then(|titles| titles.text_content());
+    titles.is_some_and(|titles| !titles.contains(&format!("\"lesson={id}\"")))
+}
+
 /// Fetches a lesson and, if the section index `beat` is given, opens that section's run.
 fn fetch(session: &SessionHandle, language: Language, id: &str, beat: Option<usize>) {
+    if is_unlisted(id) {
+        return session.open_lesson_by_alias(id, beat.unwrap_or(0));
+    }
     let (session, name) = (session.clone(), id.to_owned());
     fetch_data(id, texts::language_tag(language), move |lesson: Option<Lesson>| {
         let lesson = lesson.filter(|lesson| !lesson.beats.is_empty());

@@ -23,11 +23,11 @@ use crate::platform::browser;
 use crate::platform::client::{AnswerCallback, EngineClient, PendingRequest};
 use crate::state::event_log::{EventConsumer, EventFetcher};
 use crate::state::{
-    EngineFailure, IdentityRc, LayoutAction, PageAction, PageState, Panel, Selection,
-    SelectionAction,
+    EngineFailure, IdentityRc, LayoutAction, PageAction, PageState, Selection, SelectionAction,
 };
 use crate::{script, texts};
 use bivalent_wire::intervention::{Action, ProcessId, format_actions};
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Answer, Command, HistoryView, LogUpdate, Response, RunView, ShownClocks};
 use std::cell::{Cell, RefCell};
@@ -248,6 +248,7 @@ impl SessionHandle {
             Answer::Possible(_)
             | Answer::Explored(_)
             | Answer::Searched(_)
+            | Answer::Graph(_)
             | Answer::Outlook(_)
             | Answer::Retried { .. }
             | Answer::Gallery(_)
@@ -285,14 +286,15 @@ impl SessionHandle {
         if news.as_ref().is_some_and(|news| news.changed.is_some()) {
             self.fetcher.borrow_mut().reset();
         }
-        self.player.borrow_mut().sync_to_step(view.step);
+        let is_playing = self.state().playback.playing;
+        self.player.borrow_mut().show(&view, is_playing);
         self.schedule_url_update(view.link.clone());
         self.dispatch(PageAction::View(view.clone(), news));
         // Logical timestamps are drawn in the diagram, so open it when they are turned on.
         let had_clocks = |before: &RunView| before.clocks.any() && before.protocol == view.protocol;
         let is_reading = self.state().course.open_lesson.is_some();
         if view.clocks.any() && !before.as_deref().is_some_and(had_clocks) && !is_reading {
-            self.dispatch(LayoutAction::ShowPanel(Panel::Diagram));
+            self.dispatch(LayoutAction::ShowPanel(ViewKind::Diagram));
         }
         script::emit_change_events(before.as_deref(), &view);
         if before.is_none() {

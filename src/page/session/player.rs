@@ -6,16 +6,28 @@ use crate::platform::client::PendingRequest;
 use crate::state::pacing::{PacingDecision, Playback};
 use crate::state::{PageAction, PlaybackAction, PropertyHighlight, Selection, SelectionAction};
 use crate::texts;
-use bivalent_draw::StageMotion;
-use bivalent_wire::{Command, LogUpdate, Response, RunView, StopCondition, VerdictStatus};
+use bivalent_draw::stage::{Playhead, StageMotion};
+use bivalent_wire::identifiers::LookupStatus;
+use bivalent_wire::{Answer, Command, LogUpdate, Response, RunView, StopCondition, VerdictStatus};
 use std::rc::Rc;
 
 /// The number of steps per request of "Run until". It is small enough to show progress and allow
 /// cancelling.
 const RUN_UNTIL_BATCH_STEPS: u32 = 500;
 
-/// A callback that receives the playback position, a fractional step number, on every frame.
-pub type PlayheadListener = Rc<dyn Fn(f64)>;
+/// A callback that receives the playback position on every frame.
+pub type PlayheadListener = Rc<dyn Fn(Playhead)>;
+
+#[derive(Clone, Copy, PartialEq)]
+enum AfterLookup {
+    Pause,
+    Continue,
+}
+
+fn has_running_lookup(view: &RunView) -> bool {
+    let lookup = view.overlay.as_ref().and_then(|space| space.lookup.as_ref());
+    lookup.is_some_and(|lookup| lookup.status == LookupStatus::Running)
+}
 
 /// The state of playback and seeking.
 #[derive(Default)]
@@ -25,6 +37,8 @@ pub(super) struct Player {
     autoplay: bool,
     /// The step at which playback should pause.
     stop_at: Option<u32>,
+    /// What playback does when the lookup that it follows has ended.
+    after_lookup: Option<AfterLookup>,
     /// The id of the unanswered seek request, and the latest step that the user has asked for
     /// since.
     seeking: Option<(u32, Option<u32>)>,
@@ -37,12 +51,17 @@ pub(super) struct Player {
 impl Player {
     /// Resets the autoplay and stop settings for a run that is about to be opened.
     pub fn prepare_for_open(&mut self, autoplay: bool) {
-        (self.autoplay, self.stop_at) = (autoplay, None);
+        (self.autoplay, self.stop_at, self.after_lookup) = (autoplay, None, None);
+    }
+
+    /// True on the way to a given step or to a lookup's answer, where nothing else pauses playback.
+    fn has_destination(&self) -> bool {
+        self.stop_at.is_some() || self.after_lookup.is_some()
     }
 
     /// Moves the playback position to the step that is now shown.
-    pub fn sync_to_step(&mut self, step: u32) {
-        self.playback.sync_to_step(step);
+    pub fn show(&mut self, view: &RunView, is_playing: bool) {
+        self.playback.show(view, is_playing);
     }
 
     /// Forgets all unanswered requests, because the worker has terminated.
@@ -70,13 +89,8 @@ impl Player {
 impl SessionHandle {
     /// Returns the animation state, or `None` if the user prefers reduced motion.
     pub fn animation_state(&self) -> Option<StageMotion> {
-        let state = self.state();
-        let motion = || {
-            self.player
-                .borrow()
-                .playback
-                .animation_state(state.playback.playing, state.playback.speed)
-        };
+        let playing = self.state().playback.playing;
+        let motion = || self.player.borrow().playback.animation_state(playing);
         (!browser::prefers_reduced_motion()).then(motion)
     }
 
@@ -156,16 +170,34 @@ impl SessionHandle {
         });
     }
 
+    /// Plays until the lookup that was just requested ends. A run that the user had paused then
+    /// pauses again.
+    pub fn play_to_answer(&self) {
+        let state = self.state();
+        let is_paused = !state.playback.playing && state.run_view().is_some_and(|it| !it.quiescent);
+        let then = if is_paused { AfterLookup::Pause } else { AfterLookup::Continue };
+        let session = self.clone();
+        self.send_request_then(Command::Look, move |answer| {
+            if matches!(answer, Answer::View(view) if has_running_lookup(view)) {
+                browser::next_frame(move |_| {
+                    session.player.borrow_mut().after_lookup = Some(then);
+                    session.play_from(None);
+                });
+            }
+        });
+    }
+
     /// Returns the next step at which the script pauses playback. It does not pause in an embed or
-    /// on the way to a given step.
+    /// on the way to a destination.
     fn next_pause(&self) -> Option<u32> {
         let state = self.state();
-        let is_free = !browser::is_embedded() && self.player.borrow().stop_at.is_none();
+        let is_free = !browser::is_embedded() && !self.player.borrow().has_destination();
         let script = state.script().filter(|script| is_free && script.length > 0)?;
         script.next_pause(state.run_view()?.step)
     }
 
     pub fn pause(&self) {
+        self.player.borrow_mut().after_lookup = None;
         if self.state().playback.playing {
             self.dispatch(PlaybackAction::Play(false));
             self.fetch();
@@ -233,7 +265,8 @@ impl SessionHandle {
             let autoplay = !is_opening && std::mem::take(&mut player.autoplay);
             (stop, autoplay)
         };
-        if view.quiescent || stop.is_some() {
+        let answered = self.player.borrow_mut().after_lookup.take_if(|_| !has_running_lookup(view));
+        if view.quiescent || stop.is_some() || answered == Some(AfterLookup::Pause) {
             self.pause();
         }
         // A user who has paused may move past the target.
@@ -302,7 +335,7 @@ impl SessionHandle {
         else {
             return;
         };
-        if self.player.borrow().stop_at.is_none() {
+        if !self.player.borrow().has_destination() {
             self.pause();
         }
         // Do not expand the explanation in an embed, where it would cover the processes, or in a

@@ -7,6 +7,7 @@ use super::exports::ExportResult;
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::platform::client::WorkerConnection;
+use bivalent_wire::figure::GifSummary;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
     Answer, ColourTheme, Command, ExportFormat, ExportedFile, FigureOptions, FileContent,
@@ -147,17 +148,19 @@ fn gif_file(name: &str, result: JsValue, language: Language) -> Result<ExportedF
         ));
     }
     let result: Array = result.unchecked_into();
-    let missing = result.get(1).as_string().unwrap_or_default();
+    let bytes = result.get(0).unchecked_into::<Uint8Array>().to_vec();
+    let count = |index| result.get(index).as_f64().unwrap_or_default() as usize;
+    let summary = GifSummary {
+        missing: result.get(1).as_string().unwrap_or_default(),
+        frames: count(2),
+        bytes: bytes.len(),
+        merged: count(3),
+        exceeds_limits: result.get(4).is_truthy(),
+    };
     Ok(ExportedFile {
         name: name.to_owned(),
         media: "image/gif".to_owned(),
-        content: FileContent::Bytes(result.get(0).unchecked_into::<Uint8Array>().to_vec()),
-        remark: (!missing.is_empty()).then(|| {
-            say!(
-                language,
-                "The GIF's font lacks these characters, so they appear as boxes: {missing}. The animated SVG has them.",
-                "GIF 的字体缺少这些字符，已画成方框：{missing}。SVG 动画中保留了它们。"
-            )
-        }),
+        content: FileContent::Bytes(bytes),
+        remark: summary.remark(language),
     })
 }

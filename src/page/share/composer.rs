@@ -1,15 +1,16 @@
 //! Edits the figure of the open document with a live preview, and offers its code and files.
 
 use super::content::ShareTarget;
+use super::extent::{at, use_extent};
 use super::snippet::{EmbedAttributes, Snippet};
 use crate::components::CopyField;
 use crate::context::use_page_context;
 use crate::platform::{browser, files};
 use crate::texts;
 use bivalent_wire::figure::{
-    CaptionPause, Figure, FigureFiles, FigureView, MAX_CAPTION_CHARS, MAX_ENTRIES, MAX_NAME_CHARS,
-    MAX_STEP,
+    CaptionPause, Figure, FigureFiles, MAX_CAPTION_CHARS, MAX_ENTRIES, MAX_NAME_CHARS, MAX_STEP,
 };
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Answer, ColourTheme, Command, ExportedFile, phrase, say};
 use std::cell::Cell;
@@ -149,13 +150,14 @@ pub fn FigureComposer(props: &FigureComposerProps) -> Html {
     });
     use_stored_figure(&draft, &given.link);
     let attributes = draft.attributes;
-    let command = Command::Figure {
+    let extent = use_extent(given, draft.figure.to);
+    let query = Command::Figure {
         shade: if attributes.theme == "dark" { ColourTheme::Dark } else { ColourTheme::Light },
         language: if attributes.language == "en" { Language::English } else { Language::Chinese },
         step: draft.preview,
     };
     let recorded = use_state_eq(|| None::<Result<Box<FigureFiles>, String>>);
-    use_effect_with((given.link.clone(), command), {
+    use_effect_with((given.link.clone(), at(extent.step, query)), {
         let session = page.session.clone();
         let recorded = recorded.setter();
         move |(_, command): &(AttrValue, Command)| {
@@ -176,8 +178,8 @@ pub fn FigureComposer(props: &FigureComposerProps) -> Html {
     let files = recorded.as_ref().and_then(|recorded| recorded.as_deref().ok());
     let form = Form { draft: draft.clone(), language };
     let home = browser::base_url();
-    let snippet =
-        Snippet { home: &home, link: &given.link, title: &given.title, attributes, files };
+    let link = extent.link.as_ref().unwrap_or(&given.link);
+    let snippet = Snippet { home: &home, link, title: &given.title, attributes, files };
     let picture = match &*recorded {
         Some(Ok(files)) => form.preview(files),
         Some(Err(error)) => html! { <p class="warning" role="alert">{ error }</p> },
@@ -185,6 +187,7 @@ pub fn FigureComposer(props: &FigureComposerProps) -> Html {
     };
     html! {
         <section class="snippet">
+            { extent.choice }
             <div class="figure-preview">{ picture }</div>
             <div class="snippet-look">{ for form.figure_fields(given, files) }</div>
             <fieldset class="ticks">
@@ -259,10 +262,9 @@ impl Form {
         let mut fields = Vec::new();
         if let Some(run) = &given.run {
             // A run's history is empty at first, and has a view once its link has one.
-            let is_offered =
-                |view: &FigureView| view.is_available(run) || Some(*view) == figure.view;
-            let views: Vec<FigureView> = FigureView::ALL.into_iter().filter(is_offered).collect();
-            let current = figure.view.unwrap_or_else(|| FigureView::default_for(run));
+            let is_offered = |view: &ViewKind| view.is_available(run) || Some(*view) == figure.view;
+            let views: Vec<ViewKind> = ViewKind::in_figures().filter(is_offered).collect();
+            let current = figure.view.unwrap_or_else(|| ViewKind::default_for(run));
             let options = views.iter().map(|view| (view.title(), *view == current)).collect();
             let set = move |draft: &mut Draft, index: usize| {
                 draft.figure.view = views.get(index).copied()

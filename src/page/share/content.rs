@@ -1,8 +1,8 @@
 //! The data about the open run, overlay network or history that the share dialog needs.
 
-use crate::state::{Document, IdentityRc, PageState, Panel};
-use bivalent_wire::figure::FigureView;
+use crate::state::{Document, IdentityRc, PageState};
 use bivalent_wire::overlay::OverlayPropertyStatus;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{ConsistencyVerdictView, PropertyStatus, RunView, VerdictStatus};
 use yew::prelude::*;
 
@@ -16,10 +16,13 @@ pub struct ShareTarget {
     pub properties: Vec<(String, String, VerdictStatus)>,
     /// The run, or `None` for an overlay network or an operation history.
     pub run: Option<IdentityRc<RunView>>,
+    /// The last step of the run's timeline, if it comes after the current step and no open question
+    /// hides it.
+    pub later_end: Option<u32>,
     /// True for a large overlay network.
     pub is_overlay: bool,
     /// The view that the user has chosen, unless a figure shows it by default.
-    pub open_view: Option<FigureView>,
+    pub open_view: Option<ViewKind>,
     /// True if the shared item has a history of client operations.
     pub has_history: bool,
     /// The built-in scenario as `protocol-scenario`, which is the name of its link-preview page.
@@ -56,6 +59,9 @@ impl ShareTarget {
             link: document.scenario_url().clone().into(),
             properties,
             run: state.run_view().cloned(),
+            later_end: state.run_view().filter(|_| state.course.open_question.is_none()).and_then(
+                |run| Some(run.steps.max(run.script.length)).filter(|end| *end > run.step),
+            ),
             is_overlay: matches!(document, Document::Overlay(_)),
             open_view: state.run_view().and_then(|view| chosen_view(state, view)),
             has_history,
@@ -67,16 +73,9 @@ impl ShareTarget {
 }
 
 /// Returns the last tab that the user opened among those that a figure can show.
-fn chosen_view(state: &PageState, run: &RunView) -> Option<FigureView> {
-    let views = state.layout.chosen.iter().rev().filter_map(|panel| match panel {
-        Panel::Network => Some(FigureView::Stage),
-        Panel::Diagram => Some(FigureView::Diagram),
-        Panel::Log => Some(FigureView::Logs),
-        Panel::Program => Some(FigureView::Code),
-        _ => None,
-    });
-    views
+fn chosen_view(state: &PageState, run: &RunView) -> Option<ViewKind> {
+    (state.layout.chosen.iter().rev().copied())
         .filter(|view| view.is_available(run))
         .take(1)
-        .find(|view| *view != FigureView::default_for(run))
+        .find(|view| *view != ViewKind::default_for(run))
 }

@@ -3,11 +3,13 @@
 
 use super::animation::{AnimationFormat, use_animation};
 use super::content::ShareTarget;
+use super::extent::{at, use_extent};
 use super::snapshot;
 use crate::context::use_page_context;
 use crate::platform::files;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
+use bivalent_wire::figure::Figure;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
@@ -172,19 +174,21 @@ pub struct ExportPanelProps {
 /// The exported file or an error message. `None` while the export is in progress.
 pub type ExportResult = Option<Result<ExportedFile, String>>;
 
-/// Exports `given` as a file, and again whenever it changes. Does nothing if `format` is `None`.
+/// Exports `given` up to step `last` as a file, and again whenever it changes. Does nothing if
+/// `format` is `None`.
 #[hook]
-pub fn use_exported_file(
+fn use_exported_file(
     given: &ShareTarget,
+    last: Option<u32>,
     format: Option<ExportFormat>,
     shade: ColourTheme,
 ) -> ExportResult {
     let page = &use_page_context();
     let file = use_state_eq(ExportResult::default);
-    use_effect_with((format, shade, page.language, given.link.clone()), {
+    use_effect_with((format, shade, last, page.language, given.link.clone()), {
         let session = page.session.clone();
         let file = file.setter();
-        move |&(format, shade, ..)| {
+        move |&(format, shade, last, ..)| {
             file.set(None);
             let is_wanted = Rc::new(Cell::new(true));
             let figure = FigureOptions { shade, small: false, ..FigureOptions::default() };
@@ -199,7 +203,7 @@ pub fn use_exported_file(
                 }
             };
             if let Some(format) = format {
-                session.send_request_then(Command::Export { format, figure }, on_answer);
+                session.send_request_then(at(last, Command::Export { format, figure }), on_answer);
             }
             move || is_wanted.set(false)
         }
@@ -260,9 +264,20 @@ pub fn ExportPanel(props: &ExportPanelProps) -> Html {
         Source::Figure(format) if !is_stopped => Some(format),
         _ => None,
     };
-    let of_run = use_exported_file(given, (source == Source::Document).then_some(format), shade);
+    let fixed = Figure::of_link(&given.link).to.filter(|_| matches!(source, Source::Figure(_)));
+    let extent = use_extent(given, fixed);
+    let of_run = use_exported_file(
+        given,
+        extent.step,
+        (source == Source::Document).then_some(format),
+        shade,
+    );
     let seen = use_snapshot(given, (source == Source::Stage).then_some(format));
-    let (animated, percent) = use_animation(&given.link, animation, shade);
+    let (animated, percent) = use_animation(
+        extent.link.as_ref().unwrap_or(&given.link),
+        animation.filter(|_| extent.link.is_some()),
+        shade,
+    );
     let made = match source {
         Source::Document => of_run,
         Source::Stage => seen,
@@ -296,6 +311,7 @@ pub fn ExportPanel(props: &ExportPanelProps) -> Html {
                 { for (0..).zip(kinds).map(|(index, one)| chip(one.title.say(language), *kind == index, &kind, index)) }
             </div>
             <p class="export-about">{ about.say(language) }</p>
+            if source != Source::Stage { { extent.choice } }
             <div class="export-deeds">
                 <button type="button" class="deed primary" onclick={save} disabled={file.is_none()}>
                     { if is_pending { GENERATING } else { SAVE }.say(language) }
@@ -333,8 +349,8 @@ pub fn ExportPanel(props: &ExportPanelProps) -> Html {
 }
 
 /// A toggle button that sets `which` to `value`.
-fn chip<T: PartialEq + Copy + 'static>(
-    word: &'static str,
+pub fn chip<T: PartialEq + Copy + 'static>(
+    word: &str,
     is_on: bool,
     which: &UseStateHandle<T>,
     value: T,

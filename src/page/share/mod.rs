@@ -4,6 +4,7 @@ mod animation;
 mod composer;
 mod content;
 mod exports;
+mod extent;
 mod snapshot;
 mod snippet;
 

@@ -1,11 +1,12 @@
-//! The row of actions of a run: request, crash, partition, bugs, and the search.
+//! The row of actions of a run: request, Byzantine behaviour, crash, partition, bugs, and the search.
 
 use crate::components::{Popover, action_button, action_row, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::run::menu::action_forms::{RequestForm, crash_form, next_command, partition_form};
+use crate::run::menu::byzantine::MakeByzantine;
 use crate::run::menu::identifiers::{JOIN, LookupForm, join_form, running_nodes};
 use crate::search::find_counterexample;
-use crate::state::{IdentityRc, Selection};
+use crate::state::{ActionRejectionReasons, IdentityRc, Selection};
 use crate::texts;
 use bivalent_draw::id_space_of;
 use bivalent_wire::identifiers::IdSpaceView;
@@ -14,6 +15,7 @@ use bivalent_wire::words::Phrase;
 use bivalent_wire::{ProcessView, RunView, phrase, say};
 use yew::prelude::*;
 
+const BYZANTINE: Phrase = phrase!("Make Byzantine", "设为拜占庭");
 const CRASH: Phrase = phrase!("Crash a process", "使进程崩溃");
 const NO_SEARCH: Phrase = phrase!("This task does not allow the search.", "本题不允许使用搜索。");
 const PARTITION: Phrase = phrase!("Partition", "网络分区");
@@ -27,6 +29,7 @@ enum Form {
     Request,
     Lookup,
     Join,
+    Byzantine,
     Crash,
     Partition,
 }
@@ -35,6 +38,7 @@ enum Form {
 pub struct RunActionsProps {
     pub view: IdentityRc<RunView>,
     pub selected: Option<Selection>,
+    pub refusals: ActionRejectionReasons,
     /// The buttons that inject and remove bugs.
     pub bugs: Html,
     /// False in a task that must be solved without the search.
@@ -73,10 +77,14 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
                 Some(_) => html! { <LookupForm view={view.clone()} ondone={ondone.clone()} /> },
                 None => Html::default(),
             },
+            Form::Byzantine => html! {
+                <MakeByzantine view={view.clone()} refusals={props.refusals.clone()} ondone={ondone.clone()} />
+            },
             Form::Crash => crash_form(page, view, &ondone),
             Form::Partition => partition_form(page, view, &ondone),
         });
-        html! { <Popover class="deed action" {icon} {label} {is_open} {is_direct} {ontoggle}>{ content }</Popover> }
+        let class = if form == Form::Byzantine { "deed action byzantine" } else { "deed action" };
+        html! { <Popover {class} {icon} {label} {is_open} {is_direct} {ontoggle}>{ content }</Popover> }
     };
     let role = view.actions.leader.as_ref();
     let crash = role.map(|role| say!(language, "Crash {role}", "使{role}崩溃"));
@@ -107,6 +115,9 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
                 if accepts(view, UPKEEP) { { maintenance_button(page, view, space) } }
             } else if let Some(label) = view.actions.request.clone() {
                 { button(Form::Request, icons::zoom_in(), label, next_command(view)) }
+            }
+            if !view.conducts.is_empty() {
+                { button(Form::Byzantine, icons::byzantine(), BYZANTINE.say(language).to_owned(), None) }
             }
             { button(Form::Crash, icons::crash(), crash, target) }
             { button(Form::Partition, icons::cut_link(), PARTITION.say(language).to_owned(), None) }

@@ -105,9 +105,9 @@ fn title_and_content(
     })
 }
 
-/// Returns the name of the current protocol as written in scenario URLs.
+/// Returns the name of the current page in the catalog.
 fn protocol(state: &PageState) -> AttrValue {
-    state.document.as_ref().map_or("", Document::protocol_name).to_owned().into()
+    state.document.as_ref().map_or("", Document::page_name).to_owned().into()
 }
 
 /// The parameter form of a run or overlay network. `about` explains the effect of a change.

@@ -16,7 +16,8 @@ use yew::prelude::*;
 const SEARCH: Phrase = phrase!("Search", "搜索");
 const TAGLINE: Phrase =
     phrase!("Break distributed algorithms in your browser", "在浏览器里破坏分布式算法");
-const LESSON: Phrase = phrase!("Lesson", "课程");
+const SKIP_TO_ALGORITHMS: Phrase = phrase!("Skip to the algorithms", "跳到算法列表");
+const SKIP_TO_ACTIONS: Phrase = phrase!("Skip to the actions", "跳到操作栏");
 const MORE: Phrase = phrase!("More", "更多");
 const COUNTEREXAMPLE: Phrase = phrase!("Counterexample", "反例");
 const HISTORIES: Phrase = phrase!("Linearizability", "线性一致性");
@@ -27,6 +28,7 @@ pub struct Location {
     algorithm: String,
     /// The title of the scenario, lesson or question. Empty if it would repeat the algorithm.
     detail: String,
+    is_lesson: bool,
     is_home: bool,
 }
 
@@ -39,6 +41,13 @@ impl Location {
             return Self { is_home: true, ..Self::default() };
         }
         let Some(document) = &state.document else { return Self::default() };
+        // A lesson may use the runs of several protocols.
+        if let Some(reading) = &state.course.open_lesson {
+            let title = reading.lesson.as_ref().map(|lesson| lesson.title.clone());
+            let algorithm = texts::LESSONS_LABEL.say(language).to_owned();
+            let detail = title.unwrap_or_default();
+            return Self { algorithm, detail, is_lesson: true, is_home: false };
+        }
         let algorithm = match document {
             Document::Run(view) => &view.algorithm,
             Document::Overlay(overlay) => {
@@ -47,18 +56,13 @@ impl Location {
             }
             Document::History(_) => HISTORIES.say(language),
         };
-        let detail = match &state.course.open_lesson {
-            Some(reading) => reading.lesson.as_ref().map_or("", |lesson| &lesson.title),
-            None if state.course.has_unanswered_question() => texts::QUESTION_TITLE.say(language),
-            None if state.current_counterexample().is_some() => COUNTEREXAMPLE.say(language),
-            None => document.title(),
+        let detail = match () {
+            () if state.course.has_unanswered_question() => texts::QUESTION_TITLE.say(language),
+            () if state.current_counterexample().is_some() => COUNTEREXAMPLE.say(language),
+            () => document.title(),
         };
-        let detail = match detail == algorithm {
-            true if state.course.open_lesson.is_some() => LESSON.say(language),
-            true => "",
-            false => detail,
-        };
-        Self { algorithm: algorithm.to_owned(), detail: detail.to_owned(), is_home: false }
+        let detail = if detail == algorithm { "" } else { detail };
+        Self { algorithm: algorithm.to_owned(), detail: detail.to_owned(), ..Self::default() }
     }
 
     /// Returns the title of the browser's tab.
@@ -89,7 +93,14 @@ pub fn Header(props: &HeaderProps) -> Html {
             document.set_title(title);
         }
     });
-    let Location { algorithm, detail, is_home } = &props.location;
+    let Location { algorithm, detail, is_lesson, is_home } = &props.location;
+    let (first_crumb, last_crumb) = match is_lesson {
+        true => (
+            crumb(page, "algorithm", algorithm, || LayoutAction::OpenDialog(Dialog::Lessons)),
+            crumb(page, "subject", detail, || LayoutAction::ShowSideTab(SideTab::Lesson)),
+        ),
+        false => (algorithm_crumb(page, algorithm), scenario_crumb(page, detail)),
+    };
     let settings = dialog_button(page, icons::setup(), texts::SETTINGS_LABEL, Dialog::Setup);
     let share = dialog_button(page, icons::share(), texts::SHARE_LABEL, Dialog::Share);
     let search = search_button(page);
@@ -109,22 +120,23 @@ pub fn Header(props: &HeaderProps) -> Html {
     let onclick = ontoggle.reform(|_: MouseEvent| false);
     html! {
         <header class="top">
+            { skip_button(language, *is_home) }
             <HomeLink />
             if *is_home {
                 <p class="tagline">{ TAGLINE.say(language) }</p>
             } else {
                 <div class="crumbs">
                     if !detail.is_empty() {
-                        { algorithm_crumb(page, algorithm) }
+                        { first_crumb.clone() }
                         { icons::step_forward() }
                     }
                     <h1 tabindex="-1">
                         if !detail.is_empty() {
-                            { scenario_crumb(page, detail) }
+                            { last_crumb }
                         } else if algorithm.is_empty() {
                             <span class="hidden">{ "Bivalent" }</span>
                         } else {
-                            { algorithm_crumb(page, algorithm) }
+                            { first_crumb.clone() }
                         }
                     </h1>
                 </div>
@@ -141,6 +153,16 @@ pub fn Header(props: &HeaderProps) -> Html {
             </div>
         </header>
     }
+}
+
+/// The first tab stop, visible only while it has the focus.
+fn skip_button(language: Language, is_home: bool) -> Html {
+    let (label, target) = match is_home {
+        true => (SKIP_TO_ALGORITHMS, ".tiles a"),
+        false => (SKIP_TO_ACTIONS, ".actions button, .places button"),
+    };
+    let onclick = move |_: MouseEvent| browser::focus(target);
+    html! { <button type="button" class="deed skip" {onclick}>{ label.say(language) }</button> }
 }
 
 /// The algorithm's name, which opens the list of algorithms.

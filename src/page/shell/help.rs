@@ -312,7 +312,7 @@ fn gestures(language: Language) -> Html {
     };
     let heads = [WHAT, MOUSE, TOUCH, KEYBOARD];
     html! {
-        <table class="gestures">
+        <table class="gesture-table">
             <thead>
                 <tr>{ for heads.map(|head| html! { <th scope="col">{ head.say(language) }</th> }) }</tr>
             </thead>

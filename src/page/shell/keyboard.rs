@@ -5,9 +5,10 @@ use crate::platform::keys::{BUTTON_SELECTOR, is_handled_by_target, is_target_wit
 use crate::search::find_counterexample;
 use crate::session::SessionHandle;
 use crate::session::layout::{handle_escape, set_presentation_mode};
-use crate::state::{Dialog, LayoutAction, PageState, Panel};
+use crate::state::{Dialog, LayoutAction, PageState};
 use bivalent_wire::Command;
 use bivalent_wire::phrase;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use web_sys::KeyboardEvent;
 
@@ -104,11 +105,11 @@ fn handle_plain_key(session: &SessionHandle, state: &PageState, event: &Keyboard
         "b" | "B" | "." if is_presented => session.dispatch(LayoutAction::Blackout(true)),
         "f" | "F" => set_presentation_mode(session, !is_presented),
         "e" | "E" => find_counterexample(session),
-        "v" | "V" => show_panel(session, Panel::Events, ".event-search"),
-        "x" | "X" => show_panel(session, Panel::Pending, ".pending button"),
-        "m" | "M" => show_panel(session, Panel::Matrix, ".matrix select"),
+        "v" | "V" => show_panel(session, ViewKind::Events, ".event-search"),
+        "x" | "X" => show_panel(session, ViewKind::Pending, ".pending button"),
+        "m" | "M" => show_panel(session, ViewKind::Matrix, ".matrix select"),
         "l" | "L" if state.run_view().is_some_and(|view| view.ledger.is_some()) => {
-            show_panel(session, Panel::Log, ".ledger button");
+            show_panel(session, ViewKind::Log, ".ledger button");
         }
         key => {
             return handle_playback_key(session, state, event)
@@ -169,7 +170,7 @@ fn open(session: &SessionHandle, dialog: Dialog) -> bool {
 }
 
 /// Shows a panel in the current layout and focuses the element that matches `focus`.
-fn show_panel(session: &SessionHandle, panel: Panel, focus: &'static str) {
+fn show_panel(session: &SessionHandle, panel: ViewKind, focus: &'static str) {
     session.dispatch(LayoutAction::Maximize(None));
     session.dispatch(LayoutAction::ShowPanel(panel));
     // Focus immediately if the panel is already rendered, so that the next key goes there.

@@ -9,18 +9,20 @@ use crate::run::client_history::ClientHistory;
 use crate::run::curve::TimeSeriesChart;
 use crate::run::diagram::Diagram;
 use crate::run::events::EventList;
-use crate::run::flp_game::{FlpGame, is_flp_game};
+use crate::run::graph::{game_actions, render_graph};
 use crate::run::inspector::Inspector;
 use crate::run::matrix::MessageMatrixPanel;
+use crate::run::menu::floating::floating_menu;
 use crate::run::pending::PendingEventList;
 use crate::run::process_table::ProcessTable;
 use crate::run::program::{ProgramPanel, ProgramTask, reference};
-use crate::run::replicated_log::LogPanel;
+use crate::run::quorums::render_quorums;
+use crate::run::replicated_log::{GridPanel, LogPanel};
 use crate::run::stage::render_network_view;
 use crate::run::status::{StatusLine, notices};
 use crate::run::timeline::Timeline;
 use crate::state::panes::{Arrangement, PaneTabs, arrange};
-use crate::state::{IdentityRc, LayoutAction, OpenQuestion, PageState, Pane, Panel};
+use crate::state::{IdentityRc, LayoutAction, OpenQuestion, PageState, Pane, tab_title};
 use crate::texts;
 use bivalent_draw::EventCache;
 use bivalent_wire::RunView;
@@ -54,44 +56,71 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
     let renderer = PanelRenderer { page, state, latest: view, view: text, log: &calm[1].1 };
     let layout = &state.layout;
     let arrangement = match is_narrow {
+        false if state.course.open_lesson.is_some() => {
+            Arrangement::in_lesson(view, state.lesson_view())
+        }
         false if layout.is_side_by_side => Arrangement::SideBySide,
-        false if state.course.open_lesson.is_some() => Arrangement::Reading,
         _ => Arrangement::Tabbed,
     };
-    let mut chosen = layout.chosen.clone();
-    if is_narrow && lesson_needs_network(state, view) {
-        chosen.insert(0, Panel::Network);
-    }
+    // A tab that the user chose overrides the view of a stop or a lesson section.
+    let suggested = state.suggested_views();
+    let chosen = [&suggested[..], &layout.chosen].concat();
     let (first, second) = arrange(view, arrangement, &chosen);
-    let is_network_second = second.as_ref().is_some_and(|it| it.panels.contains(&Panel::Network));
-    let presented = if is_network_second { Pane::Second } else { Pane::First };
-    let alone = layout.is_presenting().then_some(presented).or(layout.maximized);
+    let is_network_second =
+        second.as_ref().is_some_and(|it| it.panels.contains(&ViewKind::Network));
+    let alone = match layout.is_presenting() {
+        true => presented_pane(first.as_ref(), second.as_ref()),
+        false => layout.maximized,
+    };
+    // A phone has room for one pane beside a lesson: the one that the section is about.
+    let is_second_leading = state
+        .lesson_view()
+        .zip(second.as_ref())
+        .is_some_and(|(it, pane)| pane.panels.contains(&it));
     let has_two_pictures = is_network_second || arrangement != Arrangement::Tabbed;
     let can_split = !is_narrow && state.course.open_lesson.is_none();
     let bugs = bug_buttons(page, state, &view.broken_rules, view.actions.has_bugs);
     html! {
         <>
-            <RunActions view={view.clone()} selected={state.selection.selected.clone()} {bugs}
-                can_search={!state.course.open_question.as_ref().is_some_and(OpenQuestion::forbids_search)} />
-            <Panes class={classes!(is_network_second.then_some("network-second"), view.overlay.as_ref().map(|_| "with-ids"))}
+            if view.opens.0 == ViewKind::Game {
+                { game_actions(page, state, view, bugs) }
+            } else {
+                <RunActions view={view.clone()} selected={state.selection.selected.clone()} refusals={state.refusals.clone()} {bugs}
+                    can_search={!state.course.open_question.as_ref().is_some_and(OpenQuestion::forbids_search)} />
+            }
+            <Panes class={classes!(is_network_second.then_some("network-second"), is_second_leading.then_some("second-leads"), view.overlay.as_ref().map(|_| "with-ids"))}
                 first={first.map(|tabs| renderer.pane(Pane::First, tabs, can_split)).unwrap_or_default()}
                 second={second.map(|tabs| renderer.pane(Pane::Second, tabs, false))}
                 status={html! { <StatusLine view={status.clone()} highlight={state.selection.highlight.clone()} /> }}
                 usual={if has_two_pictures { 50 } else { 57 }} {alone} />
             { notices(status, state.language) }
+            { floating_menu(&page.session, state) }
+            <>if layout.is_presenting() { { presented_caption(state, view) } }</>
             <Timeline view={time.clone()} shows_script={state.script().is_some()} playing={state.playback.playing} speed={state.playback.speed}
                 searching={state.playback.running_until.as_ref().map(|(_, from)| *from)} />
         </>
     }
 }
 
-/// Returns true if a lesson with room for one picture needs the network rather than the diagram:
-/// its text is not about the order of events alone, or it sets a task.
-fn lesson_needs_network(state: &PageState, view: &RunView) -> bool {
-    state.course.open_lesson.as_ref().is_some_and(|reading| {
-        let beat = reading.lesson.as_ref().and_then(|lesson| lesson.beats.get(reading.beat));
-        view.opens.1 != ViewKind::Events || beat.is_some_and(|beat| beat.task.is_some())
-    })
+/// Returns the pane that presentation mode shows alone, or `None` if both show pictures.
+fn presented_pane(first: Option<&PaneTabs>, second: Option<&PaneTabs>) -> Option<Pane> {
+    use ViewKind::{Diagram, Grid, History, Log, Network, Program, Quorums};
+    match (first.map(|it| it.active), second.map(|it| it.active)) {
+        (Some(Program), Some(Network | Diagram)) => Some(Pane::Second),
+        (_, Some(Network | Diagram | Grid | Log | Quorums | History)) => None,
+        _ => Some(Pane::First),
+    }
+}
+
+/// Renders the current stop for presentation mode, which hides the side panel.
+fn presented_caption(state: &PageState, view: &RunView) -> Html {
+    let script = state.script().filter(|script| !script.stops.is_empty());
+    let Some(script) = script else { return Html::default() };
+    let (title, text) = match script.current_stop(view.step) {
+        Some(index) => (&script.stops[index].title, &script.stops[index].caption),
+        None => (&view.title, &view.about),
+    };
+    html! { <p class="presented-caption"><b>{ title }</b>{ " " }{ text }</p> }
 }
 
 struct PanelRenderer<'a> {
@@ -109,7 +138,10 @@ impl PanelRenderer<'_> {
         let session = self.page.session.clone();
         let view = PaneView {
             pane,
-            titles: panels.iter().map(|panel| panel.title(self.latest)).collect(),
+            titles: panels
+                .iter()
+                .map(|panel| tab_title(*panel, self.latest, self.page.language))
+                .collect(),
             open: panels.iter().position(|panel| *panel == active).unwrap_or(0),
             onopen: Callback::from(move |index: usize| {
                 if let Some(panel) = panels.get(index) {
@@ -117,18 +149,13 @@ impl PanelRenderer<'_> {
                 }
             }),
             can_split,
-            can_present: active == Panel::Network,
-            content: html! {
-                <>
-                    <>{ self.panel(active) }</>
-                    if pane == Pane::First { { self.game() } }
-                </>
-            },
+            can_present: matches!(active, ViewKind::Network | ViewKind::Phases),
+            content: self.panel(active),
         };
         view.render(self.page, &self.state.layout)
     }
 
-    fn panel(&self, panel: Panel) -> Html {
+    fn panel(&self, panel: ViewKind) -> Html {
         let state = self.state;
         let view = self.view.clone();
         let log = self.log.clone();
@@ -136,26 +163,30 @@ impl PanelRenderer<'_> {
         let hovered_step = state.selection.hovered_step;
         let highlight = state.selection.highlight.clone();
         match panel {
-            Panel::Program => self.program().unwrap_or_default(),
-            Panel::Reference => crate::components::full_only(state, || reference(state.language)),
-            Panel::Curve => html! {
+            ViewKind::Program => self.program().unwrap_or_default(),
+            ViewKind::Reference => reference(state.language),
+            ViewKind::Curve => html! {
                 if let Some(curve) = view.curve.clone() { <TimeSeriesChart {curve} now={view.now} /> }
             },
-            Panel::Network => render_network_view(state, self.latest),
-            Panel::Diagram => html! {
-                <Diagram theme={state.theme} view={self.latest.clone()} log={state.log.clone()} {hovered_step} {highlight} />
+            ViewKind::Game => render_graph(state, self.latest),
+            ViewKind::Network | ViewKind::Route => render_network_view(state, self.latest),
+            ViewKind::Quorums => render_quorums(&view),
+            ViewKind::Diagram | ViewKind::Phases => html! {
+                <Diagram theme={state.theme} view={self.latest.clone()} log={state.log.clone()} {hovered_step} {highlight}
+                    focus={state.focus().steps} has_phases={panel == ViewKind::Phases} />
             },
-            Panel::Log => html! { <LogPanel {view} /> },
-            Panel::History => html! { <ClientHistory {view} /> },
-            Panel::Processes => html! { <ProcessTable {view} /> },
-            Panel::Inspector => {
+            ViewKind::Log => html! { <LogPanel {view} /> },
+            ViewKind::Grid => html! { <GridPanel {view} focus={state.focus().steps} /> },
+            ViewKind::History => html! { <ClientHistory {view} /> },
+            ViewKind::Processes => html! { <ProcessTable {view} /> },
+            ViewKind::Inspector => {
                 html! { <Inspector {view} {log} selected={state.selection.selected.clone()} /> }
             }
-            Panel::Events => html! { <EventList {view} {log} {hovered_step} {highlight} /> },
-            Panel::Pending => {
+            ViewKind::Events => html! { <EventList {view} {log} {hovered_step} {highlight} /> },
+            ViewKind::Pending => {
                 html! { <PendingEventList {view} refusals={state.refusals.clone()} {playing} /> }
             }
-            Panel::Matrix => {
+            ViewKind::Matrix => {
                 html! { <MessageMatrixPanel {view} matrix={state.matrix.clone()} {playing} /> }
             }
         }
@@ -173,20 +204,8 @@ impl PanelRenderer<'_> {
                 None => None,
             };
         let key = task.as_ref().map(|task| task.link.clone()).unwrap_or_default();
-        Some(crate::components::full_only(
-            self.state,
-            || html! { <ProgramPanel {key} {program} {task} restarts={self.page.session.worker_restart_count()} /> },
-        ))
-    }
-
-    fn game(&self) -> Html {
-        // The key resets the score and the computer player for each new game.
-        let key = format!("{}/{}", lesson_section_key(self.state), self.view.processes.len());
-        html! {
-            if is_flp_game(self.view) {
-                <FlpGame {key} view={self.view.clone()} playing={self.state.playback.playing} />
-            }
-        }
+        let restarts = self.page.session.worker_restart_count();
+        Some(html! { <ProgramPanel {key} {program} {task} {restarts} /> })
     }
 }
 

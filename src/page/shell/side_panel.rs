@@ -16,13 +16,13 @@ use crate::gallery::scenarios::ScenarioList;
 use crate::glossary;
 use crate::platform::throttle::{THROTTLE_MS, use_throttle};
 use crate::platform::viewport::use_is_narrow_layout;
-use crate::run::flp_game::is_flp_game;
+use crate::run::graph::GameCommentary;
 use crate::run::suggestions::Suggestions;
 use crate::search::PlayTab;
 use crate::state::{Document, LayoutAction, PageState, SideTab};
 use crate::texts;
-use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
+use bivalent_wire::{has_graph, phrase};
 use yew::prelude::*;
 
 const SECTIONS: Phrase = phrase!("Sections", "栏目");
@@ -103,11 +103,14 @@ fn content(page: &PageContext, state: &PageState, tab: SideTab) -> Html {
 /// The suggested next steps and the model. They may give away the answer to a question.
 fn below_play(page: &PageContext, state: &PageState) -> Html {
     let is_free = state.reading_tab().is_none();
-    let run = state.run_view().filter(|view| is_free && !is_flp_game(view));
+    let run = state.run_view().filter(|_| is_free);
+    let game = run.filter(|view| has_graph(view.scenario.as_deref()));
     let document = state.document.as_ref().filter(|_| !state.course.has_unanswered_question());
     html! {
         <>
-            if let Some(view) = run.cloned() {
+            if let Some(view) = game.cloned() {
+                <GameCommentary {view} game={state.game.clone()} />
+            } else if let Some(view) = run.cloned() {
                 <Suggestions {view} is_found={state.current_counterexample().is_some()} playing={state.playback.playing} />
             }
             { document.map(|document| model_summary(page, document)) }
@@ -132,7 +135,8 @@ fn play_tab(page: &PageContext, state: &PageState) -> Html {
 
 fn lesson_tab(state: &PageState) -> Html {
     let Some(reading) = state.course.open_lesson.clone() else {
-        return html! { <AlgorithmLessons protocol={protocol(state)} /> };
+        let protocol = state.document.as_ref().map_or("", Document::page_name).to_owned();
+        return html! { <AlgorithmLessons {protocol} /> };
     };
     let beside = match &state.document {
         Some(Document::Run(view)) => LessonSubject::from_run(view),

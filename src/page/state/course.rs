@@ -56,9 +56,8 @@ impl CourseState {
     /// made, or the lesson is still loading.
     pub fn awaits_prediction(&self) -> bool {
         self.open_lesson.as_ref().is_some_and(|reading| {
-            let lesson = reading.lesson.as_ref();
-            let beat = lesson.and_then(|lesson| lesson.beats.get(reading.beat));
-            beat.is_none_or(|beat| beat.prediction.is_some()) && reading.current_answer().is_none()
+            reading.section().is_none_or(|beat| beat.prediction.is_some())
+                && reading.current_answer().is_none()
         })
     }
 

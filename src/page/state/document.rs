@@ -41,6 +41,14 @@ impl Document {
         }
     }
 
+    /// Returns the name in the catalog of the page that shows the document.
+    pub fn page_name(&self) -> &str {
+        match bivalent_wire::has_graph(self.scenario_name()) {
+            true => bivalent_wire::FLP_NAME,
+            false => self.protocol_name(),
+        }
+    }
+
     /// Returns the name of the built-in scenario that is open, if any.
     pub fn scenario_name(&self) -> Option<&str> {
         match self {

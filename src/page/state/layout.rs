@@ -1,7 +1,7 @@
 //! The layout: the open dialog, the side panel's tab, the panes, and presentation mode.
 
-use super::panes::Panel;
 use crate::platform::browser;
+use bivalent_wire::presentation::ViewKind;
 
 /// A modal dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,7 +63,7 @@ pub struct LayoutState {
     /// True if the side panel covers the panes as a bottom sheet. Only the narrow layout uses it.
     pub is_side_expanded: bool,
     /// The panels that the user has opened, the latest last.
-    pub chosen: Vec<Panel>,
+    pub chosen: Vec<ViewKind>,
     /// True if the network and the diagram are shown at the same time.
     pub is_side_by_side: bool,
     /// The maximized pane, if any.
@@ -85,7 +85,7 @@ pub enum LayoutAction {
     /// Opens the side panel as a bottom sheet in the narrow layout.
     ExpandSide,
     /// Selects a panel's tab, in whichever pane has it.
-    ShowPanel(Panel),
+    ShowPanel(ViewKind),
     /// Shows two pictures side by side (true), or as tabs of one pane (false).
     SideBySide(bool),
     /// Maximizes a pane. `None` restores both. Either ends presentation mode.
@@ -167,7 +167,7 @@ impl LayoutState {
         }
     }
 
-    pub(super) fn show_panel(&mut self, panel: Panel) {
+    pub(super) fn show_panel(&mut self, panel: ViewKind) {
         self.chosen.retain(|other| *other != panel);
         self.chosen.push(panel);
     }

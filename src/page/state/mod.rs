@@ -4,6 +4,8 @@
 mod course;
 mod document;
 pub mod event_log;
+mod focus;
+mod game;
 mod layout;
 mod navigation;
 pub mod outcome;
@@ -19,10 +21,11 @@ pub mod worksheet;
 
 pub use self::course::{CourseAction, CourseState};
 pub use self::document::Document;
+pub use self::game::{GameAction, GameState};
 pub use self::layout::{Dialog, LayoutAction, LayoutState, Pane, SideTab};
 pub use self::navigation::{NavigationAction, NavigationState};
 use self::overlay::OverlayState;
-pub use self::panes::Panel;
+pub use self::panes::tab_title;
 pub use self::playback::{PlaybackAction, PlaybackState};
 pub use self::question::{OpenQuestion, QuestionStart};
 pub use self::reading::OpenLesson;
@@ -32,6 +35,7 @@ use crate::platform::theme::Theme;
 use bivalent_draw::EventCache;
 use bivalent_wire::catalog::Catalog;
 use bivalent_wire::overlay::OverlayAnswer;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     BranchComparison, BranchView, Command, Counterexample, EventBatch, Gallery, HistoryView,
@@ -71,6 +75,7 @@ pub struct PageState {
     pub selection: SelectionState,
     pub playback: PlaybackState,
     pub course: CourseState,
+    pub game: GameState,
     pub navigation: NavigationState,
     /// The catalogue of built-in protocols and scenarios, once loaded.
     pub gallery: Option<IdentityRc<Gallery>>,
@@ -104,6 +109,7 @@ pub enum PageAction {
     Selection(SelectionAction),
     Playback(PlaybackAction),
     Course(CourseAction),
+    Game(GameAction),
     /// Sets a new view of the run, and applies the changes to its event log.
     View(IdentityRc<RunView>, Option<LogUpdate>),
     /// Applies the worker's response about the overlay network.
@@ -183,6 +189,7 @@ impl PageState {
             selection: SelectionState::default(),
             playback: PlaybackState::default(),
             course: CourseState::from_url(),
+            game: GameState::default(),
             navigation: NavigationState::new(),
             gallery: None,
             log: IdentityRc::new(EventCache::default()),
@@ -281,6 +288,10 @@ impl PageState {
         let before = self.reading_tab();
         let opens =
             matches!(action, CourseAction::SetLesson(Some(_)) | CourseAction::SetQuestion(Some(_)));
+        if matches!(action, CourseAction::SetLesson(Some(_)) | CourseAction::GoToBeat(_)) {
+            // Each section opens the views that its text refers to.
+            self.layout.chosen.clear();
+        }
         self.course.apply(action);
         if opens || before != self.reading_tab() {
             self.layout.return_to(self.reading_tab().unwrap_or(SideTab::Play));
@@ -356,9 +367,8 @@ impl Reducible for PageState {
             }
             PageAction::Selection(action) => {
                 state.selection.apply(action);
-                // The menu is part of the network view.
-                if state.selection.is_menu_open && !self.selection.is_menu_open {
-                    state.layout.show_panel(Panel::Network);
+                if state.selection.is_menu_in_network() && !self.selection.is_menu_in_network() {
+                    state.layout.show_panel(ViewKind::Network);
                 }
             }
             PageAction::Playback(action) => {
@@ -391,6 +401,7 @@ impl Reducible for PageState {
             PageAction::SetComparison(comparison) => {
                 state.comparison = Some(IdentityRc::new(*comparison))
             }
+            PageAction::Game(action) => state.game.apply(action),
             PageAction::Matrix(matrix) => state.matrix = Some(IdentityRc::new(matrix)),
             PageAction::Found(branch, finding) => {
                 state.found = Some((branch, IdentityRc::new(finding)))

@@ -1,6 +1,6 @@
 //! Summarizes a run for a user who tries to violate its properties. It uses no browser APIs.
 
-use bivalent_wire::property::ASSUMPTIONS;
+use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::{Language, Phrase, property_name};
 use bivalent_wire::{MessageView, ProcessView, PropertyStatus, RunView, VerdictStatus};
 use bivalent_wire::{phrase, say};
@@ -27,7 +27,7 @@ pub enum RunOutcome<'a> {
 impl<'a> RunOutcome<'a> {
     pub fn from_view(view: &'a RunView) -> Self {
         let is = |verdict: VerdictStatus| {
-            let mut judged = view.lanes.iter().filter(|lane| lane.name != ASSUMPTIONS);
+            let mut judged = view.lanes.iter().filter(|lane| !is_assumption(&lane.name));
             judged.find(|lane| lane.verdict == verdict)
         };
         let stage = FAILURE_STAGES.iter().find_map(|(name, _)| {
@@ -76,11 +76,18 @@ impl<'a> RunOutcome<'a> {
                 let has_decided = |one: &ProcessView| one.decided.is_some();
                 let is_late =
                     view.processes.iter().any(is_down) && view.processes.iter().all(has_decided);
+                let is_broken = |lane: &PropertyStatus| lane.verdict == VerdictStatus::Impossible;
                 let said = match is_late {
                     true => say!(
                         language,
                         "Too late: every process had already decided.",
                         "太迟了：所有进程都已做出决定。"
+                    ),
+                    // Any other impossible property would have made the outcome a violation.
+                    false if view.lanes.iter().any(is_broken) => say!(
+                        language,
+                        "An assumption is broken, but no guarantee was violated.",
+                        "有一项前提不再成立，但算法的性质没有被违反。"
                     ),
                     false => say!(
                         language,
@@ -134,6 +141,7 @@ fn describe_missed_message(view: &RunView, language: Language) -> Option<String>
 #[cfg(test)]
 mod tests {
     use super::*;
+    use bivalent_wire::property::{ASSUMPTIONS, SEPARATE_JOINS};
     use bivalent_wire::{ProcessStatus, ScriptView};
 
     fn test_property(name: &str, verdict: VerdictStatus, since: u32) -> PropertyStatus {
@@ -176,6 +184,18 @@ mod tests {
         assert_eq!(said(&view).map(|said| said.0), Some("This run violates agreement.".to_owned()));
         view.lanes.truncate(1);
         assert_eq!((RunOutcome::from_view(&view), said(&view)), (RunOutcome::Finished, None));
+    }
+
+    #[test]
+    fn headline_mentions_a_broken_assumption() {
+        for name in [ASSUMPTIONS, SEPARATE_JOINS] {
+            let view = changed_view(vec![
+                test_property("one-leader", VerdictStatus::Holds, 0),
+                test_property(name, VerdictStatus::Impossible, 3),
+            ]);
+            let said = RunOutcome::from_view(&view).describe(&view, Language::English);
+            assert!(said.expect("it is over").0.starts_with("An assumption is broken"), "{name}");
+        }
     }
 
     #[test]

@@ -1,12 +1,12 @@
 //! Playback timing: decides when a playing run takes its next step.
 //!
-//! Playback is paced by events instead of virtual time, so that runs with many simultaneous events
-//! can be followed. It depends only on the time and the view, and uses no browser APIs.
+//! While messages of a timed run are in flight, playback follows one continuous clock. Otherwise it
+//! is paced by events. It depends only on the time and the view, and uses no browser APIs.
 
-use bivalent_draw::StageMotion;
-use bivalent_wire::RunView;
+use bivalent_draw::stage::{Playhead, StageMotion, is_under_way};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
+use bivalent_wire::{NextStep, RunView};
 
 /// The playback speeds: a label and a factor relative to normal speed.
 pub const PLAYBACK_SPEEDS: [(Phrase, f64); 5] = [
@@ -20,8 +20,8 @@ pub const PLAYBACK_SPEEDS: [(Phrase, f64); 5] = [
 /// The initial playback speed, as an index into [`PLAYBACK_SPEEDS`].
 pub const NORMAL_SPEED_INDEX: usize = 1;
 
-/// The highest speed factor at which a viewer can follow single events. Above it, messages move
-/// continuously and a frame may take several steps.
+/// The highest speed factor at which a viewer can follow single events. Above it, a frame may take
+/// several steps.
 const MAX_FOLLOWABLE_FACTOR: f64 = 10.0;
 
 /// The maximum duration of playing to a given step, in milliseconds. Longer stretches play faster.
@@ -29,6 +29,22 @@ const MAX_PLAY_TO_MS: f64 = 20_000.0;
 
 /// The playback time of one significant event at normal speed, in milliseconds.
 const EVENT_MS: f64 = 500.0;
+
+/// The playback time of a message on a typical link at normal speed, in milliseconds.
+const LINK_MS: f64 = 1200.0;
+
+/// The length of a typical link, in the units of process positions.
+const TYPICAL_DISTANCE: u64 = 600;
+
+/// The minimum playback time of a typical link per message in flight, which slows the clock in a
+/// crowd. In milliseconds.
+const CROWD_MS: f64 = 40.0;
+
+/// The maximum playback time between two events on the clock at normal speed, in milliseconds.
+const MAX_GAP_MS: f64 = 2000.0;
+
+/// The time for which the clock runs on while it waits for the worker, in milliseconds.
+const MAX_LEAD_MS: f64 = 200.0;
 
 /// The minimum time between steps if the user prefers reduced motion, in milliseconds.
 const MIN_REDUCED_MOTION_MS: f64 = 500.0;
@@ -49,8 +65,11 @@ pub enum PacingDecision {
 /// The playback position and pacing of a run.
 #[derive(Clone, Debug, Default)]
 pub struct Playback {
-    /// The displayed step. The fractional part is the progress of the next step's animation.
-    pub playhead: f64,
+    pub playhead: Playhead,
+    /// True if the next step is played on the clock.
+    on_clock: bool,
+    /// The step that is shown.
+    shown: u32,
     /// The id of the unanswered request for more steps. There is at most one.
     pub pending_request: Option<u32>,
     /// An extra speed factor for playing to a distant step. Values below 1 have no effect.
@@ -67,15 +86,28 @@ impl Playback {
     }
 
     /// Returns the state that the network view needs to animate messages.
-    pub fn animation_state(&self, playing: bool, speed: usize) -> StageMotion {
-        StageMotion { playhead: self.playhead, playing, flows: !shows_individual_events(speed) }
+    pub fn animation_state(&self, playing: bool) -> StageMotion {
+        StageMotion { playhead: self.playhead, playing, on_clock: self.on_clock }
     }
 
-    /// Moves the playback position to the start of `step`, unless it is already within that step.
-    pub fn sync_to_step(&mut self, step: u32) {
-        if self.playhead.floor() != f64::from(step) {
-            self.playhead = f64::from(step);
-        }
+    /// Moves the playback position to the step of `view`, unless it is already within that step.
+    /// The clock of a playing run does not go back for a step that it has passed.
+    pub fn show(&mut self, view: &RunView, is_playing: bool) {
+        let [start, end] = [0.0, 1.0].map(|fraction| Playhead::within(view, fraction));
+        let Playhead { step, time } = self.playhead;
+        let was_on_clock = self.on_clock;
+        self.on_clock = follows_clock(view).unwrap_or(was_on_clock && view.step > 0);
+        let runs_on = is_playing && was_on_clock && self.on_clock && self.shown <= view.step;
+        let is_within = step.floor() == start.step;
+        self.playhead = Playhead {
+            step: if is_within { step } else { start.step },
+            time: match (runs_on, is_within) {
+                (true, _) => time.max(start.time),
+                (false, true) => time.min(end.time).max(start.time),
+                (false, false) => start.time,
+            },
+        };
+        self.shown = view.step;
     }
 
     /// Advances playback to the time `now`, in milliseconds, and decides whether to take more
@@ -89,22 +121,67 @@ impl Playback {
     ) -> PacingDecision {
         let elapsed = self.last_tick.map_or(0.0, |last| (now - last).clamp(0.0, MAX_FRAME_MS));
         self.last_tick = Some(now);
-        let step = f64::from(view.step);
-        if let Some(coming) = &view.coming {
-            let duration = f64::from(coming.duration()) / (factor(speed) * self.speedup.max(1.0));
+        let is_waiting = self.pending_request.is_some();
+        let Some(coming) = &view.coming else {
+            return if is_waiting { PacingDecision::Wait } else { PacingDecision::Stop };
+        };
+        let factor = factor(speed) * self.speedup.max(1.0);
+        let on_clock = self.on_clock && !reduced_motion;
+        let mut fraction = self.playhead.step - f64::from(view.step);
+        // Only known events can be counted on the clock, which is too few for the highest speeds.
+        if !on_clock || !shows_individual_events(speed) {
             let least = if reduced_motion { MIN_REDUCED_MOTION_MS } else { 0.0 };
-            self.playhead += elapsed / duration.max(least);
+            fraction += elapsed / (f64::from(coming.duration()) / factor).max(least);
         }
         if shows_individual_events(speed) {
-            self.playhead = self.playhead.min(step + 1.0);
+            fraction = fraction.min(1.0);
         }
-        match (self.playhead - step) as u32 {
-            _ if self.pending_request.is_some() => PacingDecision::Wait,
-            _ if view.coming.is_none() => PacingDecision::Stop,
-            0 => PacingDecision::Wait,
-            steps => PacingDecision::Steps(steps),
+        let mut playhead = Playhead::within(view, fraction);
+        let mut steps = fraction as u32;
+        if on_clock {
+            let rate = factor * clock_rate(view, coming);
+            let lead = factor * MAX_LEAD_MS * usual_rate(view);
+            playhead.time = (self.playhead.time + elapsed * rate).min(coming.time as f64 + lead);
+            steps = steps.max(steps_due(view, coming, playhead.time));
         }
+        self.playhead = playhead;
+        if is_waiting || steps == 0 { PacingDecision::Wait } else { PacingDecision::Steps(steps) }
     }
+}
+
+/// Returns true if messages are in flight and the next step happens when it is due. Returns `None`
+/// for an intervention that takes no time, which continues in the manner of the previous step.
+fn follows_clock(view: &RunView) -> Option<bool> {
+    let has_traffic = view.messages.iter().any(|message| is_under_way(view, message));
+    if !view.timed || view.by_hand || !has_traffic {
+        return Some(false);
+    }
+    let coming = view.coming.as_ref()?;
+    let message = coming.message.as_ref().and_then(|id| view.message(id));
+    let mut timers = view.processes.iter().flat_map(|process| &process.timers);
+    let timer = timers.find(|timer| coming.timer.as_ref() == Some(&timer.id));
+    match message.map(|message| message.due).or(timer.map(|timer| timer.due)) {
+        Some(due) => Some(due == coming.time),
+        None => (coming.time > view.now).then_some(true),
+    }
+}
+
+/// Returns the virtual microseconds that pass per millisecond at normal speed.
+fn usual_rate(view: &RunView) -> f64 {
+    let extra_ms = f64::from(view.jitter) / 2.0 + f64::from(view.quality.slow);
+    let latency = view.base as f64 + (view.per_unit * TYPICAL_DISTANCE) as f64 + extra_ms * 1000.0;
+    latency.max(1000.0) / LINK_MS.max(CROWD_MS * view.messages.len() as f64)
+}
+
+/// Returns the usual rate, or a higher one if the next event is far away.
+fn clock_rate(view: &RunView, coming: &NextStep) -> f64 {
+    usual_rate(view).max(coming.time.saturating_sub(view.now) as f64 / MAX_GAP_MS)
+}
+
+/// Returns a lower bound on the number of steps that happen up to a virtual time.
+fn steps_due(view: &RunView, coming: &NextStep, time: f64) -> u32 {
+    let arrived = view.messages.iter().filter(|it| it.due as f64 <= time && is_under_way(view, it));
+    if coming.time as f64 <= time { arrived.count().max(1) as u32 } else { 0 }
 }
 
 /// Returns true if a viewer can follow single events at `speed`, an index into [`PLAYBACK_SPEEDS`].
@@ -119,7 +196,6 @@ fn factor(speed: usize) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bivalent_wire::NextStep;
 
     fn view(step: u32) -> RunView {
         let coming = NextStep { matters: true, process: Some(0), ..NextStep::default() };
@@ -137,7 +213,7 @@ mod tests {
         assert_eq!(frames(&mut playback, 0), Some(500.0));
         playback.pending_request = Some(1);
         assert_eq!(playback.tick(600.0, &view(0), NORMAL_SPEED_INDEX, false), PacingDecision::Wait);
-        assert_eq!(playback.playhead, 1.0, "the picture waits for the answer");
+        assert_eq!(playback.playhead.step, 1.0, "the picture waits for the answer");
     }
 
     #[test]
@@ -150,7 +226,7 @@ mod tests {
             PacingDecision::Steps(1)
         );
         playback.start(None);
-        playback.sync_to_step(1);
+        playback.show(&view(1), true);
         playback.tick(100.0, &view(1), NORMAL_SPEED_INDEX, false);
         assert_eq!(playback.tick(150.0, &view(1), NORMAL_SPEED_INDEX, false), PacingDecision::Wait);
     }
@@ -165,10 +241,11 @@ mod tests {
 
     #[test]
     fn playhead_follows_the_displayed_step() {
-        let mut playback = Playback { playhead: 7.4, ..Playback::default() };
-        playback.sync_to_step(7);
-        assert_eq!(playback.playhead, 7.4);
-        playback.sync_to_step(3);
-        assert_eq!(playback.playhead, 3.0);
+        let playhead = Playhead { step: 7.4, time: 0.0 };
+        let mut playback = Playback { playhead, ..Playback::default() };
+        playback.show(&view(7), false);
+        assert_eq!(playback.playhead.step, 7.4);
+        playback.show(&view(3), false);
+        assert_eq!(playback.playhead.step, 3.0);
     }
 }

@@ -1,7 +1,7 @@
 //! The open lesson and the position in it.
 
 use crate::platform::browser;
-use bivalent_wire::{IdentityRc, Lesson};
+use bivalent_wire::{IdentityRc, Lesson, LessonSection};
 use std::collections::BTreeMap;
 
 /// The state of the open lesson.
@@ -20,6 +20,11 @@ impl OpenLesson {
     /// Creates the state of a lesson that is not loaded yet.
     pub fn new(id: String, beat: usize) -> Self {
         Self { id, beat, lesson: None, answers: BTreeMap::new() }
+    }
+
+    /// Returns the current section, once the lesson is loaded.
+    pub fn section(&self) -> Option<&LessonSection> {
+        self.lesson.as_ref()?.beats.get(self.beat)
     }
 
     /// Returns the index of the option chosen for the current lesson section's question.

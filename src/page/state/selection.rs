@@ -1,6 +1,6 @@
 //! The selection, the hovered step and the highlighted property.
 
-use bivalent_draw::Selection;
+use bivalent_draw::{Point, Selection};
 
 /// A highlighted property, with the steps that prove its verdict. The highlight persists while the
 /// user moves through the run.
@@ -20,6 +20,8 @@ pub struct SelectionState {
     pub selected: Option<Selection>,
     /// True if the menu of the selected item is open.
     pub is_menu_open: bool,
+    /// The point of the window at which the menu was opened, unless that is in the network view.
+    pub menu_anchor: Option<Point>,
     /// The step that is hovered or focused.
     pub hovered_step: Option<u32>,
     /// The property whose supporting events are highlighted.
@@ -28,8 +30,12 @@ pub struct SelectionState {
 
 /// A change of the [`SelectionState`].
 pub enum SelectionAction {
-    /// Selects an item and opens its menu.
+    /// Selects an item and opens its menu in the network view.
     Select(Selection),
+    /// Selects an item and opens its menu at a point of the window.
+    SelectAt(Selection, Point),
+    /// Selects another item, whose menu takes the place of the open one.
+    Switch(Selection),
     /// Selects an item without opening its menu.
     Inspect(Selection),
     CloseMenu,
@@ -46,7 +52,9 @@ pub enum SelectionAction {
 impl SelectionState {
     pub(super) fn apply(&mut self, action: SelectionAction) {
         match action {
-            SelectionAction::Select(thing) => self.select(thing),
+            SelectionAction::Select(thing) => self.select(thing, None),
+            SelectionAction::SelectAt(thing, at) => self.select(thing, Some(at)),
+            SelectionAction::Switch(thing) => self.select(thing, self.menu_anchor),
             SelectionAction::Inspect(thing) => {
                 (self.selected, self.is_menu_open) = (Some(thing), false)
             }
@@ -58,7 +66,12 @@ impl SelectionState {
         }
     }
 
-    fn select(&mut self, thing: Selection) {
+    pub fn is_menu_in_network(&self) -> bool {
+        self.is_menu_open && self.menu_anchor.is_none()
+    }
+
+    fn select(&mut self, thing: Selection, anchor: Option<Point>) {
+        self.menu_anchor = anchor;
         self.is_menu_open = thing.has_menu();
         self.selected = Some(thing);
     }

@@ -1,26 +1,30 @@
 //! Tests playback timing against the real worker, with a frame every 16 ms.
 
 use crate::state::pacing::{NORMAL_SPEED_INDEX, PLAYBACK_SPEEDS, PacingDecision, Playback};
+use bivalent_draw::stage::{PreviousFrame, StageLayout, StageViewport};
 use bivalent_playground as session;
 use bivalent_playground::worker::Worker;
 use bivalent_wire::words::Language;
-use bivalent_wire::{Answer, Command, NextStep, Request, RunView, StopCondition};
+use bivalent_wire::{Answer, Command, IdentityRc, NextStep, Request, RunView, StopCondition};
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
+use std::rc::Rc;
 
 /// Time between two frames, in milliseconds.
 const FRAME_MS: u32 = 16;
 
-/// The maximum playback time in milliseconds, since some runs never end.
-const MAX_PLAY_MS: u32 = 60_000;
+/// The maximum number of steps that are played, since some runs never end.
+const MAX_STEPS: u32 = 100;
 
 /// The result of playing a run.
 struct PlayedRun {
-    /// The steps that were played, and how long each was shown, in milliseconds.
-    steps: Vec<(NextStep, u32)>,
+    /// The steps that were played, how long each was shown in milliseconds, and whether it was on
+    /// the clock.
+    steps: Vec<(NextStep, u32, bool)>,
     /// True if playback stopped because a property was violated.
     violated: bool,
-    last: RunView,
+    last: IdentityRc<RunView>,
 }
 
 fn ask(worker: &mut Worker, command: Command) -> Answer {
@@ -38,31 +42,42 @@ fn open(worker: &mut Worker, link: &str) -> RunView {
     }
 }
 
-/// Plays the scenario URL `link` as the page does, until playback stops or the time limit is
+/// Plays the scenario URL `link` as the page does, until playback stops or the step limit is
 /// reached.
 fn play(link: &str, speed: usize) -> PlayedRun {
+    watch(link, speed, &mut |_, _| {})
+}
+
+/// Plays a run and calls `on_frame` in every frame. The worker's answers take one frame.
+fn watch(
+    link: &str,
+    speed: usize,
+    on_frame: &mut dyn FnMut(&IdentityRc<RunView>, &Playback),
+) -> PlayedRun {
     let mut worker = Worker::default();
     let mut playback = Playback::default();
-    let mut last = open(&mut worker, link);
+    let mut last = IdentityRc::new(open(&mut worker, link));
+    let end = last.step + MAX_STEPS;
     let mut steps = Vec::new();
     let mut shown = 0;
-    playback.sync_to_step(last.step);
+    playback.show(&last, false);
     playback.start(None);
-    // The slow speed takes twice as long for the same steps.
-    let limit = if speed < NORMAL_SPEED_INDEX { 2 * MAX_PLAY_MS } else { MAX_PLAY_MS };
-    for now in (0..limit).step_by(FRAME_MS as usize) {
+    for now in (0..).step_by(FRAME_MS as usize) {
         let wish = playback.tick(f64::from(now), &last, speed, false);
+        on_frame(&last, &playback);
         match wish {
-            PacingDecision::Wait => {}
+            _ if last.step >= end => break,
+            PacingDecision::Wait => assert!(now - shown < 5000, "{link} hangs at {}", last.step),
             PacingDecision::Stop => break,
             PacingDecision::Steps(count) => {
                 let command = Command::Until { until: StopCondition::Violation, steps: count };
                 let Answer::Ran { view, met } = ask(&mut worker, command) else {
                     panic!("{link}: no run");
                 };
-                steps.extend(last.coming.map(|coming| (coming, now - shown)));
-                (last, shown) = (*view, now);
-                playback.sync_to_step(last.step);
+                let on_clock = playback.animation_state(true).on_clock;
+                steps.extend(last.coming.clone().map(|coming| (coming, now - shown, on_clock)));
+                (last, shown) = (IdentityRc::new(*view), now);
+                playback.show(&last, true);
                 if met {
                     return PlayedRun { steps, violated: true, last };
                 }
@@ -70,6 +85,58 @@ fn play(link: &str, speed: usize) -> PlayedRun {
         }
     }
     PlayedRun { steps, violated: false, last }
+}
+
+/// Returns the fraction of their frames on screen in which the messages of a run stand still.
+/// Checks that no two labels overlap in any frame.
+fn still_fraction(link: &str) -> f64 {
+    let mut drawn = PreviousFrame::default();
+    let mut places = BTreeMap::new();
+    let (mut still, mut all) = (0, 0);
+    watch(link, NORMAL_SPEED_INDEX, &mut |view, playback| {
+        let playhead = playback.playhead;
+        let picture = drawn.layout.clone().filter(|it| it.view == *view).unwrap_or_else(|| {
+            let frame = StageViewport::new((600.0, 560.0), &view.processes);
+            let motion = Some(playback.animation_state(true));
+            Rc::new(StageLayout::new(view, frame, Language::English, &[], None, motion, &drawn))
+        });
+        let positions = picture.message_positions(playhead);
+        for (message, at) in view.messages.iter().zip(&positions) {
+            still += u32::from(places.insert(message.id.clone(), *at) == Some(*at));
+            all += 1;
+        }
+        let labels = picture.shown_labels(&positions, playhead);
+        for (nth, label) in labels.iter().enumerate() {
+            let overlaps = labels[..nth].iter().any(|other| other.intersects(label));
+            assert!(!overlaps, "{link}, step {}", view.step);
+        }
+        drawn = PreviousFrame { layout: Some(picture), playhead, positions };
+    });
+    assert!(all > 500, "{link}: {all} frames");
+    f64::from(still) / f64::from(all)
+}
+
+#[test]
+fn messages_of_timed_runs_rarely_stand_still() {
+    for link in ["#v1/raft?at=60", "#v1/paxos", "#v1/pbft", "#v1/pbft?jitter=0", "#v1/ben-or"] {
+        let fraction = still_fraction(link);
+        assert!(fraction < 0.1, "{link}: {fraction}");
+    }
+}
+
+#[test]
+fn asynchronous_runs_take_one_event_at_a_time() {
+    let seen = play("#v1/paxos?schedule=async", NORMAL_SPEED_INDEX);
+    assert_eq!(seen.steps.len() as u32, seen.last.step);
+    assert!(seen.steps.iter().all(|(_, _, on_clock)| !on_clock));
+}
+
+#[test]
+fn typical_link_takes_about_1200_ms() {
+    let seen = play("#v1/paxos?n=3&proposers=1", NORMAL_SPEED_INDEX);
+    let took: u32 = seen.steps.iter().filter(|it| it.2).map(|it| it.1).sum();
+    // Prepare, promise, accept, accepted and the decision.
+    assert!((4 * 1000..=5 * 1600).contains(&took), "{took} ms");
 }
 
 /// Returns the URLs of all built-in scenarios, each at step 0.
@@ -105,15 +172,19 @@ fn significant_events_are_shown_long_enough() {
     assert!(links.len() > 100, "{} links", links.len());
     for link in links {
         let seen = play(&link, NORMAL_SPEED_INDEX);
-        for (step, (coming, shown)) in seen.steps.iter().enumerate() {
+        for (step, (coming, shown, on_clock)) in seen.steps.iter().enumerate() {
             let expected = match (coming.violates, coming.matters) {
+                _ if *on_clock => 0..=2100,
                 (true, _) => 1400..=1600,
                 (_, true) => 400..=700,
                 _ => 0..=250,
             };
             assert!(expected.contains(shown), "{link}, played step {step}: {shown} ms, {coming:?}");
         }
-        assert!(seen.violated || seen.last.quiescent || seen.steps.len() > 80, "{link} stopped");
+        assert!(
+            seen.violated || seen.last.quiescent || seen.last.step >= MAX_STEPS,
+            "{link} stopped"
+        );
     }
 }
 
@@ -143,6 +214,6 @@ fn default_run_with_held_message_reaches_violation_in_3_to_20_seconds() {
         .act(&format!("hold.{}", message.expect("one is under way").id))
         .expect("it can be held");
     let seen = play(&session.view(Language::English).link, NORMAL_SPEED_INDEX);
-    let took: u32 = seen.steps.iter().map(|(_, shown)| shown).sum();
+    let took: u32 = seen.steps.iter().map(|(_, shown, _)| shown).sum();
     assert!(seen.violated && (3_000..20_000).contains(&took), "{took} ms");
 }

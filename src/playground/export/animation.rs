@@ -1,9 +1,9 @@
 //! Joins the frames of a figure into one SVG that CSS animates, so that it also plays in `<img>`.
 //!
 //! An element is stored once for all consecutive frames that contain it, on a line that starts with
-//! `<g class="fFIRST-END"`. The root's `data-durations` lists the frames' durations.
-//! `bivalent_raster` reads both to make a GIF. Without CSS, or if the reader prefers reduced motion,
-//! the file shows the poster frame.
+//! `<g class="fFIRST-END"`. The root's `data-durations` lists the frames' durations, and its
+//! `data-stops` the frames at which a caption appears. `bivalent_raster` reads all three to make a
+//! GIF. Without CSS, or if the reader prefers reduced motion, the file shows the poster frame.
 
 use super::{ExportError, Film};
 use bivalent_wire::words::Language;
@@ -23,7 +23,7 @@ pub fn export_animation(
     language: Language,
 ) -> Result<ExportedFile, ExportError> {
     let film = Film::record(link, language)?;
-    let mut animation = Animation::default();
+    let mut animation = Animation { stops: film.stops().collect(), ..Animation::default() };
     for index in 0..film.frame_count() {
         let frame = film.frame(index, theme);
         animation.add_frame(&frame.svg, frame.duration);
@@ -59,6 +59,8 @@ struct Animation {
     latest: Vec<usize>,
     /// The duration of each frame, in milliseconds.
     durations: Vec<u32>,
+    /// The frames at which a caption appears.
+    stops: Vec<usize>,
     bytes: usize,
 }
 
@@ -140,8 +142,13 @@ impl Animation {
         let root = self.root.trim_end_matches('>');
         let durations: Vec<String> = self.durations.iter().map(u32::to_string).collect();
         let durations = durations.join(" ");
+        let stops: Vec<String> = self.stops.iter().map(usize::to_string).collect();
+        let stops = match stops.join(" ") {
+            stops if stops.is_empty() => stops,
+            stops => format!(" data-stops=\"{stops}\""),
+        };
         format!(
-            "{root} data-durations=\"{durations}\">\n\
+            "{root} data-durations=\"{durations}\"{stops}>\n\
              <style>@media not (prefers-reduced-motion:reduce){{\
              :where(g[class]){{animation:{total}ms step-end infinite}}{style}}}</style>\n\
              {body}</svg>\n"

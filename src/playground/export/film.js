@@ -1,5 +1,5 @@
 // @ts-check
-// Draws the frames that film.rs recorded. Both players start with this script.
+// Draws the frames that film.rs recorded. The player starts with this script.
 "use strict";
 
 /**

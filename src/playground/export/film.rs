@@ -4,7 +4,7 @@
 //! stores only what changed, and equal elements are stored once.
 
 use bivalent_draw::stage::{
-    PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport, SvgElement,
+    Playhead, PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport, SvgElement,
     draw_bare_message, draw_links, draw_message, draw_process, draw_token_legend, draw_tracks,
     hatch_pattern, is_process_unchanged,
 };
@@ -59,13 +59,7 @@ pub struct StageRecorder {
 }
 
 impl StageRecorder {
-    /// Creates a recorder whose canvas starts phone-sized and grows with the number of `processes`.
-    pub fn new(processes: usize, language: Language) -> Self {
-        let processes = processes as u32;
-        Self::with_size((350 + 22 * processes, 380 + 16 * processes), language)
-    }
-
-    pub fn with_size(size: (u32, u32), language: Language) -> Self {
+    pub fn new(size: (u32, u32), language: Language) -> Self {
         Self {
             language,
             size,
@@ -77,17 +71,14 @@ impl StageRecorder {
         }
     }
 
-    pub fn size(&self) -> (u32, u32) {
-        self.size
-    }
-
     /// Records the next step and returns its changes. `process` is where the step occurred, if
     /// anywhere.
     pub fn record(&mut self, view: RunView, process: Option<u32>) -> StageDelta {
         let size = (f64::from(self.size.0), f64::from(self.size.1));
         let frame = StageViewport::new(size, &view.processes);
-        let playhead = f64::from(view.step);
-        let motion = StageMotion { playhead, playing: true, flows: false };
+        let [start, end] = [0.0, 1.0].map(|fraction| Playhead::within(&view, fraction));
+        // Every step of a figure must be readable as a still picture, which the clock's are not.
+        let motion = StageMotion { playhead: start, playing: true, on_clock: false };
         let view = IdentityRc::new(view);
         let picture = Rc::new(StageLayout::new(
             &view,
@@ -102,14 +93,10 @@ impl StageRecorder {
             picture,
             marks: StageHighlights { hovered: process, ..StageHighlights::default() },
         };
-        let moves = self.moves(&shot.picture, playhead);
+        let moves = self.moves(&shot.picture, [start, end]);
         let cut = StageDelta { parts: self.changed_parts(&shot), moves };
-        let positions = shot.picture.message_positions(playhead + 1.0);
-        self.drawn = PreviousFrame {
-            layout: Some(shot.picture.clone()),
-            playhead: playhead + 1.0,
-            positions,
-        };
+        let positions = shot.picture.message_positions(end);
+        self.drawn = PreviousFrame { layout: Some(shot.picture.clone()), playhead: end, positions };
         self.before = Some(shot);
         cut
     }
@@ -122,8 +109,8 @@ impl StageRecorder {
         nodes.into_iter().map(|(_, node)| node).collect()
     }
 
-    fn moves(&mut self, picture: &StageLayout, playhead: f64) -> Vec<(String, [i64; 4])> {
-        let [starts, ends] = [playhead, playhead + 1.0].map(|at| picture.message_positions(at));
+    fn moves(&mut self, picture: &StageLayout, span: [Playhead; 2]) -> Vec<(String, [i64; 4])> {
+        let [starts, ends] = span.map(|at| picture.message_positions(at));
         let before = std::mem::take(&mut self.positions);
         let mut moves = Vec::new();
         for (message, (start, end)) in
@@ -185,6 +172,12 @@ impl StageRecorder {
         }
         let whole = |one| draw_message(scene, one, (0.0, 0.0), false);
         shown.map(|(_, one)| (id(one.message_index), whole(one))).collect()
+    }
+
+    /// Interns a group of elements that are interned already, and returns its index.
+    pub fn intern_group(&mut self, children: Vec<usize>) -> usize {
+        let next = self.nodes.len();
+        *self.nodes.entry(("g", Vec::new(), String::new(), children)).or_insert(next)
     }
 
     /// Interns an element and returns its index.

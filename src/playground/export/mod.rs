@@ -1,8 +1,8 @@
 //! Exports a run as a file.
 //!
 //! Every format depends only on the run's scenario link, the language and the drawing options, so
-//! the page and the CLI write the same bytes. `text` and `sequence` list the events, `player`
-//! builds a self-contained HTML page with the network animation from `film`, and `picture` draws an
+//! the page and the CLI write the same bytes. `text` and `sequence` list the events, `figure`
+//! builds self-contained HTML pages with the network animation from `film`, and `picture` draws an
 //! SVG. JSON is written by `session`, which also reads it.
 //!
 //! The rasterizer for PNG, with its font, is the crate in `raster/`. It is larger than everything
@@ -13,7 +13,6 @@ mod animation;
 mod figure;
 mod film;
 mod picture;
-mod player;
 mod sequence;
 mod text;
 
@@ -135,7 +134,7 @@ pub fn export(
         ExportFormat::Plantuml => {
             FileContent::Text(sequence::render_plantuml(&RunReport::of(session, language)))
         }
-        ExportFormat::Html => FileContent::Text(player::render_html(session, figure, language)),
+        ExportFormat::Html => FileContent::Text(figure::render_report(session, figure, language)),
         ExportFormat::AnimatedSvg => {
             return export_animation(&session.link().write(), figure.shade, language);
         }

@@ -130,6 +130,7 @@ fn event_items(report: &RunReport, event: &EventView) -> Vec<DiagramItem> {
     parts.extend(lost);
     let note = |text| DiagramItem::Note { at: event.process, text };
     if let (Some(value), true) = (event.decided, event.received.is_some()) {
+        let value = report.view.value_name(value);
         parts.push(note(say!(report.language, "{step}: decides {value}", "{step}：决定 {value}")));
     }
     if let (Some(why), true) = (&event.ignored, event.received.is_some()) {

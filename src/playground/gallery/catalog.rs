@@ -1,113 +1,23 @@
 //! Builds the catalog: the algorithms in their groups, each with its lessons, bugs and exercises.
 
+use super::algorithms::algorithms;
 use super::glossary::GlossaryEntry;
 use super::library::EXAMPLE_PROGRAMS;
 use crate::Document;
 use crate::exercises::exercises;
 use bivalent_draw::stage::sentence_case;
+use bivalent_protocols::content::{AlgorithmContent, Exercise};
 use bivalent_wire::catalog::{Algorithm, Bug, Catalog, compact};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::overlay::OverlayAnswer;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
-    Answer, ExerciseList, Gallery, LessonEntry, ParameterView, ScenarioView, VerdictStatus, phrase,
+    Answer, ExerciseList, FLP_LESSON, FLP_LINK, FLP_NAME, FLP_TITLE, Gallery, LessonEntry,
+    ParameterView, ScenarioView, VerdictStatus,
 };
 
-struct Listing {
-    name: &'static str,
-    /// Other names that an address may use, separated by spaces.
-    aliases: &'static str,
-    /// Lessons, most relevant first, separated by spaces.
-    lessons: &'static str,
-}
-
-const fn listing(name: &'static str, aliases: &'static str, lessons: &'static str) -> Listing {
-    Listing { name, aliases, lessons }
-}
-
-const GROUPS: [(Phrase, &[Listing]); 7] = [
-    (
-        phrase!("Consensus", "共识"),
-        &[
-            listing("attempts", "consensus naive", "consensus"),
-            listing("paxos", "synod", "paxos failures adversary"),
-            listing("multi-paxos", "", "paxos log"),
-            listing("raft", "", "log"),
-            listing("ben-or", "", "adversary"),
-            listing("chandra-toueg", "failure-detector", "adversary"),
-            listing("dls", "partial-synchrony", "adversary"),
-            listing("initially-dead", "flp", "adversary"),
-            listing("ring", "chang-roberts leader-election", ""),
-        ],
-    ),
-    (
-        phrase!("Replication", "复制"),
-        &[
-            listing("commit", "2pc", "adversary consensus"),
-            listing("primary-backup", "", "registers"),
-            listing("register", "abd", "registers"),
-            listing("total-order", "atomic-broadcast", "mutex time"),
-        ],
-    ),
-    (
-        phrase!("Faults", "故障"),
-        &[
-            listing("pbft", "bft byzantine", "liars failures"),
-            listing("memory", "ecc", "faults failures"),
-        ],
-    ),
-    (
-        phrase!("Consistency", "一致性模型"),
-        &[listing("history", "linearizability sequential-consistency", "registers")],
-    ),
-    (
-        phrase!("Time and order", "时间与顺序"),
-        &[
-            listing("lamport", "clocks lamport-clocks vector-clocks", "clocks snapshot"),
-            listing("physical-clocks", "clock-synchronization", "time"),
-            listing("mutex", "", "mutex"),
-            listing("diagram", "", "clocks snapshot"),
-        ],
-    ),
-    (
-        phrase!("Overlays (DHTs)", "覆盖网络（DHT）"),
-        &[
-            listing("chord", "dht", "dht keys"),
-            listing("pastry", "", "dht keys"),
-            listing("kademlia", "", "dht keys"),
-            listing("one-hop", "", "dht keys"),
-        ],
-    ),
-    (phrase!("", ""), &[listing("own", "python", "own snapshot")]),
-];
-
-/// Algorithms whose page does not open with their first scenario.
-const OPENING_LINKS: [(&str, &str); 2] = [
-    // A leader has been elected and has committed two entries.
-    ("raft", "#v1/raft?at=40"),
-    // The first scenario is the home page's puzzle.
-    ("attempts", "#v1/attempts?name=appointed"),
-];
-
-/// Titles for algorithms whose own title does not say what people look for.
-const TITLES: [(&str, Phrase); 3] = [
-    ("history", phrase!("Linearizability and weaker models", "线性一致性及更弱的模型")),
-    ("initially-dead", phrase!("Initially dead processes (FLP)", "从未启动的进程（FLP）")),
-    ("lamport", phrase!("Lamport and vector clocks", "Lamport 时钟与向量时钟")),
-];
-
-/// Exercises about an algorithm that run on another protocol: (exercise, algorithm).
-const RELATED_EXERCISES: [(&str, &str); 9] = [
-    ("write-the-acceptor", "paxos"),
-    ("one-leader-a-term", "raft"),
-    ("follow-the-message", "lamport"),
-    ("money-from-nowhere", "lamport"),
-    ("same-order-for-everybody", "total-order"),
-    ("all-have-to-agree", "commit"),
-    ("silence-after-yes", "commit"),
-    ("new-coordinator", "commit"),
-    ("outvoted", "commit"),
-];
+/// The groups of `groups.toml`: (name, title).
+const GROUPS: &[(&str, Phrase)] = include!(concat!(env!("OUT_DIR"), "/catalog_groups.rs"));
 
 /// Returns the catalog in `language`, which must be the language of `gallery` and `lessons`.
 pub fn catalog(
@@ -119,45 +29,70 @@ pub fn catalog(
     let exercises = exercises(language);
     let english = super::gallery(Language::English);
     let mut algorithms = Vec::new();
-    for (group, listings) in GROUPS {
-        for Listing { name, aliases, lessons } in listings {
-            let Some(protocol) = gallery.all().find(|it| it.name == *name) else { continue };
-            let title = english.all().find(|it| it.name == *name).map(|it| it.title.as_str());
-            let aliases = aliases.split_whitespace().chain([*name]).chain(title);
-            let special = TITLES.iter().find(|it| it.0 == *name).map(|it| it.1.say(language));
+    for (group, group_title) in GROUPS {
+        for (name, AlgorithmContent { listing, exercises: own, .. }) in members(group) {
+            let Some(protocol) = gallery.all().find(|it| it.name == name) else { continue };
+            let title = english.all().find(|it| it.name == name).map(|it| it.title.as_str());
+            let aliases = listing.aliases.iter().copied().chain([name]).chain(title);
+            let special = listing.title.map(|title| title.say(language));
             let scenarios = gallery.scenarios(name);
+            let first = scenarios.first().map(|scenario| scenario.link.as_str());
             // The two links differ for an overlay: a small run and a large network.
             let mut links = vec![super::plain_link(name), format!("#v1/{name}")];
             links.dedup();
             algorithms.push(Algorithm {
                 name: protocol.name.clone(),
                 title: special.unwrap_or(&protocol.title).to_owned(),
-                group: group.say(language).to_owned(),
+                group: group_title.say(language).to_owned(),
                 aliases: aliases.map(compact).collect(),
-                link: opening_link(name, &scenarios),
-                lessons: lessons.split_whitespace().map(str::to_owned).collect(),
+                link: listing.opens.or(first).unwrap_or_default().to_owned(),
+                lessons: listing.lessons.iter().map(|&id| id.to_owned()).collect(),
                 bugs: links.iter().flat_map(|link| bugs(link, &scenarios, language)).collect(),
-                exercises: exercise_names(name, &exercises),
+                exercises: exercise_names(name, own, &exercises),
             });
         }
     }
+    insert_flp(&mut algorithms, language);
     algorithms.extend(EXAMPLE_PROGRAMS.iter().map(|example| example.algorithm(language)));
     let marked = glossary.iter().filter(|entry| entry.is_marked);
     let terms = marked.map(|entry| entry.term(language)).collect();
     Catalog { algorithms, lessons, terms, lacks_examples: false }
 }
 
-fn opening_link(algorithm: &str, scenarios: &[&ScenarioView]) -> String {
-    let special = OPENING_LINKS.iter().find(|(name, _)| *name == algorithm);
-    let first = scenarios.first().map(|scenario| scenario.link.as_str());
-    special.map(|(_, link)| *link).or(first).unwrap_or_default().to_owned()
+/// The first four moves of the game, after which there is a way into each lane of the graph.
+const FLP_OPENING: &str = ";next.0-3;next.0-2;next.2-1;next.0-5;next.0-8;next.0-6;next.1-3;next.0-7\
+    ;next.2-2;next.1-6;next.1-8&at=17";
+
+/// Adds the page of the FLP result, after the protocol that the user plays against there.
+fn insert_flp(algorithms: &mut Vec<Algorithm>, language: Language) {
+    let opponent = LinkFragment::read(FLP_LINK).map(|link| link.name().to_owned());
+    let is_opponent = |it: &Algorithm| opponent.as_ref().is_ok_and(|name| *name == it.name);
+    let Some(index) = algorithms.iter().position(is_opponent) else { return };
+    let page = Algorithm {
+        name: FLP_NAME.to_owned(),
+        title: FLP_TITLE.say(language).to_owned(),
+        group: algorithms[index].group.clone(),
+        aliases: vec![FLP_NAME.to_owned(), compact(FLP_TITLE.en)],
+        link: FLP_LINK.replace("&at=6", FLP_OPENING),
+        lessons: vec![FLP_LESSON.to_owned()],
+        ..Algorithm::default()
+    };
+    algorithms.insert(index + 1, page);
 }
 
-fn exercise_names(algorithm: &str, exercises: &ExerciseList) -> Vec<String> {
+/// Returns the algorithms of a group, in order.
+fn members(group: &str) -> Vec<(&'static str, &'static AlgorithmContent)> {
+    let mut members: Vec<_> = algorithms().filter(|(_, it)| it.listing.group == group).collect();
+    members.sort_by_key(|(_, it)| it.listing.position);
+    members
+}
+
+/// Returns the names of an algorithm's `own` exercises and of the others that run on it.
+fn exercise_names(algorithm: &str, own: &[Exercise], exercises: &ExerciseList) -> Vec<String> {
     let all = exercises.topics.iter().flat_map(|topic| &topic.exercises);
     all.filter(|exercise| {
         LinkFragment::read(&exercise.link).is_ok_and(|link| link.name() == algorithm)
-            || RELATED_EXERCISES.contains(&(exercise.name.as_str(), algorithm))
+            || own.iter().any(|it| it.name == exercise.name)
     })
     .map(|exercise| exercise.name.clone())
     .collect()
@@ -216,6 +151,26 @@ mod tests {
     }
 
     #[test]
+    fn entries_name_groups_lessons_and_links_that_exist() {
+        let lessons = lesson_ids();
+        for (_, AlgorithmContent { folder, listing, .. }) in algorithms() {
+            let (file, group) = (format!("{folder}/catalog.toml"), listing.group);
+            assert!(GROUPS.iter().any(|it| it.0 == group), "{file}: there is no group `{group}`");
+            for id in listing.lessons {
+                assert!(lessons.iter().any(|it| it == id), "{file}: there is no lesson `{id}`");
+            }
+            if let Some(Err(error)) = listing.opens.map(Document::open) {
+                panic!("{file}: `opens`: {error}");
+            }
+        }
+        for example in EXAMPLE_PROGRAMS {
+            for id in example.algorithm(Language::English).lessons {
+                assert!(lessons.contains(&id), "programs.toml: there is no lesson `{id}`");
+            }
+        }
+    }
+
+    #[test]
     fn every_protocol_lesson_bug_and_exercise_is_on_an_algorithm_page() {
         let (gallery, catalog) = english();
         for protocol in gallery.all() {
@@ -235,7 +190,6 @@ mod tests {
                 catalog.algorithms.iter().any(|it| it.exercises.contains(&exercise.name));
             assert!(is_listed, "{}", exercise.name);
         }
-        assert!(RELATED_EXERCISES.iter().all(|(name, _)| exercises.named(name).is_some()));
     }
 
     #[test]
@@ -247,7 +201,8 @@ mod tests {
             ("2PC", "commit", "adversary"),
             ("two-phase-commit", "commit", "adversary"),
             ("multipaxos", "multi-paxos", "paxos"),
-            ("flp", "initially-dead", "adversary"),
+            ("FLP", "flp", "adversary"),
+            ("initially-dead", "initially-dead", "adversary"),
             ("linearizability", "history", "registers"),
             ("clocks", "lamport", "clocks"),
         ] {

@@ -5,11 +5,13 @@ use super::library::EXAMPLE_PROGRAMS;
 use crate::exercises::exercises;
 use bivalent_wire::catalog::{Algorithm, Catalog, EntryKind, SearchEntry, SearchIndex, normalize};
 use bivalent_wire::words::Language;
-use bivalent_wire::{Gallery, SearchTopic};
+use bivalent_wire::{Gallery, Lesson, LessonSection, Prediction, SearchTopic};
 
-/// Returns the English and the Chinese index, given the galleries and catalogs in that order.
+/// Returns the English and the Chinese index, given the galleries, catalogs and lessons in that
+/// order.
 pub fn search_indexes(
     sources: &[(Gallery, Catalog); 2],
+    lessons: &[[&Lesson; 2]],
     glossary: &[GlossaryEntry],
 ) -> [SearchIndex; 2] {
     let [mut english, mut chinese] =
@@ -21,7 +23,39 @@ pub fn search_indexes(
         chinese.names.clone_from(&english.names);
         chinese.text.clone_from(&english.text);
     }
+    for [one, other] in lessons {
+        english.entries.extend(part_entries(one, other));
+        chinese.entries.extend(part_entries(other, one));
+    }
     [english, chinese]
+}
+
+/// Returns the entries of a lesson's parts. Of the `translation` they have only the titles, because
+/// the lessons are most of the index.
+fn part_entries(lesson: &Lesson, translation: &Lesson) -> Vec<SearchEntry> {
+    let part = |(index, (part, translated)): (usize, (&LessonSection, &LessonSection))| {
+        let target = format!("{}/{index}", lesson.id);
+        let mut entry = entry(EntryKind::LessonPart, &target, &part.title, &lesson.title, "");
+        entry.names += &format!("|{}", normalize(&translated.title));
+        let mut texts = vec![&part.text];
+        if let Some(Prediction { question, options }) = &part.prediction {
+            texts.push(question);
+            texts.extend(options.iter().flat_map(|option| [&option.text, &option.reveal]));
+        }
+        texts
+            .extend(part.then.iter().chain(&part.yours).chain(part.task.iter().map(|it| &it.text)));
+        entry
+            .text
+            .extend(texts.into_iter().map(|html| format!(" {}", normalize(&plain_text(html)))));
+        entry
+    };
+    lesson.beats.iter().zip(&translation.beats).enumerate().map(part).collect()
+}
+
+/// Removes the tags of generated HTML, in which `<` always starts one.
+fn plain_text(html: &str) -> String {
+    let pieces = html.split('<').map(|piece| piece.split_once('>').map_or(piece, |it| it.1));
+    pieces.collect()
 }
 
 /// Returns an index with the texts of one language. The order of its entries is the same in both.
@@ -32,7 +66,7 @@ fn index(
     language: Language,
 ) -> SearchIndex {
     let mut entries = protocol_entries(gallery, catalog);
-    for example in &EXAMPLE_PROGRAMS {
+    for example in EXAMPLE_PROGRAMS {
         let Algorithm { name, title, group, link, .. } = example.algorithm(language);
         // The algorithm's entry replaces the scenario that opens the same link.
         entries.retain(|entry| entry.target != link);
@@ -41,6 +75,12 @@ fn index(
         own.names.extend(
             example.aliases().chain([example.name]).map(|it| format!("|{}", normalize(it))),
         );
+        entries.push(own);
+    }
+    if let Some(page) = catalog.algorithm(bivalent_wire::FLP_NAME) {
+        let lesson = catalog.lesson(&page.name).map_or("", |it| &it.about);
+        let mut own = entry(EntryKind::Algorithm, &page.name, &page.title, &page.group, lesson);
+        own.names += &format!("|{}", join(&page.aliases));
         entries.push(own);
     }
     for term in glossary.iter().map(|entry| entry.term(language)) {

@@ -1,6 +1,8 @@
 //! The gallery: the list of all protocols and overlay networks with their example scenarios.
 
 #[cfg(feature = "cli")]
+pub(crate) mod algorithms;
+#[cfg(feature = "cli")]
 mod catalog;
 mod failures;
 #[cfg(feature = "cli")]
@@ -133,23 +135,6 @@ mod tests {
     use super::*;
     use crate::Document;
     use std::path::Path;
-
-    #[test]
-    fn side_by_side_scenarios_refer_to_each_other() {
-        let scenarios = |name| AnyProtocol::from_name(name).expect("it is there").scenarios();
-        let mut tried = 0;
-        for ProtocolInfo { name, .. } in AnyProtocol::ALL.iter().map(Protocol::info) {
-            for one in scenarios(name) {
-                let Some((protocol, other)) = one.counterpart else { continue };
-                let other = scenarios(protocol).into_iter().find(|it| it.name == other);
-                let other = other.expect("it is there");
-                assert_eq!(other.counterpart, Some((*name, one.name)));
-                assert_eq!(other.scenes.len(), one.scenes.len());
-                tried += 1;
-            }
-        }
-        assert!(tried >= 2, "figure 8");
-    }
 
     #[test]
     fn small_and_large_scenarios_of_an_overlay_have_different_names() {

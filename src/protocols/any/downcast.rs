@@ -1,8 +1,8 @@
 //! Adapters that run a protocol's typed monitors on a type-erased run.
 
-use crate::{AnyMessage, AnyOutput, AnyProcess, AnyStable, AnyTimer};
+use crate::{AnyInput, AnyMessage, AnyOutput, AnyProcess, AnyStable, AnyTimer};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictClaim, VerdictStatus};
-use bivalent_engine::run::{Trace, Transfer};
+use bivalent_engine::run::{Step, Trace, Transfer, Trigger};
 use bivalent_engine::sim::{
     Envelope, GlobalState, LocalState, MessageId, Process, ProcessId, ProcessSet, SimEnvironment,
 };
@@ -18,7 +18,9 @@ pub trait Downcast<P: Process> {
     fn stable(it: &AnyStable) -> &P::Stable;
     fn message(it: &AnyMessage) -> &P::Message;
     fn output(it: &AnyOutput) -> &P::Output;
-    fn timer(it: P::Timer) -> AnyTimer;
+    fn input(it: &AnyInput) -> &P::Input;
+    fn timer(it: AnyTimer) -> P::Timer;
+    fn erase_timer(it: P::Timer) -> AnyTimer;
 }
 
 fn downcast_state<P: Process>(state: LocalState<'_, AnyProcess>) -> LocalState<'_, P>
@@ -57,6 +59,36 @@ where
     }
 }
 
+/// Converts a step of a type-erased run to the types of process `P`.
+pub fn downcast_step<'a, P: Process>(step: &Step<'a, AnyProcess>) -> Step<'a, P>
+where
+    AnyProcess: Downcast<P>,
+{
+    let trigger = match step.trigger {
+        Trigger::Start => Trigger::Start,
+        Trigger::Message(from, message) => Trigger::Message(from, AnyProcess::message(message)),
+        Trigger::Timer(timer) => Trigger::Timer(<AnyProcess as Downcast<P>>::timer(timer)),
+        Trigger::Input(input) => Trigger::Input(<AnyProcess as Downcast<P>>::input(input)),
+        Trigger::Choice(option) => Trigger::Choice(option),
+        Trigger::Crash => Trigger::Crash,
+        Trigger::Restart => Trigger::Restart,
+    };
+    let outputs = step.outputs.iter().map(|it| AnyProcess::output(it)).collect();
+    let sent = step.sent.iter().map(|&(to, it)| (to, AnyProcess::message(it))).collect();
+    Step {
+        number: step.number,
+        process: step.process,
+        processes: step.processes,
+        trigger,
+        outputs,
+        sent,
+        change: step.change,
+        has_persisted: step.has_persisted,
+        is_ignored: step.is_ignored,
+        is_rejected: step.is_rejected,
+    }
+}
+
 /// A typed view of a type-erased global state.
 pub struct TypedState<'a>(pub &'a dyn GlobalState<AnyProcess>);
 
@@ -77,7 +109,7 @@ where
     }
 
     fn is_timer_set(&self, p: ProcessId, timer: P::Timer) -> bool {
-        self.0.is_timer_set(p, <AnyProcess as Downcast<P>>::timer(timer))
+        self.0.is_timer_set(p, <AnyProcess as Downcast<P>>::erase_timer(timer))
     }
 
     fn message(&self, key: u32) -> Option<Envelope<&P::Message>> {

@@ -9,7 +9,7 @@ mod downcast;
 mod process;
 mod protocol;
 
-pub(super) use downcast::{Downcast, ErasedMonitor, TypedState, downcast_trace};
+pub(super) use downcast::{Downcast, ErasedMonitor, TypedState, downcast_step, downcast_trace};
 pub(super) use process::{Inline, PROTOCOL_MISMATCH, define_any_process, erased_enum};
 pub(super) use protocol::define_any_protocol;
 

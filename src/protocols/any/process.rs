@@ -104,7 +104,13 @@ macro_rules! define_any_process {
                 fn output(it: &AnyOutput) -> &<<$module::$Protocol as Protocol>::Process as Process>::Output {
                     match it { AnyOutput::$Protocol(it) => it, _ => unreachable!("{PROTOCOL_MISMATCH}") }
                 }
-                fn timer(it: <<$module::$Protocol as Protocol>::Process as Process>::Timer) -> AnyTimer {
+                fn input(it: &AnyInput) -> &<<$module::$Protocol as Protocol>::Process as Process>::Input {
+                    match it { AnyInput::$Protocol(it) => it, _ => unreachable!("{PROTOCOL_MISMATCH}") }
+                }
+                fn timer(it: AnyTimer) -> <<$module::$Protocol as Protocol>::Process as Process>::Timer {
+                    match it { AnyTimer::$Protocol(it) => it, _ => unreachable!("{PROTOCOL_MISMATCH}") }
+                }
+                fn erase_timer(it: <<$module::$Protocol as Protocol>::Process as Process>::Timer) -> AnyTimer {
                     AnyTimer::$Protocol(it)
                 }
             }

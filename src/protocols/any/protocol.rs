@@ -9,6 +9,11 @@ macro_rules! define_any_protocol {
         impl AnyProtocol {
             /// All protocols, in the gallery's order.
             pub const ALL: &[Self] = &[$(Self::$Protocol,)*];
+
+            /// Returns the protocol's catalog entry and exercises.
+            pub fn content(self) -> &'static content::AlgorithmContent {
+                match self { $(Self::$Protocol => &content::$module::CONTENT,)* }
+            }
         }
 
         impl Protocol for AnyProtocol {
@@ -61,6 +66,10 @@ macro_rules! define_any_protocol {
                 match process { $(AnyProcess::$Protocol(it) => linked!($module, $module::$Protocol).logical_clock(&it.process),)* }
             }
 
+            fn standing(&self, process: &AnyProcess, p: ProcessId, n: u32) -> bivalent_engine::run::Standing {
+                match process { $(AnyProcess::$Protocol(it) => linked!($module, $module::$Protocol).standing(&it.process, p, n),)* }
+            }
+
             fn sends(&self, from: ProcessId, to: ProcessId, n: u32) -> bool {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).sends(from, to, n),)* }
             }
@@ -101,12 +110,48 @@ macro_rules! define_any_protocol {
                 }
             }
 
-            fn role(&self, process: &AnyProcess, p: ProcessId, n: u32, language: Language) -> Option<bivalent_wire::RoleView> {
-                match process { $(AnyProcess::$Protocol(it) => linked!($module, $module::$Protocol).role(&it.process, p, n, language),)* }
-            }
-
             fn message_label(&self, message: &AnyMessage, language: Language) -> bivalent_wire::MessageLabel {
                 match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).message_label(it, language),)* }
+            }
+
+            fn labels(&self, step: &Step<'_, AnyProcess>, language: Language) -> Vec<EventLabel> {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).labels(&downcast_step(step), language),)* }
+            }
+
+            fn labels_in_run<'a>(
+                &self,
+                step: &Step<'a, AnyProcess>,
+                earlier: impl Iterator<Item = Step<'a, AnyProcess>>,
+                all: &dyn GlobalState<AnyProcess>,
+                language: Language,
+            ) -> Vec<EventLabel> {
+                match self {
+                    $(Self::$Protocol => {
+                        let earlier = earlier.map(|it| downcast_step(&it));
+                        linked!($module, $module::$Protocol).labels_in_run(&downcast_step(step), earlier, &TypedState(all), language)
+                    })*
+                }
+            }
+
+            fn describe_step(&self, step: &Step<'_, AnyProcess>, language: Language) -> Option<String> {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).describe_step(&downcast_step(step), language),)* }
+            }
+
+            fn arrow_label(&self, message: &AnyMessage, language: Language) -> ArrowLabel {
+                match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).arrow_label(it, language),)* }
+            }
+
+            fn grid<'a>(
+                &self,
+                steps: impl FnOnce() -> Vec<Step<'a, AnyProcess>>,
+                all: &dyn GlobalState<AnyProcess>,
+                language: Language,
+            ) -> Option<GridView> {
+                match self {
+                    $(Self::$Protocol => {
+                        linked!($module, $module::$Protocol).grid(|| steps().iter().map(downcast_step).collect(), &TypedState(all), language)
+                    })*
+                }
             }
 
             fn kind_of(&self, message: &AnyMessage) -> usize {
@@ -149,6 +194,14 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).value_names(),)* }
             }
 
+            fn placeholder_names(&self, scenario: &bivalent_engine::run::Scenario) -> Option<Vec<String>> {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).placeholder_names(scenario),)* }
+            }
+
+            fn script_entries(&self, process: &AnyProcess, language: Language) -> Vec<bivalent_engine::run::StateEntry> {
+                match process { $(AnyProcess::$Protocol(it) => linked!($module, $module::$Protocol).script_entries(&it.process, language),)* }
+            }
+
             fn final_value(&self, output: &AnyOutput) -> Option<Value> {
                 match output { $(AnyOutput::$Protocol(it) => linked!($module, $module::$Protocol).final_value(it),)* }
             }
@@ -169,8 +222,16 @@ macro_rules! define_any_protocol {
                 match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).lookup_key(it),)* }
             }
 
-            fn lookup_result(&self, output: &AnyOutput) -> Option<(KeyRef, ProcessId)> {
-                match output { $(AnyOutput::$Protocol(it) => linked!($module, $module::$Protocol).lookup_result(it),)* }
+            fn overlay_event(&self, output: &AnyOutput) -> Option<bivalent_engine::run::OverlayEvent> {
+                match output { $(AnyOutput::$Protocol(it) => linked!($module, $module::$Protocol).overlay_event(it),)* }
+            }
+
+            fn is_lookup_active(&self, space: &IdSpace, all: &dyn GlobalState<AnyProcess>, key: u32) -> bool {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).is_lookup_active(space, &TypedState(all), key),)* }
+            }
+
+            fn key_owner(&self, space: &IdSpace, key: u32, members: ProcessSet) -> Option<ProcessId> {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).key_owner(space, key, members),)* }
             }
 
             fn progress_summary(&self, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<SummaryView> {
@@ -223,10 +284,6 @@ macro_rules! define_any_protocol {
 
             fn is_accepted_by_default(&self, message: &AnyMessage) -> bool {
                 match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).is_accepted_by_default(it),)* }
-            }
-
-            fn captions(&self) -> Captions {
-                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).captions(),)* }
             }
 
             fn find_cause<'a>(&self, trace: impl FnOnce() -> Trace<'a, AnyProcess>, language: Language) -> Option<Cause> {

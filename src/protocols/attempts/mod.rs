@@ -43,19 +43,18 @@
 //! All state is persistent, and messages are resent only on request, so every failure here is due
 //! to the algorithm's idea. The solution is [`paxos`](super::paxos).
 
-mod captions;
 pub mod messages;
+mod picture;
 pub mod process;
-mod scenarios;
 mod termination;
 #[cfg(test)]
 mod tests;
 
 use crate::consensus_text::consensus_output_text;
+use crate::picture::picture_hooks;
 use crate::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
-use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, InputError, InputSpec, Parameter, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -217,7 +216,7 @@ impl Protocol for Attempts {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::attempts::SCENARIOS)
     }
 }
 
@@ -313,6 +312,8 @@ impl ProtocolText for Attempts {
         MessageLabel { name, ..MessageLabel::default() }
     }
 
+    picture_hooks!(labels, arrow_label);
+
     fn kind_of(&self, message: &Message) -> usize {
         match message {
             Message::Value(_) => 0,
@@ -366,9 +367,5 @@ impl ProtocolText for Attempts {
                 say!(language, "it has nothing to send", "它没有可发的消息")
             }
         }
-    }
-
-    fn captions(&self) -> Captions {
-        captions::CAPTIONS
     }
 }

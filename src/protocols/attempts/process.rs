@@ -64,7 +64,7 @@ pub const FALLBACK_VALUE: Value = Value(0);
 pub const ABORT: Value = Value(0);
 pub const COMMIT: Value = Value(1);
 /// A dummy ballot for consensus events, since the naive algorithms have no ballots.
-const NO_BALLOT: Ballot = Ballot { round: 0, leader: APPOINTED };
+const NO_BALLOT: Ballot = Ballot::new(0, APPOINTED);
 
 /// A process that runs a naive consensus algorithm.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -22,25 +22,26 @@
 //! Each seeded bug omits one rule. `no-coin` is a deterministic protocol, to which the FLP theorem
 //! applies.
 
-mod captions;
 pub mod messages;
+mod picture;
 pub mod process;
-mod scenarios;
+mod termination;
 #[cfg(test)]
 mod tests;
 
 use crate::consensus_text::consensus_output_text;
 use crate::labels;
+use crate::picture::picture_hooks;
 use crate::proposals::{self, ALTERNATING_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
-use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Milestone, Parameter, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
+use bivalent_engine::run::{Epoch, Standing};
 use bivalent_engine::sim::ProcessId;
-use bivalent_wire::presentation::Presentation;
+use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase, or_dash};
 use bivalent_wire::{phrase, say};
 use messages::{Disk, Message, Phase, Reason, RetryTimer, RoundPhase};
@@ -108,7 +109,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("ahead", phrase!("ahead", "已领先")),
     ],
     is_store: false,
-    presentation: Presentation::DEFAULT,
+    presentation: Presentation::new(ViewKind::Grid, ViewKind::Events),
     lesson: Some("adversary"),
     milestone: Some(Milestone {
         year: 1983,
@@ -132,12 +133,16 @@ impl Protocol for BenOr {
         BenOrProcess::new(Config { bug: settings.selected_option(&BUG, &BUGS), proposal })
     }
 
+    fn standing(&self, process: &BenOrProcess, _: ProcessId, _: u32) -> Standing {
+        Standing::default().in_epoch(Epoch::Round(process.state.stage.round))
+    }
+
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<BenOrProcess>>> {
         consensus_monitors()
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::ben_or::SCENARIOS)
     }
 }
 
@@ -205,6 +210,8 @@ impl ProtocolText for BenOr {
         }
     }
 
+    picture_hooks!(labels, arrow_label, grid);
+
     fn kind_of(&self, message: &Message) -> usize {
         match message {
             Message::ReportOrVote(RoundPhase { phase: Phase::Report, .. }, _) => 0,
@@ -267,9 +274,5 @@ impl ProtocolText for BenOr {
                 "它还没有进入第 {round} 轮的那个阶段"
             ),
         }
-    }
-
-    fn captions(&self) -> Captions {
-        captions::CAPTIONS
     }
 }

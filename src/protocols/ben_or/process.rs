@@ -1,22 +1,14 @@
 //! A process of Ben-Or's protocol, and the analysis of whether it can still decide.
 
 use super::messages::{Disk, Input, Message, Phase, Reason, RetryTimer, RoundPhase};
-use bivalent_engine::check::{
-    Ballot, Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait,
-    ProgressObstacle, Value, WaitingFor, explain_too_few_survivors, senders_in_transit,
-};
-use bivalent_engine::sim::{
-    Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time,
-};
-use bivalent_wire::phrase;
-use bivalent_wire::words::Language;
-use std::collections::{BTreeMap, BTreeSet};
+use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
+use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
 
 /// The time that a process waits before it requests a retransmission.
 const RETRY_TIMEOUT: Time = Time::millis(400);
 
 /// A dummy ballot for consensus events, since Ben-Or's protocol has no leaders or ballots.
-const NO_BALLOT: Ballot = Ballot { round: 0, leader: ProcessId(0) };
+const NO_BALLOT: Ballot = Ballot::new(0, ProcessId(0));
 
 /// A bug that can be deliberately injected into Ben-Or's protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -40,10 +32,10 @@ pub struct Config {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct BenOrProcess {
-    config: Config,
+    pub(super) config: Config,
     pub state: Disk,
     /// True while the process waits for the result of a coin flip.
-    is_flipping: bool,
+    pub(super) is_flipping: bool,
     /// The process that was last asked for a retransmission.
     last_asked: ProcessId,
 }
@@ -270,274 +262,5 @@ impl Process for BenOrProcess {
                 self.persist(fx);
             }
         }
-    }
-}
-
-fn state_of(configuration: &dyn GlobalState<BenOrProcess>, p: ProcessId) -> &Disk {
-    configuration.state_of(p).persistent_state(|process| &process.state)
-}
-
-/// Returns the senders of the in-flight messages to `p` for the given round and phase.
-fn in_flight(
-    configuration: &dyn GlobalState<BenOrProcess>,
-    p: ProcessId,
-    stage: RoundPhase,
-) -> ProcessSet {
-    senders_in_transit(
-        configuration,
-        p,
-        |it| matches!(it, Message::ReportOrVote(of, _) if *of == stage),
-    )
-}
-
-/// True if `p` can still decide although the survivors alone are too few for a quorum.
-///
-/// Follows `p` from phase to phase as long as messages of crashed processes complete its quorums,
-/// and succeeds if one value can get enough votes. Sent messages are fixed, and a process that has
-/// left a round answers only with its current round. The `forgetful` processes restart with wiped
-/// disks and may send any value.
-fn may_decide(
-    configuration: &dyn GlobalState<BenOrProcess>,
-    p: ProcessId,
-    forgetful: ProcessSet,
-) -> bool {
-    let n = configuration.processes();
-    let left = configuration.surviving();
-    let blank = Disk::default();
-    let state = |q: ProcessId| match forgetful.contains(q) {
-        true => &blank,
-        false => state_of(configuration, q),
-    };
-    let own = state(p);
-    let is_told = || {
-        !senders_in_transit(configuration, p, |it| BenOrProcess::announced_decision(it).is_some())
-            .is_empty()
-    };
-    if own.decided.is_some() || is_told() {
-        return true;
-    }
-    let enough = match configuration.state_of(p).process.config.bug {
-        Bug::DecidesOnOneVote => 1,
-        _ => max_faults(n) + 1,
-    };
-    let messages = || configuration.messages().map(|(_, it)| it).filter(|it| it.to == p);
-    let said = |stage: RoundPhase| -> BTreeMap<ProcessId, Option<Value>> {
-        let coming = messages().filter_map(|it| match *it.message {
-            Message::ReportOrVote(of, said) if of == stage => Some((it.id.from, said)),
-            _ => None,
-        });
-        let known = left.iter().filter_map(|q| {
-            // A process can resend its old message before it loses its disk.
-            let said = self::state_of(configuration, q).received.get(&(stage, q))?;
-            Some((q, *said))
-        });
-        own.received_in(stage).chain(coming).chain(known).collect()
-    };
-    // `p` polls the processes that it has not heard from, and those that have decided reply with
-    // the decision.
-    let knows = |q: &ProcessId| *q != p && state(*q).decided.is_some();
-    let informed: ProcessSet = left.iter().filter(knows).collect();
-    let ahead = messages().filter_map(|it| match *it.message {
-        Message::CatchUp(round, _) => Some(round),
-        _ => None,
-    });
-    let others = left.iter().map(|q| state(q).stage.round);
-    let ahead = ahead.chain(others).filter(|round| *round > own.stage.round);
-    let ahead = ahead.map(|round| RoundPhase { round, phase: Phase::Report });
-    ahead.chain([own.stage]).any(|first| {
-        let mut stage = first;
-        loop {
-            if informed.iter().any(|q| !own.received.contains_key(&(stage, q))) {
-                return true;
-            }
-            let reports = RoundPhase { phase: Phase::Report, ..stage };
-            // A vote needs a quorum of reports, and after leaving a phase the others resend only
-            // their own report.
-            let reporters = left.iter().filter(|q| {
-                state(*q).stage <= reports || state(*q).received.contains_key(&(reports, *q))
-            });
-            let reporters: ProcessSet = reporters.collect();
-            let can_vote = |q: ProcessId| {
-                let heard = state(q).received_in(reports).map(|(of, _)| of).collect();
-                reporters.union(in_flight(configuration, q, reports)).union(heard).len()
-                    >= quorum(n)
-            };
-            let is_free = |q: &ProcessId| {
-                let may_say = forgetful.contains(*q) || state(*q).stage < stage;
-                may_say && (stage == reports || can_vote(*q))
-            };
-            let mut said = said(stage);
-            said.retain(|q, _| !(left.contains(*q) && is_free(q)));
-            let free = left.iter().filter(is_free).count();
-            if said.len() + free < quorum(n) as usize {
-                return false;
-            }
-            let can_win = |value: Value| {
-                let votes = said.values().filter(|said| **said == Some(value)).count();
-                let more = if may_be_voted_for(configuration, value, reports, forgetful) {
-                    free
-                } else {
-                    0
-                };
-                votes + more >= enough as usize
-            };
-            stage = match stage.phase {
-                Phase::Vote if values(configuration).into_iter().any(can_win) => return true,
-                Phase::Vote => RoundPhase { round: stage.round + 1, phase: Phase::Report },
-                Phase::Report => RoundPhase { phase: Phase::Vote, ..stage },
-            };
-        }
-    })
-}
-
-/// Returns the values that can be reported: the proposals and both sides of the coin.
-fn values(configuration: &dyn GlobalState<BenOrProcess>) -> BTreeSet<Value> {
-    let proposals = configuration.ids().map(|p| configuration.state_of(p).process.config.proposal);
-    proposals.chain([Value(0), Value(1)]).collect()
-}
-
-/// True if a majority can have reported `value`, so that it can get votes. In the first round,
-/// every process reports its proposal, even after losing its disk.
-fn may_be_voted_for(
-    configuration: &dyn GlobalState<BenOrProcess>,
-    value: Value,
-    reports: RoundPhase,
-    forgetful: ProcessSet,
-) -> bool {
-    let left = configuration.surviving();
-    let is_heard = |p: ProcessId| {
-        let said = (reports, p);
-        let mut known = left.iter().filter_map(|q| state_of(configuration, q).received.get(&said));
-        let mut messages = configuration.messages().map(|(_, it)| it);
-        known.any(|said| *said == Some(value))
-            || messages.any(|it| {
-                it.id.from == p && *it.message == Message::ReportOrVote(reports, Some(value))
-            })
-    };
-    let may_report = |p: &ProcessId| {
-        let is_free = forgetful.contains(*p) || state_of(configuration, *p).stage < reports;
-        let proposal = configuration.state_of(*p).process.config.proposal;
-        left.contains(*p) && is_free && (reports.round > 1 || proposal == value) || is_heard(*p)
-    };
-    let is_plurality = configuration.state_of(ProcessId(0)).process.config.bug == Bug::Plurality;
-    is_plurality
-        || 2 * configuration.ids().filter(may_report).count() as u32 > configuration.processes()
-}
-
-/// True if `p`, or a process that would then inform it, can decide when the `forgetful` processes
-/// lose their disks (the deciding process may keep its own). A process that has already decided
-/// replies only when asked.
-fn may_any_decide(
-    configuration: &dyn GlobalState<BenOrProcess>,
-    p: ProcessId,
-    forgetful: ProcessSet,
-) -> bool {
-    let will_tell = |q: &ProcessId| {
-        *q == p || forgetful.contains(*q) || state_of(configuration, *q).decided.is_none()
-    };
-    configuration.surviving().iter().filter(will_tell).any(|p| {
-        let others = forgetful.without(ProcessSet::from_iter([p]));
-        may_decide(configuration, p, forgetful) || may_decide(configuration, p, others)
-    })
-}
-
-impl Consensus for BenOrProcess {
-    const TERMINOLOGY: ConsensusTerminology = ConsensusTerminology {
-        outcome: phrase!("decided", "已决定"),
-        ..ConsensusTerminology::PAXOS_TERMS
-    };
-
-    fn consensus_event(output: &ConsensusEvent) -> Option<ConsensusEvent> {
-        Some(*output)
-    }
-
-    fn announced_decision(message: &Message) -> Option<Value> {
-        if let Message::Decided(value) = message { Some(*value) } else { None }
-    }
-
-    fn decision(local_state: LocalState<'_, Self>) -> Option<Value> {
-        local_state.stable.decided
-    }
-
-    fn proposal(local_state: LocalState<'_, Self>) -> Option<Value> {
-        local_state.stable.proposed
-    }
-
-    fn waiting_for(configuration: &dyn GlobalState<Self>, p: ProcessId) -> WaitingFor {
-        let is_few = configuration.surviving().len() < quorum(configuration.processes());
-        let nobody = ProcessSet::default();
-        if is_few && !may_decide(configuration, p, nobody) {
-            let can = |q: &ProcessId| {
-                state_of(configuration, *q).decided.is_none()
-                    && may_decide(configuration, *q, nobody)
-            };
-            return WaitingFor::Decision(configuration.surviving().iter().filter(can).collect());
-        }
-        if configuration.state_of(p).process.is_flipping {
-            return WaitingFor::Coin;
-        }
-        let Disk { stage, .. } = state_of(configuration, p);
-        let heard = state_of(configuration, p).current_phase_senders();
-        let need = quorum(configuration.processes()).saturating_sub(heard.len()).max(1);
-        let sent = in_flight(configuration, p, *stage).without(heard);
-        // It polls the processes that it has not heard from, in turn.
-        let asked = configuration.surviving().without(heard);
-        let knows = |q: &ProcessId| state_of(configuration, *q).decided.is_some();
-        let informed: ProcessSet = asked.iter().filter(knows).collect();
-        let from = asked.union(sent);
-        let is_behind = |q| state_of(configuration, q).stage.round > stage.round;
-        let kind = match stage.phase {
-            // They reply with `CatchUp`.
-            _ if asked.without(sent).iter().any(is_behind) => phrase!("message", "条消息"),
-            Phase::Report => phrase!("report", "个报告"),
-            Phase::Vote => phrase!("vote", "张票"),
-        };
-        match from.len() >= need {
-            _ if sent.len() < need && !informed.is_empty() => WaitingFor::Decision(informed),
-            true => {
-                WaitingFor::Messages(MessageWait { sent, ..MessageWait::new(p, kind, need, from) })
-            }
-            false => WaitingFor::Decision(informed),
-        }
-    }
-
-    fn quorum_size(configuration: &dyn GlobalState<Self>) -> u32 {
-        quorum(configuration.processes())
-    }
-
-    /// Returns whether `p` can still decide: always if a quorum survives, and otherwise only if
-    /// in-flight messages suffice.
-    fn decision_prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
-        let left = configuration.surviving();
-        let is_enough = left.len() >= quorum(configuration.processes());
-        if is_enough || may_any_decide(configuration, p, ProcessSet::default()) {
-            return DecisionProspect::Possible;
-        }
-        // A process that loses its disk may use messages that it would otherwise ignore as stale.
-        match may_any_decide(configuration, p, left) {
-            true => DecisionProspect::IfStorageLost,
-            false => DecisionProspect::Impossible,
-        }
-    }
-
-    fn can_decide_after_storage_loss(
-        configuration: &dyn GlobalState<Self>,
-        p: ProcessId,
-        who: ProcessSet,
-    ) -> bool {
-        may_any_decide(configuration, p, who)
-    }
-
-    fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {
-        let is_sound = |bug| matches!(bug, Bug::None | Bug::NoCoin);
-        configuration.ids().all(|p| is_sound(configuration.state_of(p).process.config.bug))
-    }
-
-    fn explain_obstacle(
-        configuration: &dyn GlobalState<Self>,
-        _: ProcessId,
-        language: Language,
-    ) -> ProgressObstacle {
-        explain_too_few_survivors(configuration, quorum(configuration.processes()), language)
     }
 }

@@ -23,28 +23,29 @@
 //! The paper assumes reliable links. Here unanswered messages are retransmitted, and a process that
 //! has missed a round skips ahead to the round of the others.
 
-mod captions;
 pub mod messages;
+mod picture;
 pub mod process;
-mod scenarios;
+mod termination;
 #[cfg(test)]
 mod tests;
 
 use crate::consensus_text::consensus_output_text;
 use crate::labels;
+use crate::picture::picture_hooks;
 use crate::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::reasons;
 use crate::roles;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
-use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
+use bivalent_engine::run::{Epoch, Standing};
 use bivalent_engine::sim::ProcessId;
-use bivalent_wire::presentation::Presentation;
+use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
-use bivalent_wire::{ParameterGroup, QuorumProgress, RoleView};
+use bivalent_wire::{ParameterGroup, QuorumProgress};
 use bivalent_wire::{phrase, say};
 use messages::{Disk, Estimate, Input, Message, Reason, RoundState, Timer};
 use process::{Bug, ChandraTouegProcess, Config, coordinator, majority};
@@ -121,7 +122,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("here", phrase!("heartbeat", "心跳")),
     ],
     is_store: false,
-    presentation: Presentation::DEFAULT,
+    presentation: Presentation::new(ViewKind::Grid, ViewKind::Network),
     lesson: Some("adversary"),
     milestone: Some(Milestone {
         year: 1996,
@@ -147,6 +148,12 @@ impl Protocol for ChandraToueg {
         ChandraTouegProcess::new(Config { bug, proposal, suspicion_timeout })
     }
 
+    fn standing(&self, process: &ChandraTouegProcess, p: ProcessId, n: u32) -> Standing {
+        let state = &process.state;
+        let leads = state.round > 0 && state.decided.is_none() && coordinator(state.round, n) == p;
+        roles::leader_or_not(leads, &roles::COORDINATOR).in_epoch(Epoch::Round(state.round))
+    }
+
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<ChandraTouegProcess>>> {
         consensus_monitors()
     }
@@ -157,7 +164,7 @@ impl Protocol for ChandraToueg {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::chandra_toueg::SCENARIOS)
     }
 }
 
@@ -228,17 +235,7 @@ impl ProtocolText for ChandraToueg {
         }
     }
 
-    fn role(
-        &self,
-        process: &ChandraTouegProcess,
-        p: ProcessId,
-        n: u32,
-        language: Language,
-    ) -> Option<RoleView> {
-        let state = &process.state;
-        let leads = state.round > 0 && state.decided.is_none() && coordinator(state.round, n) == p;
-        Some(roles::leader_or_not(leads, roles::COORDINATOR, language))
-    }
+    picture_hooks!(labels, arrow_label, grid);
 
     fn kind_of(&self, message: &Message) -> usize {
         match message {
@@ -303,9 +300,5 @@ impl ProtocolText for ChandraToueg {
                 say!(language, "it cannot suspect {p} now", "它现在不能怀疑 {p}")
             }
         }
-    }
-
-    fn captions(&self) -> Captions {
-        captions::CAPTIONS
     }
 }

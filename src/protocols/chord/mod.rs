@@ -13,10 +13,8 @@
 //! Chord Correct* (IEEE TSE 43(12), 2017). The rules of 2001, as Zave reads them, are injected bugs.
 //! The node's rules are in [`bivalent_overlay::chord::node`].
 
-mod captions;
 mod causes;
 mod properties;
-mod scenarios;
 #[cfg(test)]
 mod tests;
 mod view;
@@ -27,8 +25,8 @@ use crate::peers::{
 };
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
-    BuiltInScenario, Captions, Cause, EnumOption, IdSpace, InputSpec, Parameter, ProcessSummary,
-    ProtocolInfo, ProtocolSettings, Scenario, SettingError, Trace, option_names,
+    Cause, EnumOption, IdSpace, InputSpec, Parameter, ProcessSummary, ProtocolInfo,
+    ProtocolSettings, Scenario, ScenarioSpec, SettingError, Trace, option_names,
 };
 use bivalent_engine::sim::{SystemModel, Time};
 use bivalent_overlay::chord::node::{Bug, ChordNode, Config, Message, Purpose, Task};
@@ -160,6 +158,7 @@ fn lacks_joining_node(settings: &ProtocolSettings) -> bool {
 impl Overlay for ChordNode {
     const ABOUT: &'static ProtocolInfo = &ABOUT;
     const NODES: u32 = 6;
+    const ANSWERS_WHILE_JOINING: bool = false;
     const TASKS: &'static [(Task, InputSpec)] = &[
         (Task::Stabilize, STABILIZE),
         (Task::CopyList, COPY_LIST),
@@ -167,7 +166,7 @@ impl Overlay for ChordNode {
     ];
     const MAINTENANCE_KINDS: &'static [&'static str] =
         &["stabilize", "neighbours", "probe", "successors", "notify", "ping", "fix-finger", ACK.0];
-    const CAPTIONS: Captions = captions::CAPTIONS;
+    const SCENARIOS: &'static [ScenarioSpec] = crate::content::chord::SCENARIOS;
 
     fn radix(_: &ProtocolSettings) -> u32 {
         RADIX
@@ -210,16 +209,16 @@ impl Overlay for ChordNode {
         properties::monitors()
     }
 
-    fn scenarios() -> Vec<BuiltInScenario> {
-        scenarios::all()
-    }
-
     fn system_model(_: &Config) -> SystemModel {
         peers::crash_stop(2, 4)
     }
 
     fn is_searched(task: Task) -> bool {
         task != Task::FixFingers
+    }
+
+    fn is_handover(message: &Message) -> bool {
+        matches!(message, Message::Leave(..))
     }
 
     fn summary(&self, _: Cx<'_>, _: Language) -> ProcessSummary {
@@ -265,6 +264,10 @@ impl Overlay for ChordNode {
     fn lookup_key(message: &Message) -> Option<Id> {
         let (Message::Find(lookup) | Message::Confirm(lookup)) = message else { return None };
         (lookup.purpose == Purpose::User).then_some(lookup.key)
+    }
+
+    fn served_key(message: &Message) -> Option<Id> {
+        message.lookup().filter(|lookup| lookup.purpose == Purpose::User).map(|lookup| lookup.key)
     }
 
     fn find_cause<'a>(

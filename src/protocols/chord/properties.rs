@@ -4,7 +4,7 @@
 //! by best successors are on a *ring*, and the others are *appendages*.
 
 use super::Cx;
-use crate::peers::monitors::{Evidence, Facts, Property};
+use crate::peers::monitors::{Departure, Evidence, Facts, Property};
 use crate::peers::{PeerProcess, name, names, to_id};
 use bivalent_engine::check::Monitor;
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet};
@@ -97,8 +97,16 @@ fn list(facts: &Network, node: Node) -> &[Node] {
     facts.get(node).map_or(&[], |it| &it.successors)
 }
 
+/// Returns the first member in a node's list. A successor that has left stands for the list in its
+/// leave message, while that is in transit.
 fn best_successor(facts: &Network, node: Node) -> Option<Node> {
-    list(facts, node).iter().copied().find(|it| facts.is_member(*it))
+    let first_member = |list: &[Node]| list.iter().copied().find(|it| facts.is_member(*it));
+    let handed =
+        list(facts, node).first().and_then(|first| match facts.handover(*first, node)? {
+            Message::Leave(_, handed) if !facts.is_member(*first) => first_member(handed),
+            _ => None,
+        });
+    handed.or_else(|| first_member(list(facts, node)))
 }
 
 fn members(facts: &Network) -> impl Iterator<Item = Node> + Clone {
@@ -146,12 +154,17 @@ fn stranded_member(facts: &Network) -> Option<Evidence> {
     let node = members(facts).find(|node| best_successor(facts, *node).is_none())?;
     let known = list(facts, node).to_vec();
     let steps = departures(facts, &known);
-    let crash = known.first().and_then(|it| facts.departure(*it)).filter(|it| it.is_crash);
+    let departure = known.first().and_then(|it| facts.departure(*it));
     let evidence = Evidence::new(move |language| {
         let (node, list) = (name(node), names(known.iter().copied()));
-        match (known.len(), crash.map(|it| it.step)) {
+        match (known.len(), departure) {
             (0, _) => say!(language, "{node} has no successor left.", "{node} 已经没有后继。"),
-            (1, Some(step)) => say!(
+            (1, Some(Departure { step, is_crash: false })) => say!(
+                language,
+                "The only successor of {node} is {list}, which left at step {step}. No leave message in transit gives {node} a live one.",
+                "{node} 唯一的后继是 {list}，而它已在第 {step} 步离开。也没有在途的离开消息能给 {node} 一个在线后继。"
+            ),
+            (1, Some(Departure { step, .. })) => say!(
                 language,
                 "The only successor of {node} is {list}, which crashed at step {step}.",
                 "{node} 唯一的后继是 {list}，而它已在第 {step} 步崩溃。"
@@ -366,8 +379,8 @@ fn cut_link(facts: &Network, state: &dyn GlobalState<PeerProcess<ChordNode>>) ->
 fn broken_assumption(facts: &Network, in_transit: &[(Node, &Message)]) -> Option<Evidence> {
     if let Some(evidence) = stranded_member(facts) {
         return Some(evidence.followed_by(phrase!(
-            " Chord assumes that no crash leaves a node without a live successor.",
-            "Chord 假定崩溃不会让任何节点失去全部在线后继。"
+            " Chord assumes that a node keeps a live successor when others crash or leave.",
+            "Chord 假定其他节点的崩溃或离开不会让任何节点失去全部在线后继。"
         )));
     }
     if members(facts).next().is_none() {

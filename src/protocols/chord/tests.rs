@@ -1,6 +1,5 @@
 //! Tests of Chord against course questions and Zave's counterexamples.
 
-use super::scenarios::{PAPER_RING, SIX_NODES};
 use super::{Chord, view};
 use crate::peers::{Output, PeerProcess, World, name, to_id};
 use bivalent_engine::check::VerdictStatus::{self, Holds, Impossible, Pending, Violated};
@@ -9,6 +8,10 @@ use bivalent_overlay::Node;
 use bivalent_overlay::chord::node::ChordNode;
 use bivalent_wire::identifiers::PeerTable;
 use bivalent_wire::words::Language::English;
+
+/// The ring of the paper's figures.
+const PAPER_RING: &str = "1,8,14,21,32,38,42,48,51,56";
+const SIX_NODES: &str = "0,4,7,12,32,50";
 
 type Run = TimeMachine<Chord>;
 

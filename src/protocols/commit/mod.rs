@@ -19,30 +19,31 @@
 //! Lindsay, R. Obermarck, *Transaction Management in the R\* Distributed Database Management
 //! System*, 1986), so an abort needs no acknowledgement.
 
-mod captions;
 mod causes;
 pub mod messages;
+mod picture;
 pub mod process;
 mod properties;
-mod scenarios;
 mod termination;
 #[cfg(test)]
 mod tests;
 
+use crate::picture::picture_hooks;
 use crate::roles;
 use bivalent_engine::check::{Monitor, Termination, Value};
+use bivalent_engine::run::Standing;
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
-use bivalent_engine::run::{Captions, Cause, Trace};
+use bivalent_engine::run::{Cause, Trace};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
+use bivalent_wire::MessageLabel;
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
-use bivalent_wire::presentation::Presentation;
+use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
-use bivalent_wire::{MessageLabel, RoleView};
 use messages::{
     AbortCause, CommitOutput, LogRecord, Message, OperatorDecision, Outcome, Reason, Timeout,
     TransactionState,
@@ -127,7 +128,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("ask", phrase!("query", "询问")),
     ],
     is_store: false,
-    presentation: Presentation::DEFAULT.with_leader(phrase!("coordinator", "协调者")),
+    presentation: Presentation::new(ViewKind::Diagram, ViewKind::Grid)
+        .with_leader(phrase!("coordinator", "协调者")),
     lesson: Some("adversary"),
     milestone: Some(Milestone {
         year: 1978,
@@ -155,6 +157,10 @@ impl Protocol for TwoPhaseCommit {
         })
     }
 
+    fn standing(&self, _: &CommitProcess, p: ProcessId, _: u32) -> Standing {
+        roles::leader_or_not(p == process::COORDINATOR, &roles::COORDINATOR)
+    }
+
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<CommitProcess>>> {
         vec![
             Box::new(Agreement::default()),
@@ -170,7 +176,7 @@ impl Protocol for TwoPhaseCommit {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::commit::SCENARIOS)
     }
 }
 
@@ -243,16 +249,6 @@ impl ProtocolText for TwoPhaseCommit {
         }
     }
 
-    fn role(
-        &self,
-        _: &CommitProcess,
-        p: ProcessId,
-        _: u32,
-        language: Language,
-    ) -> Option<RoleView> {
-        Some(roles::leader_or_not(p == process::COORDINATOR, roles::COORDINATOR, language))
-    }
-
     fn message_label(&self, message: &Message, _: Language) -> MessageLabel {
         match message {
             Message::Yes | Message::Acknowledgement => MessageLabel::reply(true),
@@ -260,6 +256,8 @@ impl ProtocolText for TwoPhaseCommit {
             _ => MessageLabel::default(),
         }
     }
+
+    picture_hooks!(labels, arrow_label, grid);
 
     fn kind_of(&self, message: &Message) -> usize {
         match message {
@@ -380,10 +378,6 @@ impl ProtocolText for TwoPhaseCommit {
                 )
             }
         }
-    }
-
-    fn captions(&self) -> Captions {
-        captions::CAPTIONS
     }
 
     fn find_cause<'a>(

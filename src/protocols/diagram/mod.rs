@@ -17,7 +17,6 @@
 
 pub mod messages;
 mod process;
-mod scenarios;
 #[cfg(test)]
 mod tests;
 
@@ -27,7 +26,9 @@ use bivalent_engine::run::{
     BuiltInScenario, InputError, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings,
     ProtocolText,
 };
+use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::ProcessId;
+use bivalent_wire::ArrowLabel;
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
@@ -75,13 +76,17 @@ impl Protocol for Diagram {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::diagram::SCENARIOS)
     }
 }
 
 impl ProtocolText for Diagram {
     fn process_summary(&self, _: &DiagramProcess, (): &(), _: u32, _: Language) -> ProcessSummary {
         ProcessSummary::default()
+    }
+
+    fn arrow_label(&self, _: &Message, _: Language) -> ArrowLabel {
+        ArrowLabel::default()
     }
 
     fn kind_of(&self, _: &Message) -> usize {
@@ -98,8 +103,25 @@ impl ProtocolText for Diagram {
 
     fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {
         match input {
-            Input::Event => say!(language, "an internal event of {p}", "{p} 的内部事件"),
-            Input::Send(to) => say!(language, "{p} sends to {to}", "{p} 向 {to} 发送消息"),
+            Input::Event => {
+                say!(language, "{p} performs an internal event", "{p} 执行一个内部事件")
+            }
+            Input::Send(to) => {
+                say!(language, "{p} sends a message to {to}", "{p} 向 {to} 发送消息")
+            }
+        }
+    }
+
+    fn describe_step(&self, step: &Step<'_, Self::Process>, language: Language) -> Option<String> {
+        let p = step.process;
+        match step.trigger {
+            Trigger::Input(input) => Some(self.describe_input(p, input, language)),
+            Trigger::Message(from, _) => Some(say!(
+                language,
+                "{p} receives a message from {from}",
+                "{p} 收到 {from} 发来的消息"
+            )),
+            _ => None,
         }
     }
 

@@ -18,30 +18,31 @@
 //! that hears of a later round skips to it, and a process that has decided replies to further
 //! messages with its decision.
 
-mod captions;
 mod deadline;
 pub mod messages;
+mod picture;
 pub mod process;
-mod scenarios;
+mod termination;
 #[cfg(test)]
 mod tests;
 
 use crate::labels;
+use crate::picture::picture_hooks;
 use crate::proposals::{
     self, ALTERNATING_PROPOSALS, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal,
 };
 use crate::reasons;
 use crate::roles;
 use bivalent_engine::check::{Ballot, ConsensusEvent, Monitor, Value, consensus_monitors};
-use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Milestone, Parameter, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
+use bivalent_engine::run::{Epoch, Standing};
 use bivalent_engine::sim::{ProcessId, Time};
-use bivalent_wire::presentation::Presentation;
+use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
-use bivalent_wire::{ParameterGroup, QuorumProgress, RoleView};
+use bivalent_wire::{ParameterGroup, QuorumProgress};
 use bivalent_wire::{phrase, say};
 use deadline::DeadlineMonitor;
 use messages::{Disk, Message, Payload, Reason, RoundTimer};
@@ -117,7 +118,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("decided", phrase!("decided", "已决定")),
     ],
     is_store: false,
-    presentation: Presentation::DEFAULT,
+    presentation: Presentation::new(ViewKind::Grid, ViewKind::Network),
     lesson: Some("adversary"),
     milestone: Some(Milestone {
         year: 1988,
@@ -146,6 +147,12 @@ impl Protocol for Dls {
         })
     }
 
+    fn standing(&self, process: &DlsProcess, p: ProcessId, n: u32) -> Standing {
+        let state = &process.state;
+        let leads = state.round > 0 && state.decided.is_none() && coordinator(state.round, n) == p;
+        roles::leader_or_not(leads, &roles::COORDINATOR).in_epoch(Epoch::Round(state.round))
+    }
+
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<DlsProcess>>> {
         let deadline: Box<dyn Monitor<DlsProcess>> =
             Box::new(DeadlineMonitor::new(settings.has_bug()));
@@ -153,7 +160,7 @@ impl Protocol for Dls {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::dls::SCENARIOS)
     }
 }
 
@@ -216,17 +223,7 @@ impl ProtocolText for Dls {
         }
     }
 
-    fn role(
-        &self,
-        process: &DlsProcess,
-        p: ProcessId,
-        n: u32,
-        language: Language,
-    ) -> Option<RoleView> {
-        let state = &process.state;
-        let leads = state.round > 0 && state.decided.is_none() && coordinator(state.round, n) == p;
-        Some(roles::leader_or_not(leads, roles::COORDINATOR, language))
-    }
+    picture_hooks!(labels, arrow_label, grid);
 
     fn kind_of(&self, message: &Message) -> usize {
         match message {
@@ -289,9 +286,5 @@ impl ProtocolText for Dls {
             Reason::AlreadyReceived(p) => reasons::describe_already_received(*p, language),
             Reason::AlreadyDecided(value) => reasons::describe_already_decided(*value, language),
         }
-    }
-
-    fn captions(&self) -> Captions {
-        captions::CAPTIONS
     }
 }

@@ -16,19 +16,19 @@
 //!
 //! Because links can lose messages here, a process that times out requests retransmissions.
 
-mod captions;
 pub mod messages;
+mod picture;
 pub mod process;
-mod scenarios;
+mod termination;
 #[cfg(test)]
 mod tests;
 
 use crate::consensus_text::consensus_output_text;
 use crate::labels;
+use crate::picture::picture_hooks;
 use crate::proposals::{self, ALTERNATING_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
-use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, Milestone, Parameter, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -112,7 +112,7 @@ impl Protocol for InitiallyDead {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::initially_dead::SCENARIOS)
     }
 }
 
@@ -182,6 +182,8 @@ impl ProtocolText for InitiallyDead {
         }
     }
 
+    picture_hooks!(labels, arrow_label);
+
     fn kind_of(&self, message: &Message) -> usize {
         match message {
             Message::Alive => 0,
@@ -220,9 +222,5 @@ impl ProtocolText for InitiallyDead {
             }
             Reason::AlreadyDecided(value) => reasons::describe_already_decided(*value, language),
         }
-    }
-
-    fn captions(&self) -> Captions {
-        captions::CAPTIONS
     }
 }

@@ -14,9 +14,7 @@
 //! The rules are in [`bivalent_overlay::kademlia::node`]. This module adds the settings, properties
 //! and texts of a run.
 
-mod captions;
 mod properties;
-mod scenarios;
 #[cfg(test)]
 mod tests;
 mod text;
@@ -24,12 +22,12 @@ mod text;
 use crate::labels;
 use crate::peers::{
     self, ACK, Argument, JOIN, JOIN_VIA, LEAVE, LOOKUP, Overlay, OverlayProtocol, PRESENTATION,
-    PeerProcess, ROUND, TIMEOUT, UPKEEP, World, crash_stop, request,
+    PeerProcess, ROUND, TIMEOUT, UPKEEP, World, crash_stop, key_ref, name, request,
 };
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
-    BuiltInScenario, Captions, EnumOption, IdSpace, InputSpec, Parameter, ProcessSummary,
-    ProtocolInfo, ProtocolSettings, option_names,
+    EnumOption, IdSpace, InputSpec, LookupResult, Parameter, ProcessSummary, ProtocolInfo,
+    ProtocolSettings, ScenarioSpec, option_names,
 };
 use bivalent_engine::sim::{SearchRequest, SystemModel, Time};
 use bivalent_overlay::Node;
@@ -126,7 +124,10 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ACK,
     ],
     is_store: false,
-    presentation: PRESENTATION,
+    presentation: PRESENTATION.with_behaviours(&[(
+        DENY,
+        phrase!("Answers every request, but with nothing.", "应答每个请求，但不给出任何内容。"),
+    )]),
     lesson: Some("dht"),
     milestone: None,
 };
@@ -142,7 +143,7 @@ impl Overlay for KademliaNode {
         &[(Task::Refresh, REFRESH), (Task::Republish, REPUBLISH)];
     const MAINTENANCE_KINDS: &'static [&'static str] = &["ping", "pong", "refresh", "refreshed"];
     const BEHAVIOURS: &'static [&'static str] = &[DENY];
-    const CAPTIONS: Captions = captions::CAPTIONS;
+    const SCENARIOS: &'static [ScenarioSpec] = crate::content::kademlia::SCENARIOS;
 
     fn radix(_: &ProtocolSettings) -> u32 {
         2
@@ -162,10 +163,6 @@ impl Overlay for KademliaNode {
 
     fn monitors(settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<PeerProcess<Self>>>> {
         properties::monitors(settings.get(&K))
-    }
-
-    fn scenarios() -> Vec<BuiltInScenario> {
-        scenarios::all()
     }
 
     fn contact_rank(cx: Context<'_>, contact: Node) -> u128 {
@@ -244,12 +241,25 @@ impl Overlay for KademliaNode {
         (!query.purpose.is_maintenance()).then_some(query.key)
     }
 
-    fn lookup_result(output: &Output) -> Option<(Id, Node)> {
-        match output {
-            Output::Got(trace, _) => Some((trace.key, trace.owner?)),
-            Output::Put(key, replicas) => Some((*key, *replicas.first()?)),
-            _ => None,
+    fn served_key(message: &Message) -> Option<Id> {
+        if let Message::Store(record) = message {
+            Some(record.key)
+        } else {
+            Self::lookup_key(message)
         }
+    }
+
+    fn lookup_result(output: &Output) -> Option<LookupResult> {
+        let (key, found, is_replica) = match output {
+            Output::Got(trace, _) => (trace.key, trace.owner, true),
+            Output::Put(key, replicas) => (*key, replicas.first().copied(), false),
+            _ => return None,
+        };
+        Some(LookupResult { key: key_ref(key), origin: None, found: found.map(name), is_replica })
+    }
+
+    fn owner_rank(key: Id, node: Id) -> (u128, u128) {
+        (key.xor(node), 0)
     }
 
     fn describe_output(output: &Output, language: Language) -> Option<String> {

@@ -1,6 +1,6 @@
 //! The properties of Kademlia: values stay retrievable, and live contacts stay in their buckets.
 
-use crate::peers::{self, PeerProcess, World, key_ref, name, names, to_number};
+use crate::peers::{self, PeerProcess, World, key_ref, name, names, reachable, to_number};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_overlay::Node;
@@ -39,6 +39,20 @@ fn stored_keys(state: LocalState<'_, Process>) -> Vec<Id> {
     correct_peer(state).into_iter().flat_map(|peer| peer.records().map(|it| it.key)).collect()
 }
 
+/// True if `origin` is correct, and its get would find no value if only some nodes answered.
+fn get_fails(
+    world: &World<'_, KademliaNode>,
+    origin: Node,
+    key: Id,
+    answers: impl Fn(Node) -> bool,
+) -> bool {
+    let local = world.state.state_of(name(origin));
+    let (query, asked) =
+        (Query { key, purpose: Purpose::Get }, |it| world.peer(it).filter(|_| answers(it)));
+    let get = |peer: &KademliaNode| peer.simulate(local.process.context(), query, asked);
+    correct_peer(local).is_some_and(|peer| get(peer).owner.is_none())
+}
+
 fn verdict(status: VerdictStatus, why: String, steps: &[u32]) -> PropertyVerdict {
     let mut witness = steps.to_vec();
     witness.compact_sort();
@@ -66,8 +80,8 @@ enum Violation {
 /// Monitors that every value that was put can be retrieved.
 ///
 /// The property is violated when a value has no correct replica left, or when a get that began after
-/// the put finds nothing. It is pending while a get would fail with the current buckets, because
-/// maintenance or a message in transit may still repair that.
+/// the put finds nothing. It is pending while a get would fail with the current buckets and
+/// links, because maintenance or a restored link may still repair that.
 #[derive(Clone, Default)]
 struct Retrievability {
     /// Sorted by key.
@@ -94,19 +108,47 @@ impl Retrievability {
         self.puts.iter().find(|put| self.replicas(put.key).next().is_none())
     }
 
-    /// Returns a correct member and a key that it would not find with the current buckets.
+    /// Returns a correct member and a key that it would not find with the current buckets and links.
     fn unreachable(&self, state: &dyn GlobalState<Process>) -> Option<(Node, &Put)> {
         self.puts.first()?;
         let world = World::new(state);
         world.members.iter().find_map(|&node| {
-            let local = state.state_of(name(node));
-            let peer = correct_peer(local)?;
-            let misses = |put: &&Put| {
-                let query = Query { key: put.key, purpose: Purpose::Get };
-                peer.simulate(local.process.context(), query, |it| world.peer(it)).owner.is_none()
-            };
+            let misses =
+                |put: &&Put| get_fails(&world, node, put.key, |it| world.can_ask(node, it));
             Some((node, self.puts.iter().find(misses)?))
         })
+    }
+
+    /// Explains why a get at `origin` would fail.
+    fn describe_miss(
+        &self,
+        world: &World<'_, KademliaNode>,
+        origin: Node,
+        put: &Put,
+        language: Language,
+    ) -> String {
+        let (node, key, replicas) = (name(origin), key_ref(put.key), names(self.replicas(put.key)));
+        let contacts = |node| world.peer(node).into_iter().flat_map(|it| it.buckets().contacts());
+        let known = reachable(origin, |node| contacts(node).copied());
+        if !get_fails(world, origin, put.key, |_| true) {
+            say!(
+                language,
+                "Key {key} is stored at {replicas}, but a get at {node} would not reach it until the cut links are restored and the paused nodes resume.",
+                "键 {key} 存放在 {replicas}，但在中断的链路恢复、暂停的节点继续运行之前，{node} 的读取找不到它。"
+            )
+        } else if self.replicas(put.key).all(|it| !known.contains(name(it))) {
+            say!(
+                language,
+                "Key {key} is stored at {replicas}, but no chain of contacts leads there from {node}. It needs a new contact, for example from a ping or a join.",
+                "键 {key} 存放在 {replicas}，但从 {node} 出发，沿联系人无法到达那里。它需要新的联系人，例如通过 ping 或节点加入获得。"
+            )
+        } else {
+            say!(
+                language,
+                "Key {key} is stored at {replicas}, but with the current buckets a get at {node} would not reach it.",
+                "键 {key} 存放在 {replicas}，但按当前的 k 桶，{node} 的读取找不到它。"
+            )
+        }
     }
 }
 
@@ -212,13 +254,7 @@ impl Monitor<Process> for Retrievability {
             return verdict(VerdictStatus::Violated, why, &[put_step, *step]);
         }
         if let Some((node, put)) = self.unreachable(state) {
-            let (node, key, replicas) =
-                (name(node), key_ref(put.key), names(self.replicas(put.key)));
-            let why = say!(
-                language,
-                "Key {key} is stored at {replicas}, but with the current buckets a get at {node} would not reach it.",
-                "键 {key} 存放在 {replicas}，但按当前的 k 桶，{node} 的读取找不到它。"
-            );
+            let why = self.describe_miss(&World::new(state), node, put, language);
             return verdict(VerdictStatus::Pending, why, &[put.step]);
         }
         let why = match self.puts.is_empty() {

@@ -19,25 +19,24 @@
 //! There are two seeded bugs: `no-jump` sets the clock to at least Tm instead of above it, and
 //! `no-tick` omits IR1. The monitor computes its own vector clocks and detects both.
 
-mod captions;
 pub mod messages;
 pub mod process;
-mod scenarios;
 #[cfg(test)]
 mod tests;
 
 use crate::events::{self, INPUTS, Input};
 use crate::labels;
-use bivalent_engine::check::{ClockCondition, LogicalClock, Monitor};
-use bivalent_engine::run::Captions;
+use bivalent_engine::check::{ClockCondition, ClockEventKind, LogicalClock, Monitor};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, Milestone, Parameter, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
+use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{ArrowLabel, EventLabel, LabelTone};
 use bivalent_wire::{phrase, say};
 use messages::{Tick, TimestampedEvent};
 use process::{Bug, LamportProcess, Workload};
@@ -141,7 +140,7 @@ impl Protocol for LamportClocks {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::lamport_clocks::SCENARIOS)
     }
 }
 
@@ -160,6 +159,16 @@ impl ProtocolText for LamportClocks {
             stable: vec![StateEntry::new(phrase!("C", "C"), stable)],
             ..ProcessSummary::default()
         }
+    }
+
+    fn labels(&self, step: &Step<'_, LamportProcess>, _: Language) -> Vec<EventLabel> {
+        let stamps =
+            step.outputs.iter().map(|stamped| EventLabel::new(stamped.0.clock.to_string()));
+        stamps.map(|label| EventLabel { tone: LabelTone::Clock, ..label }).collect()
+    }
+
+    fn arrow_label(&self, message: &messages::Message, _: Language) -> ArrowLabel {
+        ArrowLabel::new(message.timestamp.to_string())
     }
 
     fn kind_of(&self, _: &messages::Message) -> usize {
@@ -199,34 +208,47 @@ impl ProtocolText for LamportClocks {
 
     fn describe_output(
         &self,
-        p: ProcessId,
+        _: ProcessId,
         stamped: &TimestampedEvent,
         language: Language,
     ) -> Option<String> {
         let clock = stamped.0.clock;
-        let number = p.0;
         Some(match stamped.0.event {
-            bivalent_engine::check::ClockEventKind::Internal => {
+            ClockEventKind::Internal => {
+                say!(language, "stamps the internal event {clock}", "内部事件的时间戳为 {clock}")
+            }
+            ClockEventKind::Send => {
+                say!(language, "stamps the send event {clock}", "发送事件的时间戳为 {clock}")
+            }
+            ClockEventKind::Receive => {
+                say!(language, "stamps the receive event {clock}", "接收事件的时间戳为 {clock}")
+            }
+        })
+    }
+
+    fn describe_step(&self, step: &Step<'_, LamportProcess>, language: Language) -> Option<String> {
+        let [stamped] = step.outputs[..] else { return None };
+        let (p, clock) = (step.process, stamped.0.clock);
+        Some(match (&step.trigger, &step.sent[..]) {
+            (Trigger::Message(from, message), []) => {
+                let carried = message.timestamp;
                 say!(
                     language,
-                    "internal event, timestamp {clock}.{number}",
-                    "内部事件，时间戳 {clock}.{number}"
+                    "{p} receives a message with timestamp {carried} from {from}, and its clock is now {clock}",
+                    "{p} 收到 {from} 发来的时间戳为 {carried} 的消息，时钟现为 {clock}"
                 )
             }
-            bivalent_engine::check::ClockEventKind::Send => {
-                say!(
-                    language,
-                    "send event, timestamp {clock}.{number}",
-                    "发送事件，时间戳 {clock}.{number}"
-                )
-            }
-            bivalent_engine::check::ClockEventKind::Receive => {
-                say!(
-                    language,
-                    "receive event, timestamp {clock}.{number}",
-                    "接收事件，时间戳 {clock}.{number}"
-                )
-            }
+            (_, []) => say!(
+                language,
+                "{p} performs an internal event with timestamp {clock}",
+                "{p} 执行一个内部事件，时间戳为 {clock}"
+            ),
+            (Trigger::Message(..), _) | (_, [_, _, ..]) => return None,
+            (_, [(to, _)]) => say!(
+                language,
+                "{p} sends a message with timestamp {clock} to {to}",
+                "{p} 向 {to} 发送消息，时间戳为 {clock}"
+            ),
         })
     }
 
@@ -240,9 +262,5 @@ impl ProtocolText for LamportClocks {
                 say!(language, "there is no {to}", "不存在 {to}")
             }
         }
-    }
-
-    fn captions(&self) -> Captions {
-        captions::CAPTIONS
     }
 }

@@ -1,6 +1,6 @@
 //! The messages, inputs and outputs of the bit flip model.
 
-use bivalent_engine::check::BalanceEvent;
+use super::monitors::BalanceEvent;
 use bivalent_engine::sim::ProcessId;
 
 /// A balance, with the number of deposits that it includes.

@@ -18,16 +18,16 @@
 //! The seeded bug `no-parity` omits the code's overall parity bit. Two flipped bits then look like
 //! a single different one and are miscorrected, so a detectable error becomes a silent one.
 
-mod captions;
 pub mod messages;
+pub mod monitors;
+mod picture;
 pub mod process;
-mod scenarios;
 #[cfg(test)]
 mod tests;
 pub mod word;
 
-use bivalent_engine::check::{BalanceEvent, Monitor, Value, dependability_monitors};
-use bivalent_engine::run::Captions;
+use crate::picture::picture_hooks;
+use bivalent_engine::check::{Monitor, Value};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -38,6 +38,7 @@ use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use messages::{Input, Message, Output, Reason, ReportTimer};
+use monitors::{BalanceEvent, dependability_monitors};
 use process::{BalanceReplica, StoredBalance};
 use word::{Protection, ReadResult};
 
@@ -113,7 +114,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     ],
     kinds: &[("balance", phrase!("balance", "余额"))],
     is_store: false,
-    presentation: Presentation::new(ViewKind::Network, ViewKind::Inspector),
+    presentation: Presentation::new(ViewKind::Diagram, ViewKind::Grid),
     lesson: Some("faults"),
     milestone: Some(Milestone {
         year: 2004,
@@ -154,7 +155,7 @@ impl Protocol for BitFlips {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::memory::SCENARIOS)
     }
 }
 
@@ -199,6 +200,8 @@ impl ProtocolText for BitFlips {
             ..ProcessSummary::default()
         }
     }
+
+    picture_hooks!(labels_in_run, arrow_label, grid);
 
     fn kind_of(&self, _: &Message) -> usize {
         0
@@ -251,9 +254,5 @@ impl ProtocolText for BitFlips {
                 say!(language, "its memory has only {bits} bits", "它的内存只有 {bits} 位")
             }
         }
-    }
-
-    fn captions(&self) -> Captions {
-        captions::CAPTIONS
     }
 }

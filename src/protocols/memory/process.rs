@@ -1,8 +1,8 @@
 //! A process that stores a replica of the balance.
 
 use super::messages::{Input, Message, Output, Reason, ReportTimer};
+use super::monitors::{BalanceEvent, BalanceReading, ReplicatedBalance};
 use super::word::{Protection, ReadResult};
-use bivalent_engine::check::{BalanceEvent, BalanceReading, ReplicatedBalance};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, Time};
 
 /// The process that takes deposits.

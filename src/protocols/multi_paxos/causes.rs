@@ -3,8 +3,10 @@
 use super::messages::{Entry, Message};
 use super::process::Server;
 use crate::ballot_causes::{BallotNumber, Fact, Instance, Proposal, Record};
+use crate::chosen::Acceptor;
 use bivalent_engine::run::{Cause, Trace};
 use bivalent_engine::sim::digest_of;
+use bivalent_wire::property::ONE_CHOSEN;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
 
@@ -18,10 +20,25 @@ pub fn find(run: &Trace<Server>, language: Language) -> Option<Cause> {
         let mut all = run.states.iter().filter_map(|(.., server)| chosen(server, *slot));
         all.any(|other| other.content != own.content)
     };
+    let (processes, restarts) = (run.processes, &run.restarts);
+    let cause_in = |slot| {
+        let name = &|digest| {
+            let stored =
+                run.states.iter().filter_map(|(.., it)| Some(it.disk.log.get(slot)?.content));
+            let proposed = run.sent.iter().filter_map(|sent| match sent.message {
+                Message::Accept { content, .. } => Some(*content),
+                _ => None,
+            });
+            let content = stored.chain(proposed).find(|content| digest_of(content) == digest);
+            content.map(|it| Server::describe_value(it, language)).unwrap_or_default()
+        };
+        Instance { facts: slot_facts(run, slot), processes, restarts, name, language }.find_cause()
+    };
     if let Some(slot) = (1..=last.disk.log.length()).find(is_disputed) {
-        let facts = slot_facts(run, slot);
-        let (processes, restarts) = (run.processes, &run.restarts);
-        return Instance { facts, processes, restarts, language }.find_cause();
+        return cause_in(slot);
+    }
+    if run.property == ONE_CHOSEN {
+        return last.disk.log.entries_after(last.applied).find_map(|(slot, _)| cause_in(slot));
     }
     let gap = (1..last.applied).find(|slot| chosen(last, *slot).is_none())?;
     let cause = Cause::new(
@@ -36,7 +53,7 @@ pub fn find(run: &Trace<Server>, language: Language) -> Option<Cause> {
 }
 
 fn number(ballot: u32) -> BallotNumber {
-    BallotNumber(ballot, None)
+    ballot.into()
 }
 
 fn proposal(entry: Entry) -> Proposal {

@@ -19,7 +19,7 @@ pub fn ballot_above(cx: Context, other: Ballot) -> Ballot {
 }
 
 /// The value in one log slot.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum SlotValue {
     /// A no-op that fills a gap.
     NoOp,

@@ -19,14 +19,14 @@
 //!
 //! A server persists its state before it sends a reply that depends on it.
 
-mod captions;
 mod causes;
 mod durability;
 mod initial_logs;
 pub mod messages;
+mod picture;
 pub mod process;
+mod progress;
 mod properties;
-mod scenarios;
 mod settings;
 #[cfg(test)]
 mod tests;
@@ -34,12 +34,13 @@ mod text;
 
 use crate::access;
 use crate::broadcast::{TotalOrder, broadcast_monitors};
-use crate::service;
+use crate::{roles, service};
 use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant_monitor};
 use bivalent_engine::run::{
     BuiltInScenario, InputError, InputSpec, Milestone, Parameter, Protocol, ProtocolInfo,
     ProtocolSettings,
 };
+use bivalent_engine::run::{Epoch, Standing};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::phrase;
 use bivalent_wire::presentation::{Presentation, ViewKind};
@@ -133,6 +134,14 @@ impl Protocol for MultiPaxos {
         Server { disk, ..Server::new(settings::server_config(settings)) }
     }
 
+    fn standing(&self, server: &Server, _: ProcessId, _: u32) -> Standing {
+        let standing = match server.role {
+            process::Role::Preparing { .. } => Standing::of_role(&roles::CANDIDATE),
+            _ => roles::leader_or_not(server.is_leader(), &roles::LEADER),
+        };
+        standing.in_epoch(Epoch::Ballot(server.ballot().unwrap_or(server.disk.promised)))
+    }
+
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<Server>>> {
         let mut all = vec![
             invariant_monitor::<_, SlotAgreement>(),
@@ -143,6 +152,7 @@ impl Protocol for MultiPaxos {
             all.extend(consistency_monitors());
             all.extend(broadcast_monitors());
         }
+        all.push(crate::chosen::one_value_chosen());
         all
     }
 
@@ -156,6 +166,6 @@ impl Protocol for MultiPaxos {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::multi_paxos::SCENARIOS)
     }
 }

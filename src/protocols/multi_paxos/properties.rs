@@ -1,13 +1,13 @@
 //! The properties of Multi-Paxos: agreement in each slot, and the order in which servers apply
 //! their logs.
 
-use super::messages::{Entry, Message, SlotValue};
-use super::process::{Bug, Role, Server, majority};
+use super::messages::{Ballot, Message, SlotValue};
+use super::process::Server;
 use crate::broadcast::AtomicBroadcast;
-use crate::progress::{LogReplica, ReplicationState};
+use crate::chosen::{Acceptor, AcceptorStep, Proposal};
 use crate::service::{Client, Request, StateMachine};
 use bivalent_engine::check::Invariant;
-use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
@@ -41,23 +41,11 @@ impl AtomicBroadcast for Server {
     }
 
     fn lacks_quorum(all: &dyn GlobalState<Self>) -> bool {
-        let left = all.surviving();
-        let need = majority(all.processes());
-        let is_powerless = |server: &Server| match &server.role {
-            _ if server.config.bug != Bug::None => false,
-            Role::Follower => true,
-            Role::Preparing { promises, .. } => promises.union(left).len() < need,
-            Role::Leading { votes, .. } => {
-                votes.values().all(|voters| voters.union(left).len() < need)
-                    && !is_known_chosen(all, server.applied + 1)
-            }
-        };
-        left.len() < need && left.iter().all(|p| is_powerless(all.state_of(p).process))
+        super::progress::lacks_quorum(all)
     }
 
     fn may_catch_up(all: &dyn GlobalState<Self>, p: ProcessId, index: u32) -> bool {
-        let own = all.state_of(p).stable.log.get(index).is_some_and(|entry| entry.is_chosen);
-        own || may_learn(all) && is_known_chosen(all, index)
+        super::progress::may_catch_up(all, p, index)
     }
 
     fn is_reply(message: &Message) -> bool {
@@ -81,7 +69,31 @@ impl AtomicBroadcast for Server {
     }
 }
 
-/// The invariant that no two different entries are chosen at the same log index.
+impl Acceptor for Server {
+    type Ballot = Ballot;
+    type Value = SlotValue;
+
+    const HAS_SLOTS: bool = true;
+
+    /// Returns the entries of the log. One that is marked as chosen may be a copy from another
+    /// server, and is no vote unless the server is alone.
+    fn accepted(step: AcceptorStep<'_, Self>, n: u32, settled: u32) -> Vec<Proposal<Self>> {
+        let entries = step.state.persistent_state(|server| &server.disk).log.entries_after(settled);
+        let votes = entries.filter(|(_, entry)| !entry.is_chosen || n == 1);
+        votes.map(|(slot, entry)| (slot, entry.content, entry.ballot)).collect()
+    }
+
+    fn settled(&self) -> u32 {
+        self.applied
+    }
+
+    fn describe_value(value: SlotValue, language: Language) -> String {
+        let text = super::text::describe_value(value, language);
+        if matches!(value, SlotValue::Command(_)) { text } else { format!("“{text}”") }
+    }
+}
+
+/// The invariant that servers never learn two different entries for the same slot.
 #[derive(Clone, Debug, Default)]
 pub struct SlotAgreement {
     /// The value chosen at each index, with the first server that learned it and the step.
@@ -92,7 +104,7 @@ pub struct SlotAgreement {
 
 impl Invariant<Server> for SlotAgreement {
     const NAME: &'static str = "one-value";
-    const TITLE: Phrase = phrase!("one value per slot", "每个槽位只选定一个值");
+    const TITLE: Phrase = phrase!("one value per slot", "各槽位得知的值一致");
     /// The log index, and the (server, step) of the two conflicting values.
     type Violation = (u32, (ProcessId, u32), (ProcessId, u32));
 
@@ -135,86 +147,4 @@ impl Invariant<Server> for SlotAgreement {
         let chosen: Vec<_> = self.chosen.iter().map(|(index, it)| (*index, it.0)).collect();
         digest_of(&(chosen, &self.checked_up_to))
     }
-}
-
-impl LogReplica for Server {
-    fn replication(state: LocalState<'_, Self>) -> ReplicationState {
-        let Server { disk, applied, .. } = state.process;
-        // Leftover entries from an earlier ballot do not count, because a later leader may
-        // overwrite them.
-        let is_open = |entry: Entry| entry.is_chosen || entry.ballot == disk.promised;
-        ReplicationState {
-            commit_index: *applied,
-            has_uncommitted_entries: disk
-                .log
-                .entries_after(*applied)
-                .any(|(_, entry)| is_open(entry)),
-            members: ProcessSet::from_count(ProcessSet::CAPACITY),
-            recency: (0, 0, false),
-        }
-    }
-
-    fn stuck(all: &dyn GlobalState<Self>, waiting: ProcessSet, target: u32) -> ProcessSet {
-        if all.surviving().len() >= majority(all.processes()) || may_learn(all) {
-            return ProcessSet::default();
-        }
-        waiting.iter().filter(|p| !has_all_chosen(all.state_of(*p), target)).collect()
-    }
-}
-
-/// True if a server has all chosen entries up to `target`, and no gap before a later chosen one.
-/// Entries that are only accepted do not count, because it waits for them only while their ballot
-/// lasts. For a server that is down, its disk is used.
-fn has_all_chosen(local_state: LocalState<'_, Server>, target: u32) -> bool {
-    let log = &local_state.persistent_state(|server| &server.disk).log;
-    let is_chosen = |index: &u32| log.get(*index).is_some_and(|entry| entry.is_chosen);
-    let known = match local_state.status.is_down() {
-        true => (1..=log.length()).take_while(is_chosen).count() as u32,
-        false => local_state.process.applied,
-    };
-    known >= target.max(1) && log.entries_after(known).all(|(_, entry)| !entry.is_chosen)
-}
-
-/// True if a surviving server or an in-flight message knows that the entry at `index` is chosen.
-fn is_known_chosen(all: &dyn GlobalState<Server>, index: u32) -> bool {
-    let knows = |local_state: LocalState<'_, Server>| {
-        let logs = [&local_state.process.disk.log, &local_state.stable.log];
-        logs.iter().any(|log| log.get(index).is_some_and(|entry| entry.is_chosen))
-    };
-    let says = |message: &Message| match message {
-        Message::Accept { chosen, .. } | Message::Heartbeat { chosen, .. } => *chosen >= index,
-        Message::Promise { entries, .. } | Message::Chosen { entries } => {
-            entries.iter().any(|(at, entry)| *at == index && entry.is_chosen)
-        }
-        _ => false,
-    };
-    all.surviving().iter().any(|p| knows(all.state_of(p)))
-        || all.messages().any(|(_, one)| says(one.message))
-}
-
-/// True if a minority may still learn a chosen entry, from a leader or from messages that crashed
-/// servers have sent.
-fn may_learn(all: &dyn GlobalState<Server>) -> bool {
-    let left = all.surviving();
-    let need = majority(all.processes());
-    let may_tell = |server: &Server| match &server.role {
-        Role::Follower => false,
-        Role::Preparing { promises, .. } => promises.union(left).len() >= need,
-        Role::Leading { votes, .. } => {
-            server.disk.log.entries_after(0).any(|(_, entry)| entry.is_chosen)
-                || votes.values().any(|voters| voters.union(left).len() >= need)
-        }
-    };
-    let helps = |from: ProcessId, message: &Message| match message {
-        Message::Promise { .. } | Message::Accepted { .. } => !left.contains(from),
-        Message::Accept { chosen, .. } | Message::Heartbeat { chosen, .. } => *chosen > 0,
-        Message::CatchUp { .. } | Message::Chosen { .. } => true,
-        Message::Prepare { .. }
-        | Message::Rejected { .. }
-        | Message::ClientRequest(_)
-        | Message::ClientReply { .. }
-        | Message::NotLeader { .. } => false,
-    };
-    left.iter().any(|p| may_tell(all.state_of(p).process))
-        || all.messages().any(|(_, one)| left.contains(one.to) && helps(one.id.from, one.message))
 }

@@ -4,11 +4,13 @@ use super::MultiPaxos;
 use super::durability::{ClusterLogs, Durability};
 use super::messages::{Entry, Message, SlotValue};
 use super::process::Server;
-use super::scenarios::MANUAL;
 use bivalent_engine::check::Value;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, ProtocolText, TimeMachine};
 use bivalent_wire::words::Language;
+
+/// Settings with which nothing happens automatically, and leaders propose only explicit commands.
+const MANUAL: [(&str, &str); 2] = [("schedule", "async"), ("commands", "0")];
 
 fn run(set: &[(&str, &str)], interventions: &str, steps: u32) -> TimeMachine<MultiPaxos> {
     let scenario = MultiPaxos.scripted_scenario(set, interventions, 0);

@@ -3,20 +3,21 @@
 use super::MultiPaxos;
 use super::durability::{ClusterLogs, Durability};
 use super::messages::{Disk, Input, Log, Message, Reason, ServerOutput, SlotValue, Timer};
+use super::picture;
 use super::process::{Role, Server, majority};
 use super::settings::INITIAL_LOGS;
 use crate::access;
 use crate::initial_logs;
 use crate::labels;
 use crate::logs::{self, LogCell};
-use crate::roles;
+use crate::picture::picture_hooks;
 use crate::service;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{self, ProcessSummary, ProtocolSettings, ProtocolText, StateEntry};
-use bivalent_engine::run::{Captions, Cause, Trace};
+use bivalent_engine::run::{Cause, Trace};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::{Language, Phrase, concat_spaced, list, or_dash};
-use bivalent_wire::{MessageLabel, ReplicatedLogView, RoleView, SummaryLineView, SummaryView};
+use bivalent_wire::{MessageLabel, ReplicatedLogView, SummaryLineView, SummaryView};
 use bivalent_wire::{phrase, say};
 
 const DIFFERS: Phrase =
@@ -50,7 +51,7 @@ fn disk_fields(disk: &Disk) -> Vec<StateEntry> {
     ]
 }
 
-fn describe_value(content: SlotValue, language: Language) -> String {
+pub fn describe_value(content: SlotValue, language: Language) -> String {
     match content {
         SlotValue::Command(value) => value.to_string(),
         SlotValue::NoOp => say!(language, "no-op", "空操作"),
@@ -216,15 +217,6 @@ impl ProtocolText for MultiPaxos {
         }
     }
 
-    fn role(&self, server: &Server, _: ProcessId, _: u32, language: Language) -> Option<RoleView> {
-        let role = match server.role {
-            Role::Preparing { .. } => roles::candidate(language),
-            _ => roles::leader_or_not(server.is_leader(), roles::LEADER, language),
-        };
-        let ballot = server.ballot().unwrap_or(server.disk.promised);
-        Some(role.with_term(phrase!("ballot", "轮次"), ballot, language))
-    }
-
     fn message_label(&self, message: &Message, language: Language) -> MessageLabel {
         let slot = |index: &u32| say!(language, "slot {index}", "槽位 {index}");
         match message {
@@ -238,6 +230,8 @@ impl ProtocolText for MultiPaxos {
             _ => MessageLabel::default(),
         }
     }
+
+    picture_hooks!(labels, arrow_label);
 
     fn kind_of(&self, message: &Message) -> usize {
         match message {
@@ -366,14 +360,7 @@ impl ProtocolText for MultiPaxos {
         notice: &ServerOutput,
         language: Language,
     ) -> Option<String> {
-        match notice {
-            ServerOutput::BecameLeader(ballot) => Some(say!(
-                language,
-                "becomes leader in ballot {ballot}",
-                "成为轮次 {ballot} 的领导者"
-            )),
-            _ => notice.describe(language),
-        }
+        notice.describe(language)
     }
 
     fn final_value(&self, notice: &ServerOutput) -> Option<Value> {
@@ -445,10 +432,6 @@ impl ProtocolText for MultiPaxos {
             Reason::Client(why) => why.describe(language),
             Reason::NotLeader(leader) => service::describe_not_leader(*leader, language),
         }
-    }
-
-    fn captions(&self) -> Captions {
-        super::captions::CAPTIONS
     }
 
     fn find_cause<'a>(

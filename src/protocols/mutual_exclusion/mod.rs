@@ -26,21 +26,20 @@
 //! `scheduler`, p0 grants requests in arrival order: the paper's example of how arrival order
 //! differs from happened-before.
 
-mod captions;
 pub mod messages;
+mod picture;
 pub mod process;
 mod properties;
-mod scenarios;
 #[cfg(test)]
 mod tests;
 
 use crate::access::Workload;
 use crate::labels;
+use crate::picture::picture_hooks;
 use bivalent_engine::check::{
-    Monitor, always_monitor, batched_always_eventually_monitor, invariant_monitor,
+    Liveness, Monitor, always_eventually_monitor, always_monitor, invariant_monitor,
     mutual_exclusion_violators,
 };
-use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, InputSpec, MessageComplexity, MessageCount, Parameter,
     ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry,
@@ -163,7 +162,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("grant", phrase!("grant", "许可")),
     ],
     is_store: false,
-    presentation: Presentation::new(ViewKind::Diagram, ViewKind::Processes),
+    presentation: Presentation::new(ViewKind::Diagram, ViewKind::Grid),
     lesson: Some("mutex"),
     milestone: None,
 };
@@ -215,12 +214,13 @@ impl Protocol for MutualExclusion {
                 mutual_exclusion_violators,
             ),
             invariant_monitor::<_, GrantOrder>(),
-            batched_always_eventually_monitor(
-                "progress",
-                granted,
-                has_no_waiting_request,
-                starved_processes,
-            ),
+            always_eventually_monitor(Liveness {
+                name: "progress",
+                title: granted,
+                predicate: has_no_waiting_request,
+                obstacles: starved_processes,
+                missing: process::describe_missing_messages,
+            }),
         ]
     }
 
@@ -229,7 +229,7 @@ impl Protocol for MutualExclusion {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::mutual_exclusion::SCENARIOS)
     }
 }
 
@@ -261,6 +261,8 @@ impl ProtocolText for MutualExclusion {
         );
         ProcessSummary { highlights: state.clone(), state, quorum, ..ProcessSummary::default() }
     }
+
+    picture_hooks!(labels, arrow_label, grid);
 
     fn kind_of(&self, message: &Message) -> usize {
         match message.body.kind {
@@ -331,9 +333,5 @@ impl ProtocolText for MutualExclusion {
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         let busy = phrase!("it already holds or awaits the resource", "它已经在等待或使用资源");
         reason.describe(busy, language)
-    }
-
-    fn captions(&self) -> Captions {
-        captions::CAPTIONS
     }
 }

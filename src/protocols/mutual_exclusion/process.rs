@@ -5,13 +5,14 @@ use super::messages::{
 };
 use crate::access::Workload;
 use crate::ordering::{
-    Arrival, FifoProcess, LOST_STATE_REASON, Peer, Timestamp, blocked_reason, senders_in_flight,
-    unreliable_senders,
+    Arrival, FifoProcess, LOST_STATE_REASON, Peer, Timestamp, blocked_reason, describe_unheard,
+    describe_waits, inbound_channels, unreliable_senders,
 };
 use bivalent_engine::sim::{
     Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time,
 };
-use bivalent_wire::words::Phrase;
+use bivalent_wire::say;
+use bivalent_wire::words::{Language, Phrase, list};
 use std::collections::BTreeSet;
 
 /// A bug that can be deliberately injected into Lamport's mutual exclusion.
@@ -73,7 +74,7 @@ pub struct MutexProcess {
     /// The latest timestamp sent to each process. Empty unless ACKs are omitted.
     last_sent: Vec<u64>,
     /// At the central scheduler: the requesters in arrival order. The first holds the grant.
-    scheduler_queue: Vec<ProcessId>,
+    pub(super) scheduler_queue: Vec<ProcessId>,
 }
 
 impl MutexProcess {
@@ -353,7 +354,7 @@ pub fn starved_processes(
     if suspects.is_empty() {
         return Vec::new();
     }
-    let coming = senders_in_flight(all);
+    let inbound = inbound_channels(all);
     let why = |p: ProcessId| {
         let LocalState { process, status, .. } = all.state_of(p);
         if status.is_down() || process.peer.has_restarted {
@@ -365,10 +366,37 @@ pub fn starved_processes(
         }
         let mut others = suspects.iter().filter(|q| *q != p && process.needs(p, *q));
         others.find_map(|q| {
-            blocked_reason(all, (p, coming[p.0 as usize]), q, |last| {
+            blocked_reason(all, (p, &inbound[p.0 as usize]), q, |last| {
                 process.is_served_by(p, q, last)
             })
         })
     };
     waiting.iter().filter_map(|p| Some((p, why(p)?))).collect()
+}
+
+/// Describes the messages that the waiting processes need before they can take the resource.
+pub fn describe_missing_messages(
+    all: &dyn GlobalState<MutexProcess>,
+    waiting: ProcessSet,
+    language: Language,
+) -> String {
+    describe_waits(all, waiting, language, |p| {
+        let process = all.state_of(p).process;
+        let stamp = process.waiting_request().map(|request| request.stamp);
+        let is_unheard =
+            |q: &ProcessId| stamp.is_some_and(|it| !process.peer.has_heard_past(*q, it));
+        let unheard: ProcessSet = all.ids().filter(|q| *q != p).filter(is_unheard).collect();
+        if process.config.bug == Bug::CentralScheduler {
+            let clause = say!(language, "{p} waits for its turn at p0", "{p} 在 p0 处排队");
+            return (clause, all.ids().filter(|q| process.needs(p, *q)).collect());
+        }
+        if !unheard.is_empty() {
+            return (describe_unheard(p, unheard, language), unheard);
+        }
+        let ahead =
+            process.queue.iter().filter(|it| stamp.is_some_and(|own| process.is_before(**it, own)));
+        let ahead: ProcessSet = ahead.map(|it| it.process).collect();
+        let who = list(language, ahead.iter());
+        (say!(language, "{p} waits for a release from {who}", "{p} 在等待 {who} 释放资源"), ahead)
+    })
 }

@@ -12,9 +12,7 @@
 //! To keep runs short, `t_wait` is two keep-alive periods and `t_big` is four. One timeout suffices to
 //! declare a neighbour failed. The node's rules are in [`bivalent_overlay::one_hop::node`].
 
-mod captions;
 mod properties;
-mod scenarios;
 #[cfg(test)]
 mod tests;
 mod view;
@@ -25,11 +23,13 @@ use crate::peers::{
     Setup, TIMEOUT, UPKEEP, World, key_ref, name, names, to_id,
 };
 use bivalent_engine::check::Monitor;
+use bivalent_engine::run::Role;
 use bivalent_engine::run::{
-    BuiltInScenario, Captions, EnumOption, IdSpace, InputSpec, Parameter, ProcessSummary,
-    ProtocolInfo, ProtocolSettings, option_names,
+    EnumOption, IdSpace, InputSpec, Parameter, ProcessSummary, ProtocolInfo, ProtocolSettings,
+    ScenarioSpec, option_names,
 };
 use bivalent_engine::sim::{SystemModel, Time};
+use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::one_hop::node::{
     Bug, Change, Config, KeepAlive, Message, OneHopNode, Output, Route, Timer,
@@ -37,7 +37,7 @@ use bivalent_overlay::one_hop::node::{
 use bivalent_overlay::peer::Context;
 use bivalent_wire::identifiers::{IdRegion, PeerView};
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{ParameterGroup, RoleView, phrase, say};
+use bivalent_wire::{ParameterGroup, phrase, say};
 
 pub type OneHop = OverlayProtocol<OneHopNode>;
 #[allow(non_upper_case_globals, reason = "the registry names type and value alike")]
@@ -136,7 +136,7 @@ impl Overlay for OneHopNode {
     const NODES: u32 = 6;
     const TASKS: &'static [(KeepAlive, InputSpec)] = &[(KeepAlive, KEEP_ALIVE)];
     const MAINTENANCE_KINDS: &'static [&'static str] = &["keep-alive", ACK.0];
-    const CAPTIONS: Captions = captions::CAPTIONS;
+    const SCENARIOS: &'static [ScenarioSpec] = crate::content::one_hop::SCENARIOS;
 
     fn radix(_: &ProtocolSettings) -> u32 {
         10
@@ -156,10 +156,6 @@ impl Overlay for OneHopNode {
         properties::monitors()
     }
 
-    fn scenarios() -> Vec<BuiltInScenario> {
-        scenarios::all()
-    }
-
     fn system_model(_: &Config) -> SystemModel {
         peers::crash_stop(2, 4)
     }
@@ -172,12 +168,20 @@ impl Overlay for OneHopNode {
         matches!(request, Message::Notify { changes, .. } if !changes.is_empty())
     }
 
+    fn is_repeated_after(&self, _: &Message, receiver: Node, news: &Message) -> bool {
+        match news {
+            Message::Join { .. } => true,
+            Message::Notify { version, .. } => *version > self.latest(receiver).version,
+            _ => false,
+        }
+    }
+
     fn summary(&self, cx: Cx<'_>, language: Language) -> ProcessSummary {
         view::summary(self, cx, language)
     }
 
-    fn role(&self, cx: Cx<'_>, language: Language) -> Option<RoleView> {
-        view::role(self, cx, language)
+    fn role(&self, cx: Cx<'_>) -> Option<&'static Role> {
+        view::leadership(self, cx, cx.me)
     }
 
     fn view(
@@ -264,7 +268,8 @@ impl Overlay for OneHopNode {
                 let change = describe_change(change, language);
                 say!(language, "learns that {change}", "得知 {change}")
             }
-            Output::TookOver => say!(language, "becomes slice leader", "成为切片领导者"),
+            // The event line states every change of role already.
+            Output::TookOver => return None,
         })
     }
 }

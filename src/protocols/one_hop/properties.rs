@@ -4,8 +4,10 @@ use super::Cx;
 use crate::peers::monitors::{Evidence, Facts, Property};
 use crate::peers::{PeerProcess, name};
 use bivalent_engine::check::Monitor;
+use bivalent_engine::sim::GlobalState;
 use bivalent_overlay::Node;
-use bivalent_overlay::one_hop::node::{Change, OneHopNode, Route};
+use bivalent_overlay::one_hop::node::{Change, Message, OneHopNode, Route};
+use bivalent_wire::property::{self, ASSUMPTIONS};
 use bivalent_wire::{phrase, say};
 
 const DISSEMINATION: Property = Property {
@@ -36,11 +38,20 @@ const COMPLETE_TABLES: Property = Property {
 };
 
 const SEPARATE_JOINS: Property = Property {
-    name: "separate-joins",
+    name: property::SEPARATE_JOINS,
     title: phrase!("assumption: separate joins", "假设：加入互不重叠"),
     holds: phrase!(
         "No join has overlapped with another event. Otherwise two nodes can briefly lead one slice.",
         "加入从未与其他事件重叠。否则两个节点可能短暂地领导同一个切片。"
+    ),
+};
+
+const NO_FALSE_SUSPICION: Property = Property {
+    name: ASSUMPTIONS,
+    title: phrase!("assumption: accurate timeouts", "假设：超时不误判"),
+    holds: phrase!(
+        "No live node has been suspected. Otherwise two nodes can lead one slice.",
+        "没有在线节点被怀疑过。否则两个节点可能同时领导一个切片。"
     ),
 };
 
@@ -116,6 +127,23 @@ fn lost_event(facts: &Tables) -> Option<Evidence> {
     )))
 }
 
+/// Finds a lost event that no message in transit can bring back.
+fn obstacle(facts: &Tables, state: &dyn GlobalState<PeerProcess<OneHopNode>>) -> Option<Evidence> {
+    let may_inform = |from: Node, to: Node, message: &Message| {
+        facts.get(to).is_some_and(|receiver| match message {
+            Message::Notify { changes, version, .. } => {
+                let entry = receiver.table[from as usize];
+                !changes.is_empty() || !entry.is_join() || entry.version < *version
+            }
+            _ => true,
+        })
+    };
+    lost_event(facts).filter(|_| {
+        let mut messages = state.messages().map(|(_, it)| (it.id.from.0, it.to.0, it.message));
+        !messages.any(|(from, to, it)| it.payload().is_some_and(|it| may_inform(from, to, it)))
+    })
+}
+
 fn leader_conflict(facts: &Facts<OneHopNode, Option<Node>>) -> Option<Evidence> {
     let config = &facts.setup.config;
     let leaders = facts.members().filter(|(node, leader)| **leader == Some(*node));
@@ -145,10 +173,21 @@ fn leader_conflict(facts: &Facts<OneHopNode, Option<Node>>) -> Option<Evidence> 
     })
 }
 
+/// True if a node is joining, or has joined and some member has not heard of that. A member that was
+/// wrongly suspected is missing from tables too, but with a later version.
+fn is_join_spreading(facts: &Tables, node: Node) -> bool {
+    let entry = |it: &Knowledge| it.table[node as usize];
+    let is_unheard = |joined: Change| {
+        facts.members().any(|(_, it)| !entry(it).is_join() && entry(it).version < joined.version)
+    };
+    is_joining(facts, node)
+        || facts.is_member(node) && facts.arrival(node).map(entry).is_some_and(is_unheard)
+}
+
 fn overlapping_join(facts: &Tables) -> Option<Evidence> {
     let is_spreading = |node: &Node| is_joining(facts, *node) || uninformed(facts, *node).is_some();
     let mut spreading = (0..facts.setup.count()).filter(is_spreading);
-    let joiner = spreading.clone().find(|node| facts.get(*node).is_some())?;
+    let joiner = spreading.clone().find(|node| is_join_spreading(facts, *node))?;
     let (joiner, other) = (name(joiner), name(spreading.find(|node| *node != joiner)?));
     Some(Evidence::new(move |language| {
         say!(
@@ -163,7 +202,8 @@ pub fn monitors() -> Vec<Box<dyn Monitor<PeerProcess<OneHopNode>>>> {
     vec![
         DISSEMINATION.invariant(knowledge, lost_event),
         ONE_LEADER.invariant(|node: &OneHopNode, _| node.partner(Route::Leader), leader_conflict),
-        COMPLETE_TABLES.convergence(knowledge, stale_entry, |facts, _| lost_event(facts)),
+        COMPLETE_TABLES.convergence(knowledge, stale_entry, obstacle),
         SEPARATE_JOINS.assumption(knowledge, |facts, _| overlapping_join(facts)),
+        NO_FALSE_SUSPICION.assumption(|_: &OneHopNode, _| (), |_, _| None),
     ]
 }

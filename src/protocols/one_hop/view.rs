@@ -2,6 +2,7 @@
 
 use super::{Cx, describe_change};
 use crate::peers::{Setup, World, name, names, to_number};
+use bivalent_engine::run::Role;
 use bivalent_engine::run::{ProcessSummary, StateEntry};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
@@ -10,23 +11,27 @@ use bivalent_wire::identifiers::{
     IdRegion, PeerCell, PeerPointer, PeerTable, PeerView, PointerKind,
 };
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{RoleKind, RoleView, phrase, say};
+use bivalent_wire::{RoleKind, phrase, say};
 
 const SLICE_LEADER: Phrase = phrase!("slice leader", "切片领导者");
-const UNIT_LEADER: Phrase = phrase!("unit leader", "单元领导者");
+const LEADS_SLICE: Role =
+    Role::new(RoleKind::Leader, SLICE_LEADER, phrase!("becomes slice leader", "成为切片领导者"))
+        .with_left(phrase!("steps down as slice leader", "不再是切片领导者"));
+const LEADS_UNIT: Role = Role::new(
+    RoleKind::Follower,
+    phrase!("unit leader", "单元领导者"),
+    phrase!("becomes unit leader", "成为单元领导者"),
+)
+.with_left(phrase!("steps down as unit leader", "不再是单元领导者"));
 
 /// Returns the leadership of `other` according to the table of `node`.
-fn leadership(node: &OneHopNode, cx: Cx<'_>, other: Node) -> Option<(RoleKind, Phrase)> {
+pub fn leadership(node: &OneHopNode, cx: Cx<'_>, other: Node) -> Option<&'static Role> {
     let (config, is_up) = (cx.config, |it| node.believes(it));
     if config.slice_leader(config.slice_of(other), is_up) == Some(other) {
-        return Some((RoleKind::Leader, SLICE_LEADER));
+        return Some(&LEADS_SLICE);
     }
     let leads_unit = config.unit_leader(config.unit_of(other), is_up) == Some(other);
-    leads_unit.then_some((RoleKind::Follower, UNIT_LEADER))
-}
-
-pub fn role(node: &OneHopNode, cx: Cx<'_>, language: Language) -> Option<RoleView> {
-    leadership(node, cx, cx.me).map(|(kind, title)| RoleView::new(kind, title, language))
+    leads_unit.then_some(&LEADS_UNIT)
 }
 
 pub fn summary(node: &OneHopNode, cx: Cx<'_>, _: Language) -> ProcessSummary {
@@ -59,7 +64,7 @@ fn membership(
         let (entry, is_up) = (node.latest(other), world.is_member(other));
         let listed = if entry.version == 0 { "–".to_owned() } else { status(entry.is_join()) };
         let correction = (entry.is_join() != is_up).then(|| status(is_up));
-        let role = leadership(node, cx, other).map_or("", |(_, title)| title.say(language));
+        let role = leadership(node, cx, other).map_or("", |it| it.title.say(language));
         (entry.version > 0 || is_up).then(|| {
             vec![
                 PeerCell { is_used: owner == Some(other), ..PeerCell::node(other) },

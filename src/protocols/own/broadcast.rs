@@ -3,12 +3,13 @@
 
 use super::messages::Output;
 use super::process::ScriptProcess;
-use crate::blocks::BlockList;
+use crate::common_order::{CommonOrder, Divergence};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_language::{Problem, Program, Value};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
+use std::collections::BTreeMap;
 
 /// The maximum number of different messages that are checked. Every snapshot copies their records.
 const MAX_MESSAGES: usize = 500;
@@ -288,10 +289,9 @@ impl Monitor<ScriptProcess> for Broadcast {
 /// Total order: the sequences of messages that the processes deliver are prefixes of one another.
 #[derive(Clone, Default)]
 struct TotalOrder {
-    delivered: Vec<BlockList<Value>>,
-    byzantine: ProcessSet,
-    /// The first conflicting delivery: its step, its position in the order, and the two processes.
-    violation: Option<(u32, usize, [ProcessId; 2])>,
+    order: CommonOrder<Value>,
+    /// The number of messages that each correct process has delivered.
+    counts: BTreeMap<ProcessId, u32>,
 }
 
 impl Monitor<ScriptProcess> for TotalOrder {
@@ -305,26 +305,16 @@ impl Monitor<ScriptProcess> for TotalOrder {
 
     fn on_output(&mut self, step: u32, p: ProcessId, output: &Output) {
         let Output::Delivered(value) = output else { return };
-        if self.byzantine.contains(p) {
-            return;
-        }
-        let me = p.0 as usize;
-        self.delivered.resize(self.delivered.len().max(me + 1), BlockList::default());
-        let index = self.delivered[me].len();
-        self.delivered[me].push(value.clone());
-        let differs = |one: &BlockList<Value>| one.get(index).is_some_and(|other| other != value);
-        if let Some(other) = self.delivered.iter().position(differs) {
-            self.violation.get_or_insert((step, index, [p, ProcessId(other as u32)]));
+        if !self.order.is_faulty(p) {
+            let count = self.counts.entry(p).or_default();
+            *count += 1;
+            self.order.record(*count, (p, step), value.clone(), ());
         }
     }
 
     fn on_byzantine(&mut self, _: u32, p: ProcessId) {
-        self.byzantine.insert(p);
-        if let Some(delivered) =
-            self.delivered.get_mut(p.0 as usize).filter(|_| self.violation.is_none())
-        {
-            *delivered = BlockList::default();
-        }
+        self.order.exclude_faulty(p);
+        self.counts.remove(&p);
     }
 
     fn input_digest(&self, outputs: &[Output], _: LocalState<'_, ScriptProcess>) -> Option<u128> {
@@ -334,7 +324,7 @@ impl Monitor<ScriptProcess> for TotalOrder {
     }
 
     fn is_violated(&self) -> Option<bool> {
-        Some(self.violation.is_some())
+        Some(self.order.divergence().is_some())
     }
 
     fn verdict(
@@ -342,13 +332,10 @@ impl Monitor<ScriptProcess> for TotalOrder {
         engine: &dyn GlobalState<ScriptProcess>,
         language: Language,
     ) -> PropertyVerdict {
-        let why = match self.violation {
-            Some((_, index, [p, q])) => {
-                let [mine, theirs] = [p, q].map(|one| {
-                    let value = self.delivered[one.0 as usize].get(index);
-                    value.map(Value::to_string).unwrap_or_default()
-                });
-                let nth = index + 1;
+        let why = match self.order.divergence() {
+            Some(Divergence { position: nth, earlier, later }) => {
+                let (mine, theirs) = (&later.entry, &earlier.entry);
+                let (p, q) = (later.by[0].0, earlier.by[0].0);
                 say!(
                     language,
                     "As message {nth}, {p} delivered {mine} and {q} delivered {theirs}.",
@@ -356,7 +343,7 @@ impl Monitor<ScriptProcess> for TotalOrder {
                 )
             }
             None => {
-                let most = self.delivered.iter().map(BlockList::len).max().unwrap_or_default();
+                let most = self.counts.values().copied().max().unwrap_or_default();
                 say!(
                     language,
                     "Most messages delivered by one process: {most}. All deliver in the same order.",
@@ -364,17 +351,12 @@ impl Monitor<ScriptProcess> for TotalOrder {
                 )
             }
         };
-        let witness = self.violation.iter().map(|(step, ..)| *step).collect();
+        let witness = self.order.divergence().iter().map(|it| it.later.by[0].1).collect();
         PropertyVerdict { status: self.status(engine), why, witness }
     }
 
     fn fingerprint(&self) -> u128 {
-        let state = (&self.delivered, self.violation.is_some());
-        if self.byzantine.is_empty() {
-            digest_of(&state)
-        } else {
-            digest_of(&(state, self.byzantine))
-        }
+        digest_of(&(self.order.fingerprint(), &self.counts))
     }
 
     fn clone_box(&self) -> Box<dyn Monitor<ScriptProcess>> {

@@ -22,8 +22,8 @@ mod forgery;
 pub mod messages;
 pub mod process;
 mod program;
+mod programs;
 mod properties;
-mod scenarios;
 #[cfg(test)]
 mod tests;
 
@@ -49,7 +49,7 @@ use std::collections::BTreeSet;
 
 pub use assumptions::{has_same_assumptions, scenario_of};
 pub use bivalent_language::operation_count;
-pub use scenarios::{exercise_on, in_language};
+pub use programs::{exercise_on, in_language};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Own;
@@ -87,7 +87,10 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     inputs: &[],
     kinds: &[],
     is_store: false,
-    presentation: Presentation::new(ViewKind::Program, ViewKind::Network),
+    presentation: Presentation::new(ViewKind::Program, ViewKind::Network).with_behaviours(&[(
+        FORGED_BY_HAND,
+        phrase!("You edit each message that it sends.", "它发出的每条消息都可以由你修改。"),
+    )]),
     lesson: Some("own"),
     milestone: None,
 };
@@ -162,11 +165,11 @@ impl Protocol for Own {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        programs::scenarios()
     }
 
     fn default_scenario(&self) -> Scenario {
-        scenarios::default_scenario()
+        programs::default_scenario()
     }
 }
 
@@ -356,18 +359,18 @@ impl ProtocolText for Own {
             Output::Notice(notice) => notice.describe(language),
             Output::Stamped(stamp) => {
                 let clock = stamp.clock;
-                say!(language, "timestamp {clock}", "时间戳 {clock}")
+                say!(language, "stamps the event {clock}", "时间戳为 {clock}")
             }
             Output::Delivered(value) => say!(language, "delivers {value}", "交付 {value}"),
             Output::Submitted(value) => say!(language, "broadcasts {value}", "广播 {value}"),
             Output::Operation(ReadWriteEvent::ReadReturned(value)) => {
-                say!(language, "the read returns {value}", "读操作返回 {value}")
+                say!(language, "returns {value} from its read", "读操作返回 {value}")
             }
             Output::Operation(ReadWriteEvent::WriteReturned(value)) => {
-                say!(language, "the write of {value} returns", "写入 {value} 的操作完成")
+                say!(language, "completes its write of {value}", "完成对 {value} 的写入")
             }
             Output::Operation(_) => return None,
-            Output::Log(text) => text.to_string(),
+            Output::Log(text) => say!(language, "prints “{text}”", "输出“{text}”"),
             Output::Failed(diagnostic) => {
                 let description = describe_diagnostic(diagnostic, language);
                 let description = description.trim_end_matches(['.', '。']);

@@ -153,7 +153,7 @@ impl ScriptProcess {
         event: ClockEventKind,
         fx: &mut Effects<Self>,
     ) -> Result<(), Phrase> {
-        let ballot = Ballot { round: 0, leader: ProcessId(0) };
+        let ballot = Ballot::new(0, ProcessId(0));
         match effect {
             Effect::Send { to, message } => {
                 let mut kinds = self.program().messages.iter();

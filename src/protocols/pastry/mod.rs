@@ -12,10 +12,9 @@
 //! Weidenbach (ABZ 2016) proved correct delivery for it, for joins without failures. The earlier joins
 //! are injected bugs. The node's rules are in [`bivalent_overlay::pastry::node`].
 
-mod captions;
 mod claims;
+mod convergence;
 mod properties;
-mod scenarios;
 #[cfg(test)]
 mod tests;
 mod text;
@@ -27,8 +26,8 @@ use crate::peers::{
 };
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
-    BuiltInScenario, Captions, EnumOption, IdSpace, InputSpec, Parameter, ProcessSummary,
-    ProtocolInfo, ProtocolSettings, Scenario, SettingError, option_names,
+    EnumOption, IdSpace, InputSpec, Parameter, ProcessSummary, ProtocolInfo, ProtocolSettings,
+    Scenario, ScenarioSpec, SettingError, option_names,
 };
 use bivalent_engine::sim::{SystemModel, Time, TimerRole};
 use bivalent_overlay::Node;
@@ -190,7 +189,7 @@ impl Overlay for PastryNode {
     const TASKS: &'static [(Task, InputSpec)] =
         &[(Task::KeepAlive, KEEP_ALIVE), (Task::Refresh, REFRESH)];
     const MAINTENANCE_KINDS: &'static [&'static str] = text::MAINTENANCE_KINDS;
-    const CAPTIONS: Captions = captions::CAPTIONS;
+    const SCENARIOS: &'static [ScenarioSpec] = crate::content::pastry::SCENARIOS;
 
     fn radix(settings: &ProtocolSettings) -> u32 {
         1 << settings.get(&B)
@@ -263,10 +262,6 @@ impl Overlay for PastryNode {
         properties::monitors()
     }
 
-    fn scenarios() -> Vec<BuiltInScenario> {
-        scenarios::all()
-    }
-
     fn contact_rank(cx: Cx<'_>, contact: Node) -> u128 {
         cx.distance(contact).into()
     }
@@ -287,6 +282,23 @@ impl Overlay for PastryNode {
 
     fn timer_title(_: JoinTimer) -> Phrase {
         phrase!("join timeout", "加入超时")
+    }
+
+    /// A node that has granted a lease keeps the new leaf. Requests of concurrent joins wait for
+    /// the lease request, so that a search without crashes has few more states.
+    fn is_repeated_after(&self, request: &Message, _: Node, news: &Message) -> bool {
+        match news {
+            Message::LeaseRequest { .. } => true,
+            Message::Probe(_) => !matches!(
+                request,
+                Message::Join { .. } | Message::Probe(_) | Message::LeaseRequest { .. }
+            ),
+            _ => false,
+        }
+    }
+
+    fn is_handover(message: &Message) -> bool {
+        matches!(message, Message::Leave(_))
     }
 
     fn positions_changed(&mut self, cx: Cx<'_>) {
@@ -321,5 +333,13 @@ impl Overlay for PastryNode {
 
     fn lookup_key(message: &Message) -> Option<Id> {
         if let Message::Lookup(trace) = message { Some(trace.key) } else { None }
+    }
+
+    fn defers_lookup(&self, key: Id) -> bool {
+        self.deferred().iter().any(|(_, message)| Self::lookup_key(message) == Some(key))
+    }
+
+    fn owner_rank(key: Id, node: Id) -> (u128, u128) {
+        key.closeness(node)
     }
 }

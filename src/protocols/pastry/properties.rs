@@ -1,6 +1,7 @@
 //! Pastry's properties: correct delivery, convergence of the leaf sets, and the failure assumption.
 
 use super::claims::{KeyRange, claims};
+use super::convergence::{obstacle, wrong_leaves};
 use crate::peers::monitors::{Evidence, Facts, Property};
 use crate::peers::{PeerProcess, key_ref, name, names, to_id, to_number};
 use bivalent_engine::check::Monitor;
@@ -38,12 +39,12 @@ const ASSUMED: Property = Property {
 };
 
 /// A node's leaves, by [`Side`].
-type Leaves = [Box<[Node]>; 2];
+pub type Leaves = [Box<[Node]>; 2];
 
 pub fn monitors() -> Vec<Box<dyn Monitor<PeerProcess<PastryNode>>>> {
     vec![
         CORRECT_DELIVERY.invariant(claims, misdelivery),
-        LEAF_SETS.convergence(leaves, wrong_leaves, |_, _| None),
+        LEAF_SETS.convergence(leaves, wrong_leaves, obstacle),
         ASSUMED.crash_assumption(leaves, crashed_side),
     ]
 }
@@ -94,42 +95,14 @@ fn misdelivery(facts: &Facts<PastryNode, Vec<KeyRange>>) -> Option<Evidence> {
     None
 }
 
-fn wrong_leaves(facts: &Facts<PastryNode, Leaves>) -> Option<Evidence> {
-    let members: Vec<_> = facts.members().collect();
-    let (count, half) = (members.len(), facts.setup.config.leaves as usize / 2);
-    for (index, (node, leaves)) in members.iter().enumerate() {
-        for side in Side::BOTH {
-            let offset = |step| if side == Side::Larger { step } else { count - step };
-            let adjacent =
-                (1..count).take(half).map(|step| members[(index + offset(step)) % count].0);
-            let correct: Vec<Node> = adjacent.collect();
-            if *leaves[side as usize] != correct {
-                let actual = names(leaves[side as usize].iter().copied());
-                let (node, correct) = (name(*node), names(correct));
-                return Some(Evidence::new(move |language| {
-                    let side = side_name(side).say(language);
-                    say!(
-                        language,
-                        "On its {side} side, {node} has the leaves {actual}. The nearest ready nodes are {correct}.",
-                        "{node} 在{side}一侧的叶节点是 {actual}，而最近的就绪节点是 {correct}。"
-                    )
-                }));
-            }
-        }
-    }
-    None
-}
-
 fn crashed_side(facts: &Facts<PastryNode, Leaves>, _: &[(Node, &Message)]) -> Option<Evidence> {
     // A node that leaves gracefully hands over its own leaves.
-    let has_crashed = |leaf: &Node| {
-        facts.get(*leaf).is_none() && facts.departure(*leaf).is_none_or(|it| it.is_crash)
-    };
+    let is_lost = |leaf, node| facts.get(leaf).is_none() && facts.handover(leaf, node).is_none();
     facts.members().nth(1)?;
     facts.members().find_map(|(node, leaves)| {
         let side = Side::BOTH.into_iter().find(|side| {
             let leaves = &leaves[*side as usize];
-            !leaves.is_empty() && leaves.iter().all(has_crashed)
+            !leaves.is_empty() && leaves.iter().all(|leaf| is_lost(*leaf, node))
         })?;
         let leaves = &leaves[side as usize];
         let (node, crashed) = (name(node), names(leaves.iter().copied()));
@@ -137,8 +110,8 @@ fn crashed_side(facts: &Facts<PastryNode, Leaves>, _: &[(Node, &Message)]) -> Op
             let side = side_name(side).say(language);
             say!(
                 language,
-                "Every leaf on the {side} side of {node} has crashed: {crashed}. Pastry assumes fewer than |L|/2 adjacent failures.",
-                "{node} 在{side}一侧的叶节点全部崩溃：{crashed}。Pastry 假设相邻的故障节点少于 |L|/2 个。"
+                "Every leaf on the {side} side of {node} has crashed or left without notice: {crashed}. Pastry assumes fewer than |L|/2 adjacent failures.",
+                "{node} 在{side}一侧的叶节点都已崩溃，或未经通知就离开了：{crashed}。Pastry 假设相邻的故障节点少于 |L|/2 个。"
             )
         });
         Some(evidence.with_steps(leaves.iter().filter_map(|it| Some(facts.departure(*it)?.step))))

@@ -1,7 +1,6 @@
 //! Tests of Pastry against the paper's figure 1, and of its joins and repairs.
 
 use super::claims::claims;
-use super::scenarios::TWELVE_NODES;
 use super::{Pastry, view};
 use crate::peers::{Output, PeerProcess, World, name, to_id};
 use bivalent_engine::check::VerdictStatus::{self, Holds, Violated};
@@ -11,6 +10,8 @@ use bivalent_overlay::pastry::PastryNode;
 use bivalent_overlay::peer::{NextHop, Peer};
 use bivalent_wire::identifiers::PeerCell;
 use bivalent_wire::words::Language::English;
+
+const TWELVE_NODES: &str = "0010,0210,1020,1300,2001,2130,2210,2302,2320,2331,3110,3300";
 
 type Run = TimeMachine<Pastry>;
 

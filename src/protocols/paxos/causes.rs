@@ -2,7 +2,7 @@
 
 use super::Paxos;
 use super::messages::{Message, Vote};
-use crate::ballot_causes::{BallotNumber, Fact, Instance, Proposal};
+use crate::ballot_causes::{Fact, Instance, Proposal};
 use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
 use bivalent_engine::run::{Cause, Protocol, Trace};
 use bivalent_wire::words::Language;
@@ -10,12 +10,8 @@ use bivalent_wire::words::Language;
 pub const NEED_RESTARTS: &[&str] =
     &["promise-amnesia", "vote-amnesia", "ballot-reuse", "late-persist"];
 
-fn number(ballot: Ballot) -> BallotNumber {
-    BallotNumber(ballot.round, Some(ballot.leader.0))
-}
-
 fn proposal(ballot: Ballot, value: Value) -> Proposal {
-    (number(ballot), value.0.into())
+    (ballot.number(), value.0.into())
 }
 
 pub fn find(run: &Trace<<Paxos as Protocol>::Process>, language: Language) -> Option<Cause> {
@@ -23,7 +19,7 @@ pub fn find(run: &Trace<<Paxos as Protocol>::Process>, language: Language) -> Op
     let mut facts = Vec::new();
     for sent in &run.sent {
         let fact = match *sent.message {
-            Message::Promise(ballot, vote) => Fact::Promises(number(ballot), report(vote)),
+            Message::Promise(ballot, vote) => Fact::Promises(ballot.number(), report(vote)),
             Message::Accept(ballot, value) => Fact::Proposes(proposal(ballot, value)),
             Message::Accepted(ballot, value) => Fact::Accepts(proposal(ballot, value)),
             _ => continue,
@@ -32,8 +28,8 @@ pub fn find(run: &Trace<<Paxos as Protocol>::Process>, language: Language) -> Op
     }
     for got in &run.received {
         let fact = match *got.message {
-            Message::Promise(b, vote) => Fact::GetsPromise(got.from, number(b), report(vote)),
-            Message::Accepted(ballot, _) => Fact::GetsVote(got.from, number(ballot)),
+            Message::Promise(b, vote) => Fact::GetsPromise(got.from, b.number(), report(vote)),
+            Message::Accepted(ballot, _) => Fact::GetsVote(got.from, ballot.number()),
             _ => continue,
         };
         facts.push((got.step, got.to, fact));
@@ -49,5 +45,7 @@ pub fn find(run: &Trace<<Paxos as Protocol>::Process>, language: Language) -> Op
             ConsensusEvent::Proposed(_) => {}
         }
     }
-    Instance { facts, processes: run.processes, restarts: &run.restarts, language }.find_cause()
+    let name = &|value| super::value_text(Value(value as u32));
+    Instance { facts, processes: run.processes, restarts: &run.restarts, name, language }
+        .find_cause()
 }

@@ -6,7 +6,8 @@
 //! and processes may crash and restart from stable storage.
 //!
 //! A single vote is not enough: it may split, and a crashed process may never answer. Paxos
-//! therefore runs many ballots, numbered (round, process). Three conditions make them safe:
+//! therefore runs many ballots. Of n processes, p owns the ballots p + 1, p + 1 + n and so on.
+//! Three conditions make them safe:
 //!
 //! * **B1**: each ballot has a unique number.
 //! * **B2**: the quorums of any two ballots intersect. Here, quorums are majorities.
@@ -38,26 +39,34 @@
 
 pub mod ballots;
 pub mod bugs;
-mod captions;
 mod causes;
 pub mod messages;
+mod outlook;
+mod picture;
 pub mod process;
-mod scenarios;
+mod properties;
+mod state;
+mod termination;
 #[cfg(test)]
 mod tests;
+mod values;
 
-use crate::consensus_text::consensus_output_text;
+use crate::chosen::one_value_chosen;
 use crate::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
-use bivalent_engine::check::{Monitor, Value, consensus_monitors};
+use bivalent_engine::check::{ConsensusEvent, Monitor, Value, consensus_monitors};
+use bivalent_engine::run::Step;
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
+    BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
-use bivalent_engine::run::{Captions, Cause, Trace};
-use bivalent_engine::sim::{ProcessId, ProcessSet};
-use bivalent_wire::presentation::Presentation;
-use bivalent_wire::words::{Language, Phrase, list, or_dash};
-use bivalent_wire::{MessageLabel, ParameterGroup, QuorumProgress, RoleKind, RoleView};
+use bivalent_engine::run::{Cause, Scenario, Trace};
+use bivalent_engine::run::{Epoch, Role, Standing};
+use bivalent_engine::sim::GlobalState;
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::presentation::{Presentation, ViewKind};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{ArrowLabel, EventLabel, GridView};
+use bivalent_wire::{MessageLabel, ParameterGroup, RoleKind, SummaryView};
 use bivalent_wire::{phrase, say};
 use bugs::BUGS;
 use messages::{Disk, Input, Message, Reason, Timer, Vote};
@@ -71,7 +80,8 @@ const ACCEPTORS: [EnumOption<bool>; 2] = [
     (true, "strict", phrase!("only in the ballot they last promised", "只在最近承诺的那一轮")),
 ];
 
-const PROPOSALS: [EnumOption<Proposal>; 2] = [DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS];
+const PROPOSALS: [EnumOption<Proposal>; 2] =
+    [DISTINCT_PROPOSALS, (IDENTICAL_PROPOSALS.0, "same", phrase!("all X", "全部为 X"))];
 
 const PROPOSERS: Parameter = Parameter::new_process_count(
     "proposers",
@@ -170,7 +180,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("suggest", phrase!("suggest", "建议")),
     ],
     is_store: false,
-    presentation: Presentation::DEFAULT,
+    presentation: Presentation::new(ViewKind::Network, ViewKind::Grid),
     lesson: Some("paxos"),
     milestone: Some(Milestone {
         year: 1998,
@@ -181,6 +191,24 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         run: None,
     }),
 };
+
+const WAITING: Role = Role::new(
+    RoleKind::Follower,
+    phrase!("proposer", "提案者"),
+    phrase!("becomes a proposer", "成为提案者"),
+);
+const PROPOSING: Role = Role { kind: RoleKind::Candidate, ..WAITING };
+const DISTINGUISHED: Role = Role {
+    kind: RoleKind::Leader,
+    entered: phrase!("becomes the distinguished proposer", "成为主提案者"),
+    left: Some(phrase!("is no longer the distinguished proposer", "不再是主提案者")),
+    ..PROPOSING
+};
+const ONLY_ACCEPTING: Role = Role::new(
+    RoleKind::Follower,
+    phrase!("acceptor", "接受者"),
+    phrase!("stops proposing", "不再提案"),
+);
 
 impl Protocol for Paxos {
     type Process = PaxosProcess;
@@ -203,11 +231,31 @@ impl Protocol for Paxos {
         })
     }
 
+    fn standing(&self, process: &PaxosProcess, p: ProcessId, _: u32) -> Standing {
+        let (role, ballot) = match process.proposer {
+            ProposerState::Preparing { ballot, .. } | ProposerState::Proposing { ballot, .. } => {
+                (&PROPOSING, Some(ballot))
+            }
+            _ if process.own_value.is_some() && process.disk.outcome.is_none() => (&WAITING, None),
+            ProposerState::Idle => (&ONLY_ACCEPTING, None),
+        };
+        Standing {
+            role: Some(if process.leader == Some(p) { &DISTINGUISHED } else { role }),
+            epoch: ballot.map(Epoch::Proposal),
+            promised: process.disk.promised,
+        }
+    }
+
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<PaxosProcess>>> {
-        consensus_monitors()
+        let mut all = consensus_monitors();
+        all.push(one_value_chosen());
+        all
     }
 
     fn parse_input(&self, text: &str) -> Result<Input, InputError> {
+        if let Some(value) = text.strip_prefix("propose.").and_then(values::of_letter) {
+            return Ok(Input::Propose(value));
+        }
         Ok(match InputSpec::parse(ABOUT.inputs, text)? {
             ("propose", value) => Input::Propose(Value(value)),
             _ => Input::StartBallot,
@@ -215,89 +263,13 @@ impl Protocol for Paxos {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::paxos::SCENARIOS)
     }
 }
 
-fn format_vote(vote: Option<Vote>) -> String {
-    or_dash(vote.map(|Vote { ballot, value }| format!("{ballot}: {value}")))
-}
-
-fn disk_entries(disk: &Disk) -> Vec<StateEntry> {
-    vec![
-        StateEntry::new(phrase!("last ballot", "最近使用的轮次"), disk.last_tried)
-            .with_name(phrase!("last tried", "最近使用的轮次")),
-        StateEntry::new(phrase!("promised", "已承诺"), or_dash(disk.promised)),
-        StateEntry::new(phrase!("accepted", "已接受"), format_vote(disk.accepted))
-            .with_proposed_value(disk.accepted.map(|vote| vote.value)),
-        StateEntry::new(phrase!("chosen", "已选定"), or_dash(disk.outcome))
-            .with_name(phrase!("outcome", "结果"))
-            .with_proposed_value(disk.outcome),
-    ]
-}
-
-fn describe_ballot(attempt: &ProposerState, language: Language) -> String {
-    match attempt {
-        ProposerState::Idle => say!(language, "none", "无"),
-        ProposerState::Preparing { ballot, promises, .. } => {
-            let who = format_voters(promises, language);
-            say!(language, "{ballot}, promises: {who}", "第 {ballot} 轮，承诺：{who}")
-        }
-        ProposerState::Proposing { ballot, value, votes, .. } => {
-            let who = format_voters(votes, language);
-            say!(
-                language,
-                "{ballot} for {value}, votes: {who}",
-                "第 {ballot} 轮，值 {value}，得票：{who}"
-            )
-        }
-    }
-}
-
-fn format_voters(who: &ProcessSet, language: Language) -> String {
-    or_dash((!who.is_empty()).then(|| list(language, who.iter())))
-}
-
-/// Returns the display entry for the process's proposer role, if it is active. Every process is
-/// also an acceptor.
-fn proposer_entry(process: &PaxosProcess) -> Option<StateEntry> {
-    match process.proposer {
-        ProposerState::Preparing { ballot, .. } => {
-            Some(StateEntry::new(phrase!("prepares", "正在准备"), ballot))
-        }
-        ProposerState::Proposing { ballot, value, .. } => {
-            let proposal = format_vote(Some(Vote { ballot, value }));
-            Some(
-                StateEntry::new(phrase!("proposes", "正在提议"), proposal)
-                    .with_proposed_value(Some(value)),
-            )
-        }
-        ProposerState::Idle => {
-            let wanted = process.own_value.filter(|_| process.disk.outcome.is_none())?;
-            Some(
-                StateEntry::new(phrase!("own value", "自己的值"), wanted)
-                    .with_name(phrase!("wants", "想提出"))
-                    .with_proposed_value(Some(wanted)),
-            )
-        }
-    }
-}
-
-fn quorum_progress(attempt: &ProposerState, n: u32, language: Language) -> Option<QuorumProgress> {
-    let progress = |title, have: ProcessSet, mark| {
-        run::quorum_progress(title, have.iter(), n / 2 + 1, mark, language)
-    };
-    match *attempt {
-        ProposerState::Idle => None,
-        ProposerState::Preparing { promises, highest_vote, .. } => Some(progress(
-            phrase!("promises", "承诺"),
-            promises,
-            highest_vote.map(|vote| vote.value),
-        )),
-        ProposerState::Proposing { votes, value, .. } => {
-            Some(progress(phrase!("votes", "得票"), votes, Some(value)))
-        }
-    }
+/// Returns a value as texts write it. Views replace that word by the value's name.
+fn value_text(value: Value) -> String {
+    value.placeholder()
 }
 
 impl ProtocolText for Paxos {
@@ -308,56 +280,26 @@ impl ProtocolText for Paxos {
         n: u32,
         language: Language,
     ) -> ProcessSummary {
-        let mut state = disk_entries(&process.disk);
-        state.push(
-            StateEntry::new(phrase!("own value", "自己的值"), or_dash(process.own_value))
-                .with_name(phrase!("wants", "希望的值"))
-                .with_proposed_value(process.own_value),
-        );
-        state.push(StateEntry::new(
-            phrase!("ballot", "当前轮次"),
-            describe_ballot(&process.proposer, language),
-        ));
-        if let Some(leader) = process.leader {
-            state.push(
-                StateEntry::new(phrase!("distinguished proposer", "主提案者"), leader)
-                    .with_name(phrase!("distinguished", "主提案者")),
-            );
-        }
-        let promised = process.disk.promised;
-        let mut highlights: Vec<StateEntry> = proposer_entry(process).into_iter().collect();
-        highlights.push(StateEntry::new(phrase!("promised", "承诺"), or_dash(promised)));
-        highlights.push(
-            StateEntry::new(phrase!("accepted", "接受"), format_vote(process.disk.accepted))
-                .with_proposed_value(process.disk.accepted.map(|vote| vote.value)),
-        );
-        ProcessSummary {
-            highlights,
-            state,
-            stable: disk_entries(stable),
-            quorum: quorum_progress(&process.proposer, n, language),
-            decided: stable.outcome,
-        }
+        state::summary(process, stable, n, language)
     }
 
-    fn role(
+    fn script_entries(&self, process: &PaxosProcess, language: Language) -> Vec<StateEntry> {
+        state::script_entries(process, language)
+    }
+
+    fn placeholder_names(&self, scenario: &Scenario) -> Option<Vec<String>> {
+        let Scenario { settings, processes, .. } = scenario;
+        let proposers = (0..settings.get(&PROPOSERS).min(*processes)).map(ProcessId);
+        let highest = proposers.map(settings.selected_option(&VALUES, &PROPOSALS)).max();
+        Some(values::names(scenario, highest.unwrap_or(0)))
+    }
+
+    fn progress_summary(
         &self,
-        process: &PaxosProcess,
-        p: ProcessId,
-        _: u32,
+        all: &dyn GlobalState<PaxosProcess>,
         language: Language,
-    ) -> Option<RoleView> {
-        let kind = match process.proposer {
-            ProposerState::Proposing { .. } => RoleKind::Leader,
-            _ if process.leader == Some(p) => RoleKind::Leader,
-            ProposerState::Preparing { .. } => RoleKind::Candidate,
-            ProposerState::Idle => RoleKind::Follower,
-        };
-        let title = match kind == RoleKind::Follower && proposer_entry(process).is_none() {
-            true => phrase!("acceptor", "接受者"),
-            false => phrase!("proposer", "提案者"),
-        };
-        Some(RoleView::new(kind, title, language))
+    ) -> Option<SummaryView> {
+        outlook::summary(all, language)
     }
 
     fn message_label(&self, message: &Message, _: Language) -> MessageLabel {
@@ -366,8 +308,29 @@ impl ProtocolText for Paxos {
                 MessageLabel::reply(true).with_detail(ballot.to_string())
             }
             Message::Accept(ballot, _) => MessageLabel::default().with_detail(ballot.to_string()),
-            _ => MessageLabel::default(),
+            // The badge shows the value.
+            Message::Chosen(..) | Message::Forward(_) => {
+                MessageLabel::default().with_detail(String::new())
+            }
+            Message::Prepare(_) | Message::Heartbeat => MessageLabel::default(),
         }
+    }
+
+    fn labels(&self, step: &Step<'_, PaxosProcess>, language: Language) -> Vec<EventLabel> {
+        picture::labels(step, language)
+    }
+
+    fn arrow_label(&self, message: &Message, language: Language) -> ArrowLabel {
+        picture::arrow_label(message, language)
+    }
+
+    fn grid<'a>(
+        &self,
+        steps: impl FnOnce() -> Vec<Step<'a, PaxosProcess>>,
+        all: &dyn GlobalState<PaxosProcess>,
+        language: Language,
+    ) -> Option<GridView> {
+        Some(picture::grid(&steps(), all, language))
     }
 
     fn kind_of(&self, message: &Message) -> usize {
@@ -386,19 +349,21 @@ impl ProtocolText for Paxos {
         match message {
             Message::Prepare(ballot) => format!("{ballot}"),
             Message::Promise(ballot, None) => {
-                say!(language, "{ballot}, nothing accepted", "{ballot}，尚未接受任何值")
+                say!(language, "{ballot}, no vote yet", "{ballot}，尚未投票")
             }
             Message::Promise(ballot, Some(Vote { ballot: of, value })) => {
+                let value = value_text(*value);
                 say!(
                     language,
-                    "{ballot}, accepted {value} in {of}",
-                    "{ballot}，在第 {of} 轮接受过 {value}"
+                    "{ballot}, voted {value} in {of}",
+                    "{ballot}，在第 {of} 轮投给过 {value}"
                 )
             }
             Message::Accept(ballot, value) | Message::Accepted(ballot, value) => {
-                format!("{ballot}: {value}")
+                let value = value_text(*value);
+                say!(language, "{value} in ballot {ballot}", "第 {ballot} 轮，值 {value}")
             }
-            Message::Chosen(_, value, _) | Message::Forward(value) => format!("{value}"),
+            Message::Chosen(_, value, _) | Message::Forward(value) => value_text(*value),
             Message::Heartbeat => String::new(),
         }
     }
@@ -425,6 +390,7 @@ impl ProtocolText for Paxos {
     fn describe_input(&self, p: ProcessId, input: &Input, language: Language) -> String {
         match input {
             Input::Propose(value) => {
+                let value = value_text(*value);
                 say!(language, "{p} is asked to propose {value}", "要求 {p} 提出 {value}")
             }
             Input::StartBallot => {
@@ -433,7 +399,32 @@ impl ProtocolText for Paxos {
         }
     }
 
-    consensus_output_text!();
+    fn describe_output(
+        &self,
+        _: ProcessId,
+        event: &ConsensusEvent,
+        language: Language,
+    ) -> Option<String> {
+        let (ConsensusEvent::Proposed(value)
+        | ConsensusEvent::Voted { value, .. }
+        | ConsensusEvent::Decided { value, .. }) = *event;
+        let value = value_text(value);
+        Some(match event {
+            ConsensusEvent::Proposed(_) => say!(language, "proposes {value}", "提出 {value}"),
+            ConsensusEvent::Voted { ballot, .. } => {
+                say!(
+                    language,
+                    "votes for {value} in ballot {ballot}",
+                    "在第 {ballot} 轮投票给 {value}"
+                )
+            }
+            ConsensusEvent::Decided { .. } => say!(language, "decides {value}", "决定 {value}"),
+        })
+    }
+
+    fn values(&self, event: &ConsensusEvent) -> (Option<Value>, Option<Value>) {
+        event.values()
+    }
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
@@ -453,6 +444,7 @@ impl ProtocolText for Paxos {
                 say!(language, "this reply has already been counted", "这个答复已经计入")
             }
             Reason::AlreadyDecided(value) => {
+                let value = value_text(*value);
                 say!(
                     language,
                     "it already knows that {value} is chosen",
@@ -466,10 +458,6 @@ impl ProtocolText for Paxos {
                 say!(language, "it is not the distinguished proposer", "它不是主提案者")
             }
         }
-    }
-
-    fn captions(&self) -> Captions {
-        captions::CAPTIONS
     }
 
     fn find_cause<'a>(

@@ -3,15 +3,8 @@
 
 use super::bugs::BugSelection;
 use super::messages::{Disk, Input, Message, Output, Reason, Timer, Vote};
-use bivalent_engine::check::{
-    Ballot, Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait,
-    ProgressObstacle, Value, WaitingFor, explain_too_few_survivors, senders_in_transit,
-};
-use bivalent_engine::sim::{
-    Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, ProcessStatus, Time,
-};
-use bivalent_wire::phrase;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
+use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
 
 /// The fixed configuration of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -66,7 +59,7 @@ const LEARNER_WAIT_FACTOR: u64 = 4;
 /// A process that acts as proposer, acceptor and learner.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PaxosProcess {
-    config: Config,
+    pub config: Config,
     /// The in-memory copy of the persistent state. A seeded bug may fail to write parts of it.
     pub disk: Disk,
     /// The highest round seen in any message. Volatile, and only an optimization.
@@ -77,10 +70,10 @@ pub struct PaxosProcess {
     /// The distinguished proposer, if known.
     pub leader: Option<ProcessId>,
     /// The voters for each value. Used only by the bug that adds up votes across ballots.
-    tally: Vec<(Value, ProcessSet)>,
+    pub(super) tally: Vec<(Value, ProcessSet)>,
 }
 
-fn majority(n: u32) -> u32 {
+pub(super) fn majority(n: u32) -> u32 {
     n / 2 + 1
 }
 
@@ -136,7 +129,7 @@ impl PaxosProcess {
     /// Step 1: starts a ballot higher than any tried or seen.
     fn begin_ballot(&mut self, cx: Context, fx: &mut Effects<Self>) {
         let round = self.disk.last_tried.max(self.highest_round_seen) + 1;
-        let ballot = Ballot { round, leader: cx.me };
+        let ballot = Ballot::among(cx.processes, round, cx.me);
         self.disk.last_tried = round;
         self.persist(fx);
         self.proposer = ProposerState::Preparing {
@@ -479,259 +472,5 @@ impl Process for PaxosProcess {
         } else {
             self.wait_to_learn(fx);
         }
-    }
-}
-
-/// The replies that a proposer has received, or can still receive, in its current phase.
-struct PossibleReplies {
-    /// The kind of reply: promise or vote.
-    kind: Phrase,
-    received: ProcessSet,
-    /// The acceptors whose replies are in flight.
-    in_flight: ProcessSet,
-    /// The acceptors to which a request is still in flight, and which would grant it.
-    asked: ProcessSet,
-}
-
-impl PossibleReplies {
-    fn of(configuration: &dyn GlobalState<PaxosProcess>, p: ProcessId) -> Option<Self> {
-        let (kind, ballot, received, for_votes) = match configuration.state_of(p).process.proposer {
-            ProposerState::Idle => return None,
-            ProposerState::Preparing { ballot, promises, .. } => {
-                (phrase!("promise", "个承诺"), ballot, promises, false)
-            }
-            ProposerState::Proposing { ballot, votes, .. } => {
-                (phrase!("vote", "张赞成票"), ballot, votes, true)
-            }
-        };
-        let mut sent = ProcessSet::default();
-        let mut asked = ProcessSet::default();
-        for (_, envelope) in configuration.messages() {
-            let local_state = configuration.state_of(envelope.to);
-            let (of, is_answer, is_for_votes) = match *envelope.message {
-                Message::Promise(of, _) => (of, true, false),
-                Message::Accepted(of, _) => (of, true, true),
-                Message::Prepare(of) => (of, false, false),
-                Message::Accept(of, _) => (of, false, true),
-                _ => continue,
-            };
-            if of != ballot || is_for_votes != for_votes {
-                continue;
-            }
-            if is_answer && envelope.to == p {
-                sent.insert(envelope.id.from);
-            }
-            let may = local_state.process.disk.promised < Some(of)
-                || for_votes && local_state.process.disk.promised == Some(of);
-            if !is_answer && may && local_state.status != ProcessStatus::Stopped {
-                asked.insert(envelope.to);
-            }
-        }
-        Some(Self {
-            kind,
-            received,
-            in_flight: sent.without(received),
-            asked: asked.without(received),
-        })
-    }
-
-    /// Returns the acceptors that have replied or still can.
-    fn all(&self) -> ProcessSet {
-        self.received.union(self.in_flight).union(self.asked)
-    }
-}
-
-/// True if a process has a value to propose. For a process that is down, this refers to its state
-/// after recovery.
-fn has_value(local_state: LocalState<'_, PaxosProcess>) -> bool {
-    match local_state.status.is_down() {
-        true => {
-            local_state.process.config.proposal.is_some() || local_state.stable.accepted.is_some()
-        }
-        false => {
-            local_state.process.own_value.is_some() || local_state.process.disk.accepted.is_some()
-        }
-    }
-}
-
-/// True if `p` is up and will start a ballot on its own.
-fn will_begin(configuration: &dyn GlobalState<PaxosProcess>, p: ProcessId) -> bool {
-    let has = |q: ProcessId, timer: Timer| {
-        configuration.state_of(q).status == ProcessStatus::Up
-            && configuration.is_timer_set(q, timer)
-    };
-    let rules = configuration.state_of(p).process.config;
-    if !rules.elect {
-        return has(p, Timer::Retry);
-    }
-    // The highest process that sends heartbeats leads, and the others forward their values to it.
-    let is_last = !configuration.ids().any(|q| q > p && has(q, Timer::Heartbeat));
-    is_last && has(p, Timer::Heartbeat)
-}
-
-/// Returns the senders of the votes in flight to a process.
-fn votes_in_flight(configuration: &dyn GlobalState<PaxosProcess>, to: ProcessId) -> ProcessSet {
-    senders_in_transit(configuration, to, |message| matches!(message, Message::Accepted(..)))
-}
-
-/// True if `p` can still get a majority of votes without starting another ballot. A crash ends its
-/// ballot.
-fn may_succeed(configuration: &dyn GlobalState<PaxosProcess>, p: ProcessId) -> bool {
-    let local_state = configuration.state_of(p);
-    if local_state.status.is_down() {
-        return false;
-    }
-    let process = &local_state.process;
-    let left = configuration.surviving();
-    let need = majority(configuration.processes());
-    let is_voting = matches!(process.proposer, ProposerState::Proposing { .. });
-    let of_ballot = PossibleReplies::of(configuration, p).filter(|_| is_voting);
-    let in_ballot = of_ballot.is_some_and(|replies| replies.all().len() >= need);
-    // With a seeded bug, votes from other ballots count too.
-    let voters = process
-        .tally
-        .iter()
-        .map(|(_, it)| it.union(votes_in_flight(configuration, p)).union(left).len());
-    in_ballot || may_count_duplicates(configuration, p) || voters.max() >= Some(need)
-}
-
-/// True if `p` counts duplicate replies (a seeded bug) and is in a ballot or will start one. A
-/// minority can then decide that ballot.
-fn may_count_duplicates(configuration: &dyn GlobalState<PaxosProcess>, p: ProcessId) -> bool {
-    let process = &configuration.state_of(p).process;
-    let is_at_one = process.proposer != ProposerState::Idle;
-    process.config.bug.counts_duplicates() && (is_at_one || will_begin(configuration, p))
-}
-
-impl Consensus for PaxosProcess {
-    const TERMINOLOGY: ConsensusTerminology = ConsensusTerminology {
-        outcome: phrase!("chosen", "已选定"),
-        ..ConsensusTerminology::PAXOS_TERMS
-    };
-
-    fn consensus_event(output: &ConsensusEvent) -> Option<ConsensusEvent> {
-        Some(*output)
-    }
-
-    fn announced_decision(message: &Message) -> Option<Value> {
-        if let Message::Chosen(_, value, _) = message { Some(*value) } else { None }
-    }
-
-    fn decision(local_state: LocalState<'_, Self>) -> Option<Value> {
-        local_state.stable.outcome
-    }
-
-    fn proposal(local_state: LocalState<'_, Self>) -> Option<Value> {
-        local_state.process.own_value
-    }
-
-    fn waiting_for(configuration: &dyn GlobalState<Self>, p: ProcessId) -> WaitingFor {
-        let need = majority(configuration.processes());
-        let can_begin = configuration.surviving().len() >= need;
-        let mut messages = configuration.messages().map(|(_, envelope)| envelope.message);
-        let brings_value = |it: &Message| matches!(it, Message::Accept(..) | Message::Forward(_));
-        if can_begin
-            && !configuration.surviving().iter().any(|q| has_value(configuration.state_of(q)))
-            && !messages.any(brings_value)
-        {
-            return WaitingFor::Proposal;
-        }
-        let local_state = configuration.state_of(p);
-        let is_voting = matches!(local_state.process.proposer, ProposerState::Proposing { .. });
-        // Without a surviving majority, phase 2 cannot succeed even if phase 1 does.
-        if let Some(replies) =
-            PossibleReplies::of(configuration, p).filter(|_| can_begin || is_voting)
-        {
-            let need = need.saturating_sub(replies.received.len()).max(1);
-            let from = replies.in_flight.union(replies.asked);
-            if from.len() >= need {
-                let wait = MessageWait::new(p, replies.kind, need, from);
-                return WaitingFor::Messages(MessageWait { sent: replies.in_flight, ..wait });
-            }
-        }
-        if !can_begin {
-            if may_count_duplicates(configuration, p) && will_begin(configuration, p) {
-                return WaitingFor::Retry;
-            }
-            let others = configuration.ids().filter(|q| *q != p);
-            return WaitingFor::Decision(
-                others.filter(|q| may_succeed(configuration, *q)).collect(),
-            );
-        }
-        if will_begin(configuration, p) {
-            return WaitingFor::Retry;
-        }
-        let is_at_it = |q: ProcessId| {
-            let is_up = !configuration.state_of(q).status.is_down();
-            let replies = PossibleReplies::of(configuration, q).filter(|_| is_up);
-            will_begin(configuration, q) || replies.is_some_and(|it| it.all().len() >= need)
-        };
-        // A recovering process tries to learn the outcome, or has a value of its own.
-        let comes_back = |q: ProcessId| {
-            let LocalState { status, process, stable, .. } = configuration.state_of(q);
-            let tries = process.config.learn || process.config.proposal.is_some();
-            status == ProcessStatus::Crashed && stable.outcome.is_none() && tries
-        };
-        let others = || configuration.ids().filter(|q| *q != p);
-        let at_it: ProcessSet = others().filter(|q| is_at_it(*q)).collect();
-        let later: ProcessSet = others().filter(|q| comes_back(*q)).collect();
-        match (at_it.is_empty(), later.is_empty()) {
-            (false, _) => WaitingFor::Decision(at_it),
-            (true, false) => WaitingFor::Decision(later),
-            (true, true) => WaitingFor::Request(phrase!("start a ballot", "发起新的一轮")),
-        }
-    }
-
-    fn retries_by_itself(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool {
-        will_begin(configuration, p)
-    }
-
-    /// Returns whether `p` can still decide. If a majority survives, another ballot can succeed.
-    /// Otherwise `p` can only be told the chosen value or collect votes that were already cast.
-    fn decision_prospect(configuration: &dyn GlobalState<Self>, p: ProcessId) -> DecisionProspect {
-        let left = configuration.surviving();
-        let need = majority(configuration.processes());
-        if left.len() >= need {
-            return DecisionProspect::Possible;
-        }
-        let mut messages = configuration.messages().map(|(_, envelope)| envelope);
-        let is_told =
-            messages.any(|one| one.to == p && Self::announced_decision(one.message).is_some());
-        // If duplicates count, any process that is asked to start a ballot may decide it.
-        let can_count = |q| configuration.state_of(q).process.config.bug.counts_duplicates();
-        if is_told || left.iter().any(|q| can_count(q) || may_succeed(configuration, q)) {
-            return DecisionProspect::Possible;
-        }
-        // A process that loses its disk may reuse a ballot for which votes are in flight.
-        match left.iter().any(|q| votes_in_flight(configuration, q).union(left).len() >= need) {
-            true => DecisionProspect::IfStorageLost,
-            false => DecisionProspect::Impossible,
-        }
-    }
-
-    fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {
-        let is_sound = |p| configuration.state_of(p).process.config.bug == BugSelection::default();
-        configuration.ids().all(is_sound)
-    }
-
-    /// True if the votes of `voters` in `ballot` rule out every other value: all are persisted, and
-    /// no seeded bug is enabled. By B2 and B3, any later vote of theirs is for the same value.
-    fn locks_value(
-        configuration: &dyn GlobalState<Self>,
-        ballot: Ballot,
-        _: Value,
-        voters: ProcessSet,
-    ) -> bool {
-        let accepted = |p| configuration.state_of(p).stable.accepted;
-        let is_written = |p| accepted(p).is_some_and(|vote| vote.ballot >= ballot);
-        Self::guarantees_agreement(configuration) && voters.iter().all(is_written)
-    }
-
-    fn explain_obstacle(
-        configuration: &dyn GlobalState<Self>,
-        _: ProcessId,
-        language: Language,
-    ) -> ProgressObstacle {
-        explain_too_few_survivors(configuration, majority(configuration.processes()), language)
     }
 }

@@ -17,7 +17,7 @@ fn cx() -> Context {
 }
 
 fn ballot(round: u32, leader: u32) -> Ballot {
-    Ballot { round, leader: ProcessId(leader) }
+    Ballot::new(round, ProcessId(leader))
 }
 
 fn paxos_process(bug: &str) -> PaxosProcess {

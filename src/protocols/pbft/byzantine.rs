@@ -11,6 +11,8 @@ use super::process::PbftProcess;
 use super::replica::ReplicaStep;
 use super::state::ServiceState;
 use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Signed, Time};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Phrase;
 use std::sync::Arc;
 
 /// A scripted way in which a Byzantine PBFT replica or client deviates from the protocol.
@@ -61,6 +63,53 @@ pub const BEHAVIOUR_NAMES: &[&str] = &[
     "collude",
     "unreadable",
     "exclude",
+];
+
+/// A one-line explanation of each behaviour, the most instructive first.
+pub const EXPLANATIONS: &[(&str, Phrase)] = &[
+    (
+        "equivocate",
+        phrase!("Tells different replicas different things.", "对不同的副本说不同的话。"),
+    ),
+    ("silent", phrase!("Sends nothing, so it looks crashed.", "不发送任何消息，看起来像崩溃了。")),
+    (
+        "reply",
+        phrase!(
+            "Follows the protocol, but lies to the client.",
+            "遵守协议，但向客户端返回错误的结果。"
+        ),
+    ),
+    ("hand", phrase!("You edit each message that it sends.", "它发出的每条消息都可以由你修改。")),
+    (
+        "collude",
+        phrase!(
+            "Equivocates, and accomplices back both sides.",
+            "提出矛盾的提议，同谋者两边都支持。"
+        ),
+    ),
+    (
+        "starve",
+        phrase!(
+            "As primary, never orders that client's requests.",
+            "作为主节点，从不为该客户端的请求排序。"
+        ),
+    ),
+    (
+        "slow",
+        phrase!("As primary, stalls without being replaced.", "作为主节点一再拖延，却不会被替换。"),
+    ),
+    ("digest", phrase!("Votes for requests that do not exist.", "为不存在的请求投票。")),
+    (
+        "lie",
+        phrase!("Hides what it prepared when the view changes.", "视图切换时隐瞒已准备的请求。"),
+    ),
+    ("checkpoint", phrase!("Vouches for states that never existed.", "为从未出现过的状态作证。")),
+    ("replay", phrase!("Keeps sending its earlier messages again.", "不断重发自己以前的消息。")),
+    ("exclude", phrase!("Talks only to the remaining replicas.", "只与其余副本通信。")),
+    (
+        "unreadable",
+        phrase!("Only the primary can verify its requests.", "只有主节点能验证它的请求。"),
+    ),
 ];
 
 const ALL: [Behaviour; 13] = [

@@ -2,7 +2,7 @@
 
 use super::Pbft;
 use super::messages::{Message, Output, View};
-use bivalent_engine::check::{ReplicationEvent, SequenceNumber};
+use super::monitors::{ReplicationEvent, SequenceNumber};
 use bivalent_engine::run::{Cause, Protocol, Trace};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::say;

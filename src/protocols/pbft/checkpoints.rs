@@ -4,9 +4,9 @@ use super::digest::Digest;
 use super::messages::{
     Checkpoint, FetchTarget, Message, Output, Reason, ReplicaStatus, SignedRequest,
 };
+use super::monitors::{ReplicationEvent, SequenceNumber};
 use super::replica::{ReplicaStep, insert_by_signer};
 use super::state::ServiceState;
-use bivalent_engine::check::{ReplicationEvent, SequenceNumber};
 use bivalent_engine::sim::{ProcessId, Signed};
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -11,11 +11,10 @@ use super::digest::Digest;
 use super::messages::{
     Message, Output, Reason, Reply, ReplyResult, Request, SignedRequest, Timer, View,
 };
+use super::monitors::{ReplicationEvent, RequestId, RequestedOperation};
 use super::process::{Disk, PbftProcess};
 use super::replica::insert_by_signer;
-use bivalent_engine::check::{
-    KEY_COUNT, KeyValueOperation, ReplicationEvent, RequestId, RequestedOperation, StoreKey,
-};
+use bivalent_engine::check::{KEY_COUNT, KeyValueOperation, StoreKey};
 use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Signed};
 use std::sync::Arc;
 

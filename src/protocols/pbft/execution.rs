@@ -3,9 +3,9 @@
 
 use super::digest::Digest;
 use super::messages::{Message, Output, Reply, ReplyResult, SignedRequest};
+use super::monitors::{ReplicationEvent, RequestId, SequenceNumber};
 use super::replica::ReplicaStep;
 use super::state::{LastReply, ServiceState, TentativeState};
-use bivalent_engine::check::{ReplicationEvent, RequestId, SequenceNumber};
 use bivalent_engine::sim::ProcessId;
 use std::sync::Arc;
 

@@ -1,8 +1,9 @@
 //! The messages, timers, inputs and outputs of PBFT.
 
 use super::digest::Digest;
+use super::monitors::{ReplicationEvent, SequenceNumber};
 use super::state::ServiceState;
-use bivalent_engine::check::{KeyValueOperation, ReplicationEvent, SequenceNumber};
+use bivalent_engine::check::KeyValueOperation;
 use bivalent_engine::sim::{ProcessId, ProcessSet, Signed};
 use std::sync::Arc;
 

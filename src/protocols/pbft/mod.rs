@@ -74,7 +74,6 @@
 //! needed.
 
 pub mod byzantine;
-mod captions;
 mod causes;
 pub mod checkpoints;
 pub mod client;
@@ -83,10 +82,11 @@ pub mod digest;
 mod execution;
 pub mod forgery;
 pub mod messages;
+pub mod monitors;
 mod normal;
+mod picture;
 pub mod process;
 pub mod replica;
-mod scenarios;
 pub mod state;
 mod termination;
 #[cfg(test)]
@@ -98,22 +98,25 @@ pub mod view_change;
 mod views;
 
 use crate::labels;
-use bivalent_engine::check::{
-    AssumptionMonitor, BoundedLog, CommitAgreement, ExactlyOnce, KeyValueOperation, Monitor,
-    ReplyConsistency, RequestTermination, RequestValidity, RuleMonitor, StoreKey, TotalOrder,
-    consistency_monitors,
-};
+use crate::roles;
+use bivalent_engine::check::{KeyValueOperation, Monitor, StoreKey, consistency_monitors};
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, Protocol,
     ProtocolInfo, ProtocolSettings, option_names,
 };
+use bivalent_engine::run::{Epoch, Role, Standing};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::ParameterGroup;
+use bivalent_wire::RoleKind;
 use bivalent_wire::phrase;
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::Phrase;
 use config::{Bug, Config, QuorumRule};
 use messages::Input;
+use monitors::{
+    AssumptionMonitor, BoundedLog, CommitAgreement, ExactlyOnce, ReplyConsistency,
+    RequestTermination, RequestValidity, RuleMonitor, TotalOrder,
+};
 use process::PbftProcess;
 use totality::Totality;
 
@@ -398,7 +401,13 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     ],
     kinds: text::MESSAGE_KINDS,
     is_store: true,
-    presentation: Presentation::new(ViewKind::Diagram, ViewKind::Log)
+    presentation: Presentation::new(ViewKind::Phases, ViewKind::Quorums)
+        .with_behaviours(byzantine::EXPLANATIONS)
+        .with_phases(picture::PHASES)
+        // An accomplice needs the primary's proposals in order, which jitter would prevent.
+        .with_quorum_attack(
+            "#v1/pbft?n={n+2}&jitter=0&clients=2&f={f}&quorum=live&do=turn.{byzantine}.collude",
+        )
         .with_leader(phrase!("primary", "主节点")),
     lesson: Some("liars"),
     milestone: Some(Milestone {
@@ -436,6 +445,26 @@ impl Protocol for Pbft {
         }
     }
 
+    fn standing(&self, process: &PbftProcess, p: ProcessId, _: u32) -> Standing {
+        const CLIENT: Role = Role::new(
+            RoleKind::Client,
+            phrase!("client", "客户端"),
+            phrase!("is a client", "是客户端"),
+        );
+        const CHANGING_VIEW: Role = Role::new(
+            RoleKind::Candidate,
+            phrase!("view change", "视图切换中"),
+            phrase!("starts a view change to {}", "发起到{}的视图切换"),
+        );
+        let Some(replica) = process.as_replica() else { return Standing::of_role(&CLIENT) };
+        let view = replica.state.view;
+        let standing = match replica.state.active {
+            true => roles::leader_or_not(replica.config.primary(view) == p, &roles::PRIMARY),
+            false => Standing::of_role(&CHANGING_VIEW),
+        };
+        standing.in_epoch(Epoch::View(view))
+    }
+
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<PbftProcess>>> {
         let [linearizable, sequential] = consistency_monitors();
         vec![
@@ -469,6 +498,6 @@ impl Protocol for Pbft {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::pbft::SCENARIOS)
     }
 }

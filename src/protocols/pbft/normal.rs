@@ -6,9 +6,9 @@ use super::digest::Digest;
 use super::messages::{
     Message, Output, Phase, PreparedCertificate, PreparedClaim, Reason, SignedRequest, View, Vote,
 };
+use super::monitors::{ReplicationEvent, RequestId, SequenceNumber};
 use super::replica::{ReplicaStep, insert_by_signer, matches_proposal};
 use super::state::LogEntry;
-use bivalent_engine::check::{ReplicationEvent, RequestId, SequenceNumber};
 use bivalent_engine::sim::{ProcessId, Signed};
 use std::sync::Arc;
 

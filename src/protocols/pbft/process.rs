@@ -5,13 +5,14 @@ use super::client::{Client, ClientState};
 use super::config::Config;
 use super::forgery;
 use super::messages::{Input, Message, Output, Reason, Timer};
+use super::monitors::{
+    FaultTolerance, Replication, ReplicationEvent, RequestId, RequestedOperation,
+    describe_faulty_replicas,
+};
 use super::replica::{Replica, ReplicaStep};
 use super::state::ReplicaState;
 use super::termination;
-use bivalent_engine::check::{
-    FaultTolerance, MessageWait, RegisterEvent, RegisterProtocol, Replication, ReplicationEvent,
-    RequestId, RequestedOperation, StoreKey, describe_faulty_replicas,
-};
+use bivalent_engine::check::{MessageWait, RegisterEvent, RegisterProtocol, StoreKey};
 use bivalent_engine::sim::{
     Context, Effects, ForgeError, GlobalState, LocalState, MessageField, Process, ProcessId,
     ProcessSet, Time,

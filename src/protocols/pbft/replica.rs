@@ -3,9 +3,10 @@
 use super::byzantine::Misbehaviour;
 use super::config::Config;
 use super::messages::{Message, Output, Reason, Vote};
+use super::monitors::{ReplicationEvent, SequenceNumber};
 use super::process::{Disk, PbftProcess};
 use super::state::ReplicaState;
-use bivalent_engine::check::{MessageWait, ReplicationEvent, SequenceNumber};
+use bivalent_engine::check::MessageWait;
 use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Signed};
 use bivalent_wire::phrase;
 use std::sync::Arc;

@@ -3,7 +3,8 @@
 use super::config::Config;
 use super::digest::Digest;
 use super::messages::{Checkpoint, NewView, PreparedClaim, SignedRequest, View, ViewChange, Vote};
-use bivalent_engine::check::{KeyValueStore, RequestId, SequenceNumber};
+use super::monitors::{RequestId, SequenceNumber};
+use bivalent_engine::check::KeyValueStore;
 use bivalent_engine::sim::{ProcessId, Signed};
 use std::collections::BTreeMap;
 use std::sync::Arc;

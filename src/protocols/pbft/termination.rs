@@ -5,10 +5,10 @@
 
 use super::config::Config;
 use super::messages::{Message, Phase, Vote};
+use super::monitors::{RequestId, SequenceNumber};
 use super::process::{Disk, PbftProcess};
 use super::replica::signers;
 use super::state::{ReplicaState, ServiceState};
-use bivalent_engine::check::{RequestId, SequenceNumber};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, ProcessStatus, Signed};
 
 /// Returns the replicas that have not crashed permanently.
@@ -72,6 +72,36 @@ pub fn can_execute_up_to(
     let state = others.iter().map(|(_, it)| latest(it)).max().filter(|_| is_proven || is_vouched);
     let from = own.last_executed.max(state.unwrap_or_default());
     (from + 1..=sequence).all(|at| commits(own, at))
+}
+
+/// True if `p` has left the view alone and nothing can bring it back. With no client left, the others
+/// have no reason to change their view, and never reach another checkpoint.
+pub fn is_left_alone(all: &dyn GlobalState<PbftProcess>, p: ProcessId) -> bool {
+    let config = all.state_of(p).process.config();
+    let Some(own) = persisted_state(all, p).filter(|it| !it.active) else { return false };
+    let is_idle = |q: ProcessId| match persisted_state(all, q) {
+        _ if all.state_of(q).is_byzantine => false,
+        _ if !config.is_replica(q) => all.state_of(q).status == ProcessStatus::Stopped,
+        Some(_) if q == p => true,
+        Some(it) => {
+            it.active
+                && it.view < own.view
+                && it.waiting.is_empty()
+                && it.log.keys().all(|sequence| *sequence <= it.last_executed)
+                && it.checkpoints.keys().all(|sequence| *sequence <= own.last_executed)
+        }
+        None => false,
+    };
+    let brings_work = |message: &Message| {
+        matches!(message, Message::Request(_) | Message::PrePrepare(..) | Message::Body(_))
+    };
+    config.bug.is_none()
+        && config.weak_quorum() > 1
+        && all.may_lose_storage().is_empty()
+        && all.storage_losses().is_empty()
+        && all.ids().all(is_idle)
+        && own.log.range(own.last_executed + 1..).all(|(_, entry)| entry.committed.is_none())
+        && !all.messages().any(|(_, it)| brings_work(it.message))
 }
 
 /// True if the client can still get enough replies to a request. A surviving quorum suffices.

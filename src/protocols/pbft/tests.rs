@@ -9,11 +9,12 @@ use super::messages::{
     Checkpoint, FetchTarget, Message, NewView, Output, Phase, PreparedCertificate, PreparedClaim,
     Reason, ReplicaStatus, Reply, ReplyResult, Request, SignedRequest, ViewChange, Vote,
 };
+use super::monitors::ReplicationEvent;
 use super::process::PbftProcess;
 use super::replica::Replica;
 use super::state::ReplicaState;
 use super::view_change::{ViewStart, compute_view_start, is_valid_view_change};
-use bivalent_engine::check::{KeyValueOperation, ReplicationEvent, StoreKey, VerdictStatus};
+use bivalent_engine::check::{KeyValueOperation, StoreKey, VerdictStatus};
 use bivalent_engine::run::{Protocol, TimeMachine};
 use bivalent_engine::sim::{
     Context, Effect, Effects, ForgeError, Process, ProcessId, ProcessSet, Signed,

@@ -6,17 +6,20 @@ use super::digest::{Digest, display_value};
 use super::messages::{
     FetchTarget, Input, Message, Output, Phase, Reason, ReplyResult, SignedRequest, Timer, Vote,
 };
+use super::monitors::{ReplicationEvent, RequestId};
+use super::picture;
 use super::process::{Disk, PbftProcess};
 use super::replica::Replica;
 use super::state::{LogEntry as Logged, ReplicaState};
 use super::views::{self, PHASE_LABELS};
-use crate::roles;
-use bivalent_engine::check::{KEY_COUNT, KeyValueOperation, ReplicationEvent, RequestId, Value};
+use bivalent_engine::check::{KEY_COUNT, KeyValueOperation, Value};
+use bivalent_engine::run::Step;
 use bivalent_engine::run::{self, MessageComplexity, ProcessSummary, ProtocolText, StateEntry};
-use bivalent_engine::run::{Captions, Cause, Trace};
+use bivalent_engine::run::{Cause, Trace};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
-use bivalent_wire::{QuorumProgress, ReplicatedLogView, RoleKind, RoleView, SummaryView};
+use bivalent_wire::{ArrowLabel, EventLabel};
+use bivalent_wire::{QuorumProgress, ReplicatedLogView, SummaryView};
 use bivalent_wire::{phrase, say};
 
 fn request_id(request: &SignedRequest) -> RequestId {
@@ -264,26 +267,12 @@ impl ProtocolText for Pbft {
         ProcessSummary { stable: disk_entries(stable), ..summary }
     }
 
-    fn role(
-        &self,
-        process: &PbftProcess,
-        p: ProcessId,
-        _: u32,
-        language: Language,
-    ) -> Option<RoleView> {
-        let Some(replica) = process.as_replica() else {
-            return Some(RoleView::new(RoleKind::Client, phrase!("client", "客户端"), language));
-        };
-        let view = replica.state.view;
-        let role = match replica.state.active {
-            true => {
-                roles::leader_or_not(replica.config.primary(view) == p, roles::PRIMARY, language)
-            }
-            false => {
-                RoleView::new(RoleKind::Candidate, phrase!("view change", "视图切换中"), language)
-            }
-        };
-        Some(role.with_term(phrase!("view", "视图"), view, language))
+    fn labels(&self, step: &Step<'_, PbftProcess>, language: Language) -> Vec<EventLabel> {
+        picture::labels(step, language)
+    }
+
+    fn arrow_label(&self, message: &Message, language: Language) -> ArrowLabel {
+        picture::arrow_label(message, language)
     }
 
     fn kind_of(&self, message: &Message) -> usize {
@@ -404,7 +393,7 @@ impl ProtocolText for Pbft {
             Output::Prepared(_, sequence, digest) => {
                 say!(
                     language,
-                    "{digest} is prepared at {sequence}",
+                    "has prepared {digest} at sequence number {sequence}",
                     "序号 {sequence} 的 {digest} 已准备"
                 )
             }
@@ -414,16 +403,9 @@ impl ProtocolText for Pbft {
             Output::RolledBack(sequence) => {
                 say!(language, "rolls back {sequence}", "回滚序号 {sequence} 的试探执行")
             }
-            Output::StartedViewChange(view) => {
-                say!(
-                    language,
-                    "starts a view change to view {view}",
-                    "发起到视图 {view} 的视图切换"
-                )
-            }
-            Output::EnteredView(view) => say!(language, "enters view {view}", "进入视图 {view}"),
+            Output::StartedViewChange(_) | Output::EnteredView(_) => return None,
             Output::CheckpointStable(sequence) => {
-                say!(language, "checkpoint {sequence} is stable", "检查点 {sequence} 已稳定")
+                say!(language, "has a stable checkpoint at {sequence}", "检查点 {sequence} 已稳定")
             }
         })
     }
@@ -592,10 +574,6 @@ impl ProtocolText for Pbft {
         fixed.say(language).to_owned()
     }
 
-    fn captions(&self) -> Captions {
-        super::captions::CAPTIONS
-    }
-
     fn find_cause<'a>(
         &self,
         trace: impl FnOnce() -> Trace<'a, Self::Process>,
@@ -613,10 +591,14 @@ fn describe_event(event: &ReplicationEvent, language: Language) -> Option<String
         }
         ReplicationEvent::Assigned { .. } => return None,
         ReplicationEvent::Committed { sequence, .. } => {
-            say!(language, "{sequence} is committed", "序号 {sequence} 已提交")
+            say!(language, "commits sequence number {sequence}", "提交序号 {sequence}")
         }
         ReplicationEvent::Executed { sequence, request: None, .. } => {
-            say!(language, "executes {sequence}: null", "执行序号 {sequence}：空请求")
+            say!(
+                language,
+                "executes the null request at {sequence}",
+                "执行序号 {sequence} 的空请求"
+            )
         }
         ReplicationEvent::Executed {
             sequence,
@@ -626,8 +608,8 @@ fn describe_event(event: &ReplicationEvent, language: Language) -> Option<String
         } => {
             say!(
                 language,
-                "executes {sequence}: {request} {operation}",
-                "执行序号 {sequence}：{request} {operation}",
+                "executes {request} ({operation}) at {sequence}",
+                "执行序号 {sequence} 的 {request}（{operation}）",
             )
         }
         ReplicationEvent::Executed {
@@ -635,8 +617,8 @@ fn describe_event(event: &ReplicationEvent, language: Language) -> Option<String
         } => {
             say!(
                 language,
-                "{sequence}: duplicate {request}, not executed again",
-                "序号 {sequence}：{request} 重复，不再执行",
+                "skips the duplicate {request} at {sequence}",
+                "跳过序号 {sequence} 上重复的 {request}",
             )
         }
         ReplicationEvent::Restored { sequence } => {

@@ -3,10 +3,11 @@
 //! on each sequence number.
 
 use super::messages::Message;
+use super::monitors::SequenceNumber;
 use super::process::PbftProcess;
 use super::state::ReplicaState;
-use super::termination::{can_execute_up_to, persisted_state};
-use bivalent_engine::check::{Monitor, PropertyVerdict, SequenceNumber, VerdictStatus};
+use super::termination::{can_execute_up_to, is_left_alone, persisted_state};
+use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -93,6 +94,7 @@ impl Monitor<PbftProcess> for Totality {
         let (most, late) = lagging_replicas(all);
         match late.is_empty() {
             true => VerdictStatus::Holds,
+            false if late.iter().any(|p| is_left_alone(all, p)) => VerdictStatus::Impossible,
             false if late.iter().all(|p| can_execute_up_to(all, p, most)) => VerdictStatus::Pending,
             false => VerdictStatus::Impossible,
         }
@@ -111,6 +113,15 @@ impl Monitor<PbftProcess> for Totality {
                 "Every correct replica that has not crashed permanently has executed all requests up to sequence number {most}.",
                 "未永久崩溃的正确副本都已执行到序号 {most}。"
             ),
+            VerdictStatus::Impossible
+                if let Some(p) = late.iter().find(|p| is_left_alone(all, *p)) =>
+            {
+                say!(
+                    language,
+                    "Sequence number {most} was executed, but {p} can never execute it: it has left the view alone, and no client is left whose requests would let it catch up.",
+                    "序号 {most} 已执行，但 {p} 永远执行不到：它独自离开了当前视图，而且已没有客户端能发出请求让它追上。"
+                )
+            }
             VerdictStatus::Impossible => {
                 let stuck = late.iter().filter(|p| !can_execute_up_to(all, *p, most));
                 let stuck = list(language, stuck);

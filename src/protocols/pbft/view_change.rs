@@ -7,8 +7,8 @@ use super::messages::{
     Checkpoint, Message, NewView, Output, Phase, PreparedCertificate, PreparedClaim, Reason, Timer,
     View, ViewChange, Vote,
 };
+use super::monitors::SequenceNumber;
 use super::replica::{ReplicaStep, signers};
-use bivalent_engine::check::SequenceNumber;
 use bivalent_engine::sim::{ProcessSet, Signed};
 use std::collections::BTreeSet;
 use std::sync::Arc;

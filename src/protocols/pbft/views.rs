@@ -4,11 +4,11 @@
 use super::config::Config;
 use super::digest::{Digest, display_value};
 use super::messages::{NewView, PreparedCertificate, PreparedClaim, ViewChange, Vote};
+use super::monitors::{RequestId, SequenceNumber};
 use super::process::PbftProcess;
 use super::replica::{Replica, signers};
 use super::state::{LogEntry, ReplicaState};
 use super::view_change::{Justification, compute_view_start, justify_assignment};
-use bivalent_engine::check::{RequestId, SequenceNumber};
 use bivalent_engine::run::{MessageComplexity, MessageCount, quorum_progress};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, Signed};
 use bivalent_wire::words::{Language, Phrase, concat_spaced, list};

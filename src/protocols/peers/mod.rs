@@ -24,12 +24,13 @@ pub use messages::{Argument, Input, Message, Output, Reason, Timer};
 pub use process::PeerProcess;
 pub use protocol::OverlayProtocol;
 pub use settings::{PERIOD, Setup, TIMEOUT, UPKEEP};
-pub use world::World;
+pub use world::{World, reachable};
 
 use bivalent_engine::check::Monitor;
+use bivalent_engine::run::Role;
 use bivalent_engine::run::{
-    BuiltInScenario, Captions, Cause, IdSpace, InputSpec, KeyRef, NODE_COUNTS, ProcessSummary,
-    ProtocolInfo, ProtocolSettings, Scenario, SettingError, Trace,
+    Cause, IdSpace, InputSpec, KeyRef, LookupResult, NODE_COUNTS, ProcessSummary, ProtocolInfo,
+    ProtocolSettings, Scenario, ScenarioSpec, SettingError, Trace,
 };
 use bivalent_engine::sim::{CrashModel, ProcessId, SearchRequest, SystemModel, TimerRole, Timing};
 use bivalent_overlay::Node;
@@ -38,7 +39,7 @@ use bivalent_overlay::peer::{Context, Peer};
 use bivalent_wire::identifiers::{IdRegion, PeerView};
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase, join_or_dash};
-use bivalent_wire::{MessageLabel, RoleView, phrase};
+use bivalent_wire::{MessageLabel, phrase};
 
 pub const PRESENTATION: Presentation = Presentation::new(ViewKind::Network, ViewKind::Inspector);
 
@@ -133,6 +134,8 @@ pub trait Overlay: Peer {
     const NODES: u32;
     /// True if identifiers are drawn as a binary tree.
     const IS_TREE: bool = false;
+    /// False if a node ignores requests until it has joined, so that they rightly time out.
+    const ANSWERS_WHILE_JOINING: bool = true;
     /// Every periodic task, with the request that runs it. The title is a verb phrase.
     const TASKS: &'static [(Self::Task, InputSpec)];
     /// The names of the message kinds that only maintain the overlay.
@@ -140,7 +143,8 @@ pub trait Overlay: Peer {
     /// The names of the Byzantine behaviours, as in
     /// [`Process::behaviours`](bivalent_engine::sim::Process::behaviours).
     const BEHAVIOURS: &'static [&'static str] = &[];
-    const CAPTIONS: Captions = &[];
+    /// The entries of the overlay's `scenarios.toml`.
+    const SCENARIOS: &'static [ScenarioSpec];
 
     /// Returns the base in which identifiers are written: 2, 4, 8, 10 or 16.
     fn radix(settings: &ProtocolSettings) -> u32;
@@ -173,8 +177,6 @@ pub trait Overlay: Peer {
 
     /// Creates the monitors, usually with the functions of [`monitors`].
     fn monitors(settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<PeerProcess<Self>>>>;
-
-    fn scenarios() -> Vec<BuiltInScenario>;
 
     /// Orders the contacts that a joining node tries, lowest first. Default: its predecessors.
     fn contact_rank(cx: Context<'_, Self>, contact: Node) -> u128 {
@@ -223,6 +225,24 @@ pub trait Overlay: Peer {
         false
     }
 
+    /// True if a pending `request` is sent again at its timeout, because its receiver has since
+    /// sent `news` of its join. The request may have gone to the receiver while it was down, and
+    /// suspecting it now would undo the join.
+    fn is_repeated_after(
+        &self,
+        _request: &Self::Message,
+        _receiver: Node,
+        _news: &Self::Message,
+    ) -> bool {
+        false
+    }
+
+    /// True for a message in which a leaving node hands over its neighbours. See
+    /// [`Facts::handover`](monitors::Facts::handover).
+    fn is_handover(_: &Self::Message) -> bool {
+        false
+    }
+
     /// Called after the user has moved a node.
     fn positions_changed(&mut self, _: Context<'_, Self>) {}
 
@@ -237,7 +257,7 @@ pub trait Overlay: Peer {
     fn summary(&self, cx: Context<'_, Self>, language: Language) -> ProcessSummary;
 
     /// Returns the role of a member, if the overlay has roles.
-    fn role(&self, _: Context<'_, Self>, _: Language) -> Option<RoleView> {
+    fn role(&self, _: Context<'_, Self>) -> Option<&'static Role> {
         None
     }
 
@@ -268,9 +288,24 @@ pub trait Overlay: Peer {
     /// Returns the key if the message is a request of a user's lookup.
     fn lookup_key(message: &Self::Message) -> Option<Id>;
 
-    /// Returns the key and the node that was found, if one of the overlay's own outputs ends a lookup.
-    fn lookup_result(_: &Self::Output) -> Option<(Id, Node)> {
+    /// Returns the key if the message is any part of a user's lookup. Replies need not count.
+    fn served_key(message: &Self::Message) -> Option<Id> {
+        Self::lookup_key(message)
+    }
+
+    /// True if the node keeps a lookup of `key` to continue it later.
+    fn defers_lookup(&self, _key: Id) -> bool {
+        false
+    }
+
+    /// Returns the result, if one of the overlay's own outputs ends a request with a key.
+    fn lookup_result(_: &Self::Output) -> Option<LookupResult> {
         None
+    }
+
+    /// Orders the nodes for a key. The lowest member owns it. Default: the key's successor.
+    fn owner_rank(key: Id, node: Id) -> (u128, u128) {
+        (key.clockwise(node), 0)
     }
 
     fn timer_title(_: Self::Timer) -> Phrase {

@@ -5,11 +5,12 @@
 
 use super::{Output, Overlay, PeerProcess, Setup, Timer, name, to_number};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
-use bivalent_engine::sim::{GlobalState, LocalState, Process, ProcessId, digest_of};
+use bivalent_engine::sim::{GlobalState, LocalState, Process, ProcessId, ProcessSet, digest_of};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::peer::{Context, Data};
 use bivalent_wire::compact::CompactSort;
+use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 use std::sync::Arc;
@@ -80,6 +81,10 @@ pub struct Facts<P: Overlay, F> {
     /// `None` for a node that is down or outside the overlay.
     nodes: Vec<Option<Observation<F>>>,
     departures: Vec<Option<Departure>>,
+    /// The fact of each node when it last finished a join.
+    arrivals: Vec<Option<Arc<F>>>,
+    /// The handovers in transit to running nodes: (sender, receiver, message).
+    handovers: Vec<(Node, Node, P::Message)>,
 }
 
 impl<P: Overlay, F> Facts<P, F> {
@@ -117,6 +122,16 @@ impl<P: Overlay, F> Facts<P, F> {
     /// evidence: the model checker does not distinguish states by it.
     pub fn departure(&self, node: Node) -> Option<Departure> {
         self.departures.get(node as usize).copied().flatten()
+    }
+
+    /// Returns a node's fact at the end of its latest join, or `None` if it has never joined.
+    pub fn arrival(&self, node: Node) -> Option<&F> {
+        self.arrivals.get(node as usize)?.as_deref()
+    }
+
+    /// Returns the message in transit in which the leaving node `from` hands over to `to`.
+    pub fn handover(&self, from: Node, to: Node) -> Option<&P::Message> {
+        self.handovers.iter().find(|it| (it.0, it.1) == (from, to)).map(|it| &it.2)
     }
 }
 
@@ -165,8 +180,8 @@ impl Property {
     }
 
     /// Monitors an assumption about every state. A search avoids the states that violate it. A run
-    /// records its first violation as *impossible*, and likewise the first timeout of a request to a
-    /// member that is up. Name the property [`ASSUMPTIONS`](bivalent_wire::property::ASSUMPTIONS).
+    /// records its first violation as *impossible*. The property named [`ASSUMPTIONS`] also records
+    /// the first false suspicion.
     pub fn assumption<P: Overlay, F: Data>(
         self,
         extract: Extract<P, F>,
@@ -175,8 +190,8 @@ impl Property {
         self.monitor(extract, Kind::Assumption { check, is_about_crashes: false })
     }
 
-    /// Like [`Self::assumption`], but checks only the states directly after a crash or a leave. If
-    /// the overlay's own rules make the condition false, the assumption still holds.
+    /// Like [`Self::assumption`], but checks only the states directly after a crash, a leave, or
+    /// the end of a handover. If the overlay's own rules make the condition false, the assumption still holds.
     pub fn crash_assumption<P: Overlay, F: Data>(
         self,
         extract: Extract<P, F>,
@@ -196,7 +211,8 @@ impl Property {
             kind,
             facts: None,
             has_changed: false,
-            suspicion: None,
+            has_lost_node: false,
+            suspicions: Suspicions::default(),
             violation: None,
         })
     }
@@ -218,10 +234,60 @@ struct FactMonitor<P: Overlay, F> {
     facts: Option<Facts<P, F>>,
     /// True if the facts have changed during the current step.
     has_changed: bool,
-    /// The request that timed out during the current step: (sender, receiver).
-    suspicion: Option<(Node, Node)>,
+    /// True if a member or a joining node has crashed or left during the current step.
+    has_lost_node: bool,
+    suspicions: Suspicions,
     /// The first violation, with its step.
     violation: Option<(u32, Evidence)>,
+}
+
+/// Tells false suspicions from the timeouts of requests to nodes that were down.
+#[derive(Clone, Default)]
+struct Suspicions {
+    /// The request that timed out during the current step: (sender, receiver).
+    timeout: Option<(Node, Node)>,
+    /// The nodes that were up and in the overlay after the previous step.
+    present: ProcessSet,
+    /// The requests that were already pending when their receivers began to join: (sender, receiver).
+    early: Vec<(Node, Node)>,
+}
+
+impl Suspicions {
+    /// Ends a step, and returns evidence if a node wrongly suspected another during it.
+    fn end_step<P: Overlay, F>(
+        &mut self,
+        facts: &Facts<P, F>,
+        state: &dyn GlobalState<PeerProcess<P>>,
+    ) -> Option<Evidence> {
+        let evidence = self.timeout.take().and_then(|(node, suspect)| {
+            let is_early = self.early.contains(&(node, suspect));
+            let should_answer = P::ANSWERS_WHILE_JOINING && facts.get(suspect).is_some();
+            let is_wrong = facts.is_member(suspect) || should_answer && !is_early;
+            is_wrong.then(|| false_suspicion(name(node), name(suspect), is_early))
+        });
+        let present: ProcessSet = state.ids().filter(|p| facts.get(p.0).is_some()).collect();
+        for new in present.without(self.present).iter() {
+            self.early.extend(state.ids().map(|sender| (sender.0, new.0)));
+        }
+        self.early.retain(|(sender, to)| state.state_of(name(*sender)).process.may_suspect(*to));
+        self.present = present;
+        evidence
+    }
+}
+
+fn false_suspicion(node: ProcessId, suspect: ProcessId, is_early: bool) -> Evidence {
+    Evidence::new(move |language| match is_early {
+        true => say!(
+            language,
+            "{node} suspects {suspect}, which is a member again, because a request from before its return has timed out.",
+            "{suspect} 已重新加入，但此前发给它的请求超时，{node} 因而怀疑它已崩溃。"
+        ),
+        false => say!(
+            language,
+            "{node} suspects {suspect}, which is up. Only requests to crashed nodes may time out.",
+            "{node} 怀疑 {suspect} 已崩溃，而它其实在线。只有发给已崩溃节点的请求才允许超时。"
+        ),
+    })
 }
 
 type InTransit<'a, P> = [(ProcessId, &'a <PeerProcess<P> as Process>::Message)];
@@ -251,21 +317,34 @@ impl<P: Overlay, F: Data> FactMonitor<P, F> {
         matches!(self.kind, Kind::Assumption { .. })
     }
 
-    /// Checks an assumption at the end of a step.
-    fn check_assumption(&self, state: &dyn GlobalState<PeerProcess<P>>) -> Option<Evidence> {
-        let facts = self.facts.as_ref()?;
-        if let Some((node, suspect)) = self.suspicion.filter(|(_, it)| facts.is_member(*it)) {
-            let (node, suspect) = (name(node), name(suspect));
-            return Some(Evidence::new(move |language| {
-                say!(
-                    language,
-                    "{node} suspects {suspect}, which is up. Only requests to crashed nodes may time out.",
-                    "{node} 怀疑 {suspect} 已崩溃，而它其实在线。只有发给已崩溃节点的请求才允许超时。"
-                )
-            }));
+    /// Finds the handovers in transit. Returns true if one has arrived or was lost in this step.
+    fn update_handovers(&mut self, state: &dyn GlobalState<PeerProcess<P>>) -> bool {
+        let Some(facts) = &mut self.facts else { return false };
+        let before = facts.handovers.len();
+        let has_left = |it: &Departure| !it.is_crash && it.step == state.step_count();
+        if before > 0 || facts.departures.iter().flatten().any(has_left) {
+            let handovers = state.messages().filter_map(|(_, it)| {
+                let message = it.message.payload().filter(|message| P::is_handover(message))?;
+                facts.get(it.to.0).map(|_| (it.id.from.0, it.to.0, message.clone()))
+            });
+            facts.handovers = handovers.collect();
         }
-        let mut departures = facts.departures.iter().flatten();
-        if self.constrains_only_crashes() && !departures.any(|it| it.step == state.step_count()) {
+        facts.handovers.len() < before
+    }
+
+    /// Checks an assumption at the end of a step.
+    fn check_assumption(
+        &mut self,
+        state: &dyn GlobalState<PeerProcess<P>>,
+        has_handed_over: bool,
+    ) -> Option<Evidence> {
+        let facts = self.facts.as_ref()?;
+        if self.property.name == ASSUMPTIONS
+            && let Some(evidence) = self.suspicions.end_step(facts, state)
+        {
+            return Some(evidence);
+        }
+        if self.constrains_only_crashes() && !self.has_lost_node && !has_handed_over {
             return None;
         }
         let all = state.messages().map(|(_, it)| (it.to, it.message));
@@ -317,7 +396,7 @@ impl<P: Overlay, F: Data> Monitor<PeerProcess<P>> for FactMonitor<P, F> {
 
     fn on_output(&mut self, _: u32, p: ProcessId, output: &Output<P::Output>) {
         if let Output::Timeout(suspect) = output {
-            self.suspicion = Some((p.0, *suspect));
+            self.suspicions.timeout = Some((p.0, *suspect));
         }
     }
 
@@ -326,11 +405,17 @@ impl<P: Overlay, F: Data> Monitor<PeerProcess<P>> for FactMonitor<P, F> {
         let facts = self.facts.get_or_insert_with(|| {
             let setup = state.process.setup.clone();
             let count = setup.ids.len();
-            Facts { setup, nodes: vec![None; count], departures: vec![None; count] }
+            let (nodes, departures) = (vec![None; count], vec![None; count]);
+            Facts { setup, nodes, departures, arrivals: vec![None; count], handovers: Vec::new() }
         });
         let index = p.0 as usize;
-        match fact {
-            Some(Observation { is_member: true, .. }) => facts.departures[index] = None,
+        match &fact {
+            Some(Observation { is_member: true, fact, .. }) => {
+                facts.departures[index] = None;
+                if facts.get(p.0).is_some() && !facts.is_member(p.0) {
+                    facts.arrivals[index] = Some(Arc::new(fact.clone()));
+                }
+            }
             _ if facts.is_member(p.0) => {
                 let is_crash = state.status.is_down();
                 facts.departures[index] = Some(Departure { step, is_crash });
@@ -338,19 +423,21 @@ impl<P: Overlay, F: Data> Monitor<PeerProcess<P>> for FactMonitor<P, F> {
             _ => {}
         }
         self.has_changed |= facts.nodes[index] != fact;
+        self.has_lost_node |= facts.nodes[index].is_some() && fact.is_none();
         facts.nodes[index] = fact;
     }
 
     fn on_step_end(&mut self, state: &dyn GlobalState<PeerProcess<P>>) {
         if self.violation.is_none() {
+            let has_handed_over = self.update_handovers(state);
             let evidence = match self.kind {
-                Kind::Invariant(_) if self.has_changed => self.check(&[]),
-                Kind::Assumption { .. } => self.check_assumption(state),
+                Kind::Invariant(_) if self.has_changed || has_handed_over => self.check(&[]),
+                Kind::Assumption { .. } => self.check_assumption(state, has_handed_over),
                 _ => None,
             };
             self.violation = evidence.map(|evidence| (state.step_count(), evidence));
         }
-        (self.has_changed, self.suspicion) = (false, None);
+        (self.has_changed, self.has_lost_node) = (false, false);
     }
 
     fn input_digest(
@@ -400,6 +487,13 @@ impl<P: Overlay, F: Data> Monitor<PeerProcess<P>> for FactMonitor<P, F> {
         };
         let text = evidence.text(language);
         let why = match step {
+            Some(step) if self.is_assumption() => {
+                say!(
+                    language,
+                    "Assumption broken at step {step}. {text}",
+                    "前提从第 {step} 步起不成立。{text}"
+                )
+            }
             Some(step) => {
                 say!(language, "Violated at step {step}. {text}", "在第 {step} 步被违反。{text}")
             }

@@ -50,6 +50,9 @@ struct State<P: Peer> {
     peer: Option<P>,
     /// The requests that await an answer, sorted by receiver and tag.
     pending: Vec<(Node, Tag, P::Message)>,
+    /// The pending requests that are sent again at their timeout, sorted. See
+    /// [`Overlay::is_repeated_after`].
+    repeats: Vec<(Node, Tag)>,
     /// The peer's own pending timers, sorted.
     timers: Vec<P::Timer>,
     /// The contacts that the current join has tried.
@@ -60,7 +63,7 @@ struct State<P: Peer> {
 impl<P: Peer> State<P> {
     fn outside(me: Node, behaviour: Option<u8>) -> Self {
         let (pending, timers, tried) = (Vec::new(), Vec::new(), ProcessSet::default());
-        Self { me, peer: None, pending, timers, tried, behaviour }
+        Self { me, peer: None, pending, repeats: Vec::new(), timers, tried, behaviour }
     }
 }
 
@@ -114,6 +117,12 @@ impl<P: Overlay> PeerProcess<P> {
     /// Returns the requests that await an answer, with their receivers.
     pub fn pending(&self) -> impl Iterator<Item = (Node, &P::Message)> {
         self.state.pending.iter().map(|(to, _, request)| (*to, request))
+    }
+
+    /// True if a request to `node` is pending whose timeout would make this node suspect it.
+    pub(super) fn may_suspect(&self, node: Node) -> bool {
+        let State { pending, repeats, .. } = &self.state;
+        pending.iter().any(|(to, tag, _)| *to == node && !repeats.contains(&(node, *tag)))
     }
 
     /// Passes an event to the peer and performs its actions. `tag` belongs to the request that the
@@ -179,7 +188,21 @@ impl<P: Overlay> PeerProcess<P> {
 
     fn take_pending(&mut self, to: Node, tag: Tag) -> Option<P::Message> {
         let index = self.find_pending(to, tag).ok()?;
+        self.state.repeats.retain(|other| *other != (to, tag));
         Some(self.state.pending.remove(index).2)
+    }
+
+    /// Notes the pending requests that may have been sent before `from` restarted.
+    fn mark_repeats(&mut self, from: Node, news: &P::Message) {
+        let State { peer: Some(peer), pending, repeats, .. } = &mut self.state else { return };
+        for (to, tag, request) in pending.iter() {
+            if *to == from
+                && peer.is_repeated_after(request, from, news)
+                && let Err(index) = repeats.binary_search(&(from, *tag))
+            {
+                repeats.insert(index, (from, *tag));
+            }
+        }
     }
 
     /// Starts or retries a join. It fails when every other node has been tried as the contact.
@@ -319,6 +342,7 @@ impl<P: Overlay> Process for PeerProcess<P> {
             },
         }
         if let Some(payload) = message.payload() {
+            self.mark_repeats(from, payload);
             self.handle(cx.clock, Event::Message(from, payload.clone()), request, fx);
         }
     }
@@ -327,9 +351,14 @@ impl<P: Overlay> Process for PeerProcess<P> {
         // A timer can outlive a crash, so each case checks that it still applies.
         match timer {
             Timer::Timeout(to, tag) => {
-                if let Some(request) = self.take_pending(to, tag) {
-                    fx.output(Output::Timeout(to));
-                    self.handle(cx.clock, Event::Timeout(to, request), None, fx);
+                let is_repeated = self.state.repeats.contains(&(to, tag));
+                match self.take_pending(to, tag) {
+                    Some(request) if is_repeated => self.request(to, request, fx),
+                    Some(request) => {
+                        fx.output(Output::Timeout(to));
+                        self.handle(cx.clock, Event::Timeout(to, request), None, fx);
+                    }
+                    None => {}
                 }
             }
             Timer::Peer(timer) => {

@@ -2,6 +2,7 @@
 
 use super::{Argument, Input, JOIN, JOIN_VIA, LEAVE, LOOKUP, Overlay, PeerProcess, ROUND, Setup};
 use bivalent_engine::check::Monitor;
+use bivalent_engine::run::Standing;
 use bivalent_engine::run::{
     BuiltInScenario, IdSpace, InputError, InputSpec, Protocol, ProtocolInfo, ProtocolSettings,
     Scenario, SettingError,
@@ -52,6 +53,11 @@ impl<P: Overlay> Protocol for OverlayProtocol<P> {
         Some(Self::space(n, settings))
     }
 
+    fn standing(&self, process: &PeerProcess<P>, _: ProcessId, _: u32) -> Standing {
+        let member = process.peer().filter(|peer| peer.is_member());
+        Standing { role: member.and_then(|it| it.role(process.context())), ..Standing::default() }
+    }
+
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<PeerProcess<P>>>> {
         P::monitors(settings)
     }
@@ -76,7 +82,7 @@ impl<P: Overlay> Protocol for OverlayProtocol<P> {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        P::scenarios()
+        BuiltInScenario::all(self, P::SCENARIOS)
     }
 
     fn default_scenario(&self) -> Scenario {

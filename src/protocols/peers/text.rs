@@ -5,14 +5,14 @@ use super::{
     World, key_ref, name, to_id,
 };
 use bivalent_engine::run::{
-    Captions, Cause, IdSpace, KeyRef, ProcessSummary, ProtocolSettings, ProtocolText, StateEntry,
-    Trace,
+    Cause, IdSpace, KeyRef, LookupResult, OverlayEvent, ProcessSummary, ProtocolSettings,
+    ProtocolText, StateEntry, Trace,
 };
-use bivalent_engine::sim::{GlobalState, ProcessId};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 use bivalent_overlay::peer::LookupTrace;
 use bivalent_wire::identifiers::{IdSpaceView, PeerView};
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{MessageLabel, RoleView, phrase, say};
+use bivalent_wire::{MessageLabel, phrase, say};
 
 const STATUS: Phrase = phrase!("status", "状态");
 
@@ -62,16 +62,6 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
         summary
     }
 
-    fn role(
-        &self,
-        process: &PeerProcess<P>,
-        _: ProcessId,
-        _: u32,
-        language: Language,
-    ) -> Option<RoleView> {
-        process.peer().filter(|peer| peer.is_member())?.role(process.context(), language)
-    }
-
     fn message_label(&self, message: &Message<P::Message>, language: Language) -> MessageLabel {
         message.payload().map(|it| P::message_label(it, language)).unwrap_or_default()
     }
@@ -101,7 +91,9 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
                 say!(language, "join through {contact}", "通过 {contact} 加入")
             }
             Input::Leave => say!(language, "leave", "离开"),
-            Input::Lookup(key) => say!(language, "look up key {key}", "查找键 {key}"),
+            Input::Lookup(key) => {
+                return say!(language, "{p} starts a lookup of key {key}", "{p} 开始查找键 {key}");
+            }
             Input::Upkeep => ROUND.title.say(language).to_owned(),
             Input::Task(task) => task_title::<P>(*task).say(language).to_owned(),
             Input::Command(verb, argument) => {
@@ -169,13 +161,38 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
         P::lookup_key(message.payload()?).map(key_ref)
     }
 
-    fn lookup_result(&self, output: &Output<P::Output>) -> Option<(KeyRef, ProcessId)> {
-        let (key, owner) = match output {
-            Output::Lookup(trace) => (trace.key, trace.owner?),
-            Output::Peer(output) => P::lookup_result(output)?,
-            Output::Joined | Output::JoinFailed | Output::Left | Output::Timeout(_) => return None,
-        };
-        Some((key_ref(key), name(owner)))
+    fn overlay_event(&self, output: &Output<P::Output>) -> Option<OverlayEvent> {
+        Some(match output {
+            Output::Joined => OverlayEvent::Joined,
+            Output::Left => OverlayEvent::Left,
+            Output::Lookup(trace) => OverlayEvent::Finished(LookupResult {
+                key: key_ref(trace.key),
+                origin: trace.path.first().copied().map(name),
+                found: trace.owner.map(name),
+                is_replica: false,
+            }),
+            Output::Peer(output) => OverlayEvent::Finished(P::lookup_result(output)?),
+            Output::JoinFailed | Output::Timeout(_) => return None,
+        })
+    }
+
+    fn is_lookup_active(
+        &self,
+        space: &IdSpace,
+        state: &dyn GlobalState<PeerProcess<P>>,
+        key: u32,
+    ) -> bool {
+        let key = to_id(space, key);
+        let serves = |message: &P::Message| P::served_key(message) == Some(key);
+        let mut running = state.ids().map(|p| state.state_of(p)).filter(|it| !it.status.is_down());
+        running.any(|LocalState { process, .. }| {
+            process.pending().any(|(_, request)| serves(request))
+                || process.peer().is_some_and(|peer| peer.defers_lookup(key))
+        }) || state.messages().any(|(_, it)| it.message.payload().is_some_and(serves))
+    }
+
+    fn key_owner(&self, space: &IdSpace, key: u32, members: ProcessSet) -> Option<ProcessId> {
+        members.iter().min_by_key(|p| P::owner_rank(to_id(space, key), to_id(space, space.id(*p))))
     }
 
     fn behaviour_title(&self, behaviour: &str) -> Option<Phrase> {
@@ -184,10 +201,6 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
 
     fn warnings(&self, settings: &ProtocolSettings, _: u32, language: Language) -> Vec<String> {
         P::warnings(settings, language)
-    }
-
-    fn captions(&self) -> Captions {
-        P::CAPTIONS
     }
 
     fn find_cause<'a>(

@@ -1,7 +1,7 @@
 //! Read access to all nodes of a run, for views that compare a node's tables with the truth.
 
 use super::{Overlay, PeerProcess, Setup, name};
-use bivalent_engine::sim::GlobalState;
+use bivalent_engine::sim::{GlobalState, ProcessSet, ProcessStatus};
 use bivalent_overlay::Node;
 
 pub struct World<'a, P: Overlay> {
@@ -29,4 +29,27 @@ impl<'a, P: Overlay> World<'a, P> {
     pub fn is_member(&self, node: Node) -> bool {
         self.peer(node).is_some_and(P::is_member)
     }
+
+    /// True if neither a pause nor a cut link keeps `to` from answering a request of `from`.
+    pub fn can_ask(&self, from: Node, to: Node) -> bool {
+        let (network, from, to) = (self.state.network(), name(from), name(to));
+        let is_cut = |a, b| network.is_cut(a, b) || network.quality(a, b).loss >= 1000;
+        self.state.state_of(to).status != ProcessStatus::Paused
+            && !is_cut(from, to)
+            && !is_cut(to, from)
+    }
+}
+
+/// Returns the nodes that `first` reaches by following `next`, including itself.
+pub fn reachable<I: IntoIterator<Item = Node>>(
+    first: Node,
+    next: impl Fn(Node) -> I,
+) -> ProcessSet {
+    let (mut found, mut open) = (ProcessSet::default(), vec![first]);
+    while let Some(node) = open.pop() {
+        if found.insert(name(node)) {
+            open.extend(next(node));
+        }
+    }
+    found
 }

@@ -16,17 +16,15 @@
 //! every process has heard from every other, directly or indirectly. Here the processes form a line
 //! with the fastest clock at one end, which approaches the bound.
 
-mod captions;
 pub mod messages;
+mod picture;
 pub mod process;
 mod properties;
-mod scenarios;
 #[cfg(test)]
 mod tests;
 
 use crate::labels;
 use bivalent_engine::check::{Monitor, invariant_monitor};
-use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, Parameter, ProcessSummary, Protocol, ProtocolInfo,
     ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -150,7 +148,7 @@ impl Protocol for PhysicalClocks {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::physical_clocks::SCENARIOS)
     }
 }
 
@@ -217,9 +215,5 @@ impl ProtocolText for PhysicalClocks {
 
     fn describe_reason(&self, _: &NotBehind, language: Language) -> String {
         say!(language, "its clock is not behind", "它的时钟并不落后")
-    }
-
-    fn captions(&self) -> Captions {
-        captions::CAPTIONS
     }
 }

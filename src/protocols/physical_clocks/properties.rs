@@ -1,5 +1,6 @@
 //! Monitors for the clock skew and its bound, and for monotonic clocks.
 
+use super::picture::ClockCourses;
 use super::process::{MIN_DELAY, Node, corrected_time};
 use bivalent_engine::check::{Invariant, Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{
@@ -82,6 +83,7 @@ pub struct BoundedSkew {
     max_skew: u64,
     violation: Option<(u32, u64)>,
     curve: SkewCurve,
+    courses: ClockCourses,
 }
 
 /// The maximum skew in each time bucket.
@@ -200,6 +202,7 @@ impl Monitor<Node> for BoundedSkew {
         self.skew = after;
         let most = before.max(after);
         self.curve.add(now.0, most);
+        self.courses.record(all);
         if self.bound_applies {
             self.max_skew = most.max(self.max_skew);
             if most > self.parameters.exact_bound() && self.violation.is_none() {
@@ -291,6 +294,7 @@ impl Monitor<Node> for BoundedSkew {
             bound,
             since: self.since.0 + self.parameters.convergence_time(),
             promised,
+            series: self.courses.series(),
         })
     }
 

@@ -19,26 +19,26 @@
 //! would require agreement on the new primary, which is what [`paxos`](super::paxos) and
 //! [`pbft`](super::pbft) provide.
 
-mod captions;
 pub mod messages;
+mod picture;
 pub mod process;
-mod scenarios;
+mod termination;
 #[cfg(test)]
 mod tests;
 
 use super::access::{self, INPUTS, Input, Output, Workload, colour_value};
 use crate::labels;
+use crate::picture::picture_hooks;
 use crate::reasons;
 use crate::roles;
 use bivalent_engine::check::{Monitor, Value, register_monitors};
-use bivalent_engine::run::Captions;
+use bivalent_engine::run::Standing;
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, Milestone, Parameter, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::ParameterGroup;
-use bivalent_wire::RoleView;
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
@@ -99,7 +99,8 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("kept", phrase!("ack", "确认")),
     ],
     is_store: true,
-    presentation: Presentation::new(ViewKind::Network, ViewKind::History)
+    presentation: Presentation::new(ViewKind::Diagram, ViewKind::Grid)
+        .with_history()
         .with_leader(phrase!("primary", "主节点")),
     lesson: Some("registers"),
     milestone: Some(Milestone {
@@ -128,6 +129,10 @@ impl Protocol for PrimaryBackup {
         PrimaryBackupProcess::new(rules, n)
     }
 
+    fn standing(&self, _: &PrimaryBackupProcess, p: ProcessId, _: u32) -> Standing {
+        roles::leader_or_not(p == process::PRIMARY, &roles::PRIMARY)
+    }
+
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<PrimaryBackupProcess>>> {
         register_monitors()
     }
@@ -137,7 +142,7 @@ impl Protocol for PrimaryBackup {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::primary_backup::SCENARIOS)
     }
 }
 
@@ -172,15 +177,7 @@ impl ProtocolText for PrimaryBackup {
         }
     }
 
-    fn role(
-        &self,
-        _: &PrimaryBackupProcess,
-        p: ProcessId,
-        _: u32,
-        language: Language,
-    ) -> Option<RoleView> {
-        Some(roles::leader_or_not(p == process::PRIMARY, roles::PRIMARY, language))
-    }
+    picture_hooks!(labels_in_run, arrow_label, grid);
 
     fn kind_of(&self, message: &Message) -> usize {
         match message {
@@ -236,9 +233,5 @@ impl ProtocolText for PrimaryBackup {
                 say!(language, "its replica is at least as recent", "它的副本不比这个旧")
             }
         }
-    }
-
-    fn captions(&self) -> Captions {
-        captions::CAPTIONS
     }
 }

@@ -27,7 +27,6 @@
 //! Each seeded bug breaks one rule, and most have occurred in real systems. The monitors in
 //! [`properties`] detect those that violate safety.
 
-mod captions;
 mod causes;
 mod clients;
 mod durability;
@@ -37,11 +36,11 @@ mod lease;
 mod log;
 mod membership;
 pub mod messages;
+mod picture;
 pub mod process;
 mod progress;
 pub mod properties;
 mod replication;
-mod scenarios;
 mod settings;
 mod snapshots;
 #[cfg(test)]
@@ -50,13 +49,16 @@ mod text;
 
 use crate::access;
 use crate::broadcast::{TotalOrder, broadcast_monitors};
+use crate::roles;
 use crate::service;
 use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant_monitor};
 use bivalent_engine::run::{
     BuiltInScenario, InputError, InputSpec, MAX_PROCESSES, Milestone, Parameter, Protocol,
     ProtocolInfo, ProtocolSettings,
 };
+use bivalent_engine::run::{Epoch, Role, Standing};
 use bivalent_engine::sim::ProcessId;
+use bivalent_wire::RoleKind;
 use bivalent_wire::phrase;
 use bivalent_wire::presentation::{Presentation, ViewKind};
 use bivalent_wire::words::Phrase;
@@ -133,6 +135,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     ],
     is_store: true,
     presentation: Presentation::new(ViewKind::Network, ViewKind::Log)
+        .with_main_properties(&["election-safety", "state-machine-safety", "progress"])
         .with_leader(phrase!("leader", "领导者")),
     lesson: Some("log"),
     milestone: Some(Milestone {
@@ -181,6 +184,20 @@ impl Protocol for Raft {
         Server { disk, ..Server::new(settings::server_config(settings)) }
     }
 
+    fn standing(&self, server: &Server, _: ProcessId, _: u32) -> Standing {
+        const PRE_CANDIDATE: Role = Role::new(
+            RoleKind::Candidate,
+            phrase!("pre-candidate", "预候选人"),
+            phrase!("becomes a pre-candidate", "成为预候选人"),
+        );
+        let standing = match server.role {
+            process::Role::Candidate { .. } => Standing::of_role(&roles::CANDIDATE),
+            process::Role::PreCandidate { .. } => Standing::of_role(&PRE_CANDIDATE),
+            _ => roles::leader_or_not(server.is_leader(), &roles::LEADER),
+        };
+        standing.in_epoch(Epoch::Term(server.disk.current_term))
+    }
+
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<Server>>> {
         let mut all = vec![
             invariant_monitor::<_, ElectionSafety>(),
@@ -215,6 +232,6 @@ impl Protocol for Raft {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::raft::SCENARIOS)
     }
 }

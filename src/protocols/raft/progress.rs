@@ -14,7 +14,9 @@ impl LogReplica for Server {
         let leader = server.leader.filter(|_| server.is_leader());
         ReplicationState {
             commit_index: server.commit_index,
-            has_uncommitted_entries: server.commit_index != last.index,
+            uncommitted: (server.commit_index != last.index).then_some(last.term),
+            leads: server.is_leader().then_some(server.disk.current_term),
+            leaders_append: server.config.no_op || server.config.commands > 0,
             // A leader that removes itself remains a member until the removal is committed.
             members: server
                 .members(ProcessSet::CAPACITY)
@@ -24,10 +26,21 @@ impl LogReplica for Server {
         }
     }
 
+    fn is_committing(&self) -> bool {
+        self.disk.log.last().term == self.disk.current_term || self.has_bug(Bug::CountOldTerms)
+    }
+
     fn stuck(all: &dyn GlobalState<Self>, waiting: ProcessSet, target: u32) -> ProcessSet {
         let left = all.surviving();
         let is_up = |p: &ProcessId| !all.state_of(*p).status.is_down();
-        if may_have_quorum(all, left) || left.iter().filter(is_up).any(|p| may_finish(all, p)) {
+        // If leaders append nothing by themselves, empty logs leave nothing to commit.
+        let config = all.state_of(ProcessId(0)).process.config;
+        let may_be_empty =
+            |p| all.state_of(p).stable.log.length() == 0 || all.may_lose_storage().contains(p);
+        if may_have_quorum(all, left)
+            || left.iter().filter(is_up).any(|p| may_finish(all, p))
+            || !config.no_op && config.commands == 0 && left.iter().all(may_be_empty)
+        {
             return ProcessSet::default();
         }
         // A leader that is stuck can still send its snapshot.
@@ -43,7 +56,7 @@ impl LogReplica for Server {
             // A server restarts with what its snapshot covers, and that can be its whole log.
             let log = &all.state_of(p).stable.log;
             let restarts_done =
-                log.length() >= target.max(1) && log.snapshot_position().index == log.length();
+                log.length() >= target && log.snapshot_position().index == log.length();
             (!is_up(&p) && restarts_done) || senders.iter().any(|leader| leader != p)
         };
         waiting.without(completed).iter().filter(|p| !is_helped(*p)).collect()
@@ -56,7 +69,9 @@ pub fn lacks_quorum(all: &dyn GlobalState<Server>) -> bool {
     let is_powerless = |p: ProcessId| {
         let server = all.state_of(p).process;
         let members = server.members(all.processes());
-        let is_quorum = |others: ProcessSet| members.is_quorum(others.union(left));
+        let to_it = all.messages().filter(|(_, it)| it.to == p && is_supporting(it.message));
+        let supporters = left.union(to_it.map(|(_, it)| it.id.from).collect());
+        let is_quorum = |others: ProcessSet| members.is_quorum(others.union(supporters));
         match &server.role {
             _ if !server.has_bug(Bug::None) => false,
             Role::Follower | Role::PreCandidate { .. } => true,
@@ -72,6 +87,16 @@ pub fn lacks_quorum(all: &dyn GlobalState<Server>) -> bool {
         }
     };
     left.iter().all(is_powerless) && !may_have_quorum(all, left)
+}
+
+/// True if the message can count towards a quorum of its receiver.
+fn is_supporting(message: &Message) -> bool {
+    matches!(
+        message,
+        Message::RequestVoteReply { granted: true, .. }
+            | Message::AppendEntriesReply { result: AppendResult::Success(_), .. }
+            | Message::ConfirmLeaderReply { .. }
+    )
 }
 
 /// True if `p` can still learn that the entry at `index` is committed: from its snapshot, a leader,

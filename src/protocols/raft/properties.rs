@@ -2,7 +2,7 @@
 //! [`crate::broadcast`].
 
 use super::log::Log;
-use super::messages::{Entry, EntryPayload};
+use super::messages::{Entry, EntryPayload, LogPosition};
 use super::process::Server;
 use crate::blocks::BlockList;
 use crate::broadcast::AtomicBroadcast;
@@ -188,8 +188,9 @@ pub struct LogMatching {
 impl Invariant<Server> for LogMatching {
     const NAME: &'static str = "log-matching";
     const TITLE: Phrase = phrase!("log matching", "日志匹配");
-    /// The step of the violation, the two servers, and the first index at which their logs differ.
-    type Violation = (u32, ProcessId, ProcessId, u32);
+    /// The step of the violation, the two servers, the first index at which their logs differ, and
+    /// the first position from there on that both logs have.
+    type Violation = (u32, ProcessId, ProcessId, u32, LogPosition);
 
     fn check(
         &mut self,
@@ -209,18 +210,28 @@ impl Invariant<Server> for LogMatching {
             let equal = self.common_prefix.entry((p.min(*q), p.max(*q))).or_default();
             *equal = log.common_prefix_end(other, kept.min(*equal));
             let mut behind = *equal + 1..=log.length().min(other.length());
-            let is_same = |index| log.position_at(index).term == other.position_at(index).term;
-            breach.or(behind.any(is_same).then_some((step, p, *q, *equal + 1)))
+            let shared = behind.find(|index| log.position_at(*index) == other.position_at(*index));
+            breach.or(shared.map(|index| (step, p, *q, *equal + 1, log.position_at(index))))
         })
     }
 
-    fn describe((step, p, q, index): &Self::Violation, language: Language) -> (String, Vec<u32>) {
-        let description = say!(
-            language,
-            "Since step {step}, the logs of {p} and {q} differ at index {index}, although a later entry has the same term in both.",
-            "自第 {step} 步起，{p} 与 {q} 的日志在后面的条目上任期相同，却在索引 {index} 处不同。"
-        );
-        (description, vec![*step])
+    fn describe(
+        &(step, p, q, first, LogPosition { index, term }): &Self::Violation,
+        language: Language,
+    ) -> (String, Vec<u32>) {
+        let description = match index == first {
+            true => say!(
+                language,
+                "At step {step}, the entries of {p} and {q} at index {index} both have term {term}, but different commands.",
+                "第 {step} 步时，{p} 与 {q} 在索引 {index} 处的条目任期都是 {term}，命令却不同。"
+            ),
+            false => say!(
+                language,
+                "At step {step}, the entries of {p} and {q} at index {index} both have term {term}, but their logs differ earlier, at index {first}.",
+                "第 {step} 步时，{p} 与 {q} 在索引 {index} 处的条目任期都是 {term}，更早的索引 {first} 处的条目却不同。"
+            ),
+        };
+        (description, vec![step])
     }
 
     fn input_digest(state: LocalState<'_, Server>) -> u128 {

@@ -5,12 +5,14 @@ use super::durability::{ClusterLogs, Durability, durability_ranges};
 use super::initial_logs;
 use super::messages::{Disk, Entry};
 use super::process::{Role, Server, possible_voters};
-use super::scenarios::MANUAL;
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, ProtocolText, TimeMachine};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::words::Language;
 use std::collections::BTreeSet;
+
+/// Settings with which nothing happens automatically, and leaders append only explicit commands.
+const MANUAL: [(&str, &str); 3] = [("schedule", "async"), ("no-op", "off"), ("commands", "0")];
 
 fn run(set: &[(&str, &str)], interventions: &str, steps: u32) -> TimeMachine<Raft> {
     let mut machine = TimeMachine::new(Raft, &Raft.scripted_scenario(set, interventions, 0))

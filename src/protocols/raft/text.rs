@@ -9,22 +9,21 @@ use super::messages::{
     AppendResult, Disk, Entry, EntryPayload, Input, LogPosition, Message, Reason, ServerOutput,
     Timer,
 };
+use super::picture;
 use super::process::{Role, Server, possible_voters};
 use super::settings::{INITIAL_LOGS, server_config};
 use crate::access;
 use crate::initial_logs;
 use crate::labels;
 use crate::logs::{self, LogCell, LogRow};
-use crate::roles;
+use crate::picture::picture_hooks;
 use crate::service;
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{self, ProcessSummary, ProtocolSettings, ProtocolText, StateEntry};
-use bivalent_engine::run::{Captions, Cause, Trace};
+use bivalent_engine::run::{Cause, Trace};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::words::{Language, Phrase, join_or_dash, list, or_dash};
-use bivalent_wire::{
-    MessageLabel, ReplicatedLogView, RoleKind, RoleView, SummaryLineView, SummaryView,
-};
+use bivalent_wire::{MessageLabel, ReplicatedLogView, SummaryLineView, SummaryView};
 use bivalent_wire::{phrase, say};
 
 /// Formats the terms of a log's last entries, such as `1 1 2`.
@@ -264,17 +263,6 @@ impl ProtocolText for Raft {
         }
     }
 
-    fn role(&self, server: &Server, _: ProcessId, _: u32, language: Language) -> Option<RoleView> {
-        let role = match server.role {
-            Role::Candidate { .. } => roles::candidate(language),
-            Role::PreCandidate { .. } => {
-                RoleView::new(RoleKind::Candidate, phrase!("pre-candidate", "预候选人"), language)
-            }
-            _ => roles::leader_or_not(server.is_leader(), roles::LEADER, language),
-        };
-        Some(role.with_term(phrase!("term", "任期"), server.disk.current_term, language))
-    }
-
     fn message_label(&self, message: &Message, language: Language) -> MessageLabel {
         let plain = MessageLabel::default();
         let term = message.term().unwrap_or_default();
@@ -304,6 +292,8 @@ impl ProtocolText for Raft {
             _ => plain,
         }
     }
+
+    picture_hooks!(labels, arrow_label);
 
     fn kind_of(&self, message: &Message) -> usize {
         match message {
@@ -588,10 +578,6 @@ impl ProtocolText for Raft {
             Reason::Client(why) => why.describe(language),
             Reason::NotLeader(leader) => service::describe_not_leader(*leader, language),
         }
-    }
-
-    fn captions(&self) -> Captions {
-        super::captions::CAPTIONS
     }
 
     fn find_cause<'a>(

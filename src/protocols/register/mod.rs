@@ -29,18 +29,18 @@
 //! * `shared-number`: two writes can have the same version number, so replicas can diverge
 //!   permanently.
 
-mod captions;
 pub mod messages;
+mod picture;
 pub mod process;
-mod scenarios;
+mod termination;
 #[cfg(test)]
 mod tests;
 
 use super::access::{self, INPUTS, Input, OptionalKey, Output, Workload, colour_value};
 use crate::labels;
+use crate::picture::picture_hooks;
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, register_monitors};
-use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
@@ -130,7 +130,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("stored", phrase!("stored", "已存储")),
     ],
     is_store: true,
-    presentation: Presentation::new(ViewKind::Network, ViewKind::History),
+    presentation: Presentation::new(ViewKind::Diagram, ViewKind::Grid).with_history(),
     lesson: Some("registers"),
     milestone: Some(Milestone {
         year: 1995,
@@ -172,7 +172,7 @@ impl Protocol for Register {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::register::SCENARIOS)
     }
 }
 
@@ -250,6 +250,8 @@ impl ProtocolText for Register {
         }
     }
 
+    picture_hooks!(labels_in_run, arrow_label, grid);
+
     fn kind_of(&self, message: &Message) -> usize {
         match message.body {
             Body::Query => 0,
@@ -291,9 +293,5 @@ impl ProtocolText for Register {
             Reason::Busy => reasons::describe_operation_in_progress(language),
             Reason::StaleReply => reasons::describe_stale_reply(language),
         }
-    }
-
-    fn captions(&self) -> Captions {
-        captions::CAPTIONS
     }
 }

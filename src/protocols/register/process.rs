@@ -3,14 +3,9 @@
 use super::messages::{Body, Disk, Message, Reason, Timer, Version};
 use crate::access::{Input, OptionalKey, Output, Workload, is_next_write, value_to_write};
 use bivalent_engine::check::{
-    MessageWait, ProgressObstacle, ReadWriteEvent, RegisterEvent, RegisterProtocol, SharedRegister,
-    StoreKey, Value, senders_in_transit,
+    ReadWriteEvent, RegisterEvent, RegisterProtocol, StoreKey, Value, senders_in_transit,
 };
-use bivalent_engine::sim::{
-    Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, ProcessStatus, Time,
-};
-use bivalent_wire::words::{Language, list};
-use bivalent_wire::{phrase, say};
+use bivalent_engine::sim::{Context, Effects, GlobalState, Process, ProcessId, ProcessSet, Time};
 
 /// The time that a process waits for replies before it retransmits.
 const RETRY_TIMEOUT: Time = Time::millis(400);
@@ -189,18 +184,18 @@ impl AbdProcess {
     }
 
     /// True if the workload has more operations.
-    fn has_more(&self) -> bool {
+    pub(super) fn has_more(&self) -> bool {
         !self.config.workload.remaining(self.begun).is_empty()
     }
 
     /// True if an operation completes with its current phase.
-    fn is_last_phase(&self, one: &PendingOperation) -> bool {
+    pub(super) fn is_last_phase(&self, one: &PendingOperation) -> bool {
         let skips = if one.writes.is_some() { Bug::NoWait } else { Bug::NoWriteBack };
         one.phase == Phase::Update || self.config.bug == skips
     }
 
     /// Returns the senders of the in-flight replies to the current phase.
-    fn replies_in_flight(
+    pub(super) fn replies_in_flight(
         &self,
         configuration: &dyn GlobalState<Self>,
         me: ProcessId,
@@ -310,81 +305,5 @@ impl Process for AbdProcess {
 impl RegisterProtocol for AbdProcess {
     fn register_event(output: &Output) -> Option<(StoreKey, RegisterEvent)> {
         Some(output.to_register_event())
-    }
-}
-
-impl SharedRegister for AbdProcess {
-    fn has_operations_left(LocalState { process, status, .. }: LocalState<'_, Self>) -> bool {
-        // An operation interrupted by a crash is not resumed.
-        let is_at_one = process.operation.is_some() && !status.is_down();
-        status != ProcessStatus::Stopped && (is_at_one || process.has_more())
-    }
-
-    fn will_start_operation(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool {
-        configuration.is_timer_set(p, Timer::NextOperation)
-    }
-
-    fn can_never_finish(
-        configuration: &dyn GlobalState<Self>,
-        surviving: ProcessSet,
-        p: ProcessId,
-    ) -> bool {
-        let LocalState { process, status, .. } = configuration.state_of(p);
-        let left = surviving.intersection(ProcessSet::from_count(process.config.replicas));
-        if left.len() >= process.majority() {
-            return false;
-        }
-        // In-flight replies may still complete the last phase.
-        let is_stuck = process.operation.filter(|_| !status.is_down()).is_some_and(|one| {
-            let all = one.replied.union(left).union(process.replies_in_flight(configuration, p));
-            !process.is_last_phase(&one) || all.len() < process.majority()
-        });
-        // The user can still ask it to read instead of its next operation.
-        let can_read = process.config.bug == Bug::LocalReads && process.is_replica(p);
-        is_stuck || process.has_more() && !can_read
-    }
-
-    fn explain_obstacle(
-        configuration: &dyn GlobalState<Self>,
-        p: ProcessId,
-        language: Language,
-    ) -> ProgressObstacle {
-        let process = &configuration.state_of(p).process;
-        let need = process.majority();
-        let copies = process.config.replicas;
-        let all: ProcessSet = configuration.ids().filter(|q| process.is_replica(*q)).collect();
-        let gone = all.without(configuration.surviving());
-        let who = list(language, gone.iter());
-        let left = all.len() - gone.len();
-        if copies == 1 {
-            let why = say!(
-                language,
-                "the only replica was at {who}, which crashed permanently",
-                "唯一的副本在 {who}，而它已永久崩溃",
-            );
-            return ProgressObstacle::from_crashes(why, gone);
-        }
-        let why = say!(
-            language,
-            "a quorum is {need} of {copies} replicas, and {who} crashed permanently: {left} left",
-            "读写需要 {copies} 个副本中的 {need} 个，而 {who} 已永久崩溃：只剩下 {left} 个",
-        );
-        ProgressObstacle::from_crashes(why, gone)
-    }
-
-    fn wait_chain(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Vec<MessageWait> {
-        let process = &configuration.state_of(p).process;
-        let Some(PendingOperation { phase, replied, .. }) = process.operation else {
-            return Vec::new();
-        };
-        let sent = process.replies_in_flight(configuration, p).without(replied);
-        let copies = configuration.surviving().iter().filter(|q| process.is_replica(*q)).collect();
-        let from = sent.union(copies).without(replied);
-        let kind = match phase {
-            Phase::Query => phrase!("response", "个应答"),
-            Phase::Update => phrase!("ack", "个确认"),
-        };
-        let need = process.majority().saturating_sub(replied.len()).max(1);
-        vec![MessageWait { sent, ..MessageWait::new(p, kind, need, from) }]
     }
 }

@@ -17,32 +17,33 @@
 //! The paper assumes that no process fails and no message is lost. Here both can happen. The
 //! election then stalls until a process starts a new one.
 
-mod captions;
 pub mod messages;
+mod picture;
 pub mod process;
-mod scenarios;
 #[cfg(test)]
 mod tests;
 
 use crate::labels;
+use crate::picture::picture_hooks;
 use crate::roles;
 use bivalent_engine::check::{
-    Monitor, Value, always_monitor, eventually_monitor, mutual_exclusion_violators,
+    Liveness, Monitor, Value, always_monitor, eventually_monitor, mutual_exclusion_violators,
 };
-use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
     Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
 };
+use bivalent_engine::run::{Role, Standing};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::ParameterGroup;
-use bivalent_wire::RoleView;
 use bivalent_wire::presentation::Presentation;
 use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, or_dash};
 use bivalent_wire::{phrase, say};
 use messages::{Message, Reason, RingOutput, StartElection};
-use process::{Bug, Config, RingProcess, successor, termination_obstacle};
+use process::{
+    Bug, Config, RingProcess, describe_missing_message, successor, termination_obstacle,
+};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Ring;
@@ -137,6 +138,13 @@ impl Protocol for Ring {
         to == successor(from, n)
     }
 
+    fn standing(&self, process: &RingProcess, _: ProcessId, _: u32) -> Standing {
+        const ELECTED: Role = Role { entered: phrase!("is elected", "当选"), ..roles::LEADER[0] };
+        let role =
+            |leader| if leader == process.config.number { &ELECTED } else { &roles::LEADER[1] };
+        Standing { role: process.leader.map(role), ..Standing::default() }
+    }
+
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<RingProcess>>> {
         let one = phrase!("one leader", "领导者唯一");
         let known = phrase!("termination", "可终止性");
@@ -147,12 +155,18 @@ impl Protocol for Ring {
                 |it| it.process.is_elected(),
                 mutual_exclusion_violators,
             ),
-            eventually_monitor(
-                TERMINATION,
-                known,
-                |it| it.process.leader.is_some(),
-                termination_obstacle,
-            ),
+            eventually_monitor(Liveness {
+                name: TERMINATION,
+                title: known,
+                predicate: |it| it.process.leader.is_some(),
+                obstacles: |all, waiting| {
+                    waiting
+                        .iter()
+                        .filter_map(|p| Some((p, termination_obstacle(all, p)?)))
+                        .collect()
+                },
+                missing: describe_missing_message,
+            }),
         ]
     }
 
@@ -161,7 +175,7 @@ impl Protocol for Ring {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::ring::SCENARIOS)
     }
 }
 
@@ -189,16 +203,7 @@ impl ProtocolText for Ring {
         }
     }
 
-    fn role(
-        &self,
-        process: &RingProcess,
-        _: ProcessId,
-        _: u32,
-        language: Language,
-    ) -> Option<RoleView> {
-        let leader = process.leader?;
-        Some(roles::leader_or_not(leader == process.config.number, roles::LEADER, language))
-    }
+    picture_hooks!(labels, arrow_label);
 
     fn kind_of(&self, message: &Message) -> usize {
         match message {
@@ -230,7 +235,7 @@ impl ProtocolText for Ring {
         language: Language,
     ) -> Option<String> {
         Some(match notice {
-            RingOutput::Elected(_) => say!(language, "is elected", "当选"),
+            RingOutput::Elected(_) => return None,
             RingOutput::Follows(leader) => {
                 say!(language, "learns that {leader} is elected", "得知 {leader} 当选")
             }
@@ -251,9 +256,5 @@ impl ProtocolText for Ring {
                 say!(language, "the message has circled the ring", "这条消息已经绕环一周")
             }
         }
-    }
-
-    fn captions(&self) -> Captions {
-        captions::CAPTIONS
     }
 }

@@ -1,9 +1,11 @@
 //! A process of the Chang-Roberts ring election.
 
 use super::messages::{Message, Reason, RingOutput, StartElection};
-use bivalent_engine::sim::{Context, Effects, GlobalState, Process, ProcessId, ProcessStatus};
-use bivalent_wire::phrase;
-use bivalent_wire::words::Phrase;
+use bivalent_engine::sim::{
+    Context, Effects, GlobalState, Process, ProcessId, ProcessSet, ProcessStatus,
+};
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{phrase, say};
 
 /// A deliberate bug that can be enabled in the ring election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -144,6 +146,39 @@ pub fn termination_obstacle(all: &dyn GlobalState<RingProcess>, p: ProcessId) ->
         "有进程崩溃，环断了，在途消息也到不了那里"
     );
     (!is_whole && !may_hear()).then_some(broken)
+}
+
+/// Describes what the processes that do not know the leader are waiting for.
+pub fn describe_missing_message(
+    all: &dyn GlobalState<RingProcess>,
+    waiting: ProcessSet,
+    language: Language,
+) -> String {
+    let helps = |to, message: &Message| waiting.iter().any(|p| informs(all, to, *message, p));
+    let helpful = all.messages().filter(|(_, it)| helps(it.to, it.message));
+    let clause = match helpful.map(|(_, it)| matches!(it.message, Message::Elected(_))).max() {
+        Some(true) => say!(
+            language,
+            "the announcement of the leader must go round the ring",
+            "宣布领导者的消息还要绕环传递"
+        ),
+        Some(false) => say!(
+            language,
+            "an ID must go round the ring and return to its owner",
+            "还需要有一个编号绕环一周，回到它的主人"
+        ),
+        None => say!(
+            language,
+            "no message in flight can elect a leader, so a process must start an election",
+            "在途的消息都选不出领导者，需要有进程发起选举"
+        ),
+    };
+    let is_halted = |p: &ProcessId| all.state_of(*p).status != ProcessStatus::Up;
+    let halted: Vec<ProcessId> = all.ids().filter(is_halted).collect();
+    match list(language, halted) {
+        who if who.is_empty() => clause,
+        who => say!(language, "{clause} (not running: {who})", "{clause}（{who} 没有在运行）"),
+    }
 }
 
 /// True if a message to `first`, or the announcement that it leads to, informs `p` of the leader.

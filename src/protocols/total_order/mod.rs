@@ -18,20 +18,19 @@
 //! be ordered first. The paper gives two remedies: the caller passes on the timestamp, or
 //! timestamps follow physical clocks that differ by less than the duration of a call.
 
-mod captions;
 pub mod messages;
+mod picture;
 pub mod process;
 mod properties;
-mod scenarios;
 #[cfg(test)]
 mod tests;
 
 use crate::access::{self, INPUTS, Workload, colour_value};
 use crate::labels;
+use crate::picture::picture_hooks;
 use bivalent_engine::check::{
-    Monitor, Value, batched_always_eventually_monitor, consistency_monitors, invariant_monitor,
+    Liveness, Monitor, Value, always_eventually_monitor, consistency_monitors, invariant_monitor,
 };
-use bivalent_engine::run::Captions;
 use bivalent_engine::run::{
     BuiltInScenario, EnumOption, InputError, InputSpec, MessageComplexity, MessageCount, Parameter,
     ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry,
@@ -124,7 +123,11 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     ],
     kinds: &[("command", phrase!("command", "命令")), ("ack", phrase!("ack", "确认"))],
     is_store: true,
-    presentation: Presentation::new(ViewKind::Diagram, ViewKind::Log),
+    presentation: Presentation::new(ViewKind::Diagram, ViewKind::Log).with_main_properties(&[
+        "order",
+        "linearizable",
+        "progress",
+    ]),
     lesson: Some("mutex"),
     milestone: None,
 };
@@ -156,12 +159,13 @@ impl Protocol for TotalOrder {
             invariant_monitor::<_, SameOrder>(),
             linearizable,
             sequential,
-            batched_always_eventually_monitor(
-                "progress",
-                executed,
-                has_executed_own_commands,
-                blocked_processes,
-            ),
+            always_eventually_monitor(Liveness {
+                name: "progress",
+                title: executed,
+                predicate: has_executed_own_commands,
+                obstacles: blocked_processes,
+                missing: process::describe_missing_messages,
+            }),
             Box::new(ExternalOrder::default()),
         ]
     }
@@ -182,7 +186,7 @@ impl Protocol for TotalOrder {
     }
 
     fn scenarios(&self) -> Vec<BuiltInScenario> {
-        scenarios::all()
+        BuiltInScenario::all(self, crate::content::total_order::SCENARIOS)
     }
 }
 
@@ -214,6 +218,8 @@ impl ProtocolText for TotalOrder {
         });
         ProcessSummary { highlights: state.clone(), state, quorum, ..ProcessSummary::default() }
     }
+
+    picture_hooks!(labels, arrow_label);
 
     fn kind_of(&self, message: &Message) -> usize {
         match message.body {
@@ -266,7 +272,7 @@ impl ProtocolText for TotalOrder {
         Some(match notice {
             ReplicaOutput::Client(output) => output.describe(language),
             ReplicaOutput::Issued { stamp, .. } => {
-                say!(language, "its timestamp is {stamp}", "时间戳为 {stamp}")
+                say!(language, "stamps the command {stamp}", "时间戳为 {stamp}")
             }
             ReplicaOutput::Buffered => say!(
                 language,
@@ -346,9 +352,5 @@ impl ProtocolText for TotalOrder {
         let busy =
             phrase!("its last command has not been executed yet", "它的上一条命令还没有执行");
         reason.describe(busy, language)
-    }
-
-    fn captions(&self) -> Captions {
-        captions::CAPTIONS
     }
 }

@@ -5,14 +5,14 @@ use super::messages::{
 };
 use crate::access::{Input, OptionalKey, Output, Workload, is_next_write, value_to_write};
 use crate::ordering::{
-    Arrival, FifoProcess, LOST_STATE_REASON, Peer, Timestamp, blocked_reason, senders_in_flight,
-    unreliable_senders,
+    Arrival, FifoProcess, LOST_STATE_REASON, Peer, Timestamp, blocked_reason, describe_unheard,
+    describe_waits, inbound_channels, unreliable_senders,
 };
 use bivalent_engine::check::{ReadWriteEvent, RegisterEvent, RegisterProtocol, StoreKey, Value};
 use bivalent_engine::sim::{
     Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet,
 };
-use bivalent_wire::words::Phrase;
+use bivalent_wire::words::{Language, Phrase};
 
 /// A deliberate bug that can be enabled in totally ordered multicast.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -226,7 +226,7 @@ pub fn blocked_processes(
     if suspects.is_empty() {
         return Vec::new();
     }
-    let coming = senders_in_flight(all);
+    let inbound = inbound_channels(all);
     let why = |p: ProcessId| {
         let LocalState { process, status, .. } = all.state_of(p);
         if status.is_down() || process.peer.has_restarted {
@@ -236,10 +236,25 @@ pub fn blocked_processes(
         let mut awaited =
             suspects.iter().filter(|q| *q != p && !process.peer.has_heard_past(*q, stamp));
         awaited.find_map(|q| {
-            blocked_reason(all, (p, coming[p.0 as usize]), q, |last| {
+            blocked_reason(all, (p, &inbound[p.0 as usize]), q, |last| {
                 last.iter().any(|it| Timestamp { clock: it.timestamp, process: q } >= stamp)
             })
         })
     };
     waiting.iter().filter_map(|p| Some((p, why(p)?))).collect()
+}
+
+/// Describes the messages that the waiting processes need before they can execute their commands.
+pub fn describe_missing_messages(
+    all: &dyn GlobalState<Replica>,
+    waiting: ProcessSet,
+    language: Language,
+) -> String {
+    describe_waits(all, waiting, language, |p| {
+        let Replica { peer, queue, .. } = all.state_of(p).process;
+        let is_unheard =
+            |q: &ProcessId| queue.first().is_some_and(|(it, _)| !peer.has_heard_past(*q, *it));
+        let unheard = all.ids().filter(|q| *q != p).filter(is_unheard).collect();
+        (describe_unheard(p, unheard, language), unheard)
+    })
 }

@@ -3,6 +3,7 @@
 
 use super::messages::ReplicaOutput;
 use super::process::Replica;
+use crate::common_order::{CommonOrder, Divergence};
 use crate::ordering::Timestamp;
 use bivalent_engine::check::{Invariant, Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, digest_of};
@@ -13,50 +14,34 @@ use std::collections::BTreeMap;
 /// Checks that all replicas execute the same commands in the same order.
 #[derive(Clone, Debug, Default)]
 pub struct SameOrder {
-    /// The longest log so far, with the process and step that first executed each command.
-    longest: Vec<(Timestamp, ProcessId, u32)>,
+    order: CommonOrder<Timestamp>,
     /// The number of commands already checked for each process.
     compared: BTreeMap<ProcessId, usize>,
-}
-
-/// Two replicas executed different commands at the same log position.
-#[derive(Clone, Copy, Debug)]
-pub struct Divergence {
-    index: usize,
-    one: (Timestamp, ProcessId, u32),
-    other: (Timestamp, ProcessId, u32),
 }
 
 impl Invariant<Replica> for SameOrder {
     const NAME: &'static str = "order";
     const TITLE: Phrase = phrase!("total order", "全序");
-    type Violation = Divergence;
+    /// The position from 1, and each command with the process and step that first executed it.
+    type Violation = (u32, [(Timestamp, (ProcessId, u32)); 2]);
 
     fn check(
         &mut self,
         step: u32,
         p: ProcessId,
         it: LocalState<'_, Replica>,
-    ) -> Option<Divergence> {
+    ) -> Option<Self::Violation> {
         let compared = self.compared.entry(p).or_default();
-        let mut divergence = None;
-        for (index, (stamp, _)) in it.process.log.iter().enumerate().skip(*compared) {
-            let other = (*stamp, p, step);
-            match self.longest.get(index) {
-                Some(one) if one.0 != *stamp => {
-                    divergence = divergence.or(Some((index, *one, other)))
-                }
-                Some(_) => {}
-                None => self.longest.push(other),
-            }
+        for (nth, (stamp, _)) in (1..).zip(it.process.log.iter()).skip(*compared) {
+            self.order.record(nth, (p, step), *stamp, ());
         }
         *compared = it.process.log.len().max(*compared);
-        divergence.map(|(index, one, other)| Divergence { index, one, other })
+        let Divergence { position, earlier, later } = self.order.divergence()?;
+        Some((*position, [earlier, later].map(|report| (report.entry, report.by[0]))))
     }
 
-    fn describe(breach: &Divergence, language: Language) -> (String, Vec<u32>) {
-        let Divergence { index, one: (this, p, before), other: (that, q, after) } = *breach;
-        let nth = index + 1;
+    fn describe(violation: &Self::Violation, language: Language) -> (String, Vec<u32>) {
+        let (nth, [(this, (p, before)), (that, (q, after))]) = *violation;
         let why = say!(
             language,
             "The logs diverge at command {nth}: {p} executed {this}, and {q} executed {that}.",
@@ -70,8 +55,7 @@ impl Invariant<Replica> for SameOrder {
     }
 
     fn fingerprint(&self) -> u128 {
-        let longest: Vec<Timestamp> = self.longest.iter().map(|(stamp, ..)| *stamp).collect();
-        digest_of(&(longest, &self.compared))
+        digest_of(&(self.order.fingerprint(), &self.compared))
     }
 }
 

@@ -2,15 +2,17 @@
 //!
 //! Stops may lie ahead of the current step, so they come from a second replay of the branch.
 
+mod milestones;
 mod stops;
 mod violation;
 
 use crate::OpenRun;
-use bivalent_engine::run::{Protocol, ProtocolText, Scenario, TimeMachine};
+use bivalent_engine::run::{Caption, Protocol, ProtocolText, Scenario, TimeMachine};
 use bivalent_engine::sim::{Action, CrashSemantics, Recovery};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::words::Language;
-use bivalent_wire::{ScriptView, Stop, StopKind};
+use bivalent_wire::{Focus, GridView, ScriptView, Stop, StopKind};
+use milestones::Milestones;
 use violation::Violation;
 
 /// The maximum number of steps that are replayed to find stops and causes.
@@ -33,6 +35,7 @@ pub(crate) struct Script {
     opened_branch: Option<u32>,
     /// The last result.
     cached: Option<(CacheKey, ScriptView)>,
+    milestones: Milestones,
 }
 
 impl Script {
@@ -50,7 +53,8 @@ impl Script {
         let length = added.map_or(length, |last| length.max(last.step).max(opened.at));
         let later = opened.interventions.iter().filter(|one| one.step > opened.at);
         let actions = original.iter().chain(later).map(|one| one.action.clone()).collect();
-        Self { actions, built_in, length, opened_branch: branch, cached: None }
+        let milestones = Milestones::default();
+        Self { actions, built_in, length, opened_branch: branch, cached: None, milestones }
     }
 
     pub(crate) fn contains(&self, action: &Action) -> bool {
@@ -59,8 +63,12 @@ impl Script {
 }
 
 impl OpenRun {
-    /// Returns the script of the current branch.
-    pub(crate) fn script_view(&mut self, language: Language) -> ScriptView {
+    /// Returns the script of the current branch. `grid` is that of the current step.
+    pub(crate) fn script_view(
+        &mut self,
+        grid: Option<&GridView>,
+        language: Language,
+    ) -> ScriptView {
         let branch = self.tree.current_branch().id;
         let known = Violation::find(self.tree.current_run(), self.last_own_step());
         let key = (branch, language, known);
@@ -73,10 +81,20 @@ impl OpenRun {
                 title.push('…');
             }
             let caption = text.clone();
-            let note = Stop { step, kind: StopKind::Note, process: None, title, caption };
+            let note = Stop { step, kind: StopKind::Note, title, caption, ..Stop::default() };
             view.stops.retain(|stop| stop.step != step);
             stops::insert(&mut view.stops, note);
             view.length = view.length.max(step);
+        }
+        // Milestones would distract from written captions and from the key steps of a violation.
+        if view.violation.is_none() {
+            let written = view.stops.iter().rfind(|stop| stop.kind != StopKind::Event);
+            let after = written.map_or(0, |stop| stop.step);
+            let machine = self.tree.current_run();
+            let milestones = self.script.milestones.update(branch, machine, grid, language);
+            for stop in milestones.iter().filter(|stop| stop.step > after) {
+                stops::insert(&mut view.stops, stop.clone());
+            }
         }
         view.is_changed = self.tree.can_undo() && self.script.opened_branch != Some(branch);
         view
@@ -95,6 +113,7 @@ impl OpenRun {
         let scripted = scenario.interventions.iter().rfind(|it| self.script.contains(&it.action));
         let length = match self.script.length {
             0 => 0,
+            _ if self.has_new_identifiers() => 0,
             length => length.max(scripted.map_or(0, |last| last.step)),
         };
         let mut view = ScriptView {
@@ -113,8 +132,8 @@ impl OpenRun {
         let original = self.script.built_in.as_ref();
         let changed_from = original.map_or(Some(0), |original| original.parts_from(scenario));
         let name = scenario.name.as_deref();
-        let captions = self.protocol().captions().iter().find(|(of, _)| Some(*of) == name);
-        let captions = captions.map_or(&[][..], |(_, captions)| captions);
+        let named = |name| self.protocol().scenarios().into_iter().find(|one| one.name == name);
+        let captions = name.and_then(named).map_or(&[][..], |one| one.captions);
         let is_captioned = changed_from.is_none() && !captions.is_empty();
 
         let last_own = self.last_own_step();
@@ -132,12 +151,12 @@ impl OpenRun {
 
         let mut all = Vec::new();
         if is_captioned || !has_cause {
-            let checked =
-                captions.iter().filter(|(step, ..)| changed_from.is_none_or(|at| *step < at));
-            all.extend(checked.map(|(step, title, text)| Stop {
+            let checked = captions.iter().filter(|it| changed_from.is_none_or(|at| it.step < at));
+            all.extend(checked.map(|Caption { step, title, text, view, focus }| Stop {
                 step: *step,
                 title: title.say(language).to_owned(),
                 caption: text.say(language).to_owned(),
+                focus: Focus { view: *view, steps: focus.to_vec() },
                 ..Stop::default()
             }));
         }

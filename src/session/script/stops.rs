@@ -5,7 +5,7 @@ use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Intervention, Protocol, Scenario, TimeMachine, describe_action};
 use bivalent_engine::sim::{Action, Event, HONEST_BEHAVIOUR};
 use bivalent_protocols::AnyProtocol;
-use bivalent_wire::property::ASSUMPTIONS;
+use bivalent_wire::property::is_assumption;
 use bivalent_wire::words::Language;
 use bivalent_wire::{FaultKind, ScriptView, ScriptedFault, Stop, StopKind, say};
 
@@ -68,7 +68,7 @@ pub(super) fn derive(
     let changes: Vec<_> = (machine.verdict_timelines().enumerate())
         .filter_map(|(nth, (name, timeline))| {
             let &(step, status) = timeline.last()?;
-            let is_shown = name != ASSUMPTIONS && status != VerdictStatus::Pending;
+            let is_shown = !is_assumption(name) && status != VerdictStatus::Pending;
             (is_shown && (1..=script.length).contains(&step)).then_some((nth, step))
         })
         .collect();
@@ -80,7 +80,7 @@ pub(super) fn derive(
         let status = property.verdict.status.title_on(property.name).say(language);
         let title = say!(language, "{name}: {status}", "{name}：{status}");
         let caption = property.verdict.why;
-        stops.push(Stop { step, kind: StopKind::Event, process: None, title, caption });
+        stops.push(Stop { step, kind: StopKind::Event, title, caption, ..Stop::default() });
     }
     // Faults in consecutive steps, such as the cuts of one partition, share the stop of the last.
     let groups = script.faults.chunk_by(|one, next| one.step + 1 == next.step);

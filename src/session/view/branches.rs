@@ -147,11 +147,7 @@ impl OpenRun {
             lanes: property_statuses(machine, language),
             decided: decided.collect(),
         };
-        let names = self.names_in(&branch.scenario);
-        let reasons = side.lanes.iter_mut().map(|property| &mut property.why);
-        for text in reasons.chain(&mut side.parts_with).chain([&mut side.branch.title]) {
-            names.in_text(text);
-        }
+        self.names_in(&branch.scenario).apply(&mut side);
         side
     }
 }

@@ -1,12 +1,12 @@
 //! Describes the events of a run in text, for the event log.
 
 use bivalent_engine::run::{LogReader, LoggedEffect, ProtocolText, describe_action};
-use bivalent_engine::sim::{Action, Event, HONEST_BEHAVIOUR, LossReason, MessageId, ProcessId};
+use bivalent_engine::sim::{Action, Event, HONEST_BEHAVIOUR, LossReason, MessageId};
 use bivalent_protocols::{AnyInput, AnyMessage, AnyProcess, AnyProtocol};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, LocalizedError, Phrase, list};
+use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{EventKind, EventMessage, EventView, StatusChange};
 
 /// Describes why a message was lost.
@@ -47,7 +47,7 @@ fn message_text(
 }
 
 /// Describes the message with this id that was sent before step `end`, such as
-/// `p0's prepare 1.0 to p2`.
+/// `p0's prepare 1 to p2`.
 pub fn sent_message_text(
     log: LogReader<'_, AnyProtocol>,
     id: MessageId,
@@ -75,7 +75,6 @@ pub fn event_view(
     language: Language,
 ) -> Option<EventView> {
     let record = log.step_record(step)?;
-    let done = log.effects(step);
     let mut view = EventView {
         step,
         time: record.time.0,
@@ -94,14 +93,12 @@ pub fn event_view(
         turn: None,
         cut_off: None,
         turned: Vec::new(),
+        labels: Vec::new(),
     };
     let (kind, what) = describe_trigger(log, &record.event, &mut view, language);
     view.kind = kind;
-    let description = describe_effects(log.protocol(), done, &mut view, language);
-    view.text = match description.is_empty() {
-        true => say!(language, "{what}.", "{what}。"),
-        false => say!(language, "{what}: {description}.", "{what}：{description}。"),
-    };
+    view.text = super::sentence::event_line(log, &what, &mut view, language);
+    view.labels = super::annotations::labels(log, &view, language);
     Some(view)
 }
 
@@ -174,8 +171,8 @@ fn describe_trigger(
                 ),
                 Some(why) => say!(
                     language,
-                    "{from}'s {named} does not reach {to}: {why}",
-                    "{from} 发给 {to} 的“{named}”没有送达：{why}",
+                    "{from}'s {named} does not reach {to}, because {why}",
+                    "{from} 发给 {to} 的“{named}”没有送达，因为{why}",
                 ),
             };
             let arrived = lost.is_none();
@@ -189,6 +186,7 @@ fn describe_trigger(
                 sent_step: sent.step,
                 lost,
                 forged: sent.forged,
+                label: log.protocol().arrow_label(sent.message, language),
             });
             (if arrived { EventKind::Deliver } else { EventKind::Lost }, description)
         }
@@ -214,6 +212,11 @@ fn describe_trigger(
                 && behaviour != HONEST_BEHAVIOUR
             {
                 view.turned = group.iter().map(|p| p.0).collect();
+            }
+            if let Action::Move(p, _) = **intervention
+                && let Some(text) = super::latencies::describe_move(log, p, view.step, language)
+            {
+                return (EventKind::Act, text);
             }
             (EventKind::Act, describe_intervention(log, intervention, view.step, language))
         }
@@ -294,91 +297,8 @@ fn sends(log: LogReader<'_, AnyProtocol>, step: u32, language: Language) -> Vec<
             sent_step,
             lost,
             forged,
+            label: log.protocol().arrow_label(message, language),
         })
     };
     log.effects(step).iter().filter_map(passage).collect()
-}
-
-/// Describes the effects of a step, and records them in `view`.
-fn describe_effects(
-    protocol: &AnyProtocol,
-    done: &[LoggedEffect<AnyProcess>],
-    view: &mut EventView,
-    language: Language,
-) -> String {
-    let mut description = Vec::new();
-    for happening in done {
-        match happening {
-            LoggedEffect::Output(p, output) => {
-                let (decided, proposed) = protocol.values(output);
-                view.decided = decided.map(|v| v.0).or(view.decided);
-                view.proposed = proposed.map(|v| v.0).or(view.proposed);
-                view.clock = protocol.timestamp(output).or(view.clock);
-                let elsewhere = view.process != Some(p.0);
-                description.extend(protocol.describe_output(*p, output, language).map(|text| {
-                    match elsewhere {
-                        true => format!("{p} {text}"),
-                        false => text,
-                    }
-                }));
-            }
-            LoggedEffect::Ignored(_, reason) => {
-                let why = protocol.describe_reason(reason, language);
-                description.push(say!(language, "ignored, because {why}", "已忽略，因为{why}"));
-                view.ignored = Some(why);
-            }
-            LoggedEffect::Rejected(_, reason) => {
-                let why = protocol.describe_reason(reason, language);
-                description.push(say!(language, "rejects it, because {why}", "拒绝，因为{why}"));
-            }
-            LoggedEffect::CrashedMidStep(p) => {
-                view.turn = Some(StatusChange::Crash);
-                description.push(say!(language, "{p} crashes mid-step", "{p} 在此过程中崩溃"));
-            }
-            _ => {}
-        }
-    }
-    description.extend(describe_sends(protocol, done, view.process, language));
-    description.join(&say!(language, "; ", "；"))
-}
-
-/// Describes the sent messages by kind. Names their senders if the step belongs to no single
-/// process.
-fn describe_sends(
-    protocol: &AnyProtocol,
-    done: &[LoggedEffect<AnyProcess>],
-    process: Option<u32>,
-    language: Language,
-) -> Vec<String> {
-    let mut kinds: Vec<(&'static str, Phrase, Vec<ProcessId>)> = Vec::new();
-    for happening in done {
-        if let LoggedEffect::Sent { id, message, .. } = happening {
-            let (name, title) = protocol.kind(message);
-            match kinds.iter_mut().find(|(kind, ..)| *kind == name) {
-                Some((.., senders)) => senders.push(id.from),
-                None => kinds.push((name, title, vec![id.from])),
-            }
-        }
-    }
-    let description = kinds.into_iter().map(|(_, title, mut senders)| {
-        let title = title.say(language);
-        let count = senders.len();
-        senders.dedup();
-        let what = match count {
-            1 => say!(language, "{title}", "“{title}”"),
-            _ => say!(language, "{count} × {title}", " {count} 条“{title}”"),
-        };
-        match (process, senders.len()) {
-            (Some(_), _) => say!(language, "sends {what}", "发送{what}"),
-            (None, 1) => {
-                let who = senders[0];
-                say!(language, "{who} sends {what}", "{who} 发送{what}")
-            }
-            (None, _) => {
-                let who = list(language, senders);
-                say!(language, "{who} send {what}", "{who} 发送{what}")
-            }
-        }
-    });
-    description.collect()
 }

@@ -1,14 +1,18 @@
 //! Builds the view of an open run at its current step.
 
 mod actions;
+mod annotations;
 mod branches;
 mod byzantine;
 pub mod describe;
+mod latencies;
 pub(crate) mod matrix;
 mod names;
 mod parameters;
 mod roles;
+mod sentence;
 mod side_by_side;
+mod texts;
 
 use super::run::{OpenRun, PreviousState};
 use crate::{LinkError, LoadError};
@@ -27,6 +31,7 @@ use bivalent_wire::fragment::{self, FragmentError};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
+use bivalent_wire::{FLP_LESSON, FLP_TITLE, has_graph};
 use bivalent_wire::{
     InputView, LinkQualityView, MessageView, NetworkLinkView, NextStep, OperationView, ProcessView,
     PropertyStatus, RunView, StateField, StepNote, TimerView,
@@ -46,18 +51,21 @@ const MAX_OPERATIONS: usize = 16;
 impl OpenRun {
     /// Returns the view of the run at its current step.
     pub fn view(&mut self, language: Language) -> RunView {
-        let stage = self.network_view(language);
-        let script = self.script_view(language);
+        let stage = self.unnamed_network_view(language);
+        let script = self.script_view(stage.grid.as_ref(), language);
         let (title, about) = self.title(language);
         let machine = self.tree.current_run();
         let engine = machine.engine();
         let happened = describe::event_view(machine.log(), machine.step(), language);
         let acted = happened.as_ref().and_then(|event| event.process).map(ProcessId);
         let note = |(step, text): (&u32, &String)| StepNote { step: *step, text: text.clone() };
+        let properties: Vec<&str> = machine.verdict_timelines().map(|(name, _)| name).collect();
+        let preferred = self.protocol().info().presentation.main_properties;
         let mut view = RunView {
             protocol: self.protocol().info().name.to_owned(),
             algorithm: self.protocol().info().title.say(language).to_owned(),
             opens: self.protocol().info().presentation.opens,
+            has_history: self.protocol().info().presentation.has_history,
             actions: self.action_hints(stage.ledger.is_some(), language),
             lesson: self.protocol().info().lesson.map(str::to_owned),
             title,
@@ -71,6 +79,7 @@ impl OpenRun {
             quiescent: machine.is_over(),
             digest: format!("{:016x}", engine.digest()),
             lanes: property_statuses(machine, language),
+            main_properties: bivalent_wire::property::main_properties(&properties, preferred),
             operations: latest_operations(self.protocol(), machine),
             by_hand: self.tree.is_manual(),
             clocks: self.scenario().clocks,
@@ -100,23 +109,34 @@ impl OpenRun {
                 language,
             ),
             tolerated: self.protocol().tolerated_faults(engine),
+            quorum_attack: self.protocol().info().presentation.quorum_attack.map(str::to_owned),
             account: self.protocol().progress_summary(engine, language),
             curve: machine.state().monitors().iter().find_map(|it| it.time_series(language)),
             script,
             ..stage
         };
-        self.names().in_explanations(&mut view);
+        if has_graph(view.scenario.as_deref()) {
+            view.algorithm = FLP_TITLE.say(language).to_owned();
+            view.opens = (ViewKind::Game, ViewKind::Network);
+            view.lesson = Some(FLP_LESSON.to_owned());
+        }
+        self.names().apply(&mut view);
         view
     }
 
     /// Returns the part of [`Self::view`] that is needed to draw the network. Its cost does not
     /// grow with the length of the run.
     pub fn network_view(&mut self, language: Language) -> RunView {
+        let mut view = self.unnamed_network_view(language);
+        self.names().apply(&mut view);
+        view
+    }
+
+    fn unnamed_network_view(&mut self, language: Language) -> RunView {
         let processes = self.processes(language);
         let machine = self.tree.current_run();
         let engine = machine.engine();
-        let values = self.protocol().value_names();
-        let mut view = RunView {
+        RunView {
             step: machine.step(),
             now: engine.now().0,
             coming: machine.preview_next().map(coming),
@@ -130,14 +150,14 @@ impl OpenRun {
             base: engine.network().base.0,
             per_unit: engine.network().per_unit.0,
             kinds: message_kinds(machine, language),
-            values: values.iter().map(|name| name.say(language).to_owned()).collect(),
+            values: self.value_names(language),
             ledger: roles::replicated_log(self.protocol(), engine, language),
+            grid: annotations::grid(machine, language),
+            phases: annotations::phases(self.protocol(), language),
             timed: engine.is_timed(),
             overlay: self.id_space().map(|space| self.overlay_view(&space, language)),
             ..RunView::default()
-        };
-        self.names().in_network(&mut view);
-        view
+        }
     }
 
     /// Returns the process summaries of the previous step, to show what changed.
@@ -466,7 +486,7 @@ fn fields(
 }
 
 fn latest_operations(protocol: &AnyProtocol, run: &TimeMachine<AnyProtocol>) -> Vec<OperationView> {
-    if protocol.info().presentation.opens.1 != ViewKind::History {
+    if !protocol.info().presentation.has_history {
         return Vec::new();
     }
     let mut operations = run.operation_history();

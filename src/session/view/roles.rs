@@ -1,12 +1,13 @@
 //! The roles of processes, as their status modifies them.
 
-use bivalent_engine::run::ProtocolText;
+use bivalent_engine::run::{Epoch, Protocol, ProtocolText};
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_wire::words::Language;
 use bivalent_wire::{ReplicatedLogView, RoleKind, RoleView, say};
 
-/// Returns the role of `p`. A crashed server loses its role and keeps its term.
+/// Returns the role of `p`. A crashed server loses its role and keeps its term. Of several
+/// proposers, only the one with the highest ballot leads.
 pub(super) fn role(
     protocol: &AnyProtocol,
     all: &dyn GlobalState<AnyProcess>,
@@ -14,7 +15,19 @@ pub(super) fn role(
     language: Language,
 ) -> Option<RoleView> {
     let state = all.state_of(p);
-    let mut role = protocol.role(state.process, p, all.processes(), language)?;
+    let standing = protocol.standing(state.process, p, all.processes());
+    let mut role = standing.role.map(|it| RoleView::new(it.kind, it.title, language))?;
+    if let Some((word, number)) = standing.epoch.and_then(Epoch::tenure) {
+        role = role.with_term(word, number, language);
+    }
+    if let (RoleKind::Candidate, Some(Epoch::Proposal(_))) = (role.kind, standing.epoch) {
+        let is_ahead = |q| {
+            let other = protocol.standing(all.state_of(q).process, q, all.processes());
+            other.epoch.max(other.promised.map(Epoch::Proposal)) > standing.epoch
+        };
+        role.is_unelected = !state.status.is_down() && !all.ids().any(is_ahead);
+        role.kind = if role.is_unelected { RoleKind::Leader } else { RoleKind::Follower };
+    }
     if state.status.is_down() {
         role.title = say!(language, "crashed", "已崩溃");
         if role.kind != RoleKind::Client {

@@ -1,17 +1,18 @@
 //! Checks liveness verdicts by simulating many possible futures (continuations) of a run.
 
 use super::interventions::RequestSpecs;
-use super::{CheckAborted, FalseClaim, StopSignal, interventions};
+use super::{Budget, CheckAborted, FalseClaim, interventions};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, ProtocolText, RunState, TimeMachine};
 use bivalent_engine::sim::{
     Action, Event, KeyedRng, LinkQuality, LocalClock, ProcessId, ProcessStatus, RecoveredState,
-    Recovery, RngStream, Schedule, Time,
+    Recovery, RngStream, Schedule, Time, TimerId,
 };
 use bivalent_modelcheck::explore::{FaultCounts, ModelChecker, SearchStatus};
 use bivalent_wire::overlay::OVERLAY_NAMES;
 use bivalent_wire::property::{ASSUMPTIONS, TERMINATION};
 use bivalent_wire::words::Language;
+use std::cell::Cell;
 use std::collections::BTreeMap;
 
 /// The number of possible futures simulated for a liveness property that is not yet satisfied. One
@@ -54,13 +55,13 @@ pub struct LivenessOracle<'a> {
     /// True if the algorithm is as published, without a seeded bug.
     is_correct: bool,
     inputs: RequestSpecs,
-    stop: StopSignal<'a>,
+    budget: &'a Budget<'a>,
     previous: BTreeMap<&'static str, VerdictStatus>,
 }
 
 impl<'a> LivenessOracle<'a> {
-    pub fn new(is_correct: bool, inputs: RequestSpecs, stop: StopSignal<'a>) -> Self {
-        Self { is_correct, inputs, stop, previous: BTreeMap::new() }
+    pub fn new(is_correct: bool, inputs: RequestSpecs, budget: &'a Budget<'a>) -> Self {
+        Self { is_correct, inputs, budget, previous: BTreeMap::new() }
     }
 
     /// Tries to refute the liveness verdicts of the current step.
@@ -109,7 +110,7 @@ impl<'a> LivenessOracle<'a> {
             let Some(mut run_state) = with_single_monitor(now, TERMINATION) else { return Ok(()) };
             let mut steps = 0;
             while steps < MAX_STEPS_TO_PROGRESS && !is_satisfied(&run_state) && run_state.step() {
-                self.stop.check()?;
+                self.budget.spend(1)?;
                 steps += 1;
             }
             if !is_satisfied(&run_state) {
@@ -158,7 +159,7 @@ impl<'a> LivenessOracle<'a> {
                 ModelChecker::for_liveness_goal(machine.state(), FAULTS, false)
         {
             for _ in 0..MAX_STATES / STATES_PER_BATCH {
-                self.stop.check()?;
+                self.budget.spend(STATES_PER_BATCH as u32)?;
                 if let SearchStatus::Violation(_) = search.advance(STATES_PER_BATCH) {
                     let description =
                         format!("{property} is called impossible, and a search found how it comes");
@@ -204,7 +205,7 @@ impl<'a> LivenessOracle<'a> {
             }
         }
         for continuation in continuations {
-            self.stop.check()?;
+            self.budget.spend(ROUNDS * STEPS_PER_ROUND)?;
             if try_continuation(&now, self.inputs, continuation, verdict) {
                 return Ok(Some(continuation));
             }
@@ -266,11 +267,12 @@ fn try_continuation<P: Protocol>(
     );
     let before = stopped_count(now);
     let waiting = |run_state: &RunState<P>| run_state.monitors()[0].waiting_processes();
-    let mut unserved =
-        Some(waiting(now)).filter(|it| verdict == VerdictStatus::Pending && !it.is_empty());
-    let mut goal_reached = |run_state: &RunState<P>| {
-        unserved = unserved.map(|it| it.intersection(waiting(run_state)));
-        (is_satisfied(run_state) || unserved.is_some_and(|it| it.is_empty()))
+    let unserved = Cell::new(
+        Some(waiting(now)).filter(|it| verdict == VerdictStatus::Pending && !it.is_empty()),
+    );
+    let goal_reached = |run_state: &RunState<P>| {
+        unserved.update(|it| it.map(|it| it.intersection(waiting(run_state))));
+        (is_satisfied(run_state) || unserved.get().is_some_and(|it| it.is_empty()))
             && stopped_count(run_state) == before
     };
     if continuation / 8 % 2 == 1 {
@@ -338,7 +340,13 @@ fn try_continuation<P: Protocol>(
                 request_at_most_processes(&mut run_state, inputs, continuation / 16, &mut rng);
             }
             coin.iter().for_each(|side| force_coins(&mut run_state, *side));
-            let moved = is_prompt && deliver_oldest(&mut run_state) || run_state.step();
+            // Some processes are served only while they lead.
+            let favoured = unserved.get().filter(|_| continuation % 16 == 13);
+            let is_quiet = run_state.engine().configuration().buffer.iter().next().is_none();
+            let favoured = favoured.and_then(|it| it.iter().next()).filter(|_| is_quiet);
+            let moved = is_prompt && deliver_oldest(&mut run_state)
+                || favoured.is_some_and(|p| fire_timer(&mut run_state, p, &mut rng))
+                || run_state.step();
             if !moved {
                 break;
             }
@@ -488,6 +496,15 @@ fn deliver_oldest<P: Protocol>(run_state: &mut RunState<P>) -> bool {
         run_state.intervene(action);
     }
     is_possible
+}
+
+/// Fires a random timer of `p`. Returns false if that is not possible.
+fn fire_timer<P: Protocol>(run_state: &mut RunState<P>, p: ProcessId, rng: &mut KeyedRng) -> bool {
+    let timers = &run_state.engine().configuration().state_of(p).timers;
+    let timer = timers.get(rng.below(timers.len().max(1) as u32) as usize);
+    let action = timer.map(|it| Action::Fire(TimerId { process: p, nth: it.nth }));
+    let action = action.filter(|it| run_state.engine().check_action(it).is_ok());
+    action.map(|it| run_state.intervene(it)).is_some()
 }
 
 /// Heals all faults: makes the network reliable and timely, stops clock drift and brings back the

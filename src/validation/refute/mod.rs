@@ -9,6 +9,7 @@
 //! Protocols come from the registry, so a new one is fuzzed without changes here. A failing run is
 //! shrunk and reported as an ordinary scenario.
 
+mod budget;
 mod interventions;
 mod liveness;
 mod reasons;
@@ -21,9 +22,10 @@ mod tests;
 use bivalent_engine::run::{
     Parameter, ParameterKind, Protocol, ProtocolText, RunTree, Scenario, TimeMachine,
 };
-use bivalent_engine::sim::{KeyedRng, RngStream};
+use bivalent_engine::sim::{KeyedRng, RngStream, digest_of};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::words::Language;
+use budget::Budget;
 use liveness::LivenessOracle;
 use safety::SafetyOracle;
 use statements::StatementChecker;
@@ -51,6 +53,7 @@ struct FalseClaim {
 enum CheckAborted {
     Refuted(FalseClaim),
     Stopped,
+    OverBudget,
 }
 
 impl From<FalseClaim> for CheckAborted {
@@ -59,14 +62,17 @@ impl From<FalseClaim> for CheckAborted {
     }
 }
 
-/// A callback that returns true if checking should stop. It is polled every few milliseconds.
-#[derive(Clone, Copy)]
-struct StopSignal<'a>(&'a (dyn Fn() -> bool + Sync));
-
-impl StopSignal<'_> {
-    fn check(self) -> Result<(), CheckAborted> {
-        if (self.0)() { Err(CheckAborted::Stopped) } else { Ok(()) }
-    }
+/// The result of checking a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum CheckResult {
+    /// No verdict was refuted.
+    Confirmed,
+    /// The first false claim, with the smallest run found that shows it.
+    Refuted(Box<Refutation>),
+    /// The check needs more work than one run may take.
+    OverBudget,
+    /// The caller stopped the check.
+    Stopped,
 }
 
 /// The maximum number of random actions in a generated run. Each injects a fault or request, or
@@ -77,35 +83,42 @@ const MAX_ACTIONS: u32 = 50;
 /// always checked.
 const TEXT_CHECK_INTERVAL: u32 = 4;
 
-/// Generates the random run for `seed` and checks the monitors' verdicts on it against independent
-/// oracles.
-///
-/// # Errors
-/// Returns the first false claim, with the smallest run found that shows it.
-pub fn check_random_run(seed: u64) -> Result<(), Box<Refutation>> {
-    check_random_run_until(seed, &|| false).unwrap_or(Ok(()))
-}
-
-/// Checks the verdicts of the random run for `seed`, but gives up and returns `None` when `stop`
-/// returns true. A false claim found before that is still reported, possibly with a run that is not
-/// fully shrunk.
-pub fn check_random_run_until(
-    seed: u64,
-    stop: &(dyn Fn() -> bool + Sync),
-) -> Option<Result<(), Box<Refutation>>> {
-    let index = (seed % AnyProtocol::ALL.len() as u64) as usize;
-    let protocol = AnyProtocol::ALL[index];
+/// Generates the random run for `seed`. It depends on the version, so only its link is a lasting record.
+pub fn random_run(seed: u64) -> Scenario {
+    // With rendezvous hashing, a new protocol takes over only its own share of the seeds.
+    let protocol = AnyProtocol::ALL.iter().max_by_key(|it| digest_of(&(seed, it.info().name)));
     let mut rng = KeyedRng::keyed(seed, RngStream::Workload, 7, 0);
-    check_and_shrink(&protocol, &random_scenario(&protocol, &mut rng), StopSignal(stop))
+    random_scenario(protocol.unwrap_or(&AnyProtocol::Paxos), &mut rng)
 }
 
-/// Checks the monitors' verdicts on one scenario against independent oracles.
+/// Checks the monitors' verdicts on a run against independent oracles, with a bounded amount of work.
+///
+/// Gives up when `stop` returns true, which is polled every few milliseconds. A false claim found
+/// before that is still reported, possibly with a run that is not fully shrunk.
+pub fn check_verdicts(scenario: &Scenario, stop: &(dyn Fn() -> bool + Sync)) -> CheckResult {
+    let Some(protocol) = AnyProtocol::from_name(scenario.protocol) else {
+        return CheckResult::Confirmed;
+    };
+    match check_run(&protocol, scenario, &Budget::new(stop)) {
+        Ok(()) => CheckResult::Confirmed,
+        Err((_, CheckAborted::Stopped)) => CheckResult::Stopped,
+        Err((_, CheckAborted::OverBudget)) => CheckResult::OverBudget,
+        Err((at, CheckAborted::Refuted(found))) => {
+            let shrunk = shrink(&protocol, truncate(scenario, at), found, &Budget::new(stop));
+            CheckResult::Refuted(Box::new(shrunk))
+        }
+    }
+}
+
+/// Checks the verdicts of a run like [`check_verdicts`], without a deadline.
 ///
 /// # Errors
 /// Returns the first false claim, with the smallest run found that shows it.
 pub fn check_scenario_verdicts(scenario: &Scenario) -> Result<(), Box<Refutation>> {
-    let Some(protocol) = AnyProtocol::from_name(scenario.protocol) else { return Ok(()) };
-    check_and_shrink(&protocol, scenario, StopSignal(&|| false)).unwrap_or(Ok(()))
+    match check_verdicts(scenario, &|| false) {
+        CheckResult::Refuted(found) => Err(found),
+        _ => Ok(()),
+    }
 }
 
 /// Generates a scenario with random parameters and random injected faults and requests.
@@ -190,17 +203,17 @@ fn is_correct<P: Protocol>(protocol: &P, scenario: &Scenario) -> bool {
 fn check_run<P: Protocol + ProtocolText>(
     protocol: &P,
     scenario: &Scenario,
-    stop: StopSignal<'_>,
+    budget: &Budget<'_>,
 ) -> Result<(), (u32, CheckAborted)> {
     let Ok(mut machine) = TimeMachine::new(protocol.clone(), scenario) else { return Ok(()) };
     let mut truth = SafetyOracle::new(is_correct(protocol, scenario));
     let inputs = protocol.inputs(&scenario.settings);
-    let mut futures = LivenessOracle::new(is_correct(protocol, scenario), inputs, stop);
+    let mut futures = LivenessOracle::new(is_correct(protocol, scenario), inputs, budget);
     let mut statements = StatementChecker::default();
     loop {
         let step = machine.step();
         let mut look = || {
-            stop.check()?;
+            budget.spend(1)?;
             truth.check_step(&machine)?;
             statements.record_crashes(&machine);
             if step % TEXT_CHECK_INTERVAL == 0 || step >= scenario.at {
@@ -220,13 +233,13 @@ fn check_run<P: Protocol + ProtocolText>(
         if step >= scenario.at || !machine.advance() {
             let end = || {
                 futures.check_last_step(&machine)?;
-                reasons::check_claims(machine.state(), inputs, stop)?;
+                reasons::check_claims(machine.state(), inputs, budget)?;
                 for property in machine.properties(Language::English) {
                     statements::check_predictions(
                         machine.state(),
                         property.name,
                         &property.verdict.why,
-                        stop,
+                        budget,
                     )?;
                 }
                 Ok(sentences::check_page_texts(scenario)?)
@@ -236,20 +249,14 @@ fn check_run<P: Protocol + ProtocolText>(
     }
 }
 
-/// Checks a run and, if a claim is refuted, shrinks the run. Returns `None` if stopped before a
-/// result.
-fn check_and_shrink<P: Protocol + ProtocolText>(
+/// Shrinks a run that shows a false claim, until no simpler one shows it or the budget is spent.
+fn shrink<P: Protocol + ProtocolText>(
     protocol: &P,
-    scenario: &Scenario,
-    stop: StopSignal<'_>,
-) -> Option<Result<(), Box<Refutation>>> {
-    let (at, mut found) = match check_run(protocol, scenario, stop) {
-        Ok(()) => return Some(Ok(())),
-        Err((_, CheckAborted::Stopped)) => return None,
-        Err((at, CheckAborted::Refuted(found))) => (at, found),
-    };
-    let mut scenario = truncate(scenario, at);
-    let mut still_fails = |simpler: Scenario| match check_run(protocol, &simpler, stop) {
+    mut scenario: Scenario,
+    mut found: FalseClaim,
+    budget: &Budget<'_>,
+) -> Refutation {
+    let mut still_fails = |simpler: Scenario| match check_run(protocol, &simpler, budget) {
         Err((at, CheckAborted::Refuted(wrong))) if wrong.claim == found.claim => {
             found = wrong;
             Some(truncate(&simpler, at))
@@ -268,7 +275,7 @@ fn check_and_shrink<P: Protocol + ProtocolText>(
         }
     }
     let FalseClaim { claim, description } = found;
-    Some(Err(Box::new(Refutation { claim, description, scenario })))
+    Refutation { claim, description, scenario }
 }
 
 /// Truncates the scenario at a step.

@@ -3,14 +3,15 @@
 
 use super::interventions::RequestSpecs;
 use super::liveness::{apply_if_possible, heal_all, recover_all, with_single_monitor};
-use super::{CheckAborted, FalseClaim, StopSignal, interventions};
+use super::{Budget, CheckAborted, FalseClaim, interventions};
 use bivalent_engine::check::{Value, VerdictClaim, VerdictStatus};
 use bivalent_engine::run::{Protocol, ProtocolText, RunState};
 use bivalent_engine::sim::{
-    Action, HONEST_BEHAVIOUR, KeyedRng, LinkQuality, ProcessId, ProcessSet, ProcessStatus,
-    RecoveredState, RngStream, digest_of,
+    Action, HONEST_BEHAVIOUR, KeyedRng, LinkQuality, MessageId, ProcessId, ProcessSet,
+    ProcessStatus, RecoveredState, RngStream, digest_of,
 };
 use bivalent_wire::words::Language;
+use std::collections::BTreeSet;
 
 /// The number of possible futures simulated to test each claim of a monitor. Each runs for `STEPS`
 /// steps.
@@ -28,7 +29,7 @@ const INTERVENTIONS: u32 = 12;
 pub fn check_claims<P: Protocol + ProtocolText>(
     now: &RunState<P>,
     inputs: RequestSpecs,
-    stop: StopSignal<'_>,
+    budget: &Budget<'_>,
 ) -> Result<(), CheckAborted> {
     for monitor in now.monitors() {
         let property = monitor.name();
@@ -36,13 +37,13 @@ pub fn check_claims<P: Protocol + ProtocolText>(
             let Some(start) = with_single_monitor(now, property) else { continue };
             let flaw = match claim {
                 VerdictClaim::Awaits { who, from, .. } => {
-                    refute_awaits(&start, claim, who, from, inputs, stop)?
+                    refute_awaits(&start, claim, who, from, inputs, budget)?
                 }
                 VerdictClaim::Retries { who } => {
                     is_idle(&start, who).then(|| format!("{who} does nothing by itself"))
                 }
-                VerdictClaim::Stuck { who } => refute_stuck(&start, who, stop)?,
-                VerdictClaim::ValueLocked { value } => refute_binds(&start, value, inputs, stop)?,
+                VerdictClaim::Stuck { who } => refute_stuck(&start, who, budget)?,
+                VerdictClaim::ValueLocked { value } => refute_binds(&start, value, inputs, budget)?,
             };
             if let Some(flaw) = flaw {
                 let description = format!("{property} says {claim:?}, but {flaw}");
@@ -61,7 +62,7 @@ fn refute_awaits<P: Protocol>(
     who: ProcessId,
     from: ProcessSet,
     inputs: RequestSpecs,
-    stop: StopSignal<'_>,
+    budget: &Budget<'_>,
 ) -> Result<Option<String>, CheckAborted> {
     let is_still_claimed = |run_state: &RunState<P>| {
         let monitors = run_state.monitors().iter();
@@ -73,7 +74,6 @@ fn refute_awaits<P: Protocol>(
     let state =
         |run_state: &RunState<P>| digest_of(run_state.engine().configuration().state_of(who));
     for continuation in 0..CONTINUATIONS {
-        stop.check()?;
         let mut run_state = start.clone();
         heal_all(&mut run_state);
         // With a seeded bug, the awaited message may have to arrive twice.
@@ -88,12 +88,17 @@ fn refute_awaits<P: Protocol>(
         // Short timeouts must double many times first, so the first continuation is long and keeps
         // the timed schedule.
         let steps = if continuation == 0 { FIRST_CONTINUATION_STEPS } else { STEPS };
+        budget.spend(steps)?;
+        let mut multiplied = BTreeSet::new();
         for step in 0..steps {
             // Crashed processes recover and Byzantine ones turn honest, so that they can send the
             // awaited messages.
             if step % RECOVERY_INTERVAL == 0 {
                 recover_all(&mut run_state);
                 make_all_honest(&mut run_state);
+            }
+            if continuation % 4 == 2 {
+                multiply_messages(&mut run_state, &mut multiplied);
             }
             // If the wait has ended for any reason, the claim is not refuted.
             if !is_still_claimed(&run_state) {
@@ -122,6 +127,21 @@ fn refute_awaits<P: Protocol>(
     Ok(had_effect.then(|| format!("no message of {from:?} brings {who} further")))
 }
 
+/// Makes a quorum of copies of each new message between running processes, which is what a minority
+/// needs if an injected bug counts duplicates. `done` holds the messages that have their copies.
+fn multiply_messages<P: Protocol>(run_state: &mut RunState<P>, done: &mut BTreeSet<MessageId>) {
+    let configuration = run_state.engine().configuration();
+    let is_up = |p: ProcessId| configuration.state_of(p).status == ProcessStatus::Up;
+    let n = configuration.process_count();
+    let running = configuration.process_ids().filter(|p| is_up(*p)).count() as u32;
+    let messages = configuration.buffer.iter().map(|(_, it)| it);
+    let new = messages.filter(|it| 2 * running <= n && it.id.copy == 0 && is_up(it.to));
+    let new: Vec<MessageId> = new.map(|it| it.id).filter(|id| done.insert(*id)).collect();
+    for id in new {
+        (0..n / 2 / running).for_each(|_| apply_if_possible(run_state, &Action::Duplicate(id)));
+    }
+}
+
 /// Makes all Byzantine processes follow the protocol again.
 fn make_all_honest<P: Protocol>(run_state: &mut RunState<P>) {
     let configuration = run_state.engine().configuration();
@@ -147,7 +167,7 @@ fn is_idle<P: Protocol>(start: &RunState<P>, who: ProcessId) -> bool {
 fn refute_stuck<P: Protocol>(
     start: &RunState<P>,
     who: ProcessId,
-    stop: StopSignal<'_>,
+    budget: &Budget<'_>,
 ) -> Result<Option<String>, CheckAborted> {
     let is_awaited = |run_state: &RunState<P>| {
         let monitors = run_state.monitors().iter();
@@ -162,7 +182,7 @@ fn refute_stuck<P: Protocol>(
             })
     };
     for continuation in 0..CONTINUATIONS {
-        stop.check()?;
+        budget.spend(STEPS)?;
         let mut run_state = start.with_random_schedule(continuation.into());
         let steps = (0..STEPS).take_while(|_| run_state.step()).count();
         if !is_awaited(&run_state) {
@@ -178,11 +198,11 @@ fn refute_binds<P: Protocol + ProtocolText>(
     start: &RunState<P>,
     value: Value,
     inputs: RequestSpecs,
-    stop: StopSignal<'_>,
+    budget: &Budget<'_>,
 ) -> Result<Option<String>, CheckAborted> {
     let n = start.engine().configuration().process_count();
     for continuation in 0..CONTINUATIONS {
-        stop.check()?;
+        budget.spend(STEPS)?;
         let mut rng = KeyedRng::keyed(continuation.into(), RngStream::Workload, 10, 0);
         let mut run_state = start.clone();
         for _ in 0..INTERVENTIONS {

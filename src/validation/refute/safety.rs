@@ -7,7 +7,7 @@ use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText, TimeMachine};
 use bivalent_engine::sim::{
     Action, CrashSemantics, Event, MessageId, Process, ProcessId, RecoveredState, Recovery,
 };
-use bivalent_wire::property::{AGREEMENT, ASSUMPTIONS, TERMINATION, VALIDITY};
+use bivalent_wire::property::{AGREEMENT, ASSUMPTIONS, TERMINATION, VALIDITY, is_assumption};
 use bivalent_wire::words::Language;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -61,9 +61,8 @@ impl SafetyOracle {
         };
         // If only liveness is lost, `statements` still checks the guarantee that the explanation
         // gives.
-        if status(ASSUMPTIONS) == Some(VerdictStatus::Impossible) {
-            self.assumptions_held = false;
-        }
+        let mut assumptions = machine.state().statuses().filter(|(name, _)| is_assumption(name));
+        self.assumptions_held &= assumptions.all(|(_, it)| it != VerdictStatus::Impossible);
         let values: BTreeSet<Value> = self.decided.iter().map(|(_, value)| *value).collect();
         self.has_unproposed_decision |= !values.is_subset(&self.proposed);
         let by: BTreeSet<ProcessId> = self.decided.iter().map(|(p, _)| *p).collect();
@@ -151,7 +150,8 @@ impl SafetyOracle {
                 Action::Input(_, input) if !is_ignored(log.effects(step)) => {
                     let said =
                         machine.protocol().describe_input(ProcessId(0), input, Language::English);
-                    let number = said.rsplit(' ').next().and_then(|word| word.parse().ok());
+                    let number = said.rsplit(' ').next().unwrap_or_default();
+                    let number = number.trim_start_matches(Value::PREFIX).parse().ok();
                     self.proposed.extend(number.map(Value));
                 }
                 Action::SetCrashSemantics(semantics) => {

@@ -104,8 +104,10 @@ fn has_agreement_error(words: &[&str]) -> bool {
     let is_name = |word: &str| word.strip_prefix('p').is_some_and(|it| it.parse::<u32>().is_ok());
     let plural = ["are", "were", "have", "all"];
     let [before, subject, next] = words else { return false };
-    let singular = ["is", "was", "has", "does", "takes", "reaches", "process", "ms"];
-    let one_of_many = *subject == "1" && next.ends_with('s') && !singular.contains(next);
+    let singular = ["is", "was", "has", "does", "takes", "reaches", "process", "ms", "as"];
+    // In "a write of 1", the number is a value and not a count.
+    let one_of_many =
+        *subject == "1" && *before != "of" && next.ends_with('s') && !singular.contains(next);
     let one_are = (*subject == "1" || is_name(subject) && !before.is_empty())
         && plural.contains(next)
         && !["and", "or", "more", "from", "to"].contains(before);

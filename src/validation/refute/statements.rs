@@ -5,7 +5,7 @@
 
 use super::liveness::{heal_all, with_single_monitor};
 use super::safety::violated_safety;
-use super::{CheckAborted, FalseClaim, StopSignal};
+use super::{Budget, CheckAborted, FalseClaim};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, ProtocolText, RunState, TimeMachine};
 use bivalent_engine::sim::{Process, ProcessId, ProcessSet, ProcessStatus};
@@ -106,7 +106,7 @@ pub fn check_predictions<P: Protocol>(
     now: &RunState<P>,
     property: &str,
     why: &str,
-    stop: StopSignal<'_>,
+    budget: &Budget<'_>,
 ) -> Result<(), CheckAborted> {
     let has_bound = BOUNDS.iter().any(|phrase| why.contains(phrase));
     let blocked_now = blocked(why);
@@ -117,8 +117,8 @@ pub fn check_predictions<P: Protocol>(
     let mut helped = untouched.clone();
     heal_all(&mut helped);
     for mut run_state in [untouched, helped] {
-        stop.check()?;
         let steps = if has_bound { MAX_STEPS } else { MAX_BLOCKED_STEPS };
+        budget.spend(steps)?;
         let steps = (0..steps).take_while(|_| run_state.step()).count();
         let later = run_state.monitors()[0].verdict(run_state.engine(), Language::English);
         if has_bound && later.status == VerdictStatus::Violated {

@@ -2,7 +2,7 @@
 
 use super::liveness::{LivenessOracle, with_single_monitor};
 use super::statements::{StatementChecker, check_predictions};
-use super::{CheckAborted, FalseClaim, StopSignal};
+use super::{Budget, CheckAborted, FalseClaim};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::run::{Protocol, Scenario, TimeMachine};
 use bivalent_engine::sim::{GlobalState, KeyedRng, LocalState, ProcessId, RngStream};
@@ -10,7 +10,9 @@ use bivalent_playground::Link;
 use bivalent_protocols::{AnyProcess, AnyProtocol};
 use bivalent_wire::words::{Language, Phrase};
 
-const UNLIMITED: StopSignal<'static> = StopSignal(&|| false);
+fn budget() -> Budget<'static> {
+    Budget::new(&|| false)
+}
 
 /// The run of a link at its last step.
 fn run(link: &str) -> (Scenario, TimeMachine<AnyProtocol>, StatementChecker) {
@@ -29,7 +31,7 @@ fn refutation(link: &str, property: &str, why: &str) -> Option<String> {
     let (_, machine, statements) = run(link);
     let present =
         statements.check_current_statements(&machine, property, why).map_err(CheckAborted::from);
-    match present.and_then(|()| check_predictions(machine.state(), property, why, UNLIMITED)) {
+    match present.and_then(|()| check_predictions(machine.state(), property, why, &budget())) {
         Err(CheckAborted::Refuted(wrong)) => Some(wrong.description),
         _ => None,
     }
@@ -142,7 +144,7 @@ fn pending_must_be_reachable_without_excusing_a_waiting_process() {
         assert_eq!(Vec::from_iter(now.statuses()), [("progress", VerdictStatus::Pending)]);
         let inputs = machine.protocol().inputs(&scenario.settings);
         // Among these continuations are random ones that crash p0 permanently.
-        LivenessOracle::new(true, inputs, UNLIMITED).check_still_satisfiable(&now, 32)
+        LivenessOracle::new(true, inputs, &budget()).check_still_satisfiable(&now, 32)
     };
     let link = "#v1/raft?n=3&do=60:crash.1;crash.2;ask.0.command.7&at=300";
     let found = check(&format!("{link}&crashes=stop.lost.lost.lost"));
@@ -162,4 +164,12 @@ fn random_runs_press_the_buttons_of_a_program() {
         scenario.interventions.iter().any(|one| one.to_string().contains(":ask."))
     };
     assert!((0..100).any(has_press));
+}
+
+#[test]
+fn check_ends_when_its_budget_is_spent() {
+    let (scenario, machine, _) = run("#v1/raft?n=3&do=60:crash.1;crash.2;ask.0.command.7&at=100");
+    let check = |budget| super::check_run(machine.protocol(), &scenario, &budget);
+    assert_eq!(check(Budget::with_steps(1000, &|| false)), Err((100, CheckAborted::OverBudget)));
+    assert_eq!(check(budget()), Ok(()));
 }

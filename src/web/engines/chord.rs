@@ -1,11 +1,8 @@
 //! The small engine for Chord and Kademlia as ordinary runs.
 
-use bivalent_playground::parts::{RUNS, protocols};
+use bivalent_playground::parts::{self, SmallEngine};
 
 fn main() {
-    RUNS.link();
-    protocols::ID_SPACES.link();
-    protocols::chord::PART.link();
-    protocols::kademlia::PART.link();
+    parts::link_runs(SmallEngine::Chord);
     bivalent_web::serve_small();
 }

@@ -1,17 +1,8 @@
 //! The small engine for the remaining built-in protocols.
 
-use bivalent_playground::parts::{RUNS, protocols};
+use bivalent_playground::parts::{self, SmallEngine};
 
 fn main() {
-    RUNS.link();
-    protocols::lamport_clocks::PART.link();
-    protocols::mutual_exclusion::PART.link();
-    protocols::total_order::PART.link();
-    protocols::physical_clocks::PART.link();
-    protocols::diagram::PART.link();
-    protocols::ring::PART.link();
-    protocols::register::PART.link();
-    protocols::primary_backup::PART.link();
-    protocols::memory::PART.link();
+    parts::link_runs(SmallEngine::Others);
     bivalent_web::serve_small();
 }

@@ -1,11 +1,8 @@
 //! The small engine for Pastry and One-Hop as ordinary runs.
 
-use bivalent_playground::parts::{RUNS, protocols};
+use bivalent_playground::parts::{self, SmallEngine};
 
 fn main() {
-    RUNS.link();
-    protocols::ID_SPACES.link();
-    protocols::pastry::PART.link();
-    protocols::one_hop::PART.link();
+    parts::link_runs(SmallEngine::Pastry);
     bivalent_web::serve_small();
 }

@@ -1,10 +1,8 @@
 //! The small engine for the home page and Paxos.
 
-use bivalent_playground::parts::{RUNS, protocols};
+use bivalent_playground::parts::{self, SmallEngine};
 
 fn main() {
-    RUNS.link();
-    protocols::attempts::PART.link();
-    protocols::paxos::PART.link();
+    parts::link_runs(SmallEngine::Paxos);
     bivalent_web::serve_small();
 }

@@ -1,9 +1,8 @@
 //! The small engine for PBFT.
 
-use bivalent_playground::parts::{RUNS, protocols};
+use bivalent_playground::parts::{self, SmallEngine};
 
 fn main() {
-    RUNS.link();
-    protocols::pbft::PART.link();
+    parts::link_runs(SmallEngine::Pbft);
     bivalent_web::serve_small();
 }

@@ -1,10 +1,8 @@
 //! The small engine for Raft and Multi-Paxos, whose scenarios are compared side by side.
 
-use bivalent_playground::parts::{RUNS, protocols};
+use bivalent_playground::parts::{self, SmallEngine};
 
 fn main() {
-    RUNS.link();
-    protocols::raft::PART.link();
-    protocols::multi_paxos::PART.link();
+    parts::link_runs(SmallEngine::Raft);
     bivalent_web::serve_small();
 }

@@ -464,7 +464,8 @@ impl Counterexample {
         let notes =
             assumptions.into_iter().chain(self.suggestions.iter().map(|it| it.describe(language)));
         let notes: String = notes.map(|it| format!(" {it}")).collect();
-        format!("{description} {why}{faults}{rule}{notes}")
+        let gap = if why.is_empty() { "" } else { " " };
+        format!("{description}{gap}{why}{faults}{rule}{notes}")
     }
 }
 

@@ -200,11 +200,19 @@ impl SearchPortfolio {
                 "No run{all} violates {properties}, {links}{unasked}.",
                 "{unasked}{all}{links}，任何运行都不会违反{properties}。"
             ),
-            SearchTarget::DecisionOtherThan(value) => say!(
-                language,
-                "No run{all} decides a value other than {value}, {links}{unasked}.",
-                "{unasked}{all}{links}，都只可能决定 {value}。"
-            ),
+            SearchTarget::DecisionOtherThan(value) => {
+                let value = self
+                    .scope
+                    .values
+                    .get(value as usize)
+                    .cloned()
+                    .unwrap_or_else(|| value.to_string());
+                say!(
+                    language,
+                    "No run{all} decides a value other than {value}, {links}{unasked}.",
+                    "{unasked}{all}{links}，都只可能决定 {value}。"
+                )
+            }
         }
     }
 

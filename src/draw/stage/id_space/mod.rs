@@ -18,7 +18,7 @@ use super::selection::Selection;
 use super::text::{bold_width, capitalized, text_width};
 use super::{StageHighlights, StageScene};
 use crate::shape::Point;
-use bivalent_wire::identifiers::{IdSpaceView, LookupTrace};
+use bivalent_wire::identifiers::{IdSpaceView, LookupStatus, LookupTrace};
 use bivalent_wire::words::Language;
 use bivalent_wire::{RunView, say};
 
@@ -82,6 +82,7 @@ pub(super) fn draw_id_space(scene: &StageScene<'_>, space: &IdSpaceView) -> Opti
     description.insert(0, title);
     painter.caption();
     let layer = group_element("id-space")
+        .with_class_if(space.lookup.is_some(), space.lookup.as_ref().map_or("", lookup_class))
         .with_attribute("role", "img")
         .with_attribute("aria-label", description.join(&say!(language, ". ", "。")));
     let handle = (!space.is_tree).then(|| painter.handle(selected.as_ref()));
@@ -198,17 +199,26 @@ pub fn describe_lookup(view: &RunView, lookup: &LookupTrace, language: Language)
         path += &view.name(to);
         last = (Some(from), to);
     }
-    match lookup.owner.map(|owner| view.name(owner)) {
-        Some(owner) => {
-            say!(
-                language,
-                "Lookup of {key}: {path}; result: {owner}",
-                "查找 {key}：{path}；结果：{owner}"
-            )
-        }
-        None => {
-            say!(language, "Lookup of {key}: {path}; no result", "查找 {key}：{path}；尚无结果")
-        }
+    let [found, owner] = [lookup.owner, lookup.true_owner].map(|it| it.map(|p| view.name(p)));
+    let result = match (found, owner) {
+        (Some(found), Some(owner)) => say!(
+            language,
+            "result: {found}, but the owner is {owner}",
+            "结果：{found}，但负责节点是 {owner}"
+        ),
+        (Some(found), None) => say!(language, "result: {found}", "结果：{found}"),
+        _ if lookup.status == LookupStatus::Running => say!(language, "in progress", "正在进行"),
+        _ => say!(language, "no result", "没有结果"),
+    };
+    say!(language, "Lookup of {key}: {path}; {result}", "查找 {key}：{path}；{result}")
+}
+
+/// Returns the CSS class that colours a lookup by its verdict.
+pub fn lookup_class(lookup: &LookupTrace) -> &'static str {
+    match lookup.status {
+        LookupStatus::Running => "lookup-running",
+        LookupStatus::Correct => "lookup-correct",
+        LookupStatus::Misdelivered | LookupStatus::Failed => "lookup-wrong",
     }
 }
 

@@ -204,7 +204,7 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// Draws the key of the latest lookup, its numbered hops, and a circle around its result.
+    /// Draws the key of the latest lookup, its numbered hops, and circles around its result and owner.
     pub(super) fn lookup(&mut self) {
         let Some(lookup) = &self.space.lookup else { return };
         for (number, &(from, to)) in (1..).zip(&lookup.hops) {
@@ -221,9 +221,11 @@ impl<'a> Painter<'a> {
             self.labels.push(badge.with_children([circle_element("", 8.0), number]));
             self.label_areas.push(Rect::from_centre(at, 8.0, 8.0));
         }
-        if let Some(at) = lookup.owner.and_then(|owner| self.picture.position_of_process(owner)) {
-            let circle = circle_element("id-result", self.picture.viewport.radius + 3.0);
-            self.shapes.push(circle.translated_to(at));
+        for (node, class) in [(lookup.owner, "id-result"), (lookup.true_owner, "id-owner")] {
+            if let Some(at) = node.and_then(|node| self.picture.position_of_process(node)) {
+                let circle = circle_element(class, self.picture.viewport.radius + 3.0);
+                self.shapes.push(circle.translated_to(at));
+            }
         }
         self.key_marker(lookup.key, "id-sought");
     }

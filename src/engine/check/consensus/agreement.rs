@@ -67,6 +67,7 @@ impl Agreement {
         language: Language,
     ) -> String {
         let who = list(language, voters.iter());
+        let value = P::value_text(value);
         let attempt = P::describe_ballot(ballot, language);
         let accepted = P::TERMINOLOGY.accepted.say(language);
         let later = P::TERMINOLOGY.later.say(language);
@@ -159,7 +160,7 @@ impl<P: Consensus> Monitor<P> for Agreement {
             }
             (Some(first), None) => {
                 let who = list(language, self.decided.iter());
-                let value = first.value;
+                let value = P::value_text(first.value);
                 let decided = match self.decided.len() {
                     1 => say!(language, "{who} decided {value}", "{who} 决定了 {value}"),
                     2 => say!(language, "{who} both decided {value}", "{who} 都决定了 {value}"),
@@ -181,10 +182,11 @@ impl<P: Consensus> Monitor<P> for Agreement {
                         let cast =
                             voters.iter().filter_map(|p| self.votes.get(&(ballot, value, p)));
                         witness.extend(cast.copied());
+                        let value = P::value_text(value);
                         say!(
                             language,
-                            "{undecided}, but {value} is locked in: {why}.",
-                            "{undecided}，但 {value} 已成定局：{why}。",
+                            "{undecided}, but {value} is chosen: {why}.",
+                            "{undecided}，但 {value} 已被选定：{why}。",
                         )
                     }
                     _ => say!(language, "{undecided}.", "{undecided}。"),

@@ -67,7 +67,8 @@ pub(super) fn explain_decision<P: Consensus>(
     decision: &Decision,
     language: Language,
 ) -> String {
-    let Decision { process, value, step, quorum } = decision;
+    let Decision { process, step, quorum, .. } = decision;
+    let value = P::value_text(decision.value);
     let Some((ballot, voters)) = quorum.filter(|(_, voters)| !voters.is_empty()) else {
         return say!(
             language,
@@ -76,7 +77,7 @@ pub(super) fn explain_decision<P: Consensus>(
         );
     };
     let (cast, counted): (Vec<ProcessId>, Vec<ProcessId>) =
-        voters.iter().partition(|p| votes.contains_key(&(ballot, *value, *p)));
+        voters.iter().partition(|p| votes.contains_key(&(ballot, decision.value, *p)));
     let who = list(language, cast);
     let accepted = P::TERMINOLOGY.accepted.say(language);
     let attempt = P::describe_ballot(ballot, language);

@@ -4,12 +4,14 @@
 //! it crashed before reporting them. Its report supplies the reason.
 
 mod agreement;
+mod ballot;
 mod decisions;
 mod integrity;
 mod termination;
 mod validity;
 
 pub use agreement::Agreement;
+pub use ballot::Ballot;
 pub use integrity::Integrity;
 pub use termination::Termination;
 pub use validity::Validity;
@@ -19,22 +21,6 @@ use crate::check::{MessageWait, Monitor};
 use crate::sim::{GlobalState, LocalState, Process, ProcessId, ProcessSet};
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
-use std::fmt;
-
-/// A ballot, view or round number: (integer, process), ordered lexicographically. Shown as `3.1`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Ballot {
-    /// The number, from 1; 0 in a protocol without ballots.
-    pub round: u32,
-    /// The leader, which makes ballots of different processes different.
-    pub leader: ProcessId,
-}
-
-impl fmt::Display for Ballot {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}.{}", self.round, self.leader.0)
-    }
-}
 
 /// An output of a consensus protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -167,6 +153,11 @@ pub trait Consensus: Process {
     /// Describes a ballot in the protocol's own terms.
     fn describe_ballot(ballot: Ballot, language: Language) -> String {
         say!(language, "ballot {ballot}", "第 {ballot} 轮")
+    }
+
+    /// Returns a value as texts write it.
+    fn value_text(value: Value) -> String {
+        value.to_string()
     }
 
     /// The consensus event in an output.

@@ -40,7 +40,7 @@ impl<P: Process> EventLog<P> {
     }
 
     /// The page of the step that is being written.
-    fn writing(&mut self) -> &mut LogPage<P> {
+    pub fn writing(&mut self) -> &mut LogPage<P> {
         let Some(page) = self.pages.last() else {
             unreachable!("whatever is done, is done in a step")
         };

@@ -5,8 +5,11 @@ mod index;
 mod pages;
 
 use super::protocol::Protocol;
+use super::standing::StandingChange;
 use super::time_machine::TimeMachine;
-use crate::sim::{Event, LossReason, MessageId, ObservedEffect, Process, ProcessId, Time, TimerId};
+use crate::sim::{
+    Event, GlobalState, LossReason, MessageId, ObservedEffect, Process, ProcessId, Time, TimerId,
+};
 
 pub(super) use event_log::EventLog;
 pub(super) use pages::LogPage;
@@ -121,6 +124,15 @@ impl<'a, P: Protocol> LogReader<'a, P> {
         self.machine.protocol()
     }
 
+    /// Returns the state at the run's current step.
+    pub fn current_state(self) -> &'a dyn GlobalState<P::Process> {
+        self.machine.engine()
+    }
+
+    pub fn process_count(self) -> u32 {
+        self.machine.engine().configuration().process_count()
+    }
+
     /// Returns the last step that has been computed.
     pub fn last_step(self) -> u32 {
         self.events.last_step()
@@ -144,6 +156,11 @@ impl<'a, P: Protocol> LogReader<'a, P> {
     pub fn clock_reading(self, step: u32) -> Option<Time> {
         let record = self.step_record(step)?;
         Some(self.machine.clock(record.event.process()?, step).reading(record.time))
+    }
+
+    /// Returns the minimum latency that the distance between two processes causes at a step.
+    pub fn latency(self, a: ProcessId, b: ProcessId, step: u32) -> Time {
+        self.machine.latency(a, b, step)
     }
 
     /// Returns the digest of the run up to and including a step, truncated to 16 bits as in
@@ -171,6 +188,11 @@ impl<'a, P: Protocol> LogReader<'a, P> {
         let numbers = self.events.index.first_effect(step)
             ..self.events.index.first_effect(step.saturating_add(1));
         self.page(step).map_or(&[], |page| page.effects(numbers))
+    }
+
+    /// Returns the changes of role, term, view or ballot in a step after the start.
+    pub fn standing_changes(self, step: u32) -> impl Iterator<Item = StandingChange> {
+        self.page(step).into_iter().flat_map(move |page| page.changes(step))
     }
 
     /// Returns the effect with index `origin` in the run.

@@ -1,6 +1,7 @@
 //! The pages of the event log, which can be evicted and replayed.
 
 use super::{LoggedEffect, StepRecord};
+use crate::run::StandingChange;
 use crate::sim::Process;
 use std::cell::{Cell, OnceCell};
 use std::ops::Range;
@@ -20,12 +21,14 @@ pub struct LogPage<P: Process> {
     first: u32,
     records: Vec<StepRecord<P>>,
     effects: Vec<LoggedEffect<P>>,
+    /// The changes of standing, each with its step.
+    changes: Vec<(u32, StandingChange)>,
 }
 
 impl<P: Process> LogPage<P> {
     /// An empty page that begins with step `start` and effect `first`.
     pub fn new(start: u32, first: u32) -> Self {
-        Self { start, first, records: Vec::new(), effects: Vec::new() }
+        Self { start, first, records: Vec::new(), effects: Vec::new(), changes: Vec::new() }
     }
 
     /// True if the page is full.
@@ -43,6 +46,17 @@ impl<P: Process> LogPage<P> {
         self.effects.push(happening);
     }
 
+    /// Adds the changes of standing in `step`, which is the last step.
+    pub fn push_changes(&mut self, step: u32, changes: impl Iterator<Item = StandingChange>) {
+        self.changes.extend(changes.map(|change| (step, change)));
+    }
+
+    /// Returns the changes of standing in a step.
+    pub fn changes(&self, step: u32) -> impl Iterator<Item = StandingChange> {
+        let first = self.changes.partition_point(|(at, _)| *at < step);
+        self.changes[first..].iter().take_while(move |(at, _)| *at == step).map(|(_, it)| *it)
+    }
+
     /// Returns the time and event of a step in the page.
     pub fn record(&self, step: u32) -> Option<&StepRecord<P>> {
         self.records.get((step - self.start) as usize)
@@ -57,11 +71,13 @@ impl<P: Process> LogPage<P> {
     fn truncate(&mut self, step: u32, number: u32) {
         self.records.truncate((step + 1 - self.start) as usize);
         self.effects.truncate((number - self.first) as usize);
+        self.changes.retain(|(at, _)| *at <= step);
     }
 
     fn size(&self) -> usize {
         self.records.len() * size_of::<StepRecord<P>>()
             + self.effects.len() * size_of::<LoggedEffect<P>>()
+            + self.changes.len() * size_of::<(u32, StandingChange)>()
     }
 }
 
@@ -103,6 +119,7 @@ impl<P: Process> LogPages<P> {
     pub fn add(&mut self, page: LogPage<P>) {
         if let Some(full) = self.last() {
             full.effects.shrink_to_fit();
+            full.changes.shrink_to_fit();
         }
         self.evict();
         self.0.push(PageSlot { page: OnceCell::from(page), referenced: Cell::new(true) });

@@ -64,6 +64,10 @@ fn owner(open: &OneHopOverlay, language: Language) -> OverlayPropertyStatus {
 /// The number of nodes that are tried as the source of a witness.
 const ASKED: usize = 64;
 
+/// The number of membership events below which a share of failed lookups says nothing about the
+/// long-run rate: almost all of them fail in the seconds after one event.
+const MIN_EVENTS: u32 = 10;
+
 /// Judges whether nearly every lookup succeeds at the first attempt.
 fn first_try(open: &OneHopOverlay, language: Language) -> OverlayPropertyStatus {
     let lookups = open.system.lookups();
@@ -73,15 +77,25 @@ fn first_try(open: &OneHopOverlay, language: Language) -> OverlayPropertyStatus 
     let verdict = if all == 0 {
         properties::no_lookup_yet(language)
     } else {
-        let status =
-            if failed * 100 <= all { VerdictStatus::Holds } else { VerdictStatus::Violated };
+        let is_met = failed * 100 <= all;
         let (all, failed) = (group_digits(all), group_digits(failed));
         let why = say!(
             language,
             "the first node queried was not the owner in {failed} of {all} lookups: {percent}%",
             "{all} 次查找中有 {failed} 次，首个被询问的节点不是键所属的节点：{percent}%"
         );
-        (status, why)
+        if is_met {
+            (VerdictStatus::Holds, why)
+        } else if open.system.history().len() - open.since.0 >= MIN_EVENTS {
+            (VerdictStatus::Violated, why)
+        } else {
+            let why = say!(
+                language,
+                "{why}; the target is a long-run rate, and judging it takes more time with at least {MIN_EVENTS} joins or failures",
+                "{why}；这个目标是长期的比例，要运行更久、经历至少 {MIN_EVENTS} 次加入或失效才能判定"
+            );
+            (VerdictStatus::Pending, why)
+        }
     };
     properties::status(OverlayKind::OneHop, 1, verdict, language)
 }

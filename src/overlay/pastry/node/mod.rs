@@ -195,6 +195,11 @@ impl PastryNode {
         }
     }
 
+    /// True if another node would become a leaf on making itself known.
+    pub fn would_adopt(&self, cx: Cx<'_>, other: Node) -> bool {
+        self.tables.clone().insert(cx, other, Side::BOTH.map(|side| self.may_extend(cx, side)))
+    }
+
     /// Considers a node for the routing table and the neighbourhood set only.
     fn learn_route(&mut self, cx: Cx<'_>, other: Node) {
         if other != cx.me && !self.is_suspected(cx, other) {

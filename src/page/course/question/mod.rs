@@ -2,15 +2,17 @@
 //! an embed above the run.
 
 mod answers;
+mod built_in;
 mod hand_in;
 mod task;
 
 use self::answers::AnswerSection;
+use self::built_in::use_built_in_exercise;
 use self::hand_in::HandIn;
 use self::task::TaskSection;
 use super::worksheet::{WorksheetNav, render_next_button};
 use crate::components::{IconButton, icons};
-use crate::context::use_page_context;
+use crate::context::{PageContext, use_page_context};
 use crate::glossary;
 use crate::platform::browser;
 use crate::state::worksheet::OpenWorksheet;
@@ -19,6 +21,8 @@ use crate::texts;
 use bivalent_wire::QuestionKind;
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
+use bivalent_wire::words::{list, refers_to_numbers};
+use bivalent_wire::{Question, say};
 use yew::prelude::*;
 
 const TASK: Phrase = phrase!("Task", "任务");
@@ -32,10 +36,7 @@ pub fn render_question_panel(state: &PageState) -> Html {
     let link = state.scenario_url().filter(|_| !is_busy).cloned().map(AttrValue::from);
     let key = asked.opened.clone();
     let worksheet = state.course.open_worksheet.clone();
-    crate::components::full_only(
-        state,
-        || html! { <QuestionPanel {key} {asked} {link} {worksheet} /> },
-    )
+    html! { <QuestionPanel {key} {asked} {link} {worksheet} /> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -63,6 +64,13 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
         ),
     };
     let title = worksheet.as_ref().map(|sheet| &*sheet.worksheet.title).filter(|it| !it.is_empty());
+    let exercise = use_built_in_exercise(worksheet.is_none().then(|| asked.link.clone()));
+    let title = title.or(exercise.title.as_deref());
+    let next = match worksheet {
+        Some(sheet) => Some(render_next_button(page, sheet)),
+        None if asked.solved.is_some() || asked.answer.is_some() => exercise.next_button(page),
+        None => None,
+    };
     let session = page.session.clone();
     let start = asked.link.clone();
     let onagain = Callback::from(move |_: MouseEvent| session.open_single_scenario(&start, false));
@@ -81,9 +89,10 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
             </div>
             if let Some(working) = worksheet.clone() { <WorksheetNav {working} /> }
             <h2>{ glossary::text(page, &asked.question.text) }</h2>
+            <div class="question-part">{ value_key(page, &asked.question) }</div>
             // Without these wrappers, Yew inserts a part's new elements at the end of the panel.
             <div class="question-part">{ content }</div>
-            <div class="question-part">{ worksheet.as_ref().map(|sheet| render_next_button(page, sheet)) }</div>
+            <div class="question-part">{ next }</div>
             <div><HandIn asked={asked.clone()} worksheet={worksheet.clone()} /></div>
             if is_started {
                 <p class="ways-out">
@@ -92,4 +101,18 @@ fn QuestionPanel(props: &QuestionProps) -> Html {
             }
         </section>
     }
+}
+
+/// Relates the letters in the picture to the numbers that the question's author has used.
+fn value_key(page: &PageContext, question: &Question) -> Option<Html> {
+    let options = match &question.asks {
+        QuestionKind::Answers(answers) => &answers.options[..],
+        QuestionKind::Task(_) => &[],
+    };
+    let texts = options.iter().map(|option| &option.text).chain([&question.text]);
+    let renamed = (0..).zip(page.values.iter()).filter(|(value, name)| name.parse() != Ok(*value));
+    let pairs = renamed.map(|(value, name): (u32, _)| format!("{name} = {value}"));
+    let pairs = list(page.language, pairs);
+    let key = say!(page.language, "Values in the picture: {pairs}.", "图中的值：{pairs}。");
+    refers_to_numbers(texts, &page.values).then(|| html! { <p class="quiet">{ key }</p> })
 }

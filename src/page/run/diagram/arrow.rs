@@ -1,10 +1,11 @@
-//! The menu of a message arrow, which moves the message's delivery without dragging.
+//! The menu of a message arrow, which drops the message or moves its delivery without dragging.
 
 use crate::components::{IconButton, icons, use_field_value};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::texts;
 use bivalent_draw::MovableDelivery;
+use bivalent_wire::Command;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
@@ -31,7 +32,7 @@ pub struct ArrowMenuProps {
     pub onclose: Callback<()>,
 }
 
-/// Controls that move a message's delivery to another step.
+/// Controls that drop a message or move its delivery to another step.
 #[component]
 pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
     let page = &use_page_context();
@@ -80,6 +81,20 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
         let onclick = arrive.reform(move |()| to);
         html! { <IconButton {icon} label={word.say(language)} {onclick} /> }
     };
+    // A message that has arrived is dropped just before, which starts a new branch there.
+    let drop = {
+        let (session, close, act) =
+            (page.session.clone(), props.onclose.clone(), format!("drop.{message}"));
+        let (sent, last) = (*sent, arrival.map_or(u32::MAX, |step| step - 1));
+        move |_: MouseEvent| {
+            let now = session.state().run_view().map_or(0, |view| view.step);
+            let (handle, act) = (session.clone(), act.clone());
+            let step = now.min(last).max(sent);
+            session
+                .send_request_then(Command::Seek { step }, move |_| handle.apply_action_text(act));
+            close.emit(());
+        }
+    };
     html! {
         <div ref={props.node.clone()} class="arrow-menu" role="dialog" tabindex="-1"
             aria-label={menu_title(page, props)} onkeydown={on_menu_key(&props.onclose)}>
@@ -88,6 +103,9 @@ pub fn ArrowMenu(props: &ArrowMenuProps) -> Html {
                 <IconButton icon={icons::close()} label={texts::CLOSE_LABEL.say(language)} key_hint="Esc"
                     onclick={props.onclose.clone()} />
             </header>
+            <button type="button" class="deed primary" onclick={drop}>
+                { icons::close() }<span>{ texts::DROP_MESSAGE_LABEL.say(language) }</span>
+            </button>
             <p class="quiet">{ text }{ " " }{ timing_text(language, *sent, *arrival) }</p>
             <form class="arrival" novalidate=true {onsubmit}>
                 { step(EARLIER, icons::step_back(), now.saturating_sub(1)) }

@@ -12,8 +12,12 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 const HINT: Phrase = phrase!(
-    "Point at an event to see its causes and effects. Drag an arrowhead to change when the message arrives.",
+    "Point at an event to see its causes and effects. Drag an arrowhead to move its arrival.",
     "点一个事件，看看它的前因后果；拖动箭头，改变消息到达的时间。"
+);
+const PHASES_HINT: Phrase = phrase!(
+    "Click an arrow or a process to act on it. A dashed magenta arrow carries another value.",
+    "点击箭头或进程即可操作。紫红色虚线箭头携带的是另一个值。"
 );
 const SEND_HINT: Phrase = phrase!(
     "Drag from one line to another to send a message. Drag an arrowhead to change when it arrives.",
@@ -37,6 +41,8 @@ pub struct CaptionProps {
     /// The causal past and future of the hovered event.
     pub cone: Rc<Option<CausalCone>>,
     pub timestamps: Rc<Timestamps>,
+    /// True below a phase figure.
+    pub has_phases: bool,
     /// The description of the cut (a line that splits the events into past and future), if one is
     /// shown.
     #[prop_or_default]
@@ -70,6 +76,7 @@ pub fn Caption(props: &CaptionProps) -> Html {
     let Some(cone) = &*props.cone else {
         let can_send = props.view.inputs.iter().any(InputView::is_send);
         let hint = match (can_send, props.view.by_hand) {
+            _ if props.has_phases => PHASES_HINT,
             _ if props.view.clocks.any() && props.view.clocks.hidden => HIDDEN_HINT,
             (true, true) if !browser::has_coarse_pointer() => DRAW_HINT,
             (true, _) => SEND_HINT,

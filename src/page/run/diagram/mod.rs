@@ -14,12 +14,13 @@ use self::scene::{DiagramCanvas, DiagramData};
 use crate::components::{IconButton, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::theme::Theme;
+use crate::platform::touch::use_touch_drag;
 use crate::platform::viewport::{use_element_size, use_resolved_theme};
 use crate::state::{IdentityRc, PropertyHighlight};
 use crate::texts;
 use bivalent_draw::{
-    CausalCone, CrossingMessages, Cut, DiagramInput, EventCache, LayoutCache, MovableDelivery,
-    Timestamps, id_space_of,
+    Camera, CausalCone, CrossingMessages, Cut, DiagramInput, DiagramPlan, EventCache, LayoutCache,
+    MovableDelivery, PlanOptions, RunExtent, Timestamps, id_space_of,
 };
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -73,7 +74,14 @@ const STRAIGHT: Phrase = phrase!(
 );
 const ZOOM_IN: Phrase = phrase!("Zoom in", "放大");
 const ZOOM_OUT: Phrase = phrase!("Zoom out", "缩小");
-const FIT: Phrase = phrase!("Show all", "显示全部");
+const FIT: Phrase = phrase!("Zoom to fit", "缩放到合适大小");
+const SHOW_ALL: Phrase = phrase!("Show all", "显示全部");
+const ABOUT_SHOW_ALL: Phrase = phrase!(
+    "Draws every step and message, not only those that matter",
+    "画出每一步和每条消息，而不只是关键的那些"
+);
+const PREVIOUS: Phrase = phrase!("Previous figure", "上一张图");
+const NEXT: Phrase = phrase!("Next figure", "下一张图");
 const KEY_HELP: Phrase = phrase!(
     "Arrow keys move from event to event, Enter goes to its step, M changes when its message arrives, X places the cut after it, plus, minus and 0 zoom. In a hand-drawn diagram, D followed by two process numbers draws a message from the first to the second; the same number twice draws an internal event.",
     "方向键在事件之间移动，回车键转到该步，M 键改变其消息的到达时间，X 键让割线从它之后穿过，加号、减号和 0 缩放。在手绘时空图中，按 D 键再按两个进程的编号，就画出一条从前者到后者的消息；两次按同一编号则画出内部事件。"
@@ -91,6 +99,12 @@ pub struct DiagramProps {
     pub hovered_step: Option<u32>,
     /// The property whose evidence (the events that explain its verdict) is highlighted.
     pub highlight: Option<PropertyHighlight>,
+    /// The steps in focus. If there are any, all others are dimmed.
+    #[prop_or_default]
+    pub focus: Vec<u32>,
+    /// True to draw one instance of the protocol by its phases.
+    #[prop_or_default]
+    pub has_phases: bool,
 }
 
 #[component]
@@ -103,15 +117,17 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let size = use_element_size(&room);
     let shade = use_resolved_theme(props.theme);
     let axis = use_state_eq(DiagramAxis::default);
+    let cut = use_state_eq(|| None::<Cut>);
+    let instance = use_state_eq(|| None::<String>);
+    let shown_axis = match *axis {
+        _ if props.has_phases => DiagramAxis::Phase,
+        // Drawing by hand and moving a cut need a place for every step.
+        DiagramAxis::Causal if props.view.by_hand || cut.is_some() => DiagramAxis::Order,
+        axis => axis,
+    };
     let chosen = use_state_eq(|| None::<String>);
     let events = props.log.clone();
     let hides_maintenance = use_state_eq(|| false);
-    let inputs = (props.view.clone(), events.clone(), *hides_maintenance);
-    let index = use_memo(inputs, |(view, events, hides_maintenance)| {
-        let mut cache = LayoutCache::new(view, events);
-        cache.hides_maintenance = *hides_maintenance;
-        cache
-    });
     let cone = use_memo((events.clone(), props.hovered_step), |(events, pointed)| {
         let step = pointed.filter(|step| events.contains_step(step))?;
         Some(CausalCone::new(events, step))
@@ -126,7 +142,30 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let timestamps = use_memo((events.clone(), rows, *clocks), |(events, rows, clocks)| {
         Timestamps::new(events, *rows, *clocks)
     });
-    let cut = use_state_eq(|| None::<Cut>);
+    let choices = (*hides_maintenance, shown_axis, (*instance).clone(), *clocks, language);
+    let inputs = (props.view.clone(), events.clone(), props.focus.clone(), size, choices);
+    let index = use_memo(inputs, |(view, events, focus, ..)| {
+        let mut cache = LayoutCache::new(view, events);
+        cache.hides_maintenance = *hides_maintenance;
+        let mut camera = Camera::new(shown_axis, size, rows, RunExtent::default());
+        camera.fit_names(&view.processes);
+        let options = PlanOptions {
+            axis: shown_axis,
+            width: camera.fitting_width(),
+            row_height: camera.row_height,
+            focus,
+            clocks: &timestamps,
+            instance: instance.as_deref(),
+            language,
+        };
+        cache.planned(view, events, options)
+    });
+    // The figure that the user chose gives way to that of a new stop.
+    use_effect_with(props.focus.clone(), {
+        let instance = instance.setter();
+        move |_| instance.set(None)
+    });
+    let figures = props.has_phases.then(|| instance_picker(language, &index.plan, &instance));
     let is_straight = use_state_eq(|| false);
     let scene = use_memo((), |()| {
         let choose = chosen.setter();
@@ -169,7 +208,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         language,
         shade,
         size,
-        axis: *axis,
+        axis: shown_axis,
+        focus: props.focus.clone(),
         view: props.view.clone(),
         log: events.clone(),
         index,
@@ -182,6 +222,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         slide_progress: 1.0,
     };
     let behind = Cut::after_step(props.view.step, rows);
+    let touched = scene.clone();
+    use_touch_drag(&room, move || touched.is_dragging_part());
     let showing = scene.clone();
     use_effect(move || showing.set_data(shown));
     let summary = summary(language, &props.view, events.len());
@@ -189,12 +231,16 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         <section class="panel diagram" aria-label={texts::DIAGRAM_TITLE.say(language)}>
             <header class="panel-head">
                 <h2>{ texts::DIAGRAM_TITLE.say(language) }</h2>
-                { axes(language, &axis) }
+                if let Some(figures) = figures { { figures } } else {
+                    { axes(language, &axis, shown_axis) }
+                }
                 if id_space_of(&props.view).is_some_and(|space| !space.maintenance.is_empty()) {
                     { maintenance_toggle(language, &hides_maintenance) }
                 }
-                { clock_toggles(page, &clocks, &cut, behind) }
-                { zoom_buttons(language, &scene) }
+                if !props.has_phases {
+                    { clock_toggles(page, &clocks, &cut, behind) }
+                    { zoom_buttons(language, &scene) }
+                }
             </header>
             <div ref={room} class="diagram-room" tabindex="0" role="application"
                 aria-label={texts::DIAGRAM_TITLE.say(language)} aria-describedby="diagram-how diagram-caption"
@@ -209,7 +255,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                         onclose={scene.on_close_menu()} />
                 }
             </div>
-            <Caption view={props.view.clone()} events={events.clone()} {cone} {timestamps} cut={told} {bend} go={scene.on_seek()}
+            <Caption view={props.view.clone()} events={events.clone()} {cone} {timestamps} has_phases={props.has_phases} cut={told} {bend} go={scene.on_seek()}
                 carry={scene.on_select_delivery()} />
         </section>
     }
@@ -226,12 +272,41 @@ fn summary(language: Language, view: &RunView, events: usize) -> String {
     )
 }
 
-fn axes(language: Language, axis: &UseStateHandle<DiagramAxis>) -> Html {
+/// Renders the name of the instance that a phase figure shows, between buttons for its neighbours.
+fn instance_picker(
+    language: Language,
+    plan: &DiagramPlan,
+    chosen: &UseStateHandle<Option<String>>,
+) -> Html {
+    let button = |index: Option<usize>, icon: Html, label: Phrase| {
+        let name = index.and_then(|index| plan.instances.get(index)).cloned();
+        let is_disabled = name.is_none();
+        let chosen = chosen.setter();
+        let onclick = move |_| name.iter().for_each(|name| chosen.set(Some(name.clone())));
+        html! {
+            <button type="button" class="tool" aria-label={label.say(language)} title={label.say(language)}
+                aria-disabled={is_disabled.to_string()} {onclick}>{ icon }</button>
+        }
+    };
+    html! {
+        <div class="zooms instances">
+            <span>{ plan.instances.get(plan.instance).cloned() }</span>
+            { button(plan.instance.checked_sub(1), icons::step_back(), PREVIOUS) }
+            { button(Some(plan.instance + 1), icons::step_forward(), NEXT) }
+        </div>
+    }
+}
+
+/// Renders *Show all* and, while all steps are shown, the choice of their axis.
+fn axes(language: Language, axis: &UseStateHandle<DiagramAxis>, shown: DiagramAxis) -> Html {
+    let is_forced = shown != **axis;
+    let (set, other) =
+        (axis.setter(), if shown.shows_all() { DiagramAxis::Causal } else { DiagramAxis::Order });
     let choice = |(value, word, about): (DiagramAxis, Phrase, Phrase)| {
         let set = axis.setter();
         let onclick = Callback::from(move |_: MouseEvent| set.set(value));
         html! {
-            <button type="button" class="chip" aria-pressed={(**axis == value).to_string()}
+            <button type="button" class="chip" aria-pressed={(shown == value).to_string()}
                 title={about.say(language)} {onclick}>
                 { word.say(language) }
             </button>
@@ -244,7 +319,13 @@ fn axes(language: Language, axis: &UseStateHandle<DiagramAxis>) -> Html {
     ];
     html! {
         <div class="axes" role="group" aria-label={texts::DIAGRAM_AXIS_LABEL.say(language)}>
-            { for all.into_iter().map(choice) }
+            if !is_forced {
+                <button type="button" class="chip" aria-pressed={shown.shows_all().to_string()}
+                    title={ABOUT_SHOW_ALL.say(language)} onclick={move |_| set.set(other)}>
+                    { SHOW_ALL.say(language) }
+                </button>
+            }
+            { for all.into_iter().filter(|_| shown.shows_all()).map(choice) }
         </div>
     }
 }

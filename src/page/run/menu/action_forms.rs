@@ -4,8 +4,9 @@ use super::MenuProps;
 use super::network::{PartitionForm, heal};
 use super::process::{accepted_inputs, inputs};
 use crate::context::{PageContext, use_page_context};
-use crate::state::{ActionRejectionReasons, IdentityRc, LayoutAction, Panel, Selection};
+use crate::state::{ActionRejectionReasons, IdentityRc, LayoutAction};
 use bivalent_wire::intervention::{Action, ProcessId};
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ProcessView, RunView, phrase, say};
 use web_sys::HtmlSelectElement;
@@ -59,14 +60,7 @@ pub fn RequestForm(props: &RequestFormProps) -> Html {
         let select = event.target_dyn_into::<HtmlSelectElement>();
         chosen.set(select.and_then(|select| select.value().parse().ok()));
     };
-    let menu = MenuProps {
-        view: view.clone(),
-        refusals: ActionRejectionReasons::new(),
-        thing: Selection::Process(id),
-        at: (0.0, 0.0),
-        room: (0.0, 0.0),
-        ondone: Some(props.ondone.clone()),
-    };
+    let menu = MenuProps::for_form(view, id, ActionRejectionReasons::new(), &props.ondone);
     let option = |process: &ProcessView| {
         html! { <option value={process.id.to_string()} selected={process.id == id}>{ &process.name }</option> }
     };
@@ -119,7 +113,7 @@ pub fn partition_form(
     let doing = apply_then(page, ondone);
     let session = page.session.clone();
     let ondraw = ondone.reform(move |_: MouseEvent| {
-        session.dispatch(LayoutAction::ShowPanel(Panel::Network));
+        session.dispatch(LayoutAction::ShowPanel(ViewKind::Network));
         session.dispatch(LayoutAction::DrawPartition(true));
     });
     html! {

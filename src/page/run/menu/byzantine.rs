@@ -4,6 +4,8 @@
 use super::{MenuProps, NumberForm, group};
 use crate::components::{CheckedProcesses, ValueBadge, icons, process_checkbox};
 use crate::context::{PageContext, use_page_context};
+use crate::state::{ActionRejectionReasons, IdentityRc};
+use bivalent_wire::compact::CompactSort;
 use bivalent_wire::intervention::{Action, MessageId, ProcessId};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -26,6 +28,11 @@ const EACH: Phrase = phrase!(
     "Each receiver gets its own message: equivocate by sending each something different, or drop one to withhold it.",
     "每个接收者各有一份消息：可以向它们发送互相矛盾的内容，也可以丢弃某一份，扣下不发。"
 );
+const MORE_BEHAVIOURS: Phrase = phrase!("More behaviours", "更多行为");
+const PROCESS: Phrase = phrase!("Process", "进程");
+
+/// The number of behaviours that the row of actions lists before the folded ones.
+const MAIN_BEHAVIOURS: usize = 4;
 
 /// The maximum value of a forged message field.
 const MAX_FIELD_VALUE: i64 = u32::MAX as i64;
@@ -69,6 +76,55 @@ pub fn render_byzantine_sections(
 struct ByzantineFormProps {
     menu: MenuProps,
     id: u32,
+    /// True if only the main behaviours are listed at first.
+    #[prop_or_default]
+    folds: bool,
+}
+
+#[derive(PartialEq, Properties)]
+pub struct MakeByzantineProps {
+    pub view: IdentityRc<RunView>,
+    pub refusals: ActionRejectionReasons,
+    pub ondone: Callback<()>,
+}
+
+/// The form in the row of actions, which selects a process and its Byzantine behaviour.
+#[component]
+pub fn MakeByzantine(MakeByzantineProps { view, refusals, ondone }: &MakeByzantineProps) -> Html {
+    let page = &use_page_context();
+    let language = page.language;
+    let leader = view.leader().map(|leader| leader.id);
+    let chosen = use_state_eq(|| leader.unwrap_or(0));
+    let session = page.session.clone();
+    use_effect_with((view.clone(), *chosen), move |(view, id)| {
+        if let Some(process) = view.process(*id) {
+            session.validate_actions(&actions_to_validate(view, process));
+        }
+    });
+    let chip = |process: &ProcessView| {
+        let (id, name, choose) = (process.id, &process.name, chosen.setter());
+        let role = view.actions.leader.as_ref().filter(|_| leader == Some(id));
+        let label = role.map(|role| say!(language, "{name}, {role}", "{name}（{role}）"));
+        html! {
+            <button type="button" class="chip" aria-pressed={(id == *chosen).to_string()}
+                onclick={move |_| choose.set(id)}>{ label.as_ref().unwrap_or(name) }</button>
+        }
+    };
+    let menu = MenuProps::for_form(view, *chosen, refusals.clone(), ondone);
+    let count = view.processes.iter().filter(|process| is_replica(view, process.id)).count();
+    html! {
+        <>
+            <div class="chips" role="group" aria-label={PROCESS.say(language)}>
+                { for view.processes.iter().map(chip) }
+            </div>
+            <div><BehaviourForm key={*chosen} {menu} id={*chosen} folds=true /></div>
+            if let Some(f) = view.tolerated {
+                <p class="count-of quiet">
+                    { say!(language, "{count} replicas tolerate {f} Byzantine.", "{count} 个副本可容忍 {f} 个拜占庭节点。") }
+                </p>
+            }
+        </>
+    }
 }
 
 /// Selects a Byzantine behaviour for a process and, optionally, for processes that collude with it.
@@ -86,33 +142,55 @@ fn BehaviourForm(props: &ByzantineFormProps) -> Html {
         ids.filter(|other| *other != id && is_replica(view, *other) == is_replica(view, id));
     let all: Vec<u32> = [id].into_iter().chain(accomplices.iter().copied()).collect();
     let now = view.processes.get(id as usize).and_then(|process| process.conduct.clone());
+    let rank = |name: &str| view.actions.behaviours.iter().position(|(known, _)| known == name);
     let conduct = |(name, title): &(String, String)| {
         let is_now = now.as_ref().is_some_and(|(now, _)| now == name);
         let onclick = menu
             .on_apply(page, vec![byzantine_intervention(&all, name)])
             .reform(|_: MouseEvent| ());
+        let about = rank(name).map(|rank| &view.actions.behaviours[rank].1);
+        let about_id = about.map(|_| format!("about-{name}"));
         html! {
             // The list may be filtered later. The key keeps the focus on the same button.
-            <button key={name.clone()} type="button" class="deed" aria-pressed={is_now.to_string()}
-                {onclick}>
-                <span>{ title }</span>
-            </button>
+            <div key={name.clone()} class="behaviour">
+                <button type="button" class="deed" aria-pressed={is_now.to_string()}
+                    aria-describedby={about_id.clone()} {onclick}>
+                    <span>{ title }</span>
+                </button>
+                if let Some(about) = about { <p id={about_id}>{ about }</p> }
+            </div>
         }
     };
     // A behaviour that does not apply to this process is never possible, so it is not listed.
-    let suits = |(name, _): &&(String, String)| {
-        menu.refusal(&byzantine_intervention(&[id], name)).is_none()
+    let refusal = |name: &str| menu.refusal(&byzantine_intervention(&[id], name));
+    let mut listed: Vec<_> = view.conducts.iter().filter(|it| refusal(&it.0).is_none()).collect();
+    // Only following the protocol has no explanation. It comes first once it makes a difference.
+    listed.compact_sort_by_key(|(name, _)| rank(name).or(now.is_none().then_some(usize::MAX)));
+    let shown = if props.folds { MAIN_BEHAVIOURS } else { listed.len() };
+    let (main, rest) = listed.split_at(shown.min(listed.len()));
+    let list = |part: &[&(String, String)]| {
+        html! { <div class="deeds">{ for part.iter().copied().map(conduct) }</div> }
     };
+    let ticks = html! {
+        <div class="ticks" role="group" aria-label={ACCOMPLICES.say(language)}>
+            <span class="quiet">{ ACCOMPLICES.say(language) }</span>
+            { for others.map(|other| process_checkbox(&accomplices, other, &menu.name(other))) }
+        </div>
+    };
+    let impossible =
+        view.conducts.first().and_then(|it| refusal(&it.0)).filter(|_| main.is_empty());
     html! {
         <>
-            if let Some(warning) = warning(view, &all, language) {
+            if let Some(reason) = impossible {
+                <p class="reason">{ reason }</p>
+            } else if let Some(warning) = warning(view, &all, language) {
                 <p class="warning">{ warning }</p>
             }
-            <div class="ticks" role="group" aria-label={ACCOMPLICES.say(language)}>
-                <span class="quiet">{ ACCOMPLICES.say(language) }</span>
-                { for others.map(|other| process_checkbox(&accomplices, other, &menu.name(other))) }
-            </div>
-            <div class="deeds">{ for view.conducts.iter().filter(suits).map(conduct) }</div>
+            if !props.folds { { ticks.clone() } }
+            { list(main) }
+            if !rest.is_empty() {
+                { group(MORE_BEHAVIOURS.say(language).to_owned(), html! { <>{ ticks }{ list(rest) }</> }) }
+            }
         </>
     }
 }

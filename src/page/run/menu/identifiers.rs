@@ -45,6 +45,7 @@ pub fn key_request(
     let request = ondone.reform(move |key| {
         let text = format!("{name}.{}", format.write(key));
         session.apply_actions(&[Action::Input(ProcessId(p), text)]);
+        session.play_to_answer();
     });
     (capitalized(&input.title), request)
 }

@@ -1,6 +1,6 @@
 //! The context menu of a message.
 
-use super::{MenuItem, MenuProps, NumberForm, byzantine, menu_button};
+use super::{MORE, MenuItem, MenuProps, NumberForm, byzantine, group, menu_button};
 use crate::components::ValueBadge;
 use crate::context::PageContext;
 use crate::state::{Selection, SelectionAction};
@@ -14,30 +14,38 @@ use yew::prelude::*;
 const DELIVER: Phrase = phrase!("Deliver now", "立即送达");
 const DUPLICATE: Phrase = phrase!("Duplicate", "复制");
 const BY: Phrase = phrase!("change its arrival by (ms)", "改变送达时间（毫秒）");
-const DELAY: Phrase = phrase!("Later", "推迟");
+const DELAY: Phrase = phrase!("Delay", "延迟");
+const LATER: Phrase = phrase!("Later", "推迟");
 const HURRY: Phrase = phrase!("Earlier", "提前");
 const SAME_LINK: Phrase = phrase!("On the same link", "同一链路上的消息");
 
 /// The maximum time by which the user can move a message's arrival, in milliseconds.
 const MAX_DELAY_MS: i64 = 3_600_000;
 
-/// Returns the menu items that hold, release, drop, duplicate or deliver a message.
+/// The time that *Delay* adds, which lets the replies to other messages overtake this one.
+const USUAL_DELAY: Time = Time::millis(100);
+
+/// The number of menu items that are not under *More*.
+const MAIN_ITEMS: usize = 4;
+
+/// Returns the menu items that drop, hold, release, delay, duplicate or deliver a message.
 pub fn menu_items(message: &MessageView) -> Vec<MenuItem> {
     let Some(id) = MessageId::parse(&message.id) else { return Vec::new() };
     let hold = MenuItem::new(texts::HOLD_MESSAGE_LABEL, Action::Hold(id), "H");
     let release = MenuItem::new(texts::RELEASE_MESSAGE_LABEL, Action::Release(id), "H");
     let (first, last) = if message.held { (release, hold) } else { (hold, release) };
     vec![
-        first,
         MenuItem::new(texts::DROP_MESSAGE_LABEL, Action::Drop(id), "D"),
+        first,
+        MenuItem::new(DELAY, Action::Delay(id, USUAL_DELAY), ""),
         MenuItem::new(DUPLICATE, Action::Duplicate(id), "U"),
         MenuItem::new(DELIVER, Action::Deliver(id), "N"),
         last,
     ]
 }
 
-/// Renders the menu of a message: its sender and receiver, the actions on it, and the other
-/// messages between the same processes.
+/// Renders the menu of a message: the main actions on it and, under *More*, its sender and receiver,
+/// the other actions, and the other messages between the same processes.
 pub fn render_message_menu(page: &PageContext, props: &MenuProps, message: &MessageView) -> Html {
     let Some(id) = MessageId::parse(&message.id) else { return html! {} };
     let language = page.language;
@@ -47,19 +55,27 @@ pub fn render_message_menu(page: &PageContext, props: &MenuProps, message: &Mess
         props.on_apply_with(page, move |by| action(id, Time::millis(by as u64)))
     };
     let buttons = vec![
-        (DELAY.say(language).into(), by(Action::Delay)),
+        (LATER.say(language).into(), by(Action::Delay)),
         (HURRY.say(language).into(), by(Action::Hurry)),
     ];
-    html! {
+    let items = menu_items(message);
+    let (main, rest) = items.split_at(MAIN_ITEMS.min(items.len()));
+    let more = html! {
         <>
             <p class="menu-about">
                 if let Some(value) = message.mark { <ValueBadge {value} /> }
                 { texts::describe_sender_and_receiver(language, &from, &to) }
             </p>
             <NumberForm label={BY.say(language)} low={1} high={MAX_DELAY_MS} value={20} {buttons} />
-            <div class="deeds">{ for menu_items(message).iter().map(|one| menu_button(page, props, one)) }</div>
-            { byzantine::render_forgery_section(page, props, message) }
+            <div class="deeds">{ for rest.iter().map(|one| menu_button(page, props, one)) }</div>
             { same_link_messages(page, props, message) }
+        </>
+    };
+    html! {
+        <>
+            <div class="deeds">{ for main.iter().map(|one| menu_button(page, props, one)) }</div>
+            { byzantine::render_forgery_section(page, props, message) }
+            { group(MORE.say(language).to_owned(), more) }
         </>
     }
 }
@@ -77,7 +93,7 @@ fn same_link_messages(page: &PageContext, props: &MenuProps, message: &MessageVi
     let choose = |other: &MessageView| {
         let session = page.session.clone();
         let thing = Selection::Message(other.id.clone());
-        let onclick = move |_: MouseEvent| session.dispatch(SelectionAction::Select(thing.clone()));
+        let onclick = move |_: MouseEvent| session.dispatch(SelectionAction::Switch(thing.clone()));
         html! {
             <button key={other.id.clone()} type="button" class="row" {onclick}>
                 if let Some(value) = other.mark { <ValueBadge {value} /> }

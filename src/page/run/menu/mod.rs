@@ -3,7 +3,8 @@
 //! Actions that are currently impossible are shown too, each with the reason.
 
 pub mod action_forms;
-mod byzantine;
+pub mod byzantine;
+pub mod floating;
 pub mod identifiers;
 mod link;
 mod message;
@@ -27,6 +28,7 @@ use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 const NETWORK: Phrase = phrase!("The network", "网络");
+const MORE: Phrase = phrase!("More", "更多");
 
 /// The minimum distance between the menu and the edges, in pixels.
 const MARGIN: f64 = 8.0;
@@ -34,15 +36,18 @@ const MARGIN: f64 = 8.0;
 /// The distance between the menu and the centre of the item it was opened for, in pixels.
 const TARGET_OFFSET: f64 = 48.0;
 
+/// The same distance for a menu that is a single row.
+const ROW_OFFSET: f64 = 22.0;
+
 #[derive(Clone, PartialEq, Properties)]
 pub struct MenuProps {
     pub view: IdentityRc<RunView>,
     /// For each user action checked: why it is currently impossible, if it is.
     pub refusals: ActionRejectionReasons,
     pub thing: Selection,
-    /// The position in the network view of the item that the menu was opened for, in pixels.
+    /// The position in `room` of the item that the menu was opened for, in pixels.
     pub at: (f64, f64),
-    /// The size of the network view, in pixels.
+    /// The size of the menu's positioned parent, in pixels.
     pub room: (f64, f64),
     /// Called after an action was applied, instead of closing the context menu.
     #[prop_or_default]
@@ -50,6 +55,18 @@ pub struct MenuProps {
 }
 
 impl MenuProps {
+    /// Returns the context of a form that acts on a process from outside its menu.
+    fn for_form(
+        view: &IdentityRc<RunView>,
+        id: u32,
+        refusals: ActionRejectionReasons,
+        ondone: &Callback<()>,
+    ) -> Self {
+        let (thing, nowhere) = (Selection::Process(id), (0.0, 0.0));
+        let ondone = Some(ondone.clone());
+        Self { view: view.clone(), refusals, thing, at: nowhere, room: nowhere, ondone }
+    }
+
     /// Returns the reason why an action is currently impossible, if one is known.
     fn refusal(&self, act: &Action) -> Option<&str> {
         self.refusals.get(&act.to_string())?.as_deref()
@@ -168,8 +185,11 @@ pub fn ContextMenu(props: &MenuProps) -> Html {
         })
     };
     let Some((title, items)) = content(page, props) else { return html! {} };
+    // The fields of a message that can be forged need the full menu.
+    let is_compact = matches!(&props.thing, Selection::Message(id)
+        if props.view.message(id).is_some_and(|message| message.parts.is_empty()));
     html! {
-        <div ref={node} class="menu" role="dialog" aria-label={title.clone()} {onkeydown} {onclick}>
+        <div ref={node} class={classes!("menu", is_compact.then_some("compact"))} role="dialog" aria-label={title.clone()} {onkeydown} {onclick}>
             <header class="sheet-head">
                 <h2>{ title }</h2>
                 <IconButton icon={icons::close()} label={texts::CLOSE_LABEL.say(page.language)} key_hint="Esc"
@@ -255,7 +275,7 @@ fn interventions_to_check(view: &RunView, thing: &Selection) -> Vec<Action> {
 }
 
 /// Positions the menu at the height of the point `at`, within the viewport. A tall menu goes beside
-/// the network view if there is room, so that it covers no process.
+/// the network view if there is room, so that it covers no process. A single row goes below `at`.
 fn position_menu(menu: &HtmlElement, at: (f64, f64), room: (f64, f64), is_tall: bool) {
     let Some(stage) = menu.offset_parent().map(|it| it.get_bounding_client_rect()) else { return };
     let width = f64::from(menu.offset_width());
@@ -266,7 +286,10 @@ fn position_menu(menu: &HtmlElement, at: (f64, f64), room: (f64, f64), is_tall: 
     // The inspector on the right shows the selected process.
     let prefers_left = at.0 < room.0 / 2.0 - TARGET_OFFSET || browser::has_element(".inspector");
     let beside = at.0 + TARGET_OFFSET;
-    let left = if fits_left && (prefers_left || !fits_right) {
+    let is_row = height < 2.0 * TARGET_OFFSET;
+    let left = if is_row {
+        (at.0 - width / 2.0).min(room.0 - width - MARGIN).max(MARGIN)
+    } else if fits_left && (prefers_left || !fits_right) {
         -width
     } else if fits_right {
         room.0 + MARGIN
@@ -277,7 +300,12 @@ fn position_menu(menu: &HtmlElement, at: (f64, f64), room: (f64, f64), is_tall: 
     };
     let above = stage.top();
     let bottom = browser::viewport_height() - above - MARGIN;
-    let top = (at.1 - height / 2.0).min(bottom - height).max(MARGIN);
+    let top = match at.1 + ROW_OFFSET {
+        below if is_row && below + height <= room.1 => below,
+        _ if is_row => at.1 - ROW_OFFSET - height,
+        _ => at.1 - height / 2.0,
+    };
+    let top = top.min(bottom - height).max(MARGIN);
     browser::set_style(menu, "left", &format!("{left:.0}px"));
     browser::set_style(menu, "top", &format!("{top:.0}px"));
 }
@@ -293,13 +321,21 @@ fn menu_button(page: &PageContext, props: &MenuProps, item: &MenuItem) -> Html {
             on_apply.emit(());
         }
     });
+    let icon = match item.intervention {
+        Action::Drop(_) if possible => Some(icons::close()),
+        Action::Crash(_) if possible => Some(icons::crash()),
+        _ => None,
+    };
+    let class =
+        classes!("deed", (!possible).then_some("deed-not"), icon.as_ref().map(|_| "foremost"));
     html! {
-        <button key={item.intervention.to_string()} type="button" class={classes!("deed", (!possible).then_some("deed-not"))}
+        <button key={item.intervention.to_string()} type="button" {class}
             aria-disabled={(!possible).then_some("true")} {onclick}>
+            { icon }
             <span>{ word }</span>
             if let Some(reason) = refusal {
                 <span class="reason">{ reason.to_owned() }</span>
-            } else {
+            } else if !item.key.is_empty() {
                 <kbd aria-hidden="true">{ item.key }</kbd>
             }
         </button>

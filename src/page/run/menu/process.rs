@@ -1,7 +1,7 @@
 //! The context menu of a process.
 
 use super::identifiers::{JOIN, KeyForm, key_request};
-use super::{MenuItem, MenuProps, NumberForm, byzantine, close_menu, group, menu_button};
+use super::{MORE, MenuItem, MenuProps, NumberForm, byzantine, close_menu, group, menu_button};
 use crate::context::{PageContext, use_page_context};
 use crate::state::{Selection, SelectionAction};
 use crate::texts;
@@ -22,7 +22,6 @@ const PAUSE: Phrase = phrase!("Pause", "暂停");
 const RESUME: Phrase = phrase!("Resume", "继续");
 const ISOLATE: Phrase = phrase!("Isolate from all others", "与其他进程隔离");
 const ASK: Phrase = phrase!("Other requests", "其他请求");
-const MORE: Phrase = phrase!("More", "更多");
 const CRASH_DURING: Phrase = phrase!("Crash in the middle of its next step", "在下一步中途崩溃");
 const SCHEDULE_CRASH: Phrase = phrase!("Crash", "崩溃");
 const AFTER: Phrase = phrase!("after this many actions", "在多少个动作之后");
@@ -85,7 +84,7 @@ pub fn actions_to_validate(view: &RunView, process: &ProcessView) -> Vec<Action>
         .collect()
 }
 
-/// Renders the menu of a process: the main requests and faults, and all others under "More".
+/// Renders the menu of a process: the main faults and requests, and all others under "More".
 pub fn render_process_menu(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
     let (first, rest) = menu_items(process);
     let all = accepted_inputs(&props.view, process.id);
@@ -109,9 +108,9 @@ pub fn render_process_menu(page: &PageContext, props: &MenuProps, process: &Proc
     };
     html! {
         <>
+            <div class="deeds">{ for first.iter().map(|one| menu_button(page, props, one)) }</div>
             { choices(page, props, process) }
             { inputs(page, props, process.id, join.map_or(main, std::slice::from_ref)) }
-            <div class="deeds">{ for first.iter().map(|one| menu_button(page, props, one)) }</div>
             { byzantine::render_byzantine_sections(page, props, process) }
             { group(MORE.say(page.language).to_owned(), more) }
         </>
@@ -200,7 +199,7 @@ fn input_control(page: &PageContext, props: &MenuProps, id: u32, input: &InputVi
         }),
     )];
     html! {
-        <NumberForm key={input.name.clone()} label={number.clone()} high={i64::from(input.high)} value={1}
+        <NumberForm key={input.name.clone()} label={number.clone()} high={i64::from(input.high)} value={page.values.len().max(1) as i64}
             {buttons} />
     }
 }
@@ -285,7 +284,7 @@ fn links(page: &PageContext, props: &MenuProps, process: &ProcessView) -> Html {
             let session = page.session.clone();
             let thing = Selection::from_link_ends(id, *other);
             let onclick =
-                move |_: MouseEvent| session.dispatch(SelectionAction::Select(thing.clone()));
+                move |_: MouseEvent| session.dispatch(SelectionAction::Switch(thing.clone()));
             html! {
                 <button type="button" class="chip" {onclick}>
                     { format!("{} — {}", props.name(id), props.name(*other)) }
@@ -339,7 +338,7 @@ fn LinkSelect(props: &LinkSelectProps) -> Html {
                 other.cast::<HtmlSelectElement>().and_then(|other| other.value().parse().ok());
             match other {
                 Some(other) => {
-                    session.dispatch(SelectionAction::Select(Selection::from_link_ends(id, other)))
+                    session.dispatch(SelectionAction::Switch(Selection::from_link_ends(id, other)))
                 }
                 None => close_menu(&session, &Selection::Process(id)),
             }

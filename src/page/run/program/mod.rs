@@ -11,9 +11,10 @@ use self::editor::{EditState, ProgramEditor};
 pub use self::reference::reference;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
-use crate::state::{LayoutAction, Panel, progress};
+use crate::state::{LayoutAction, progress};
 use crate::texts;
 use bivalent_wire::phrase;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{DiagnosticView, ProgramView};
@@ -176,7 +177,7 @@ fn tools(
     let save = Callback::from(move |_: MouseEvent| files::save(&saving));
     let show_reference = Callback::from(move |_: MouseEvent| {
         session.dispatch(LayoutAction::Maximize(None));
-        session.dispatch(LayoutAction::ShowPanel(Panel::Reference));
+        session.dispatch(LayoutAction::ShowPanel(ViewKind::Reference));
         browser::next_frame(|_| browser::focus(".program-reference"));
     });
     html! {

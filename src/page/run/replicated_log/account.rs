@@ -2,7 +2,8 @@
 
 use crate::components::{ValueBadge, icons};
 use crate::context::PageContext;
-use crate::state::{IdentityRc, Selection, SelectionAction};
+use crate::run::menu::floating::open_menu_at;
+use crate::state::{IdentityRc, Selection};
 use crate::texts;
 use bivalent_wire::{RunView, SummaryLineView, SummarySectionView, SummaryView};
 use yew::prelude::*;
@@ -10,16 +11,17 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct LogPanelProps {
     pub view: IdentityRc<RunView>,
+    /// The steps whose cells are highlighted.
+    #[prop_or_default]
+    pub focus: Vec<u32>,
 }
 
-/// A button with a process's name that selects the process. Byzantine processes get an icon.
+/// A button with a process's name that opens its menu. Byzantine processes get an icon.
 pub fn render_process_button(page: &PageContext, view: &RunView, id: u32) -> Html {
     let process = view.processes.get(id as usize);
     let is_byzantine = process.is_some_and(|process| process.traitor);
     let session = page.session.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        session.dispatch(SelectionAction::Select(Selection::Process(id)))
-    });
+    let onclick = move |event: MouseEvent| open_menu_at(&session, Selection::Process(id), &event);
     html! {
         <button type="button" class={classes!("text-link", "who")} {onclick}>
             if is_byzantine { { icons::byzantine() }<span class="hidden">{ texts::BYZANTINE_LABEL.say(page.language) }{ " " }</span> }

@@ -1,20 +1,32 @@
-//! The log grid, drawn to the width of its container.
+//! A grid, drawn to the width of its container.
 
 use crate::components::{format_tenths, render_svg_element};
 use crate::context::use_page_context;
 use crate::platform::viewport::use_element_size;
-use bivalent_draw::stage::draw_log_grid;
-use bivalent_wire::ReplicatedLogView;
+use crate::run::menu::floating::open_menu_at;
+use crate::state::Selection;
+use bivalent_draw::stage::{GridOptions, draw_certificates, draw_grid, draw_log_grid};
+use bivalent_wire::{GridView, LogRowView, ReplicatedLogView};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
+/// The data of a grid.
+#[derive(PartialEq)]
+pub enum GridContent {
+    /// A protocol's own grid, and the steps in focus.
+    Own(GridView, Vec<u32>),
+    Log(ReplicatedLogView),
+    /// The phases of one entry of a log.
+    Certificates(ReplicatedLogView, LogRowView),
+}
+
 #[derive(PartialEq, Properties)]
-pub struct LogGridProps {
-    pub log: ReplicatedLogView,
-    /// Called with the process whose name is clicked.
+pub struct GridProps {
+    pub content: GridContent,
+    /// True if a click on a process's name opens its menu.
     #[prop_or_default]
-    pub onselect: Callback<u32>,
+    pub has_menus: bool,
 }
 
 fn clicked_replica(event: &MouseEvent) -> Option<u32> {
@@ -23,14 +35,23 @@ fn clicked_replica(event: &MouseEvent) -> Option<u32> {
 }
 
 #[component]
-pub fn LogGrid(props: &LogGridProps) -> Html {
-    let language = use_page_context().language;
+pub fn Grid(props: &GridProps) -> Html {
+    let page = use_page_context();
+    let language = page.language;
     let room = use_node_ref();
     let (width, _) = use_element_size(&room);
-    let grid = (width > 0.0).then(|| draw_log_grid(&props.log, width, language));
-    let onclick = props.onselect.filter_reform(|event: MouseEvent| clicked_replica(&event));
-    let onclick = Callback::from(move |event| {
-        onclick.emit(event);
+    let grid = (width > 0.0).then(|| match &props.content {
+        GridContent::Own(grid, focus) => {
+            draw_grid(grid, GridOptions { width, values: &page.values, focus, language })
+        }
+        GridContent::Log(log) => draw_log_grid(log, width, language),
+        GridContent::Certificates(log, entry) => draw_certificates(log, entry, width, language),
+    });
+    let session = page.session.clone();
+    let onclick = props.has_menus.then_some(move |event: MouseEvent| {
+        if let Some(id) = clicked_replica(&event) {
+            open_menu_at(&session, Selection::Process(id), &event);
+        }
     });
     html! {
         <div class="log-grid-room" ref={room}>

@@ -24,7 +24,7 @@ pub fn use_network_layout(
 ) -> Rc<StageLayout> {
     let page = &use_page_context();
     let motion = page.session.animation_state();
-    let mode = motion.map(|motion| (motion.flows, motion.playing));
+    let mode = motion.map(|motion| (motion.on_clock, motion.playing));
     let buttons = use_memo((frame, page.language), |_| button_areas(panel, frame.zoom));
     let moved = pull.dragged_process();
     use_memo((view.clone(), frame, moved, mode), |(view, ..)| {

@@ -4,6 +4,7 @@
 //! `draw::stage` defines its appearance. This module re-renders the parts that changed, animates
 //! them during playback, and turns pointer and keyboard input into actions on the run.
 
+mod gestures;
 mod hooks;
 mod motion;
 mod parts;
@@ -17,6 +18,7 @@ use super::menu::network::summarize_network_settings;
 use crate::components::{Drawing, icons, render_svg_element};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
+use crate::platform::touch::use_touch_drag;
 use crate::platform::viewport::use_element_size;
 use crate::state::{
     ActionRejectionReasons, IdentityRc, LayoutAction, PageState, PropertyHighlight, Selection,
@@ -48,7 +50,7 @@ const ONE_SIDE: Phrase =
 pub fn render_network_view(state: &PageState, view: &IdentityRc<RunView>) -> Html {
     html! {
         <NetworkView view={view.clone()} armed={state.layout.is_drawing_partition} log={state.log.clone()}
-            selected={state.selection.selected.clone()} menu={state.selection.is_menu_open} refusals={state.refusals.clone()}
+            selected={state.selection.selected.clone()} menu={state.selection.is_menu_in_network()} refusals={state.refusals.clone()}
             playing={state.playback.playing} hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} toast_id={state.toast.as_ref().map(|toast| toast.0)} />
     }
 }
@@ -64,7 +66,7 @@ pub struct NetworkViewProps {
     pub menu: bool,
     /// For each user action checked: why it is currently impossible, if it is.
     pub refusals: ActionRejectionReasons,
-    /// True during playback. When it ends, messages return to positions where nothing overlaps.
+    /// True during playback. When it ends, messages glide to where their labels have room.
     pub playing: bool,
     /// The step that is hovered or focused.
     pub hovered_step: Option<u32>,
@@ -94,6 +96,8 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
     let count = props.view.processes.len();
     let groups = use_memo((props.view.cuts.clone(), count), |_| partition_groups(&props.view));
 
+    let held = drag.clone();
+    use_touch_drag(&panel, move || pointer::holds_process(&held));
     let held = drag.clone();
     let back = pull.setter();
     use_effect_with((props.view.clone(), props.toast_id), move |_| {
@@ -128,13 +132,10 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
     let scene = StageScene { picture: &picture, language: page.language, highlights: &marks };
     let view_box =
         format!("0 0 {} {}", round_to_tenths(frame.width), round_to_tenths(frame.height));
-    let around = [
-        draw_scale_bar(&scene),
-        draw_token_legend(&scene),
-        Some(draw_link_legend(&scene)),
-        draw_latencies(&scene, pull.dragged_process()),
-    ];
-    let class = classes!("stage-drawing", armed.then_some("armed"));
+    let around =
+        [draw_scale_bar(&scene), draw_token_legend(&scene), Some(draw_link_legend(&scene))];
+    let class =
+        classes!("stage-drawing", armed.then_some("armed"), picture.glides().then_some("glides"));
     html! {
         <section class="panel stage" aria-label={texts::NETWORK_VIEW_TITLE.say(page.language)}>
             <div class="stage-room" ref={panel}>
@@ -160,12 +161,16 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                             }) }
                         </g>
                         <InFlightMessages picture={picture.clone()} marks={marks.clone()} roving={(*roving).clone()} />
+                        { for draw_latencies(&scene, pull.dragged_process()).iter().map(render_svg_element) }
                     </svg>
                 }
                 { renderer.drag_status(armed) }
                 { tools(page, props) }
                 if props.menu { { renderer.menu(&drawn.borrow().positions) } }
             </div>
+            if !is_presented && !browser::is_embedded() && !page.session.state().shows_home() {
+                { gestures::gesture_hints(page.language) }
+            }
         </section>
     }
 }

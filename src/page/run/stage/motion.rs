@@ -38,7 +38,7 @@ pub fn create_animation_callback(
             }
         }
         for (arc, timer) in &arcs {
-            let dashes = timer_dashes(timer, picture.virtual_time_at(playhead));
+            let dashes = timer_dashes(timer, playhead.time);
             let _ = arc.set_attribute("stroke-dasharray", &dashes);
         }
         if !paths.is_empty() {

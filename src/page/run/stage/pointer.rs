@@ -89,6 +89,11 @@ pub fn is_dragging(drag: &SharedDragState) -> bool {
     drag.borrow().as_ref().is_some_and(DragState::is_dragging)
 }
 
+/// Returns true if a pointer is down on a process.
+pub fn holds_process(drag: &SharedDragState) -> bool {
+    drag.borrow().as_ref().is_some_and(|drag| matches!(drag.source, DragSource::Process(_)))
+}
+
 /// Setters for the one message and the one network link that the Tab key reaches (a roving
 /// tabindex).
 #[derive(Clone)]

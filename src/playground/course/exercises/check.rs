@@ -1,6 +1,7 @@
 //! Validates the exercises: each quiz's run must show its answer, and each task must be solvable.
 
-use super::{Exercise, ExerciseKind, TOPICS, program_link, question};
+use super::{Exercise, ExerciseKind, GROUPS, program_link, question, start_link};
+use crate::gallery::algorithms::algorithms;
 use crate::task::grade;
 use crate::{Condition, Document};
 use bivalent_wire::words::Language;
@@ -9,17 +10,26 @@ use rayon::prelude::*;
 
 /// Runs every exercise and returns one message for each that is faulty.
 pub fn check() -> Vec<String> {
-    let all: Vec<&Exercise> = TOPICS.iter().flat_map(|(_, all)| *all).collect();
-    let wrong = all.par_iter().filter_map(|exercise| {
-        let what = check_exercise(exercise).err()?;
-        Some(format!("{}: {what}", exercise.name))
+    let all: Vec<(&str, &Exercise)> = algorithms()
+        .flat_map(|(_, content)| content.exercises.iter().map(|it| (content.folder, it)))
+        .collect();
+    let wrong = all.par_iter().filter_map(|(folder, exercise)| {
+        let is_repeated = all.iter().filter(|(_, it)| it.name == exercise.name).count() > 1;
+        let fault = match is_repeated {
+            true => "another exercise has this name".to_owned(),
+            false => check_exercise(exercise).err()?,
+        };
+        Some(format!("{folder}/exercises.toml: exercise `{}`: {fault}", exercise.name))
     });
     wrong.collect()
 }
 
 fn check_exercise(exercise: &Exercise) -> Result<(), String> {
+    if GROUPS.iter().all(|(name, _)| *name != exercise.group) {
+        return Err(format!("there is no group `{}`", exercise.group));
+    }
     let language = Language::English;
-    let start = exercise.start_link(language);
+    let start = start_link(exercise, language);
     let mut opened = open(&start)?;
     let solution = match exercise.kind {
         ExerciseKind::Quiz { until, interventions, expected, .. } => {
@@ -38,7 +48,7 @@ fn check_exercise(exercise: &Exercise) -> Result<(), String> {
             return match facts.warning() {
                 Some(warning) => Err(warning.to_owned()),
                 None if condition.holds(&facts) => Ok(()),
-                None => Err(format!("once it has gone on does not hold: {expected}")),
+                None => Err(format!("`check` is false after the run has continued: {expected}")),
             };
         }
         ExerciseKind::Task { solution, .. } => solution.to_owned(),

@@ -4,9 +4,9 @@ use super::read::ParsedLesson;
 use crate::{Condition, ConditionFacts, Link, open};
 use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::{OverlayKind, OverlaySession};
-use bivalent_wire::LessonSection;
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::words::Language;
+use bivalent_wire::{Focus, LessonSection};
 
 /// Returns one message for each problem in the two language versions of a lesson.
 pub fn check(english: &ParsedLesson, chinese: &ParsedLesson) -> Vec<String> {
@@ -31,6 +31,7 @@ struct SectionStructure<'a> {
     until: Option<u32>,
     does: Option<&'a str>,
     look: Option<u32>,
+    focus: &'a Focus,
     right: Vec<bool>,
     conditions: Vec<&'a str>,
     solution: &'a str,
@@ -47,6 +48,7 @@ fn structure(beat: &LessonSection) -> SectionStructure<'_> {
         until: beat.until,
         does: beat.does.as_deref(),
         look: beat.look,
+        focus: &beat.focus,
         right: options.map(|option| option.right).collect(),
         conditions: goals.map(|goal| goal.condition.as_str()).collect(),
         solution: beat.task.as_ref().map_or("", |task| &task.solution),
@@ -168,6 +170,7 @@ fn check_section(beat: &LessonSection, run: &str, shows: Option<&str>) -> Vec<St
         }
         Err(error) => note(Err(error)),
     }
+    note(check_focus(beat, run));
     for step in linked_steps(beat) {
         note(facts(run, Some(step), None).map(|_| ()));
     }
@@ -182,6 +185,23 @@ fn check_section(beat: &LessonSection, run: &str, shows: Option<&str>) -> Vec<St
         }));
     }
     problems
+}
+
+/// Checks that the run has the section's view, and has taken the steps in focus when it has played.
+fn check_focus(beat: &LessonSection, run: &str) -> Result<(), String> {
+    if beat.focus == Focus::default() {
+        return Ok(());
+    }
+    let mut session = open(run).map_err(|_| "only a run has `view` and `focus`".to_owned())?;
+    let view = session.view(Language::English);
+    if let Some(missing) = beat.focus.view.filter(|it| !it.has_tab(&view)) {
+        return Err(format!("the run has no view `{missing:?}`").to_lowercase());
+    }
+    let end = beat.until.unwrap_or(view.target);
+    match beat.focus.steps.iter().find(|step| **step > end) {
+        Some(step) => Err(format!("`focus` has step {step}, but the section ends at step {end}")),
+        None => Ok(()),
+    }
 }
 
 fn check_shows(shows: Option<&str>, facts: &ConditionFacts) -> Result<(), String> {

@@ -46,7 +46,8 @@
 //! * `## Title {#name}` starts a section. The lines right below it configure its run. `run` is the
 //!   link to open, at the link's own step (default: continue the previous section's run). `until`
 //!   is the step to which the run plays when the reader continues. `shows` is a condition that must
-//!   hold there, so that the text's claims about the run are checked.
+//!   hold there, so that the text's claims about the run are checked. `view` names the view
+//!   that opens, and `focus` the steps that are highlighted there (`focus: 2, 5-9`).
 //! * The link may open an overlay, which has no steps. Instead of `until` it takes `does`, the
 //!   interventions applied when the reader continues (`does: kill.30.4;lookups.2000`), and `look`
 //!   may name the node to select at the start. A history of operations takes neither, since it is

@@ -2,11 +2,15 @@
 
 use super::error::LessonError;
 use super::markdown::{inline_html, markdown_to_html};
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::{AnswerOption, Lesson, LessonSection, LessonTask, Prediction, TaskGoal};
 
 /// The maximum line width of a lesson file, in columns (a Chinese character takes two). Lines with
 /// a scenario URL are exempt.
 const MAX_COLUMNS: usize = 100;
+
+/// The last step that `focus` can name.
+const MAX_FOCUS_STEP: u32 = 10_000;
 
 /// A parsed lesson, with the data that only the build needs.
 #[derive(Clone, Debug, PartialEq)]
@@ -65,6 +69,25 @@ fn is_too_long(line: &str) -> bool {
 
 fn number(line: usize, text: &str) -> Result<u32, LessonError> {
     text.parse().map_err(|_| LessonError::at(line, format!("`{text}` is not a number")))
+}
+
+fn view(line: usize, name: &str) -> Result<ViewKind, LessonError> {
+    serde_json::from_value(name.into()).map_err(|error| LessonError::at(line, format!("{error}")))
+}
+
+/// Parses steps and ranges of steps, such as `2, 5-9`.
+fn steps(line: usize, text: &str) -> Result<Vec<u32>, LessonError> {
+    let mut steps = Vec::new();
+    for item in text.split(',').map(str::trim) {
+        let (first, last) = item.split_once('-').unwrap_or((item, item));
+        let (first, last) = (number(line, first.trim())?, number(line, last.trim())?);
+        if first > last || last > MAX_FOCUS_STEP {
+            let what = format!("`{item}` is not a range of steps up to {MAX_FOCUS_STEP}");
+            return Err(LessonError::at(line, what));
+        }
+        steps.extend(first..=last);
+    }
+    Ok(steps)
 }
 
 /// Parses a line of the form `name: value`.
@@ -127,7 +150,12 @@ fn beat(lines: &[Line<'_>]) -> Result<(LessonSection, Option<String>), LessonErr
             "does" => beat.does = Some(value.to_owned()),
             "look" => beat.look = Some(number(line, value)?),
             "shows" => shows = Some(value.to_owned()),
-            _ => return Err(LessonError::at(line, "expected run, until, does, look or shows")),
+            "view" => beat.focus.view = Some(view(line, value)?),
+            "focus" => beat.focus.steps = steps(line, value)?,
+            _ => {
+                let what = "expected run, until, does, look, shows, view or focus";
+                return Err(LessonError::at(line, what));
+            }
         }
     }
     let rest = &lines[1 + fields.len()..];

@@ -31,8 +31,7 @@ pub fn outcome(
     let events = recent_events(run, u32::MAX, language);
     let first = events.iter().find(|event| event.decided.is_some()).and_then(|event| event.process);
     let values: BTreeSet<u32> = view.processes.iter().filter_map(|it| it.decided).collect();
-    let decided =
-        values.first().filter(|_| values.len() == 1).map(|value| value_name(&view, *value));
+    let decided = values.first().filter(|_| values.len() == 1).map(|value| view.value_name(*value));
     Ok(RunOutcomeView {
         step: view.step,
         told: describe(&view, language),
@@ -41,16 +40,12 @@ pub fn outcome(
     })
 }
 
-fn value_name(view: &RunView, value: u32) -> String {
-    view.values.get(value as usize).cloned().unwrap_or_else(|| value.to_string())
-}
-
 fn describe(view: &RunView, language: Language) -> String {
     let values: BTreeSet<u32> = view.processes.iter().filter_map(|it| it.decided).collect();
     let decided = values.into_iter().map(|value| {
         let who = view.processes.iter().filter(|it| it.decided == Some(value)).map(|it| &it.name);
         let who = list(language, who);
-        let value = value_name(view, value);
+        let value = view.value_name(value);
         say!(language, "{who} decided {value}. ", "{who} 决定了 {value}。")
     });
     let properties = view.lanes.iter().map(|PropertyStatus { title, verdict_title, .. }| {

@@ -4,7 +4,7 @@
 //! `var()` and `color-mix()`. Rules with other selectors, such as `:hover`, never match.
 
 use super::super::film::SvgNode;
-use super::super::player::escape;
+use bivalent_draw::escape_markup as escape;
 
 /// The properties that become attributes, besides those that start with `stroke`, `fill` or `font`.
 const PROPERTIES: [&str; 4] = ["opacity", "paint-order", "text-anchor", "dominant-baseline"];

@@ -1,17 +1,23 @@
 //! Records a figure step by step, so that it can be shown without the engine.
 //!
 //! `record` replays the link, `pictures` draws each view, `still` renders one frame as a standalone
-//! SVG, and `page` writes the web page that plays all frames.
+//! SVG, and `page` writes the web page that plays all frames. `report` builds the HTML export of a
+//! run around that player.
 
 mod cascade;
 mod page;
 mod pictures;
 mod record;
+mod report;
 mod still;
+mod style;
+
+pub use report::render_report;
 
 use super::ExportError;
 use super::film::{StageDelta, SvgNode};
-use bivalent_wire::figure::{CaptionPause, FigureFiles, FigureView, LOOP_PAUSE_MS};
+use bivalent_wire::figure::{CaptionPause, FigureFiles, LOOP_PAUSE_MS};
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, FileContent, VerdictStatus};
 use serde::Serialize;
@@ -42,8 +48,8 @@ pub struct Film {
     /// The captions, each with the index of its first frame.
     captions: Vec<(usize, String)>,
     moments: Vec<Moment>,
-    /// The picture for each of [`WIDTHS`].
-    layouts: [Layout; 2],
+    /// The picture at each width, the widest first.
+    layouts: Vec<Layout>,
 }
 
 /// One frame of a figure.
@@ -82,7 +88,7 @@ struct Layout {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FilmError {
     #[error("the view `{}` is not available here: choose another view", .0.name())]
-    View(FigureView),
+    View(ViewKind),
     #[error("the figure starts at step {from} but ends at step {to}: choose an earlier first step")]
     Order { from: u32, to: u32 },
     #[error("a figure has at most {MAX_STEPS} steps, not {0}: choose a shorter range")]
@@ -123,6 +129,11 @@ impl Film {
         self.moments.len()
     }
 
+    /// Returns the indices of the frames at which a caption appears.
+    pub fn stops(&self) -> impl Iterator<Item = usize> {
+        self.captions.iter().map(|(start, _)| *start)
+    }
+
     /// Returns the width and height of every frame, in pixels.
     pub fn size(&self) -> (u32, u32) {
         (WIDTHS[0], still::height(self))
@@ -150,7 +161,7 @@ impl Film {
 
     /// Returns the self-contained web page that plays the figure.
     pub fn player_file(&self) -> ExportedFile {
-        self.file(ExportFormat::Html, page::render(self))
+        self.file(ExportFormat::Html, page::Page::of_figure(self).render(self))
     }
 
     /// Returns everything that the share dialog offers, with the frame at step `preview`.

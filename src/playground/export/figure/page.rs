@@ -1,16 +1,19 @@
-//! Writes the light player: a self-contained web page that plays a recorded figure.
+//! Writes a self-contained web page that plays a recorded figure.
 //!
 //! Its content security policy allows only its own script and style sheet, and no request.
 
-use super::super::player::{FILM_SCRIPT, SCENE_STYLES, colours, csp_hash, escape, language_tag};
+use super::style::{SCENE_STYLES, colours, language_tag};
 use super::{Film, Layout, Moment, still};
+use base64ct::{Base64, Encoding};
+use bivalent_draw::escape_markup as escape;
 use bivalent_wire::figure::{CaptionPause, LOOP_PAUSE_MS};
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ColourTheme, VerdictStatus, phrase};
 use serde::Serialize;
+use sha2::{Digest, Sha256};
 
-const SCRIPT: &str = include_str!("player.js");
-const STYLES: &str = include_str!("player.css");
+const SCRIPT: &str = concat!(include_str!("../film.js"), include_str!("player.js"));
+pub const STYLES: &str = include_str!("player.css");
 
 const LABELS: [Phrase; 7] = [
     phrase!("Play", "播放"),
@@ -41,11 +44,72 @@ struct PlayerData<'a> {
     layouts: &'a [Layout],
 }
 
-pub fn render(film: &Film) -> String {
+/// The parts of a page that surround the player.
+pub struct Page {
+    pub title: String,
+    /// Markup for the page's head, for the end of the player's header, and for after the player.
+    pub meta: String,
+    pub header: String,
+    pub after: String,
+    /// The whole style sheet.
+    pub sheet: String,
+    /// A script that runs after the player's.
+    pub script: &'static str,
+}
+
+impl Page {
+    /// Returns the page of an embedded figure, which has only the player.
+    pub fn of_figure(film: &Film) -> Self {
+        let dark = colours(ColourTheme::Dark).replace(":root", ":root.dark");
+        Self {
+            title: film.title.clone(),
+            meta: "<meta name=\"robots\" content=\"noindex\">".to_owned(),
+            header: String::new(),
+            after: String::new(),
+            sheet: format!("{}{dark}{SCENE_STYLES}{STYLES}", colours(ColourTheme::Light)),
+            script: "",
+        }
+    }
+
+    pub fn render(&self, film: &Film) -> String {
+        let Self { meta, header, after, sheet, .. } = self;
+        let script = format!("{SCRIPT}{}", self.script);
+        let (script_hash, sheet_hash) = (csp_hash(&script), csp_hash(sheet));
+        let [title, heading, bugs, description] =
+            [&self.title, &film.title, &film.bugs.join(" · "), &film.description]
+                .map(|it| escape(it));
+        let data = json_script("figure", &player_data(film));
+        format!(
+            "<!doctype html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n\
+             <meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; \
+             script-src '{script_hash}'; style-src '{sheet_hash}'; base-uri 'none'; form-action 'none'\">\n\
+             <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
+             {meta}\n<title>{title}</title>\n<style>{sheet}</style>\n</head>\n<body>\n\
+             <main aria-label=\"{heading}\"><header><h1>{heading}</h1><p>{bugs}</p>{header}</header>\
+             <noscript>{description}</noscript></main>\n\
+             {after}{data}<script>{script}</script>\n</body>\n</html>\n",
+            language_tag(film.language),
+        )
+    }
+}
+
+/// Returns a script element that holds `data` as JSON.
+pub fn json_script(id: &str, data: &impl Serialize) -> String {
+    // A script element ends at the first `</`, even inside a JSON string.
+    let json = serde_json::to_string(data).unwrap_or_default().replace('<', "\\u003c");
+    format!("<script type=\"application/json\" id=\"{id}\">{json}</script>\n")
+}
+
+/// Returns the hash by which a content security policy allows an inline script or stylesheet.
+fn csp_hash(text: &str) -> String {
+    format!("sha256-{}", Base64::encode_string(&Sha256::digest(text.as_bytes())))
+}
+
+fn player_data(film: &Film) -> PlayerData<'_> {
     use VerdictStatus::{Holds, Impossible, Pending, Unknown, Violated};
     let language = film.language;
     let pause = |text| (film.pause != CaptionPause::Wait).then(|| film.pause.duration(text));
-    let data = PlayerData {
+    PlayerData {
         labels: LABELS.map(|label| label.say(language)),
         verdicts: [Holds, Pending, Violated, Impossible, Unknown]
             .map(|status| (status, status.title().say(language), still::icon(status).1)),
@@ -57,26 +121,5 @@ pub fn render(film: &Film) -> String {
         captions: film.captions.iter().map(|(at, text)| (*at, &**text, pause(&**text))).collect(),
         moments: &film.moments,
         layouts: &film.layouts,
-    };
-    // A script element ends at the first `</`, even inside a JSON string.
-    let json = serde_json::to_string(&data).unwrap_or_default().replace('<', "\\u003c");
-    let dark = colours(ColourTheme::Dark).replace(":root", ":root.dark");
-    let sheet = format!("{}{dark}{SCENE_STYLES}{STYLES}", colours(ColourTheme::Light));
-    let script = format!("{FILM_SCRIPT}{SCRIPT}");
-    let (script_hash, sheet_hash) = (csp_hash(&script), csp_hash(&sheet));
-    let title = escape(&film.title);
-    let bugs = escape(&film.bugs.join(" · "));
-    let description = escape(&film.description);
-    format!(
-        "<!doctype html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n\
-         <meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; \
-         script-src '{script_hash}'; style-src '{sheet_hash}'; base-uri 'none'; form-action 'none'\">\n\
-         <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-         <meta name=\"robots\" content=\"noindex\">\n<title>{title}</title>\n<style>{sheet}</style>\n\
-         </head>\n<body>\n<main aria-label=\"{title}\"><header><h1>{title}</h1><p>{bugs}</p></header>\
-         <noscript>{description}</noscript></main>\n\
-         <script type=\"application/json\" id=\"figure\">{json}</script>\n<script>{script}</script>\n\
-         </body>\n</html>\n",
-        language_tag(language),
-    )
+    }
 }

@@ -3,25 +3,29 @@
 use super::super::film::{MOVING_LAYER, StageDelta, StageRecorder};
 use super::{Layout, WIDTHS};
 use crate::Session;
-use bivalent_draw::labels::value_name;
-use bivalent_draw::stage::{LogGrid, SvgElement, draw_log_grid, round_to_tenths};
+use bivalent_draw::stage::{GraphOptions, draw_graph};
+use bivalent_draw::stage::{
+    GridOptions, GridPicture, QuorumPicture, SvgElement, draw_grid, draw_log_grid, draw_quorums,
+    round_to_tenths,
+};
 use bivalent_draw::{
-    Camera, DiagramHighlights, DiagramInput, EventCache, LayoutCache, Point, ShapeRole, Timestamps,
-    draw_diagram, history_shapes, max_text_width, shapes_element,
+    Camera, DiagramHighlights, DiagramInput, EventCache, LayoutCache, PlanOptions, Point,
+    RunExtent, Shape, ShapeRole, ShapeTone, Timestamps, draw_diagram, history_shapes,
+    shapes_element,
 };
 use bivalent_history::lab::HistoryEditor;
-use bivalent_wire::figure::FigureView;
 use bivalent_wire::fragment::LinkFragment;
-use bivalent_wire::words::{Language, one_of};
-use bivalent_wire::{DiagramAxis, EventView, HistoryView, ProgramView, RunView, ValenceView, say};
+use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::words::Language;
+use bivalent_wire::{DiagramAxis, EventView, HistoryView, ProgramView, QuorumSystem, RunView};
+use std::collections::BTreeMap;
 
-/// The distance between two steps of a diagram that does not fit its figure, and the least
-/// distance in one that does.
-const STEP_SPACINGS: (f64, f64) = (24.0, 14.0);
-/// The space around the steps of a diagram.
-const DIAGRAM_PADDING: f64 = 48.0;
+/// The space that stays visible after the current event of a diagram that scrolls.
+const DIAGRAM_PADDING: f64 = 72.0;
 /// The height that the caption and the verdicts take from the picture on a phone.
 const PHONE_TEXT_HEIGHT: u32 = 44;
+/// The number of states that the search for valencies may visit for one frame.
+const GRAPH_STATES: u32 = 200_000;
 const CODE_LINES: u32 = 17;
 const CODE_LINE_HEIGHT: u32 = 19;
 
@@ -33,16 +37,16 @@ pub struct Canvas {
 }
 
 /// Returns the height of a run's picture.
-pub fn height(view: FigureView, run: &RunView) -> u32 {
+pub fn height(view: ViewKind, run: &RunView) -> u32 {
     let processes = run.processes.len() as u32;
     match view {
-        FigureView::Diagram => (52 + processes * if processes <= 4 { 60 } else { 46 }).min(640),
+        ViewKind::Phases => (84 + processes * 52).min(640),
+        ViewKind::Diagram => (52 + processes * if processes <= 4 { 60 } else { 46 }).min(640),
         // The canvas grows to the height of the grid.
-        FigureView::Logs => 0,
-        FigureView::Code => CODE_LINES * CODE_LINE_HEIGHT + 8,
-        FigureView::History => {
-            history_of(run, Language::English).as_ref().map_or(0, history_height)
-        }
+        ViewKind::Log | ViewKind::Grid | ViewKind::Quorums => 0,
+        ViewKind::Game => 480,
+        ViewKind::Program => CODE_LINES * CODE_LINE_HEIGHT + 8,
+        ViewKind::History => history_of(run, Language::English).as_ref().map_or(0, history_height),
         _ if run.overlay.is_some() => (400 + 6 * processes).min(600),
         _ => (270 + 20 * processes).min(560),
     }
@@ -71,50 +75,68 @@ fn history_of(run: &RunView, language: Language) -> Option<HistoryView> {
 /// Adds the current step of `session` to each canvas. `process` is where the step occurred.
 pub fn draw_step(
     canvases: &mut [Canvas],
-    view: FigureView,
+    view: ViewKind,
     session: &mut Session,
     network: &RunView,
     process: Option<u32>,
     language: Language,
 ) {
-    let valence = (view == FigureView::Game).then(|| session.foresee(false));
-    let whole = matches!(view, FigureView::Code | FigureView::History);
+    let graph = (view == ViewKind::Game).then(|| session.graph(GRAPH_STATES, language));
+    let whole = matches!(view, ViewKind::Program | ViewKind::History | ViewKind::Quorums);
     let whole = whole.then(|| session.view(language));
     let history = whole.as_ref().and_then(|run| history_of(run, language));
     let program = whole.as_ref().and_then(|run| run.program.as_ref());
     for canvas in canvases {
         let size = canvas.size();
         match view {
-            FigureView::Diagram => {}
-            FigureView::Logs => {
+            ViewKind::Diagram | ViewKind::Phases => {}
+            ViewKind::Log | ViewKind::Grid => {
                 let margin = if size.0 < 500.0 { 14.0 } else { 24.0 };
-                let grid = network
-                    .ledger
-                    .iter()
-                    .map(|log| draw_log_grid(log, size.0 - 2.0 * margin, language));
+                let width = size.0 - 2.0 * margin;
+                let options = GridOptions { width, values: &network.values, focus: &[], language };
+                let grid = match view {
+                    ViewKind::Log => {
+                        network.ledger.as_ref().map(|it| draw_log_grid(it, width, language))
+                    }
+                    _ => network.grid.as_ref().map(|grid| draw_grid(grid, options)),
+                };
                 let mut picture = group(None).translated_to((margin, 4.0));
-                for LogGrid { element, size } in grid {
+                if let Some(GridPicture { element, size }) = grid {
                     canvas.size.1 = canvas.size.1.max(size.1 as u32 + 12);
                     picture.children.push(element);
                 }
                 canvas.still(picture);
             }
-            FigureView::Code => canvas.still(group(program.map(|it| draw_code(it, size)))),
-            FigureView::History => {
+            ViewKind::Quorums => {
+                let width = (size.0 - 28.0).min(480.0);
+                let mut picture = group(None).translated_to(((size.0 - width) / 2.0, 8.0));
+                if let Some(system) = whole.as_ref().and_then(QuorumSystem::of) {
+                    let QuorumPicture { element, size } = draw_quorums(system, width, language);
+                    canvas.size.1 = size.1 as u32 + 16;
+                    picture.children.push(element);
+                }
+                canvas.still(picture);
+            }
+            ViewKind::Game => {
+                let options = GraphOptions {
+                    size: (size.0 - 16.0, size.1 - 8.0),
+                    values: &network.values,
+                    language,
+                    hides_valencies: false,
+                    shows_plan: false,
+                    is_interactive: false,
+                };
+                let picture =
+                    graph.iter().map(|graph| draw_graph(graph, options).fitted(options.size));
+                canvas.still(group(picture).translated_to((8.0, 4.0)));
+            }
+            ViewKind::Program => canvas.still(group(program.map(|it| draw_code(it, size)))),
+            ViewKind::History => {
                 let shapes = history.iter().map(|it| history_shapes(it, it, size));
                 canvas.still(group(shapes.map(|shapes| shapes_element(&shapes))));
             }
             _ => {
-                let mut delta = canvas.recorder.record(network.clone(), process);
-                if let Some(valence) = &valence {
-                    let text = describe_valence(valence, network, language);
-                    let label = label((size.0 * 0.5, size.1 + 12.0), text)
-                        .with_attribute("text-anchor", "middle")
-                        .with_attribute("font-size", 14)
-                        .with_attribute("font-weight", 600);
-                    let label = label.with_attribute("fill", "var(--highlight)");
-                    delta.parts.push(canvas.part(0, "valence", label));
-                }
+                let delta = canvas.recorder.record(network.clone(), process);
                 canvas.deltas.push(delta);
             }
         }
@@ -123,7 +145,7 @@ pub fn draw_step(
 
 impl Canvas {
     pub fn new(size: (u32, u32), language: Language) -> Self {
-        Self { recorder: StageRecorder::with_size(size, language), size, deltas: Vec::new() }
+        Self { recorder: StageRecorder::new(size, language), size, deltas: Vec::new() }
     }
 
     pub fn size(&self) -> Point {
@@ -137,66 +159,92 @@ impl Canvas {
     }
 
     /// Adds the frames from step `first` to the current step of `run`. The diagram is drawn once.
-    /// A cover hides its later steps, and it scrolls under the process names.
-    pub fn diagram(&mut self, run: &RunView, events: &[EventView], first: u32) {
+    /// Each frame adds the shapes of its step, and the diagram scrolls under the process names.
+    pub fn diagram(
+        &mut self,
+        run: &RunView,
+        events: &[EventView],
+        first: u32,
+        axis: DiagramAxis,
+        language: Language,
+    ) {
         let (width, height) = self.size();
-        let mut cache = EventCache::default();
-        cache.extend(events.to_vec());
-        let layout = LayoutCache::new(run, &cache);
-        let input = DiagramInput { view: run, events: &cache, cache: &layout, reordering: None };
+        let cache: EventCache = events.iter().cloned().collect();
         let rows = run.processes.len();
         let clocks = Timestamps::new(&cache, rows, run.clocks);
-        let widths = run.processes.iter().map(|process| max_text_width(&process.name, 13.0));
-        let names = widths.fold(0.0, f64::max) + 32.0;
-        let steps = f64::from(run.step - first).max(1.0);
-        let needed = clocks.required_step_spacing();
-        let spacing = match (width - names - DIAGRAM_PADDING) / steps {
-            fitting if fitting >= needed.max(STEP_SPACINGS.1) => fitting.min(80.0),
-            _ => needed.max(STEP_SPACINGS.0),
+        let mut camera = Camera::new(axis, (width, height), rows, RunExtent::default());
+        camera.margins.row_height_range.0 = 3.0;
+        camera.resize((width, height), rows);
+        camera.fit_names(&run.processes);
+        camera.margins.names += 12.0;
+        let options = PlanOptions {
+            axis,
+            width: camera.fitting_width() - 12.0,
+            row_height: camera.row_height,
+            focus: &[],
+            clocks: &clocks,
+            instance: None,
+            language,
         };
-        let size = ((names + steps * spacing + DIAGRAM_PADDING).max(width), height);
-        let mut camera =
-            Camera::new(DiagramAxis::Order, size, rows, input.extent(DiagramAxis::Order));
-        camera.margins.names = names;
-        camera.margins.row_height_range = (3.0, 64.0);
-        camera.resize(size, rows);
-        (camera.scale, camera.left) = (spacing, f64::from(first) * spacing);
+        let mut layout = LayoutCache::new(run, &cache);
+        layout.planned_steps = events.first().map_or(0, |event| event.step)..=run.step;
+        let layout = layout.planned(run, &cache, options);
+        camera.size.0 += (layout.plan.length - options.width).max(0.0);
+        let input = DiagramInput { view: run, events: &cache, cache: &layout, reordering: None };
         let highlights = DiagramHighlights {
             clocks: Some(&clocks),
             hide_timestamps: run.clocks.hidden,
+            is_recorded: true,
             ..DiagramHighlights::default()
         };
         let shapes = draw_diagram(input, &camera, &highlights);
         let margin = shapes.iter().rposition(|shape| shape.role == ShapeRole::Margin);
         let (body, margin) = shapes.split_at(margin.unwrap_or(shapes.len()));
-        let cover = rectangle((0.0, 0.0), (width, height), "var(--paper)");
-        let mut parts = vec![
-            self.part(MOVING_LAYER, "body", shapes_element(body)),
-            self.part(MOVING_LAYER, "cover", cover.with_attribute("opacity", 0.85)),
-            self.part(MOVING_LAYER, "names", shapes_element(margin)),
-        ];
-        // The positions of the body, the cover and the names, in tenths of a pixel.
-        let offsets = |step: u32| {
-            let edge = camera.axis_to_x(f64::from(step)) + (spacing * 0.6).min(20.0);
-            let edge = if step < run.step { edge } else { size.0 };
-            let scroll = (edge + DIAGRAM_PADDING).min(size.0).max(width) - width;
-            [-scroll, edge - scroll, 0.0].map(|x| (x * 10.0).round() as i64)
+        let mut by_step: BTreeMap<u32, Vec<Shape>> = BTreeMap::new();
+        for shape in body {
+            let step =
+                if let ShapeTone::OfStep(step) = shape.tone { step.max(first) } else { first };
+            by_step
+                .entry(step)
+                .or_default()
+                .push(Shape { tone: ShapeTone::Plain, ..shape.clone() });
+        }
+        let mut edges = vec![0.0];
+        for step in 0..=run.step - first {
+            let reached = edges[step as usize];
+            edges.push(camera.axis_to_x(layout.plan.position(first + step)).max(reached));
+        }
+        // The position of the body, in tenths of a pixel.
+        let offset = |step: u32| {
+            let edge = edges.get((step - first + 1) as usize).filter(|_| step < run.step);
+            let right = edge.map_or(camera.size.0, |edge| edge + DIAGRAM_PADDING);
+            ((width - right.clamp(width, camera.size.0)) * 10.0).round() as i64
         };
+        let mut drawn = Vec::new();
         for step in first..=run.step {
-            let ways = offsets(step).into_iter().zip(offsets(step + 1));
-            let moves = ["body", "cover", "names"].into_iter().zip(ways);
-            let moves = moves.map(|(name, (from, to))| (name.to_owned(), [from, 0, to, 0]));
-            self.deltas
-                .push(StageDelta { parts: std::mem::take(&mut parts), moves: moves.collect() });
+            let mut parts = Vec::new();
+            if let Some(shapes) = by_step.get(&step) {
+                drawn.push(self.recorder.intern(shapes_element(shapes)));
+                parts.push((
+                    MOVING_LAYER,
+                    "body".to_owned(),
+                    Some(self.recorder.intern_group(drawn.clone())),
+                ));
+            }
+            if step == first {
+                parts.push(self.part(MOVING_LAYER, "names", shapes_element(margin)));
+            }
+            let moves = vec![
+                ("body".to_owned(), [offset(step), 0, offset(step + 1), 0]),
+                ("names".to_owned(), [0; 4]),
+            ];
+            self.deltas.push(StageDelta { parts, moves });
         }
     }
 
-    pub(super) fn finish(self, view: FigureView) -> Layout {
-        let is_stage = matches!(view, FigureView::Stage | FigureView::Game);
-        let class = if is_stage { "stage-drawing" } else { "" };
-        // The game has a line of text below the stage.
-        let size = (self.size.0, self.size.1 + if view == FigureView::Game { 22 } else { 0 });
-        Layout { size, class, nodes: self.recorder.into_nodes(), deltas: self.deltas }
+    pub(super) fn finish(self, view: ViewKind) -> Layout {
+        let class = if view == ViewKind::Network { "stage-drawing" } else { "" };
+        Layout { size: self.size, class, nodes: self.recorder.into_nodes(), deltas: self.deltas }
     }
 
     fn part(
@@ -206,23 +254,6 @@ impl Canvas {
         element: SvgElement,
     ) -> (usize, String, Option<usize>) {
         (layer, name.to_owned(), Some(self.recorder.intern(element)))
-    }
-}
-
-/// Says which values can still be decided, depending on which process is slow.
-fn describe_valence(valence: &ValenceView, run: &RunView, language: Language) -> String {
-    let mut values: Vec<String> = Vec::new();
-    for value in valence.futures.iter().filter_map(|future| future.value) {
-        let name = value_name(&run.values, value);
-        if !values.contains(&name) {
-            values.insert(values.iter().take_while(|other| **other < name).count(), name);
-        }
-    }
-    let (count, values) = (values.len(), one_of(language, values));
-    match count {
-        0 => String::new(),
-        1 => say!(language, "The run is heading for {values}", "运行正趋向于决定 {values}"),
-        _ => say!(language, "Bivalent: {values} can still be decided", "双价：仍可能决定 {values}"),
     }
 }
 

@@ -1,7 +1,8 @@
 // @ts-check
 // Plays the figure that is recorded in this page. Inside <bivalent-run>, it exchanges messages with
 // the element. Nothing is fetched, and no text becomes markup.
-(() => {
+// oxlint-disable-next-line no-unused-vars
+const player = (() => {
   /**
    * @typedef {{ time: number, duration: number, text: string, verdicts: [string, string][] }} Moment
    * @type {{
@@ -65,6 +66,8 @@
   let request = 0;
   /** @type {ReturnType<typeof createStage>} */
   let stage;
+  /** The settings of a page that extends the player. Playback ends at the frames in `halts`. */
+  const options = { speed: 1, halts: new Set(), onFrame: () => {} };
 
   /** @type {(event: string, detail?: unknown) => void} */
   const tell = (event, detail) => {
@@ -77,7 +80,7 @@
   }
 
   function layOut() {
-    stage = createStage(figure.layouts[narrow.matches ? 1 : 0]);
+    stage = createStage(figure.layouts[narrow.matches ? figure.layouts.length - 1 : 0]);
     picture.replaceChildren(stage.element);
     show();
   }
@@ -97,6 +100,7 @@
     for (const [key, line] of verdictLines) line.classList.toggle("shown", key === String(moments[frame].verdicts));
     if (caption.scrollHeight > caption.clientHeight) caption.tabIndex = 0;
     tell("step", position());
+    options.onFrame();
   }
 
   /** @param {boolean} playing */
@@ -129,6 +133,7 @@
   function arrive(frame) {
     const pause = captions.find(([start]) => start === frame)?.[2];
     [at, hold] = [frame, pause ?? 0];
+    if (options.halts.has(frame)) return false;
     if (frame < last) return pause !== null || frame === 0;
     hold = Math.max(hold, figure.loopPause ?? 0);
     return figure.loopPause !== null && pause !== null;
@@ -144,7 +149,7 @@
   }
 
   function tick() {
-    let left = Math.min(performance.now() - previousTime, 100);
+    let left = Math.min(performance.now() - previousTime, 100) * options.speed;
     let continues = true;
     while (left > 0 && continues) {
       const frame = Math.floor(at);
@@ -210,4 +215,5 @@
   layOut();
   setPlaying(false);
   tell("ready", { isRun: figure.isRun, step: first + shownFrame });
+  return { options, position, seek, first, playButton, timeline };
 })();

@@ -5,13 +5,16 @@ use super::pictures::{self, Canvas};
 use super::{Film, FilmError, Layout, MAX_STEPS, Moment, WIDTHS};
 use crate::{Document, Session, recent_events};
 use bivalent_draw::{history_shapes, ring_shapes, shapes_element};
+use bivalent_engine::check::PropertyVerdict;
 use bivalent_overlay::open::OverlaySession;
-use bivalent_wire::figure::{Figure, FigureView};
+use bivalent_wire::figure::Figure;
 use bivalent_wire::node_names::NodeNames;
 use bivalent_wire::overlay::{OverlayView, RouteView};
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, clip, concat_spaced};
 use bivalent_wire::{
-    HistoryView, NextStep, PropertyStatus, SeededBug, StepNote, VerdictStatus, say,
+    DiagramAxis, HistoryView, NextStep, PropertyStatus, RunView, SeededBug, StepNote,
+    VerdictStatus, say,
 };
 use sha2::{Digest, Sha256};
 
@@ -31,11 +34,11 @@ struct Recording {
     subject: String,
     title: String,
     bugs: Vec<SeededBug>,
-    view: FigureView,
+    view: ViewKind,
     first: u32,
     captions: Vec<StepNote>,
     moments: Vec<Moment>,
-    layouts: [Layout; 2],
+    layouts: Vec<Layout>,
 }
 
 pub fn record(link: &str, language: Language) -> Result<Film, ExportError> {
@@ -52,6 +55,30 @@ pub fn record(link: &str, language: Language) -> Result<Film, ExportError> {
         Document::Overlay(overlay) => record_overlay(overlay, &figure, language)?,
         Document::Lab(editor) => record_history(&editor.view(language), &figure, language)?,
     };
+    let name = format!("{}-{:02x}{:02x}{:02x}", recording.subject, digest[0], digest[1], digest[2]);
+    Ok(Film { name, is_run, ..film(recording, &figure, language) })
+}
+
+/// The verdict on each property, with the property's name.
+type Verdicts = [(&'static str, PropertyVerdict)];
+
+/// Records the network from step `first` to the current step, on one canvas that grows with the
+/// number of processes. `on_step` receives the verdicts of each step.
+pub fn record_stage(
+    session: &mut Session,
+    first: u32,
+    language: Language,
+    on_step: &mut dyn FnMut(&Verdicts),
+) -> Film {
+    let whole = session.view(language);
+    let processes = whole.processes.len() as u32;
+    let canvas = Canvas::new((350 + 22 * processes, 380 + 16 * processes), language);
+    let figure = Figure { poster: Some(first), ..Figure::default() };
+    let replay = Replay { figure: &figure, view: ViewKind::Network, first, language };
+    film(replay.record(session, whole, vec![canvas], on_step), &figure, language)
+}
+
+fn film(recording: Recording, figure: &Figure, language: Language) -> Film {
     let Recording { subject, title, bugs, view, first, captions, moments, layouts } = recording;
     let last = moments.len() - 1;
     let index = |step: u32| step.checked_sub(first).map(|index| index as usize);
@@ -59,7 +86,7 @@ pub fn record(link: &str, language: Language) -> Result<Film, ExportError> {
         Some((index(note.step).filter(|index| *index <= last)?, single_line(&note.text)))
     };
     let mut film = Film {
-        name: format!("{subject}-{:02x}{:02x}{:02x}", digest[0], digest[1], digest[2]),
+        name: subject,
         title: single_line(&title),
         description: String::new(),
         looping: figure.looping,
@@ -67,18 +94,18 @@ pub fn record(link: &str, language: Language) -> Result<Film, ExportError> {
         language,
         bugs: bugs.into_iter().map(|bug| bug.title).collect(),
         first,
-        is_run,
+        is_run: true,
         pause: figure.pause,
         captions: captions.iter().filter_map(caption).collect(),
         moments,
         layouts,
     };
     film.description = describe(&film, view);
-    Ok(film)
+    film
 }
 
 /// Describes the poster in sentences.
-fn describe(film: &Film, view: FigureView) -> String {
+fn describe(film: &Film, view: ViewKind) -> String {
     let language = film.language;
     let title = film.title.trim_end_matches(['.', '。']);
     let view = view.title().say(language);
@@ -144,60 +171,86 @@ fn record_run(
 ) -> Result<Recording, FilmError> {
     let end = figure.to.unwrap_or_else(|| default_end(session, figure, language));
     session.seek(end);
-    let (first, last) = range(figure, session.at())?;
+    let (first, _) = range(figure, session.at())?;
     let mut whole = session.view(language);
     check_properties(figure, &whole.lanes)?;
-    let view = figure.view.unwrap_or_else(|| FigureView::default_for(&whole));
+    let view = figure.view.unwrap_or_else(|| ViewKind::default_for(&whole));
     if !view.is_available(&whole) {
         return Err(FilmError::View(view));
     }
     let height = pictures::height(view, &whole);
     let mut canvases = pictures::canvases(height, language);
-    if view == FigureView::Diagram {
+    if let ViewKind::Diagram | ViewKind::Phases = view {
+        let axis = if view == ViewKind::Phases { DiagramAxis::Phase } else { DiagramAxis::Causal };
         // Earlier events are the tails of arrows that end in the figure.
         let events = recent_events(session, 2 * MAX_STEPS, language);
         whole.steps = whole.step;
-        canvases.iter_mut().for_each(|canvas| canvas.diagram(&whole, &events, first));
+        canvases
+            .iter_mut()
+            .for_each(|canvas| canvas.diagram(&whole, &events, first, axis, language));
     }
-    let mut moments = Vec::new();
-    session.seek(first);
-    for step in first..=last {
-        session.step(u32::from(step > first));
-        let network = session.network_view(language);
-        let event = session.events(step, step + 1, language).events.pop().unwrap_or_default();
-        moments.push(Moment {
-            time: network.now,
-            duration: network.coming.as_ref().map_or(0, NextStep::duration),
-            text: single_line(&event.text),
-            verdicts: figure.summarize(&verdicts(session, &whole.lanes, language), language),
-        });
-        pictures::draw_step(&mut canvases, view, session, &network, event.process, language);
-    }
-    Ok(Recording {
-        captions: Figure::captions_of(&whole),
-        subject: whole.protocol,
-        title: whole.title,
-        bugs: whole.broken_rules,
-        view,
-        first,
-        moments,
-        layouts: canvases.map(|canvas| canvas.finish(view)),
-    })
+    let replay = Replay { figure, view, first, language };
+    Ok(replay.record(session, whole, canvases.into(), &mut |_| {}))
 }
 
-/// Returns the verdicts at the current step on the properties of `known`.
-fn verdicts(
-    session: &Session,
+/// The steps of a run to record, and how to show them.
+struct Replay<'a> {
+    figure: &'a Figure,
+    view: ViewKind,
+    first: u32,
+    language: Language,
+}
+
+impl Replay<'_> {
+    /// Records every step up to that of `whole`.
+    fn record(
+        self,
+        session: &mut Session,
+        whole: RunView,
+        mut canvases: Vec<Canvas>,
+        on_step: &mut dyn FnMut(&Verdicts),
+    ) -> Recording {
+        let Self { figure, view, first, language } = self;
+        let mut moments = Vec::new();
+        session.seek(first);
+        for step in first..=whole.step {
+            session.step(u32::from(step > first));
+            let network = session.network_view(language);
+            let event = session.events(step, step + 1, language).events.pop().unwrap_or_default();
+            let verdicts = session.verdicts(language);
+            on_step(&verdicts);
+            moments.push(Moment {
+                time: network.now,
+                duration: network.coming.as_ref().map_or(0, NextStep::duration),
+                text: single_line(&event.text),
+                verdicts: figure.summarize(&titled(&verdicts, &whole.lanes, language), language),
+            });
+            pictures::draw_step(&mut canvases, view, session, &network, event.process, language);
+        }
+        Recording {
+            captions: Figure::captions_of(&whole),
+            subject: whole.protocol,
+            title: whole.title,
+            bugs: whole.broken_rules,
+            view,
+            first,
+            moments,
+            layouts: canvases.into_iter().map(|canvas| canvas.finish(view)).collect(),
+        }
+    }
+}
+
+/// Returns the verdicts on the properties of `known`, with their titles.
+fn titled(
+    verdicts: &Verdicts,
     known: &[PropertyStatus],
     language: Language,
 ) -> Vec<PropertyStatus> {
-    let mut properties = Vec::new();
-    for (name, verdict) in session.verdicts(language) {
-        let known = known.iter().find(|property| property.name == name);
-        properties
-            .extend(known.map(|known| property(name, &known.title, verdict.status, language)));
-    }
-    properties
+    let titled = |(name, verdict): &(&str, PropertyVerdict)| {
+        let known = known.iter().find(|property| property.name == *name)?;
+        Some(property(name, &known.title, verdict.status, language))
+    };
+    verdicts.iter().filter_map(titled).collect()
 }
 
 fn property(name: &str, title: &str, verdict: VerdictStatus, language: Language) -> PropertyStatus {
@@ -217,7 +270,7 @@ fn record_history(
     figure: &Figure,
     language: Language,
 ) -> Result<Recording, FilmError> {
-    if let Some(view) = figure.view.filter(|view| *view != FigureView::History) {
+    if let Some(view) = figure.view.filter(|view| *view != ViewKind::History) {
         return Err(FilmError::View(view));
     }
     let all = whole.lanes.iter().chain(&whole.weaker);
@@ -257,11 +310,11 @@ fn record_history(
         subject: "history".to_owned(),
         title: whole.title.clone(),
         bugs: Vec::new(),
-        view: FigureView::History,
+        view: ViewKind::History,
         first,
         captions: figure.captions.clone(),
         moments,
-        layouts: canvases.map(|canvas| canvas.finish(FigureView::History)),
+        layouts: canvases.map(|canvas| canvas.finish(ViewKind::History)).into(),
     })
 }
 
@@ -270,7 +323,7 @@ fn record_overlay(
     figure: &Figure,
     language: Language,
 ) -> Result<Recording, ExportError> {
-    if let Some(view) = figure.view.filter(|view| *view != FigureView::Route) {
+    if let Some(view) = figure.view.filter(|view| *view != ViewKind::Route) {
         return Err(FilmError::View(view).into());
     }
     if overlay.link().nodes() > MAX_NODES {
@@ -304,11 +357,11 @@ fn record_overlay(
         subject: whole.name,
         title: whole.title,
         bugs: whole.broken_rules,
-        view: FigureView::Route,
+        view: ViewKind::Route,
         first,
         captions: figure.captions.clone(),
         moments,
-        layouts: canvases.map(|canvas| canvas.finish(FigureView::Route)),
+        layouts: canvases.map(|canvas| canvas.finish(ViewKind::Route)).into(),
     })
 }
 

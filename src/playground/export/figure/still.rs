@@ -1,11 +1,11 @@
 //! Renders one frame of a figure as a standalone SVG that needs no CSS.
 
 use super::super::film::MOVING_LAYER;
-use super::super::player::{SCENE_STYLES, colours, escape, language_tag};
 use super::cascade::Cascade;
+use super::style::{SCENE_STYLES, colours, language_tag};
 use super::{Film, Layout, WIDTHS};
 use bivalent_draw::stage::round_to_tenths;
-use bivalent_draw::{max_text_width, wrap_text};
+use bivalent_draw::{escape_markup as escape, max_text_width, wrap_text};
 use bivalent_wire::{ColourTheme, Stop, VerdictStatus};
 
 const WIDTH: f64 = WIDTHS[0] as f64;

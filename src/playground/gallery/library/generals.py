@@ -18,15 +18,18 @@ def on_start():
     else:
         set_timer("first_round", 200)
 
-def on_order(sender, value):
-    heard[0] = 1 if value == 1 else 0
+def on_order(sender, value):  # only p0's first order counts | 只认 p0 的第一条命令
+    if sender == 0 and 0 not in heard:
+        heard[0] = 1 if value == 1 else 0
 
 def on_first_round():  # a missing order means retreat | 没有收到命令就按撤退处理
-    send([p for p in others if p != 0], "relay", heard.get(0, 0))
+    heard[0] = heard.get(0, 0)
+    send([p for p in others if p != 0], "relay", heard[0])
     set_timer("second_round", 200)
 
 def on_relay(sender, value):
-    heard[sender] = 1 if value == 1 else 0
+    if sender != 0:
+        heard[sender] = 1 if value == 1 else 0
 
 def on_second_round():  # attack needs a majority | 过半数才进攻
     votes = [heard.get(p, 0) for p in others]

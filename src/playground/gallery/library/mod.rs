@@ -15,8 +15,8 @@ pub struct ExampleProgram {
     pub name: &'static str,
     pub title: Phrase,
     pub about: Phrase,
-    /// Other names for addresses and the search, separated by `|`.
-    aliases: &'static str,
+    /// Other names for addresses and the search.
+    aliases: &'static [&'static str],
     text: &'static str,
     /// The bug, as a part of the program and its replacement.
     bug: (&'static str, &'static str),
@@ -34,119 +34,8 @@ const FIND_THE_BUG: Phrase = phrase!(
 /// The number of steps of an example's ordinary run that the scenario list reports on.
 const STEPS: u32 = 60;
 
-pub const EXAMPLE_PROGRAMS: [ExampleProgram; 9] = [
-    ExampleProgram {
-        name: "bully",
-        title: phrase!("Bully election", "霸道选举算法"),
-        about: phrase!(
-            "The highest process that is up becomes the leader. It relies on timeouts.",
-            "编号最大的存活进程成为领导者。它依赖超时。"
-        ),
-        aliases: "bully algorithm|garcia-molina|欺负算法|霸道算法",
-        text: include_str!("bully.py"),
-        bug: (
-            "    cancel_timer(\"no_answer\")\n    set_timer(\"silence\", 500)\n\ndef on_no_answer",
-            "    cancel_timer(\"no_answer\")\n\ndef on_no_answer",
-        ),
-        lesson: "own",
-    },
-    ExampleProgram {
-        name: "ricart-agrawala",
-        title: phrase!("Ricart-Agrawala", "Ricart-Agrawala 互斥算法"),
-        about: phrase!(
-            "Mutual exclusion with one request and one reply for each other process.",
-            "与其他每个进程交换一次请求和回复，实现互斥。"
-        ),
-        aliases: "ricart",
-        text: include_str!("ricart_agrawala.py"),
-        bug: ("    clock = max(clock, timestamp)\n", ""),
-        lesson: "mutex",
-    },
-    ExampleProgram {
-        name: "alternating-bit",
-        title: phrase!("Alternating bit", "交替位协议"),
-        about: phrase!(
-            "Reliable transfer over a FIFO link that loses and duplicates messages.",
-            "在会丢失和重复消息的 FIFO 链路上可靠地传输数据。"
-        ),
-        aliases: "abp|alternating bit protocol|stop-and-wait|停等协议|比特交替协议",
-        text: include_str!("alternating_bit.py"),
-        bug: ("if bit == acknowledged % 2:", "if acknowledged < len(WORD):"),
-        lesson: "own",
-    },
-    ExampleProgram {
-        name: "reliable-broadcast",
-        title: phrase!("Eager reliable broadcast", "积极可靠广播"),
-        about: phrase!(
-            "Every process relays a message, so a sender may crash in the middle of a broadcast.",
-            "每个进程都转发消息，所以发送者可以在广播途中崩溃。"
-        ),
-        aliases: "可靠广播",
-        text: include_str!("reliable_broadcast.py"),
-        bug: ("    send(others,", "    if sender == origin:\n        send(others,"),
-        lesson: "own",
-    },
-    ExampleProgram {
-        name: "bracha",
-        title: phrase!("Bracha's broadcast", "Bracha 广播"),
-        about: phrase!(
-            "Reliable broadcast although fewer than a third of the processes are Byzantine.",
-            "拜占庭进程少于三分之一时的可靠广播。"
-        ),
-        aliases: "byzantine reliable broadcast|double echo|拜占庭可靠广播",
-        text: include_str!("bracha.py"),
-        bug: ("if 2 * support(echoes, value) > n + f:", "if support(echoes, value) > f:"),
-        lesson: "liars",
-    },
-    ExampleProgram {
-        name: "three-phase-commit",
-        title: phrase!("Three-phase commit", "三阶段提交"),
-        about: phrase!(
-            "Atomic commit that does not block when the coordinator crashes, if timeouts are accurate.",
-            "只要超时准确，协调者崩溃时也不会阻塞的原子提交。"
-        ),
-        aliases: "3pc|skeen|non-blocking commit|非阻塞提交",
-        text: include_str!("three_phase_commit.py"),
-        bug: ("not in states:\n        precommit()", "not in states:\n        announce(1)"),
-        lesson: "adversary",
-    },
-    ExampleProgram {
-        name: "flooding",
-        title: phrase!("Flooding consensus", "泛洪共识"),
-        about: phrase!(
-            "Consensus in f + 1 synchronous rounds, although f processes crash.",
-            "在 f + 1 个同步轮次内达成共识，可容忍 f 个进程崩溃。"
-        ),
-        aliases: "floodset|synchronous consensus|同步共识|洪泛",
-        text: include_str!("flooding.py"),
-        bug: ("\"values\", known)", "\"values\", {proposed})"),
-        lesson: "consensus",
-    },
-    ExampleProgram {
-        name: "generals",
-        title: phrase!("Byzantine generals", "拜占庭将军问题"),
-        about: phrase!(
-            "Oral messages tolerate one Byzantine general among four, but not among three.",
-            "口头消息算法能容忍四位将军中有一个拜占庭节点，三位将军则不行。"
-        ),
-        aliases: "oral messages|om|byzantine agreement|拜占庭将军|口头消息",
-        text: include_str!("generals.py"),
-        bug: ("heard.get(p, 0) for p in others]", "heard.get(p, 0) for p in others if p != 0]"),
-        lesson: "liars",
-    },
-    ExampleProgram {
-        name: "self-stabilizing-ring",
-        title: phrase!("Dijkstra's self-stabilizing ring", "Dijkstra 自稳定环"),
-        about: phrase!(
-            "Corrupt any process's state, and the ring returns to a single privilege.",
-            "任意破坏进程的状态，环都会恢复到只有一个特权。"
-        ),
-        aliases: "dijkstra|self-stabilization|self-stabilisation|token ring|自稳定|令牌环",
-        text: include_str!("self_stabilizing_ring.py"),
-        bug: ("K = n\n", "K = 2\n"),
-        lesson: "faults",
-    },
-];
+/// The entries of `programs.toml`.
+pub const EXAMPLE_PROGRAMS: &[ExampleProgram] = include!(concat!(env!("OUT_DIR"), "/programs.rs"));
 
 impl ExampleProgram {
     /// Returns the source with its comments in `language`. The first is the title of its runs.
@@ -176,7 +65,7 @@ impl ExampleProgram {
 
     /// Returns the example's entry in the index of algorithms.
     pub(super) fn algorithm(&self, language: Language) -> Algorithm {
-        let aliases = self.aliases.split('|').chain([self.name, self.title.en]);
+        let aliases = self.aliases.iter().copied().chain([self.name, self.title.en]);
         Algorithm {
             name: self.name.to_owned(),
             title: self.title.say(language).to_owned(),
@@ -189,7 +78,7 @@ impl ExampleProgram {
     }
 
     pub(super) fn aliases(&self) -> impl Iterator<Item = &'static str> {
-        self.aliases.split('|')
+        self.aliases.iter().copied()
     }
 
     fn view(&self, language: Language) -> ScenarioView {

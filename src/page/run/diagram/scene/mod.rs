@@ -12,8 +12,9 @@ use crate::session::SessionHandle;
 use crate::state::event_log::EventConsumer;
 use crate::state::{IdentityRc, Selection, SelectionAction, current_branch_id};
 use bivalent_draw::{
-    Camera, CausalCone, Cut, CutReordering, DiagramHighlights, DiagramInput, DragPreview,
-    EventCache, LayoutCache, MovableDelivery, Point, RunExtent, Timestamps, draw_diagram,
+    Camera, CausalCone, Cut, CutReordering, DiagramHighlights, DiagramInput, DiagramLayout,
+    DiagramPlan, DragPreview, EventCache, LayoutCache, MovableDelivery, Point, RunExtent,
+    Timestamps, draw_diagram,
 };
 use bivalent_wire::words::Language;
 use bivalent_wire::{ColourTheme, DiagramAxis, RunView};
@@ -34,6 +35,8 @@ pub struct DiagramData {
     pub shade: ColourTheme,
     pub size: Point,
     pub axis: DiagramAxis,
+    /// The steps in focus.
+    pub focus: Vec<u32>,
     pub view: IdentityRc<RunView>,
     pub log: IdentityRc<EventCache>,
     pub index: Rc<LayoutCache>,
@@ -255,6 +258,8 @@ impl CanvasState {
         if data.size.0 < 1.0 || data.size.1 < 1.0 {
             return;
         }
+        // A plan has its own margins and scale.
+        self.camera.take_if(|it| it.axis != axis && !(it.axis.shows_all() && axis.shows_all()));
         let is_new = self.camera.is_none();
         let camera = self.camera.get_or_insert_with(|| Camera::new(axis, data.size, rows, extent));
         if (camera.size, camera.rows) != (data.size, rows) {
@@ -279,7 +284,7 @@ impl CanvasState {
         }
         let clocks = data.view.clocks;
         let is_other = before.as_ref().is_none_or(|before| before.view.clocks != clocks);
-        if (is_new || is_other || is_other_run) && !clocks.hidden {
+        if (is_new || is_other || is_other_run) && !clocks.hidden && axis.shows_all() {
             camera.ensure_spacing(
                 data.clocks.required_step_spacing(),
                 run.current_position(axis),
@@ -296,7 +301,11 @@ impl CanvasState {
         let moved = is_new || is_other_run || before.as_ref().map(place) != Some(place(data));
         let is_held = matches!(self.gesture, PointerMode::Pan(_) | PointerMode::Pinch(..));
         // After fitting, everything is already in view.
-        if moved && !is_held && !(is_new && data.view.by_hand) {
+        let length = |data: &DiagramData| data.index.plan.length;
+        let is_replanned = !axis.shows_all() && before.as_ref().map(length) != Some(length(data));
+        if is_replanned && length(data) * camera.scale <= camera.fitting_width() {
+            camera.left = 0.0;
+        } else if (moved || is_replanned) && !is_held && !(is_new && data.view.by_hand) {
             camera.scroll_to_position(run.current_position(axis), extent);
         }
         if before
@@ -313,6 +322,8 @@ impl CanvasState {
             // Hide the causal cone while an arrow is dragged.
             cone: data.cone.as_ref().as_ref().filter(|_| self.ghost.is_none()),
             witness_steps: &data.witness,
+            focus: &data.focus,
+            is_recorded: false,
             selected: data.selected_message.as_deref(),
             drag_preview: self.ghost.as_ref(),
             clocks: Some(&data.clocks),
@@ -330,6 +341,9 @@ impl CanvasState {
     /// Returns the range of visible steps, with a margin on both sides.
     fn visible_steps(&self) -> (u32, u32) {
         let (Some(run), Some(camera)) = (self.run(), &self.camera) else { return (0, 0) };
+        if !camera.axis.shows_all() {
+            return DiagramPlan::window(run.view.step, run.view.steps).into_inner();
+        }
         let extent = run.extent(camera.axis);
         let (from, to) = camera.visible_axis_range();
         // Steps are unevenly spaced on the other axes, so this is an estimate. It only decides what
@@ -343,7 +357,11 @@ impl CanvasState {
         let (Some(data), Some(camera)) = (&self.data, &self.camera) else { return };
         let (first, last) = self.visible_steps();
         let lit: Vec<String> = data.witness.iter().map(ToString::to_string).collect();
+        let nodes = DiagramLayout::new(data.run(), camera).visible_nodes();
+        let nodes: Vec<String> =
+            nodes.map(|(it, (x, y))| format!("{}:{x:.0}:{y:.0}", it.step)).collect();
         let facts = [
+            ("data-nodes", nodes.join(" ")),
             ("data-lit", lit.join(" ")),
             ("data-steps", format!("{first}-{last}")),
             ("data-origin", format!("{:.2}", camera.axis_to_x(0.0))),

@@ -2,6 +2,7 @@
 
 use super::{CanvasState, DiagramCanvas};
 use crate::platform::browser;
+use crate::run::menu::floating::open_menu_at;
 use crate::state::{Selection, SelectionAction};
 use crate::texts;
 use bivalent_draw::{
@@ -50,6 +51,23 @@ impl DiagramCanvas {
     pub fn on_pointer(&self, handler: fn(&Self, &PointerEvent)) -> Callback<PointerEvent> {
         let scene = self.clone();
         Callback::from(move |event: PointerEvent| handler(&scene, &event))
+    }
+
+    /// True if the pressed pointer drags a part of the diagram, or is about to.
+    pub fn is_dragging_part(&self) -> bool {
+        let state = self.0.borrow();
+        match &state.gesture {
+            PointerMode::None | PointerMode::Pan(_) | PointerMode::Scrub => false,
+            PointerMode::Press { start, hit, is_touch } => {
+                let draws = state.can_draw_messages() && state.line_at(*start, *is_touch).is_some();
+                let arrow = hit.as_ref().and_then(|hit| state.dragged_delivery(hit, *is_touch));
+                draws || arrow.is_some()
+            }
+            PointerMode::Pinch(..)
+            | PointerMode::DragArrow(_)
+            | PointerMode::Send(..)
+            | PointerMode::DragCut(_) => true,
+        }
     }
 
     /// Returns the `wheel` handler.
@@ -110,6 +128,10 @@ impl DiagramCanvas {
     pub fn handle_pointer_up(&self, event: &PointerEvent) {
         let gesture = self.0.borrow_mut().release(event.pointer_id());
         match gesture {
+            PointerMode::Press { start, .. } if let Some(id) = self.named_process(start) => {
+                let session = self.0.borrow().session.clone();
+                open_menu_at(&session, Selection::Process(id), event);
+            }
             PointerMode::Press { start, hit: None, is_touch } => {
                 self.click_background(start, is_touch)
             }
@@ -139,13 +161,20 @@ impl DiagramCanvas {
         }
     }
 
+    /// Returns the process whose name is at a point.
+    fn named_process(&self, at: Point) -> Option<u32> {
+        let state = self.0.borrow();
+        let camera = state.camera.as_ref().filter(|camera| at.0 < camera.margins.names)?;
+        state.run()?.process_at(camera.row_at(at.1))
+    }
+
     fn hover(&self, event: &PointerEvent) {
         if event.pointer_type() != "mouse" {
             return;
         }
         let state = self.0.borrow();
         let found = state.hit(state.point(event), HIT_RADIUS.0);
-        state.set_cursor(&found);
+        state.set_cursor(&found, self.named_process(state.point(event)).is_some());
         let step = match found {
             Some(DiagramHit::Event(step)) => Some(step),
             _ => state.selected,
@@ -263,8 +292,9 @@ impl CanvasState {
     }
 
     /// Sets the cursor according to the hovered item.
-    fn set_cursor(&self, hit: &Option<DiagramHit>) {
+    fn set_cursor(&self, hit: &Option<DiagramHit>, is_on_name: bool) {
         let shape = match hit {
+            _ if is_on_name => "pointer",
             Some(DiagramHit::Tip(_)) => "ew-resize",
             Some(_) => "pointer",
             None if self.can_draw_messages() => "crosshair",
@@ -463,6 +493,8 @@ impl CanvasState {
         };
         let data = self.data.as_ref()?;
         let may = !is_touch || data.selected_message.as_ref() == Some(&message);
+        // A phase figure has no time along which an arrival could move.
+        let may = may && data.axis != DiagramAxis::Phase;
         let delivery = MovableDelivery::from_message_id(data.run(), &message).filter(|_| may)?;
         (delivery.from != delivery.to).then_some(delivery)
     }

@@ -1,0 +1,96 @@
+//! The format of `catalog.toml`: an algorithm's place in the app and in the manual.
+
+use crate::exercises::Exercises;
+use crate::file::{Content, Error, LinkText, Text, check_names, read};
+use crate::rust::{option, slice};
+use serde::Deserialize;
+use std::path::Path;
+
+/// An algorithm's entry in the catalog. It becomes a `Listing`.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Entry {
+    /// The name of one of the catalog's [`Groups`].
+    pub group: String,
+    pub position: u32,
+    pub title: Option<Text>,
+    #[serde(default)]
+    pub aliases: Vec<String>,
+    #[serde(default)]
+    pub lessons: Vec<String>,
+    pub opens: Option<LinkText>,
+    /// Small exhaustive searches, as parameters followed by options. Only the tests read them.
+    #[serde(default)]
+    pub searches: Vec<String>,
+    /// Required for a protocol. Only the tests, which generate the manual's tables, read it.
+    pub manual: Option<ManualEntry>,
+}
+
+/// A protocol's row in `docs/protocols.md`.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ManualEntry {
+    pub title: String,
+    pub description: String,
+    #[serde(default)]
+    pub source: String,
+}
+
+impl Content for Entry {
+    fn validate(&self) -> Result<(), String> {
+        check_names(&self.aliases)?;
+        check_names(&self.lessons)
+    }
+
+    fn to_rust(&self) -> String {
+        let Self { group, position, aliases, lessons, .. } = self;
+        let title = option(self.title.as_ref());
+        let opens = self.opens.as_ref().map(|link| &link.0);
+        format!(
+            "Listing {{ group: {group:?}, position: {position}, title: {title}, \
+             aliases: &{aliases:?}, lessons: &{lessons:?}, opens: {opens:?} }}"
+        )
+    }
+}
+
+/// Returns the `AlgorithmContent` for the `catalog.toml` and the optional `exercises.toml` in
+/// `folder`. Messages about its content will call the folder `name`.
+///
+/// # Errors
+/// Returns the first fault in these files.
+pub fn algorithm_to_rust(folder: &Path, name: &str) -> Result<String, Error> {
+    let listing = read::<Entry>(&folder.join("catalog.toml"))?.to_rust();
+    let path = folder.join("exercises.toml");
+    let exercises = if path.exists() { read(&path)? } else { Exercises::default() }.to_rust();
+    Ok(format!(
+        "AlgorithmContent {{ folder: {name:?}, listing: {listing}, exercises: {exercises} }}"
+    ))
+}
+
+/// The groups of the catalog or of the exercises, in order. They become a `&[(&str, Phrase)]`.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Groups {
+    #[serde(rename = "group")]
+    pub all: Vec<Group>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Group {
+    pub name: String,
+    pub title: Option<Text>,
+}
+
+impl Content for Groups {
+    fn validate(&self) -> Result<(), String> {
+        check_names(self.all.iter().map(|group| &group.name))
+    }
+
+    fn to_rust(&self) -> String {
+        slice(self.all.iter().map(|Group { name, title }| match title {
+            Some(title) => format!("({name:?}, {title})"),
+            None => format!(r#"({name:?}, Phrase {{ en: "", zh: "" }})"#),
+        }))
+    }
+}

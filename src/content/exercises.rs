@@ -1,0 +1,187 @@
+//! The format of `exercises.toml`: the quizzes and tasks about an algorithm.
+
+use crate::file::{Content, LinkText, Text, check_names};
+use crate::rust::slice;
+use serde::Deserialize;
+
+/// A file of exercises. It becomes a `&[Exercise]`.
+#[derive(Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Exercises {
+    #[serde(rename = "exercise")]
+    all: Vec<Exercise>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Exercise {
+    name: String,
+    group: String,
+    position: u32,
+    minutes: u32,
+    title: Text,
+    text: Text,
+    start: LinkText,
+    quiz: Option<Quiz>,
+    task: Option<Task>,
+    program: Option<Program>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Quiz {
+    #[serde(default)]
+    typed: bool,
+    until: Option<u32>,
+    #[serde(rename = "do")]
+    interventions: Option<LinkText>,
+    check: String,
+    #[serde(rename = "answer")]
+    answers: Vec<Answer>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Answer {
+    #[serde(default)]
+    correct: bool,
+    text: Text,
+    feedback: Text,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+struct Task {
+    condition: String,
+    #[serde(default)]
+    only_timing: bool,
+    max_crashes: Option<u32>,
+    max_interventions: Option<u32>,
+    hint: Text,
+    solution: LinkText,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Program {
+    condition: String,
+    #[serde(default)]
+    timeouts: u8,
+    #[serde(default)]
+    crashes: u8,
+    #[serde(default)]
+    duplicates: u8,
+    hint: Text,
+    solution: String,
+}
+
+impl Quiz {
+    fn to_rust(&self) -> String {
+        let Self { typed, until, check, .. } = self;
+        let interventions = self.interventions.as_ref().map(|it| &it.0);
+        let answers = slice(self.answers.iter().map(|Answer { correct, text, feedback }| {
+            format!("QuizAnswer {{ text: {text}, is_correct: {correct}, feedback: {feedback} }}")
+        }));
+        format!(
+            "ExerciseKind::Quiz {{ answers: {answers}, is_typed: {typed}, until: {until:?}, \
+             interventions: {interventions:?}, expected: {check:?} }}"
+        )
+    }
+}
+
+impl Task {
+    fn to_rust(&self) -> String {
+        let Self { condition, only_timing, max_crashes, max_interventions, hint, solution } = self;
+        format!(
+            "ExerciseKind::Task {{ condition: {condition:?}, hint: {hint}, solution: {:?}, \
+             allowed: TaskRestrictions {{ only_timing: {only_timing}, crashes: {max_crashes:?}, \
+             acts: {max_interventions:?}, setup: false, search: false, program: None }} }}",
+            solution.0
+        )
+    }
+}
+
+impl Program {
+    fn to_rust(&self) -> String {
+        let Self { condition, timeouts, crashes, duplicates, hint, solution } = self;
+        format!(
+            "ExerciseKind::Program {{ condition: {condition:?}, hint: {hint}, \
+             solution: {solution:?}, faults: FaultBudget {{ timeouts: {timeouts}, \
+             crashes: {crashes}, duplicates: {duplicates}, lies: 0 }} }}"
+        )
+    }
+}
+
+impl Exercise {
+    /// Returns the `ExerciseKind` of each of the tables `quiz`, `task` and `program` that is present.
+    fn kinds(&self) -> Vec<String> {
+        let quiz = self.quiz.iter().map(Quiz::to_rust);
+        let task = self.task.iter().map(Task::to_rust);
+        quiz.chain(task).chain(self.program.iter().map(Program::to_rust)).collect()
+    }
+}
+
+impl Content for Exercises {
+    fn validate(&self) -> Result<(), String> {
+        check_names(self.all.iter().map(|exercise| &exercise.name))?;
+        for exercise @ Exercise { name, quiz, .. } in &self.all {
+            if exercise.kinds().len() != 1 {
+                return Err(format!("exercise `{name}` needs one of `quiz`, `task` and `program`"));
+            }
+            if quiz.as_ref().is_some_and(|quiz| !quiz.answers.iter().any(|it| it.correct)) {
+                return Err(format!("exercise `{name}` has no answer with `correct = true`"));
+            }
+        }
+        Ok(())
+    }
+
+    fn to_rust(&self) -> String {
+        slice(self.all.iter().map(|exercise| {
+            let Exercise { name, group, position, minutes, title, text, start, .. } = exercise;
+            let (start, kind) = (&start.0, exercise.kinds().concat());
+            format!(
+                "Exercise {{ name: {name:?}, group: {group:?}, position: {position}, \
+                 minutes: {minutes}, title: {title}, text: {text}, start: {start:?}, kind: {kind} }}"
+            )
+        }))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::parse;
+
+    const FILE: &str = r##"
+[[exercise]]
+name = "how-many"
+group = "paxos"
+position = 10
+minutes = 5
+title = { en = "Quorums", zh = "多数派" }
+text = { en = "How many accept?", zh = "有几个接受？" }
+start = "#v1/paxos?n=3"
+
+[exercise.quiz]
+check = "decided = 3"
+answer = [{ correct = true, text = { en = "3", zh = "3" }, feedback = { en = "All.", zh = "全部。" } }]
+"##;
+
+    #[test]
+    fn an_exercise_has_one_kind_and_a_quiz_has_a_correct_answer() {
+        assert!(parse::<Exercises>(FILE).is_ok());
+        let task = r#"[exercise.task]
+            condition = "decided = 1"
+            hint = { en = "Wait.", zh = "等待。" }
+            solution = """#;
+        for (text, fault) in [
+            (&*FILE.replace("correct = true, ", ""), "`how-many` has no answer"),
+            (&FILE[..FILE.find("[exercise.quiz]").unwrap()], "`how-many` needs one of"),
+            (&format!("{FILE}{task}"), "`how-many` needs one of"),
+            (&FILE.replace("correct", "right"), "unknown field `right`"),
+        ] {
+            let error = parse::<Exercises>(text).unwrap_err();
+            assert!(error.contains(fault), "{error}");
+        }
+    }
+}

@@ -1,0 +1,124 @@
+//! The formats of the search topics, the example programs and the example histories.
+
+use crate::file::{Content, LinkText, Text, check_names};
+use crate::rust::{option, slice};
+use serde::Deserialize;
+
+/// The file of search topics. It becomes a `&[Topic]`.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Topics {
+    #[serde(rename = "topic")]
+    all: Vec<Topic>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Topic {
+    names: Vec<String>,
+    #[serde(default)]
+    runs: Vec<String>,
+    #[serde(default)]
+    lessons: Vec<String>,
+    missing: Option<Text>,
+}
+
+impl Content for Topics {
+    fn validate(&self) -> Result<(), String> {
+        let mut names = self.all.iter().flat_map(|topic| &topic.names);
+        match names.find(|name| name.to_lowercase() != **name) {
+            Some(name) => Err(format!("the name `{name}` must be in lower case")),
+            None => Ok(()),
+        }
+    }
+
+    fn to_rust(&self) -> String {
+        slice(self.all.iter().map(|Topic { names, runs, lessons, missing }| {
+            let missing = option(missing.as_ref());
+            format!(
+                "Topic {{ names: &{names:?}, runs: &{runs:?}, lessons: &{lessons:?}, \
+                 missing: {missing} }}"
+            )
+        }))
+    }
+}
+
+/// The file of example programs. It becomes a `&[ExampleProgram]`.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Programs {
+    #[serde(rename = "program")]
+    all: Vec<Program>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Program {
+    name: String,
+    title: Text,
+    about: Text,
+    aliases: Vec<String>,
+    lesson: String,
+    bug: Bug,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Bug {
+    replace: String,
+    with: String,
+}
+
+impl Content for Programs {
+    fn validate(&self) -> Result<(), String> {
+        check_names(self.all.iter().map(|program| &program.name))
+    }
+
+    fn to_rust(&self) -> String {
+        slice(self.all.iter().map(|Program { name, title, about, aliases, lesson, bug }| {
+            let file = format!("/gallery/library/{}.py", name.replace('-', "_"));
+            let Bug { replace, with } = bug;
+            format!(
+                "ExampleProgram {{ name: {name:?}, title: {title}, about: {about}, \
+                 aliases: &{aliases:?}, lesson: {lesson:?}, bug: ({replace:?}, {with:?}), \
+                 text: include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), {file:?})) }}"
+            )
+        }))
+    }
+}
+
+/// The file of example histories. It becomes a `&[BuiltInHistory]`.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Histories {
+    #[serde(rename = "history")]
+    pub all: Vec<History>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct History {
+    pub name: String,
+    pub title: Text,
+    pub about: Text,
+    pub operations: LinkText,
+    pub linearizable: bool,
+    pub sequential: bool,
+}
+
+impl Content for Histories {
+    fn validate(&self) -> Result<(), String> {
+        check_names(self.all.iter().map(|history| &history.name))
+    }
+
+    fn to_rust(&self) -> String {
+        slice(self.all.iter().map(|history| {
+            let History { name, title, about, operations, linearizable, sequential } = history;
+            format!(
+                "BuiltInHistory {{ name: {name:?}, title: {title}, about: {about}, \
+                 operations: {:?}, expected: [{linearizable}, {sequential}] }}",
+                operations.0
+            )
+        }))
+    }
+}

@@ -1,0 +1,13 @@
+//! Reads the content files, which `docs/content.md` describes, and translates them to Rust.
+//!
+//! Only build scripts and tests use this crate. The programs contain constants and no parser.
+
+pub mod catalog;
+pub mod exercises;
+mod file;
+pub mod gallery;
+mod rust;
+pub mod scenarios;
+
+pub use file::{Content, Error, Text, folders_with, parse, read};
+pub use rust::{generate, translate};

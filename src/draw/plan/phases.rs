@@ -1,0 +1,196 @@
+//! Arranges one instance of a protocol with a column per kind of message, as papers draw it.
+
+use super::select::arrow;
+use super::{DiagramPlan, PhaseHeading, PlanArrow, PlanNode, PlanOptions};
+use crate::layout::{ArrowEnd, DiagramInput};
+use crate::stage::{capitalized, text_width};
+use bivalent_wire::compact::CompactSort;
+use bivalent_wire::{EventLabel, EventMessage, EventView, PhaseView, say};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The room after the last column.
+const END_MARGIN: f64 = 14.0;
+
+fn messages(event: &EventView) -> impl Iterator<Item = &EventMessage> {
+    event.received.iter().chain(&event.sends)
+}
+
+/// The instances of a window, in the order in which they began.
+struct Instances<'a> {
+    /// Each instance with the index of its figure in `RunView::phases`.
+    all: Vec<(&'a str, usize)>,
+    /// The pairs of an instance and another one that belongs in its figure.
+    related: BTreeSet<(&'a str, &'a str)>,
+}
+
+impl<'a> Instances<'a> {
+    fn new(figures: &[Vec<PhaseView>], events: &[&'a EventView]) -> Self {
+        let (mut all, mut related, mut seen) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
+        for message in events.iter().flat_map(|event| &event.sends) {
+            let figure =
+                figures.iter().position(|it| it.iter().any(|phase| phase.kind == message.kind));
+            let Some((name, figure)) = message.label.instance.as_deref().zip(figure) else {
+                continue;
+            };
+            related.extend(message.label.related.as_deref().map(|other| (name, other)));
+            if seen.insert(name) {
+                all.push((name, figure));
+            }
+        }
+        let parts: BTreeSet<&str> = related.iter().map(|(_, other)| *other).collect();
+        all.retain(|(name, _)| !parts.contains(name));
+        Self { all, related }
+    }
+
+    fn includes(&self, instance: &str, other: Option<&str>) -> bool {
+        other.is_some_and(|other| other == instance || self.related.contains(&(instance, other)))
+    }
+
+    /// Returns the first instance of the latest event up to `step` that belongs to one. If `is_labelled`,
+    /// only labels count, so that late and ignored messages do not change the figure.
+    fn at(&self, events: &[&EventView], step: u32, is_labelled: bool) -> Option<usize> {
+        events.iter().rev().filter(|event| event.step <= step).find_map(|event| {
+            let labelled =
+                event.labels.iter().filter_map(|label| Some(label.phase.as_ref()?.0.as_str()));
+            let sent = messages(event)
+                .filter(|_| !is_labelled)
+                .filter_map(|it| it.label.instance.as_deref());
+            let mut names = labelled.chain(sent);
+            names.find_map(|name| self.all.iter().position(|(it, _)| self.includes(it, Some(name))))
+        })
+    }
+}
+
+pub fn arrange(
+    run: DiagramInput<'_>,
+    events: &[&EventView],
+    options: PlanOptions<'_>,
+) -> DiagramPlan {
+    let instances = Instances::new(&run.view.phases, events);
+    let chosen = instances.all.iter().position(|(name, _)| Some(*name) == options.instance);
+    let focused = options.focus.iter().max().and_then(|step| instances.at(events, *step, false));
+    let instance =
+        chosen.or(focused).or_else(|| instances.at(events, run.view.step, true)).unwrap_or(0);
+    let (name, figure) = instances.all.get(instance).copied().unwrap_or_default();
+    let phases = run.view.phases.get(figure).map_or(&[][..], Vec::as_slice);
+    let column = |kind: &str| phases.iter().position(|phase| phase.kind == kind);
+    let headings = headings(run, phases, options.width - END_MARGIN);
+    let mut figure = Figure { headings: &headings, focus: options.focus, ..Figure::default() };
+    let open: BTreeMap<&str, bool> = run.in_transit().map(|it| (it.id.as_str(), it.held)).collect();
+    for event in events {
+        for label in &event.labels {
+            let Some((_, kind)) =
+                label.phase.as_ref().filter(|it| instances.includes(name, Some(&it.0)))
+            else {
+                continue;
+            };
+            let node = figure.node(label.process, column(kind).map_or(0, |it| it + 1), event.step);
+            // The columns leave no room for words on a line, so they go beside it.
+            let note = Some(label.text.clone());
+            figure.nodes[node].label =
+                Some(EventLabel { text: String::new(), note, ..label.clone() });
+            figure.nodes[node].step = event.step;
+        }
+        for message in messages(event).filter(|it| it.from != it.to) {
+            let is_included = instances.includes(name, message.label.instance.as_deref());
+            let Some(column) = column(&message.kind).filter(|_| is_included) else { continue };
+            let is_received = event.received.as_ref().is_some_and(|it| std::ptr::eq(it, message));
+            let (ended, end) = match open.get(message.id.as_str()) {
+                _ if message.lost.is_some() => (event.step, ArrowEnd::LostInTransit),
+                _ if is_received => (event.step, ArrowEnd::Arrives),
+                Some(is_held) => (run.view.step, ArrowEnd::InTransit(*is_held)),
+                None => continue,
+            };
+            let first = events.first().map_or(0, |event| event.step);
+            let from = figure.node(message.from, column, message.sent_step.max(first));
+            let to = (end == ArrowEnd::Arrives).then(|| figure.node(message.to, column + 1, ended));
+            figure.arrows.push(PlanArrow { to, text: None, ..arrow(message, from, ended, end) });
+        }
+    }
+    let Figure { mut nodes, mut arrows, .. } = figure;
+    mark_conflicts(
+        &mut arrows,
+        &phases.iter().map(|phase| phase.kind.as_str()).collect::<Vec<_>>(),
+    );
+    let differs = |a: &&PlanArrow| arrows.iter().any(|b| a.from == b.from && a.mark != b.mark);
+    let first =
+        arrows.iter().filter(|it| it.is_conflicting).filter(differs).min_by_key(|it| it.from);
+    if let Some(sender) = first.map(|it| &mut nodes[it.from]).filter(|it| it.label.is_none()) {
+        let note = say!(options.language, "equivocates", "发出矛盾的消息");
+        sender.label = Some(EventLabel::fault("").with_note(note));
+    }
+    DiagramPlan {
+        nodes,
+        arrows,
+        length: headings.last().map_or(0.0, |heading| heading.span.1) + END_MARGIN,
+        instances: instances.all.iter().map(|(name, _)| (*name).to_owned()).collect(),
+        instance,
+        headings,
+        ..DiagramPlan::default()
+    }
+}
+
+/// Divides `width` among the phases, giving each at least the width of its title.
+fn headings(run: DiagramInput<'_>, phases: &[PhaseView], width: f64) -> Vec<PhaseHeading> {
+    let title = |phase: &PhaseView| {
+        let kind = run.view.kinds.iter().find(|(name, _)| *name == phase.kind);
+        capitalized(kind.map_or(&phase.kind, |(_, title)| title))
+    };
+    let least = |phase: &PhaseView| text_width(&title(phase), 10.0) + 6.0;
+    let spare =
+        (width - phases.iter().map(least).sum::<f64>()).max(0.0) / phases.len().max(1) as f64;
+    let mut edge = 0.0;
+    let heading = |phase: &PhaseView| {
+        let left = edge;
+        edge += least(phase) + spare;
+        PhaseHeading {
+            kind: phase.kind.clone(),
+            title: title(phase),
+            about: phase.about.clone(),
+            span: (left, edge),
+        }
+    };
+    phases.iter().map(heading).collect()
+}
+
+/// Marks the arrows that carry another value than most arrows do.
+fn mark_conflicts(arrows: &mut [PlanArrow], kinds: &[&str]) {
+    let mut counts: Vec<(usize, u32)> = Vec::new();
+    for mark in
+        arrows.iter().filter(|it| kinds.first() != Some(&it.kind.as_str())).filter_map(|it| it.mark)
+    {
+        match counts.iter_mut().find(|(_, known)| *known == mark) {
+            Some((count, _)) => *count += 1,
+            None => counts.push((1, mark)),
+        }
+    }
+    counts.compact_sort();
+    let usual = counts.last().map(|(_, mark)| *mark);
+    for arrow in arrows.iter_mut().filter(|_| usual.is_some()) {
+        arrow.is_conflicting = arrow.mark.is_some() && arrow.mark != usual;
+    }
+}
+
+#[derive(Default)]
+struct Figure<'a> {
+    headings: &'a [PhaseHeading],
+    focus: &'a [u32],
+    nodes: Vec<PlanNode>,
+    arrows: Vec<PlanArrow>,
+    /// The index of the node of each process and column.
+    indexes: BTreeMap<(u32, usize), usize>,
+}
+
+impl Figure<'_> {
+    /// Returns the index of the node at the left edge of a column. It begins to exist at `step`.
+    fn node(&mut self, process: u32, column: usize, step: u32) -> usize {
+        let before = column.checked_sub(1).and_then(|it| self.headings.get(it));
+        let position = before.map_or(0.0, |heading| heading.span.1);
+        let index = *self.indexes.entry((process, column)).or_insert(self.nodes.len());
+        if index == self.nodes.len() {
+            self.nodes.push(PlanNode { step, process, position, ..PlanNode::default() });
+        }
+        self.nodes[index].is_focused |= self.focus.contains(&step);
+        index
+    }
+}

@@ -1,0 +1,96 @@
+//! Built-in scenarios: as a content file describes them, and ready to run.
+
+use super::protocol::Protocol;
+use super::scenario::Scenario;
+use crate::check::VerdictStatus;
+use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::words::Phrase;
+
+/// An entry of a `scenarios.toml`. [`BuiltInScenario`] describes the fields that it shares.
+#[derive(Clone, Copy, Debug)]
+pub struct ScenarioSpec {
+    pub name: &'static str,
+    pub title: Phrase,
+    pub about: Phrase,
+    pub idea: Phrase,
+    /// The name of the built-in program to run, if the protocol runs programs.
+    pub program: Option<&'static str>,
+    pub run: RunSpec,
+    pub expect: &'static [(&'static str, VerdictStatus)],
+    pub control: Option<RunSpec>,
+    pub counterpart: Option<(&'static str, &'static str)>,
+    pub scenes: &'static [(u32, Phrase)],
+    pub captions: &'static [Caption],
+}
+
+/// The parameters and interventions of a run, written as in a link.
+#[derive(Clone, Copy, Debug)]
+pub struct RunSpec {
+    pub settings: &'static [(&'static str, &'static str)],
+    pub interventions: &'static str,
+    /// The step at which the verdicts are expected.
+    pub until: u32,
+}
+
+/// A step at which playback pauses, with its explanation.
+#[derive(Clone, Copy, Debug)]
+pub struct Caption {
+    pub step: u32,
+    pub title: Phrase,
+    pub text: Phrase,
+    /// The view that opens at this step.
+    pub view: Option<ViewKind>,
+    /// The steps that are highlighted.
+    pub focus: &'static [u32],
+}
+
+/// A built-in scenario with its expected verdicts.
+#[derive(Clone, Debug)]
+pub struct BuiltInScenario {
+    /// The scenario's name in URLs and scripts.
+    pub name: &'static str,
+    /// The display name.
+    pub title: Phrase,
+    /// A description of the scenario.
+    pub about: Phrase,
+    /// The idea that the scenario illustrates.
+    pub idea: Phrase,
+    /// The scenario; `at` is the step at which the verdicts are expected.
+    pub scenario: Scenario,
+    /// The expected verdicts, by property.
+    pub expect: Vec<(&'static str, VerdictStatus)>,
+    /// The control experiment: this scenario without the fault or bug that its title names. All its
+    /// properties hold in the end, except progress at a process that stays partitioned.
+    pub control: Option<Scenario>,
+    /// The equivalent scenario under another protocol: (protocol name, scenario name).
+    pub counterpart: Option<(&'static str, &'static str)>,
+    /// The steps at which this scenario and its `counterpart` are compared, each with a caption. If
+    /// empty, they are compared after their last steps.
+    pub scenes: &'static [(u32, Phrase)],
+    pub captions: &'static [Caption],
+}
+
+impl BuiltInScenario {
+    /// Builds a scenario, using `scenario_of` for its run and its control experiment.
+    pub fn new(spec: &ScenarioSpec, scenario_of: &dyn Fn(&RunSpec) -> Scenario) -> Self {
+        Self {
+            name: spec.name,
+            title: spec.title,
+            about: spec.about,
+            idea: spec.idea,
+            scenario: scenario_of(&spec.run),
+            expect: spec.expect.to_vec(),
+            control: spec.control.as_ref().map(scenario_of),
+            counterpart: spec.counterpart,
+            scenes: spec.scenes,
+            captions: spec.captions,
+        }
+    }
+
+    /// Builds the scenarios of `protocol`.
+    pub fn all(protocol: &impl Protocol, specs: &[ScenarioSpec]) -> Vec<Self> {
+        let scenario_of =
+            |run: &RunSpec| protocol.scripted_scenario(run.settings, run.interventions, run.until);
+        specs.iter().map(|spec| Self::new(spec, &scenario_of)).collect()
+    }
+}

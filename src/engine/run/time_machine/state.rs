@@ -1,0 +1,94 @@
+//! The state of a run at one step: the engine and its monitors.
+
+use super::ActionOf;
+use super::observers::MonitorObserver;
+use crate::check::{Monitor, VerdictStatus};
+use crate::run::protocol::Protocol;
+use crate::sim::{Engine, ProcessSet};
+
+type Monitors<P> = Vec<Box<dyn Monitor<<P as Protocol>::Process>>>;
+
+/// The state of a run at one step, without its log. A clone is independent, so it can be stepped
+/// without affecting the run.
+pub struct RunState<P: Protocol> {
+    pub(super) protocol: P,
+    pub(super) engine: Engine<P::Process>,
+    pub(super) monitors: Monitors<P>,
+}
+
+impl<P: Protocol> RunState<P> {
+    pub fn protocol(&self) -> &P {
+        &self.protocol
+    }
+
+    pub fn engine(&self) -> &Engine<P::Process> {
+        &self.engine
+    }
+
+    pub fn monitors(&self) -> &[Box<dyn Monitor<P::Process>>] {
+        &self.monitors
+    }
+
+    /// Returns a copy with `monitor` as its only monitor.
+    pub fn with_only_monitor(&self, monitor: Box<dyn Monitor<P::Process>>) -> Self {
+        Self {
+            protocol: self.protocol.clone(),
+            engine: self.engine.clone(),
+            monitors: vec![monitor],
+        }
+    }
+
+    /// Returns a copy that continues under an asynchronous schedule with another seed.
+    pub fn with_random_schedule(&self, seed: u64) -> Self {
+        Self { engine: self.engine.with_random_schedule(seed), ..self.clone() }
+    }
+
+    /// The status of each property.
+    pub fn statuses(&self) -> impl Iterator<Item = (&'static str, VerdictStatus)> {
+        self.monitors.iter().map(|monitor| (monitor.name(), monitor.status(&self.engine)))
+    }
+
+    /// Takes the next scheduled step. Returns false if nothing is pending, or a memory limit is exceeded.
+    pub fn step(&mut self) -> bool {
+        if self.engine.memory_overrun().is_some() {
+            return false;
+        }
+        let step = self.engine.step_count() + 1;
+        let mut listener = MonitorObserver { monitors: &mut self.monitors, step, next_number: 0 };
+        let moved = self.engine.step(&mut listener);
+        self.finish_step();
+        moved
+    }
+
+    /// Applies an injected fault or other user action as the next step.
+    pub fn intervene(&mut self, action: ActionOf<P>) {
+        let step = self.engine.step_count() + 1;
+        let mut listener = MonitorObserver { monitors: &mut self.monitors, step, next_number: 0 };
+        self.engine.intervene(action, &mut listener);
+        self.finish_step();
+    }
+
+    /// Passes the state after a step to the monitors. Returns the processes that it affected.
+    pub(super) fn finish_step(&mut self) -> ProcessSet {
+        let step = self.engine.step_count();
+        let touched = self.engine.take_touched();
+        let configuration = self.engine.configuration();
+        for monitor in &mut self.monitors {
+            touched
+                .iter()
+                .for_each(|p| monitor.on_state(step, p, configuration.state_of(p).local_state()));
+            monitor.on_step_end(&self.engine);
+        }
+        touched
+    }
+}
+
+impl<P: Protocol> Clone for RunState<P> {
+    fn clone(&self) -> Self {
+        Self {
+            protocol: self.protocol.clone(),
+            engine: self.engine.clone(),
+            monitors: self.monitors.clone(),
+        }
+    }
+}

@@ -1,0 +1,125 @@
+//! Reads and writes the links of histories. The parent module has the grammar.
+
+use super::gallery::{self, BuiltInHistory, find_built_in};
+use super::{
+    DEFAULT_INITIAL, DrawnHistory, HistoryEditor, HistoryEditorError, MAX_OPERATIONS, NAME,
+};
+use bivalent_wire::figure::Figure;
+use bivalent_wire::fragment::{FragmentError, LinkEncoding, LinkFragment, shareable_link, write};
+use bivalent_wire::words::clip;
+use bivalent_wire::{HistoryValue, OperationView};
+
+impl HistoryEditor {
+    /// Opens the history encoded in a URL fragment, or the first built-in history if there is none.
+    ///
+    /// # Errors
+    /// Returns an error if the fragment is malformed or the history is invalid.
+    pub fn of_fragment(fragment: &LinkFragment) -> Result<Self, HistoryEditorError> {
+        let mut name = None;
+        let mut operations = None;
+        let mut initial = DEFAULT_INITIAL;
+        let mut order = Vec::new();
+        let mut figure = Figure::default();
+        for (key, value) in fragment.fields() {
+            match key {
+                "name" => name = Some(bivalent_wire::fragment::scenario_name(value)?),
+                "ops" => {
+                    let all = value.split(';').filter(|text| !text.is_empty());
+                    operations = Some(all.map(parse_operation).collect::<Result<Vec<_>, _>>()?);
+                }
+                "initial" => {
+                    initial = HistoryValue::read(value)
+                        .ok_or_else(|| HistoryEditorError::Operation(clip(value)))?;
+                }
+                "order" => order = parse_indices(value)?,
+                _ if Figure::has_field(key) => {
+                    figure.set(key, value).map_err(FragmentError::from)?
+                }
+                _ => {}
+            }
+        }
+        let named = name.as_deref().and_then(find_built_in);
+        let Some(operations) = operations else {
+            let history = named.unwrap_or(&gallery::BUILT_IN_HISTORIES[0]).to_drawn();
+            return Ok(Self { figure, ..Self::of(history) });
+        };
+        if let Some(index) = order.iter().find(|index| **index as usize >= operations.len()) {
+            return Err(HistoryEditorError::Place(*index as usize));
+        }
+        // Keep the name only if the operations are exactly those of the built-in history.
+        let is_unchanged = |named: &&BuiltInHistory| {
+            named.operations() == operations && initial == DEFAULT_INITIAL
+        };
+        let name = named.filter(is_unchanged).map(|it| it.name.to_owned());
+        let history = DrawnHistory { name, operations, initial, order }.validated()?;
+        Ok(Self { figure, ..Self::of(history) })
+    }
+
+    /// Opens a possibly malformed URL fragment, keeping the operations that can be parsed.
+    ///
+    /// # Errors
+    /// Returns an error if there are too many operations or they mix object types.
+    pub fn mend(fragment: &LinkFragment) -> Result<Self, HistoryEditorError> {
+        let wrong = match Self::of_fragment(fragment) {
+            Ok(editor) => return Ok(editor),
+            Err(wrong) => wrong,
+        };
+        let texts = fragment.fields().filter(|(key, _)| *key == "ops");
+        let all = texts.flat_map(|(_, value)| value.split(';'));
+        let mut history = DrawnHistory::of(
+            all.filter_map(|text| parse_operation(text).ok()).collect(),
+            DEFAULT_INITIAL,
+        );
+        // Of two overlapping operations, the later one is dropped.
+        while let Some([_, other]) = history.find_overlap() {
+            history.operations.remove(other);
+        }
+        Ok(Self { salvage_error: Some(wrong), ..Self::of(history.validated()?) })
+    }
+
+    /// Returns the URL fragment that reopens this history in the editor.
+    pub fn link(&self, form: LinkEncoding) -> String {
+        let DrawnHistory { name, operations, initial, order } = &self.current;
+        let name = name.as_ref().map(|name| format!("name={name}"));
+        let operations: Vec<String> = operations.iter().map(OperationView::text).collect();
+        let initial = (*initial != DEFAULT_INITIAL).then(|| format!("initial={initial}"));
+        let order: Vec<String> = order.iter().map(u32::to_string).collect();
+        let order = (!order.is_empty()).then(|| format!("order={}", order.join("-")));
+        let operations = Some(format!("ops={}", operations.join(";")));
+        let fields: Vec<String> = [name, operations, initial, order]
+            .into_iter()
+            .flatten()
+            .chain(self.figure.fields())
+            .collect();
+        write(form, NAME, &fields)
+    }
+}
+
+/// Returns a URL fragment that opens the given operations in the history editor, or `None` if the
+/// editor cannot represent them.
+pub fn link_of(operations: Vec<OperationView>) -> Option<String> {
+    let fits = |one: &OperationView| OperationView::read(&one.text()).is_some();
+    if operations.is_empty() || !operations.iter().all(fits) {
+        return None;
+    }
+    let editor = HistoryEditor::of(DrawnHistory::of(operations, DEFAULT_INITIAL).validated().ok()?);
+    Some(shareable_link(|form| editor.link(form)))
+}
+
+/// Parses an operation such as `1.w5.10-25`.
+pub(super) fn parse_operation(text: &str) -> Result<OperationView, HistoryEditorError> {
+    OperationView::read(text).ok_or_else(|| HistoryEditorError::Operation(clip(text)))
+}
+
+/// Parses distinct indices such as `0-2-1`.
+pub(super) fn parse_indices(text: &str) -> Result<Vec<u32>, HistoryEditorError> {
+    let all: Result<Vec<u32>, _> =
+        text.split('-').filter(|it| !it.is_empty()).map(str::parse).collect();
+    let all = all.map_err(|_| HistoryEditorError::Act(clip(text)))?;
+    let is_new = |(at, index): (usize, &u32)| !all[..at].contains(index);
+    if all.len() <= MAX_OPERATIONS && all.iter().enumerate().all(is_new) {
+        Ok(all)
+    } else {
+        Err(HistoryEditorError::Act(clip(text)))
+    }
+}

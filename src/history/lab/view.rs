@@ -1,0 +1,109 @@
+//! The view of a history that the page draws.
+
+use super::gallery::find_built_in;
+use super::import::ImportedHistory;
+use super::{HistoryEditor, HistoryEditorError};
+use crate::RecordedHistory;
+use bivalent_wire::fragment::{PARTIAL_LINK_WARNING, shareable_link};
+use bivalent_wire::words::{Language, LocalizedError, Phrase};
+use bivalent_wire::{ConsistencyVerdictView, HistoryView, OperationView, VerdictStatus};
+use bivalent_wire::{phrase, say};
+
+pub(super) const CUSTOM_TITLE: Phrase = phrase!("Your own history", "你画的操作历史");
+const CUSTOM_ABOUT: Phrase = phrase!(
+    "Operations of several clients. Drag them, and see which order explains them.",
+    "多个客户端的操作。拖动它们，看看什么顺序能解释它们。"
+);
+
+impl HistoryEditor {
+    pub fn view(&self, language: Language) -> HistoryView {
+        let named = self.current.name.as_deref().and_then(find_built_in);
+        let (title, about) =
+            named.map_or((CUSTOM_TITLE, CUSTOM_ABOUT), |named| (named.title, named.about));
+        let about = match &self.salvage_error {
+            None => about.say(language).to_owned(),
+            Some(wrong @ HistoryEditorError::File(_)) => {
+                let why = wrong.explain(language);
+                say!(
+                    language,
+                    "Part of this link was ignored: {why}.",
+                    "这个链接的一部分被略去：{why}。"
+                )
+            }
+            Some(_) => PARTIAL_LINK_WARNING.say(language).to_owned(),
+        };
+        let (title, about) = match &self.imported {
+            Some(imported) => (imported.title(language), imported.description(language)),
+            None => (title.say(language).to_owned(), about),
+        };
+        let record = self.current.to_recorded();
+        let imported = self.imported.as_ref();
+        let told = |index| imported.and_then(|it| it.describe_operation(index, language));
+        let operations =
+            self.current.operations.iter().enumerate().map(|(index, operation)| OperationView {
+                told: told(index).unwrap_or_else(|| record.told(index, language)),
+                may_return: self.current.linearizable_results(index),
+                ..operation.clone()
+            });
+        let mut view = HistoryView {
+            title,
+            about,
+            scenario: self.current.name.clone(),
+            link: shareable_link(|form| self.link(form)),
+            object: self.current.object(),
+            initial: self.current.initial.clone(),
+            operations: operations.collect(),
+            zones: self.current.current_value_intervals(&record, language),
+            proposed: self.current.order.clone(),
+            clients: imported.map(ImportedHistory::drawn_client_names).unwrap_or_default(),
+            is_drawn: imported.is_none_or(ImportedHistory::is_drawn),
+            listed: imported.map(|it| it.evidence_descriptions(language)).unwrap_or_default(),
+            lanes: self.verdicts(&record, language),
+            weaker: match imported {
+                Some(imported) => imported.weak_verdicts(language),
+                None => self.current.weak_verdicts(&record, language),
+            },
+            can_undo: !self.undo_stack.is_empty(),
+            can_redo: !self.redo_stack.is_empty(),
+        };
+        self.name_clients(&mut view);
+        view
+    }
+
+    /// Gives the clients the names that the figure's author chose.
+    fn name_clients(&self, view: &mut HistoryView) {
+        if self.figure.names.is_empty() {
+            return;
+        }
+        let name = |client| self.figure.name(client).map_or(client.to_string(), str::to_owned);
+        view.clients = (0..self.figure.names.len()).map(name).collect();
+        let told = view.operations.iter_mut().map(|operation| &mut operation.told);
+        let reasons = view.lanes.iter_mut().chain(&mut view.weaker).map(|it| &mut it.why);
+        for text in told.chain(reasons).chain([&mut view.about]) {
+            ["client ", "Client ", "客户端 "].iter().for_each(|it| self.figure.rename(it, text));
+        }
+    }
+
+    /// Returns the verdicts. For an imported and unedited history they cover the whole file.
+    fn verdicts(
+        &self,
+        record: &RecordedHistory,
+        language: Language,
+    ) -> Vec<ConsistencyVerdictView> {
+        let Some(imported) = &self.imported else { return self.current.verdicts(record, language) };
+        let proposed = (!self.current.order.is_empty())
+            .then(|| self.current.check_proposed_order(record, language));
+        imported.verdict_views(language).into_iter().chain(proposed).collect()
+    }
+
+    /// Returns the status of each consistency model by name, for evaluating conditions.
+    pub fn statuses(&self) -> Vec<(String, VerdictStatus)> {
+        let record = self.current.to_recorded();
+        let language = Language::English;
+        let verdicts = self.verdicts(&record, language).into_iter();
+        verdicts
+            .chain(self.current.weak_verdicts(&record, language))
+            .map(|verdict| (verdict.name, verdict.status))
+            .collect()
+    }
+}

@@ -1,0 +1,129 @@
+//! A history of any data model in one form, with the order that a consistency model imposes.
+
+use crate::evidence::ValueAccess;
+use crate::{RecordedHistory, TypedHistory};
+use bivalent_consistency::{
+    LockAction, Operation, OrderConstraint, QueueAction, Register, RegisterAction, SetAction,
+    Value, VersionedAction, WeakModel,
+};
+
+#[derive(Clone, Copy, Debug)]
+pub enum Action<'a> {
+    Register(&'a RegisterAction),
+    Queue(&'a QueueAction),
+    Set(&'a SetAction),
+    Versioned(&'a VersionedAction),
+    Lock(&'a LockAction),
+}
+
+/// The pairs of operations whose order is fixed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Constraint {
+    Total(OrderConstraint),
+    /// The order in which one client sees the writes and its own reads.
+    View(WeakModel, u32),
+}
+
+pub struct Problem<'a> {
+    pub record: &'a RecordedHistory,
+    pub operations: Vec<Operation<Action<'a>>>,
+    pub constraint: Constraint,
+}
+
+impl<'a> Problem<'a> {
+    pub fn new(record: &'a RecordedHistory, constraint: Constraint) -> Self {
+        fn wrap<'a, A>(
+            all: &'a [Operation<A>],
+            wrap: fn(&'a A) -> Action<'a>,
+        ) -> Vec<Operation<Action<'a>>> {
+            let one = |one: &'a Operation<A>| {
+                let Operation { client, object, start, end, .. } = *one;
+                Operation { client, object, start, end, action: wrap(&one.action) }
+            };
+            all.iter().map(one).collect()
+        }
+        let operations = match &record.operations {
+            TypedHistory::Register(it) => wrap(&it.operations, Action::Register),
+            TypedHistory::Queue(it) => wrap(&it.operations, Action::Queue),
+            TypedHistory::Bag(it) => wrap(&it.operations, Action::Queue),
+            TypedHistory::Set(it) => wrap(&it.operations, Action::Set),
+            TypedHistory::Versioned(it) => wrap(&it.operations, Action::Versioned),
+            TypedHistory::Lock(it) => wrap(&it.operations, Action::Lock),
+            TypedHistory::OwnedLock(it) => wrap(&it.operations, Action::Lock),
+        };
+        Self { record, operations, constraint }
+    }
+
+    pub fn is_real_time(&self) -> bool {
+        self.constraint == Constraint::Total(OrderConstraint::RealTime)
+    }
+
+    pub fn register(&self) -> Option<&'a Register> {
+        match &self.record.operations {
+            TypedHistory::Register(history) => Some(&history.object),
+            _ => None,
+        }
+    }
+
+    /// True if `one` must come before `other`, whatever their results.
+    pub fn precedes(&self, one: usize, other: usize) -> bool {
+        let (a, b) = (&self.operations[one], &self.operations[other]);
+        let Some(end) = a.end else { return false };
+        let is_earlier = a.client == b.client && (a.start, one) < (b.start, other);
+        match self.constraint {
+            Constraint::Total(OrderConstraint::RealTime) => {
+                end < b.start || a.client == b.client && end == b.start && b.end != Some(end)
+            }
+            Constraint::Total(OrderConstraint::Program) => is_earlier,
+            Constraint::View(model, observer) => {
+                let is_own = a.client == observer;
+                let writes = [one, other].map(|it| self.stored(it).is_some());
+                is_earlier
+                    && match (model, writes) {
+                        (WeakModel::Causal, _) => true,
+                        (WeakModel::ReadYourWrites, _) => is_own && writes == [true, false],
+                        (_, [false, false]) => is_own,
+                        (WeakModel::MonotonicWrites, [true, true]) => true,
+                        (WeakModel::WritesFollowReads, [false, true]) => true,
+                        _ => false,
+                    }
+            }
+        }
+    }
+
+    /// Returns the other operations on the object of `index`.
+    pub fn peers(&self, index: usize) -> impl Iterator<Item = usize> + Clone {
+        let object = self.operations[index].object;
+        (0..self.operations.len())
+            .filter(move |it| *it != index && self.operations[*it].object == object)
+    }
+
+    pub fn has_returned(&self, index: usize) -> bool {
+        self.operations[index].end.is_some()
+    }
+
+    /// Returns the value that an operation may have written, enqueued or added to a set.
+    pub fn stored(&self, index: usize) -> Option<&'a Value> {
+        match self.operations[index].action {
+            Action::Register(RegisterAction::CompareAndSet { new, .. })
+                if !self.has_returned(index) =>
+            {
+                Some(new)
+            }
+            Action::Register(action) => action.stored(),
+            Action::Queue(action) => action.stored(),
+            Action::Set(SetAction::Add(value)) => Some(value),
+            _ => None,
+        }
+    }
+
+    /// Returns the value that an operation certainly read from a register or took from a queue.
+    pub fn observed(&self, index: usize) -> Option<Value> {
+        match self.operations[index].action {
+            _ if !self.has_returned(index) => None,
+            Action::Register(action) => action.observed(),
+            Action::Queue(action) => action.observed(),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,63 @@
+//! The game's row of actions.
+
+use super::GraphSearch;
+use crate::components::{action_button, action_row, icons};
+use crate::context::PageContext;
+use crate::state::{GameAction, IdentityRc, PageState};
+use bivalent_wire::{RunView, Valency, say};
+use yew::prelude::*;
+
+/// Renders the actions. `bugs` has the buttons that remove injected bugs.
+pub fn game_actions(
+    page: &PageContext,
+    state: &PageState,
+    view: &IdentityRc<RunView>,
+    bugs: Html,
+) -> Html {
+    let (language, game) = (page.language, &state.game);
+    let (hides, plays) = (game.hides_valencies, game.is_proof_playing);
+    let valency = game.graph.as_ref().map(|graph| graph.valency());
+    let is_open = matches!(valency, Some(Valency::Bivalent | Valency::Unknown));
+    let can_help = is_open && !state.course.has_unanswered_question();
+    let session = page.session.clone();
+    let hint = move |_| session.dispatch(GameAction::Hint);
+    let session = page.session.clone();
+    let hide = Callback::from(move |_| session.dispatch(GameAction::HideValencies(!hides)));
+    let session = page.session.clone();
+    let play = move |_| {
+        session.pause();
+        session.dispatch(GameAction::PlayProof(!plays));
+    };
+    let (session, start) = (page.session.clone(), game.graph.as_ref().map_or(0, |it| it.start));
+    let restart = Callback::from(move |_| {
+        session.dispatch(GameAction::PlayProof(false));
+        session.seek(start);
+    });
+    let visibility = match hides {
+        true => say!(language, "Show valencies", "显示价态"),
+        false => say!(language, "Hide valencies", "隐藏价态"),
+    };
+    let (icon, label) = match plays {
+        true => (icons::pause(), say!(language, "Stop the proof", "停止演示")),
+        false => (icons::play(), say!(language, "Let the proof play", "按证明演示")),
+    };
+    let buttons = html! {
+        <>
+            <button type="button" class="deed action" disabled={!can_help} onclick={hint}>
+                { icons::help() }<span>{ say!(language, "Hint", "提示") }</span>
+            </button>
+            { action_button(icons::theme(), visibility, hide) }
+            { action_button(icons::skip_to_start(), say!(language, "Restart", "重新开始"), restart) }
+            if !view.broken_rules.is_empty() { { bugs } }
+            <button type="button" class="deed action primary" disabled={!can_help && !plays} onclick={play}>
+                { icon }<span>{ label }</span>
+            </button>
+        </>
+    };
+    html! {
+        <>
+            <GraphSearch view={view.clone()} game={game.clone()} />
+            { action_row(language, buttons) }
+        </>
+    }
+}

@@ -1,0 +1,167 @@
+//! The graph of configurations, on which the user plays the adversary of the FLP proof.
+
+mod actions;
+mod commentary;
+
+pub use actions::game_actions;
+pub use commentary::{GameCommentary, game_status};
+
+use crate::components::{format_tenths, render_svg_element};
+use crate::context::use_page_context;
+use crate::platform::browser;
+use crate::platform::viewport::use_element_size;
+use crate::session::SessionHandle;
+use crate::state::{GameAction, GameState, IdentityRc, PageState};
+use bivalent_draw::stage::{GraphOptions, draw_graph};
+use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{Answer, Command, RunView, phrase};
+use std::cell::Cell;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The number of states that the worker visits for one request. Other commands wait that long.
+const STATES_PER_REQUEST: u32 = 20_000;
+
+/// The delay before each move of the proof, so that the user can see its choice.
+const PROOF_PAUSE_MS: i32 = 1100;
+
+const LOADING: Phrase = phrase!("Loading the search …", "正在加载搜索程序……");
+
+#[derive(PartialEq, Properties)]
+pub struct GameProps {
+    pub view: IdentityRc<RunView>,
+    pub game: GameState,
+}
+
+/// Keeps the graph in the page's state up to date, and makes the moves of the proof. It renders
+/// nothing.
+#[component]
+pub fn GraphSearch(GameProps { view, game }: &GameProps) -> Html {
+    let page = use_page_context();
+    let session = page.session.clone();
+    use_effect_with((), move |()| move || session.dispatch(GameAction::Leave));
+    let session = page.session.clone();
+    let position = (view.digest.clone(), view.link.clone(), page.language);
+    use_effect_with(position, move |_| {
+        let is_wanted = Rc::new(Cell::new(true));
+        search(&session, is_wanted.clone());
+        move || is_wanted.set(false)
+    });
+    let graph = game.current_graph(view).filter(|_| game.is_proof_playing);
+    let planned = graph.and_then(|graph| graph.moves.iter().find(|it| it.is_planned));
+    use_effect_with(planned.map(|it| (view.digest.clone(), it.act.clone())), move |planned| {
+        let is_wanted = Rc::new(Cell::new(true));
+        if let Some((_, act)) = planned.clone() {
+            let is_wanted = is_wanted.clone();
+            browser::set_timeout(PROOF_PAUSE_MS, move || {
+                if is_wanted.get() {
+                    make_move(&page.session, act);
+                }
+            });
+        }
+        move || is_wanted.set(false)
+    });
+    Html::default()
+}
+
+/// Requests the graph, again and again until its searches have finished.
+fn search(session: &SessionHandle, is_wanted: Rc<Cell<bool>>) {
+    let handle = session.clone();
+    session.send_request_then(Command::Graph { more: STATES_PER_REQUEST }, move |answer| {
+        let Answer::Graph(graph) = answer else { return };
+        if is_wanted.get() {
+            handle.dispatch(GameAction::Show((**graph).clone()));
+            if graph.is_searching {
+                search(&handle, is_wanted);
+            }
+        }
+    });
+}
+
+fn make_move(session: &SessionHandle, act: String) {
+    session.pause();
+    let handle = session.clone();
+    session.send_request_then(Command::Act { act }, move |answer| {
+        if matches!(answer, Answer::Error { .. }) {
+            handle.dispatch(GameAction::PlayProof(false));
+        }
+    });
+}
+
+/// Renders the graph. It hides the valencies that would give away the answer to a question.
+pub fn render_graph(state: &PageState, view: &IdentityRc<RunView>) -> Html {
+    let mut game = state.game.clone();
+    game.hides_valencies |= state.course.has_unanswered_question();
+    html! { <Graph view={view.clone()} {game} /> }
+}
+
+#[component]
+fn Graph(GameProps { view, game }: &GameProps) -> Html {
+    let page = use_page_context();
+    let language = page.language;
+    let room = use_node_ref();
+    let size = use_element_size(&room);
+    // A move removes its own button, so the focus passes to the first move of the next graph.
+    let passes_focus = use_mut_ref(|| false);
+    use_effect_with(game.graph.clone(), {
+        let passes_focus = passes_focus.clone();
+        move |graph| {
+            let is_final = graph.as_ref().is_none_or(|it| !it.is_searching);
+            if *passes_focus.borrow() && browser::is_focus_lost() {
+                let has_moves = browser::has_element(".graph-move");
+                browser::focus(if has_moves {
+                    ".graph-move"
+                } else {
+                    ".graph-node:nth-last-child(2)"
+                });
+            }
+            *passes_focus.borrow_mut() &= !is_final;
+        }
+    });
+    let is_current = game.current_graph(view).is_some();
+    let activate = Callback::from(move |(target, by_key): (Option<Element>, bool)| {
+        let button = target.and_then(|it| it.closest("[data-act], [data-step]").ok()?);
+        let Some(button) = button.filter(|_| is_current) else { return };
+        *passes_focus.borrow_mut() = by_key;
+        page.session.dispatch(GameAction::PlayProof(false));
+        if let Some(act) = button.get_attribute("data-act") {
+            make_move(&page.session, act);
+        } else if let Some(step) = button.get_attribute("data-step").and_then(|it| it.parse().ok())
+        {
+            page.session.seek(step);
+        }
+    });
+    let onclick = activate.reform(|event: MouseEvent| (event.target_dyn_into(), false));
+    let onkeydown = move |event: KeyboardEvent| {
+        if matches!(event.key().as_str(), "Enter" | " ") {
+            event.prevent_default();
+            event.stop_propagation();
+            activate.emit((event.target_dyn_into(), true));
+        }
+    };
+    let options = GraphOptions {
+        size,
+        values: &view.values,
+        language,
+        hides_valencies: game.hides_valencies,
+        shows_plan: game.shows_plan(),
+        is_interactive: true,
+    };
+    let picture = game.graph.as_ref().filter(|_| size.0 > 0.0).map(|it| draw_graph(it, options));
+    let is_busy = game.current_graph(view).is_none_or(|graph| graph.is_searching);
+    html! {
+        <section class="graph-panel" aria-label={ViewKind::Game.title().say(language)} aria-busy={is_busy.to_string()}>
+            <div class="graph-room" ref={room}>
+                if let Some(picture) = picture {
+                    <svg viewBox={format!("0 0 {} {}", format_tenths(picture.size.0), format_tenths(picture.size.1))}
+                        {onclick} {onkeydown}>{ render_svg_element(&picture.element) }</svg>
+                } else {
+                    <p class="quiet" role="status">{ LOADING.say(language) }</p>
+                }
+            </div>
+            { game_status(view, game, language) }
+        </section>
+    }
+}

@@ -1,0 +1,46 @@
+//! The menu of a process or message outside the network view.
+
+use super::{ContextMenu, close_menu};
+use crate::platform::browser;
+use crate::session::SessionHandle;
+use crate::state::{PageState, Selection, SelectionAction};
+use web_sys::Element;
+use yew::prelude::*;
+
+/// Pauses playback and opens the menu of `thing` at the pointer, or at the activated control.
+pub fn open_menu_at(session: &SessionHandle, thing: Selection, event: &MouseEvent) {
+    let control = event.target_dyn_into::<Element>().map(|it| it.get_bounding_client_rect());
+    // The click that a key causes has no position.
+    let at = match (event.client_x(), event.client_y(), control) {
+        (0, 0, Some(control)) => (control.right(), control.top()),
+        (x, y, _) => (f64::from(x), f64::from(y)),
+    };
+    session.pause();
+    session.dispatch(match browser::is_embedded() {
+        true => SelectionAction::Select(thing),
+        false => SelectionAction::SelectAt(thing, at),
+    });
+}
+
+/// Renders the menu that [`open_menu_at`] has opened, above the whole page.
+pub fn floating_menu(session: &SessionHandle, state: &PageState) -> Html {
+    let selection = &state.selection;
+    let (true, Some(at), Some(thing), Some(view)) =
+        (selection.is_menu_open, selection.menu_anchor, &selection.selected, state.run_view())
+    else {
+        return Html::default();
+    };
+    if matches!(thing, Selection::Message(id) if view.message(id).is_none()) {
+        return Html::default();
+    }
+    let width = browser::root_element().map_or(0.0, |root| f64::from(root.client_width()));
+    let room = (width, browser::viewport_height());
+    let (session, closed) = (session.clone(), thing.clone());
+    html! {
+        <div class="menu-layer">
+            <div key="backdrop" class="popover-backdrop" onclick={move |_| close_menu(&session, &closed)} />
+            <ContextMenu key={thing.css_selector()} view={view.clone()} refusals={state.refusals.clone()}
+                thing={thing.clone()} {at} {room} />
+        </div>
+    }
+}

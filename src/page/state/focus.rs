@@ -1,0 +1,58 @@
+//! Chooses the steps that the diagram and the grid highlight.
+
+use super::PageState;
+use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::{Focus, LessonSection, StopKind};
+
+impl PageState {
+    fn lesson_section(&self) -> Option<&LessonSection> {
+        self.course.open_lesson.as_ref()?.section()
+    }
+
+    /// Returns the view that the lesson section opens. A task is done in the network, unless the
+    /// section names another view.
+    pub fn lesson_view(&self) -> Option<ViewKind> {
+        let (section, (first, second)) = (self.lesson_section()?, self.run_view()?.opens);
+        let hides_network = matches!(first, ViewKind::Diagram | ViewKind::Phases | ViewKind::Grid)
+            && second != ViewKind::Network;
+        section
+            .focus
+            .view
+            .or((section.task.is_some() && hides_network).then_some(ViewKind::Network))
+    }
+
+    /// Returns the views that the lesson section or the stops so far have opened, the latest last.
+    pub fn suggested_views(&self) -> Vec<ViewKind> {
+        let step = self.run_view().map_or(0, |view| view.step);
+        let stops = self.script().into_iter().flat_map(|script| &script.stops);
+        let reached = stops.filter(|stop| stop.step <= step);
+        reached.filter_map(|stop| stop.focus.view).chain(self.lesson_view()).collect()
+    }
+
+    /// Returns what the pictures are about: the evidence for the selected verdict, else the key
+    /// steps of a counterexample, else the focus of the stop that is shown.
+    pub fn focus(&self) -> Focus {
+        if let Some(highlight) = self.selection.highlight.as_ref().filter(|it| it.is_expanded) {
+            return Focus { view: None, steps: highlight.witness.clone() };
+        }
+        if let Some((section, view)) = self.lesson_section().zip(self.run_view()) {
+            // The steps are those of the lesson's run, so they do not apply after a user action.
+            let applies = view.step == section.until.unwrap_or(view.target) && !view.can_undo;
+            return if applies { section.focus.clone() } else { Focus::default() };
+        }
+        let Some((script, view)) = self.script().zip(self.run_view()) else {
+            return Focus::default();
+        };
+        let is_derived = |kind| matches!(kind, StopKind::Cause | StopKind::Event);
+        if let Some(violation) = script.violation.as_ref().filter(|it| it.step == view.step) {
+            let stops = script.stops.iter().filter(|it| it.step <= violation.step);
+            let steps: Vec<u32> =
+                stops.filter(|it| is_derived(it.kind)).map(|it| it.step).collect();
+            if steps.len() > 1 {
+                return Focus { view: None, steps };
+            }
+        }
+        let shown = script.stops.iter().find(|stop| stop.step == view.step);
+        shown.map(|stop| stop.focus.clone()).unwrap_or_default()
+    }
+}

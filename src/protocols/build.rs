@@ -1,0 +1,22 @@
+//! Translates the content files in the protocols' folders to constants.
+
+use bivalent_content::catalog::algorithm_to_rust;
+use bivalent_content::scenarios::Scenarios;
+use bivalent_content::{Content, folders_with, generate, read};
+
+fn main() {
+    generate("", "content.rs", |root| {
+        let mut source = String::new();
+        for name in folders_with(root, "scenarios.toml")? {
+            let folder = root.join(&name);
+            let scenarios = read::<Scenarios>(&folder.join("scenarios.toml"))?.to_rust();
+            let algorithm = algorithm_to_rust(&folder, &format!("src/protocols/{name}"))?;
+            source += &format!(
+                "pub(crate) mod {name} {{\nuse super::*;\n\
+                 pub static SCENARIOS: &[ScenarioSpec] = {scenarios};\n\
+                 pub static CONTENT: AlgorithmContent = {algorithm};\n}}\n"
+            );
+        }
+        Ok(source)
+    });
+}

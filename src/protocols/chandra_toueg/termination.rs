@@ -1,0 +1,254 @@
+//! Termination of Chandra-Toueg: whether a process can still decide, and what it waits for.
+
+use super::messages::{Disk, Message, RoundState};
+use super::process::{Bug, ChandraTouegProcess, coordinator, majority};
+use bivalent_engine::check::{
+    Consensus, ConsensusEvent, ConsensusTerminology, DecisionProspect, MessageWait,
+    ProgressObstacle, Value, WaitingFor, explain_too_few_survivors, senders_in_transit,
+};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
+use bivalent_wire::phrase;
+use bivalent_wire::words::Language;
+
+fn state_of(configuration: &dyn GlobalState<ChandraTouegProcess>, p: ProcessId) -> &Disk {
+    configuration.state_of(p).persistent_state(|process| &process.state)
+}
+
+/// True if `q` can still take part in `round`: it has not left the round, or its disk is `wiped`.
+fn can_reach_round(
+    configuration: &dyn GlobalState<ChandraTouegProcess>,
+    q: ProcessId,
+    round: u32,
+    wiped: ProcessSet,
+) -> bool {
+    state_of(configuration, q).round <= round || wiped.contains(q)
+}
+
+/// Returns the survivors that can still ack the proposal of `round`. A process that has left the
+/// round acks only if it adopted the proposal.
+fn possible_ackers(
+    configuration: &dyn GlobalState<ChandraTouegProcess>,
+    round: u32,
+    wiped: ProcessSet,
+) -> ProcessSet {
+    let has_agreed =
+        |q| state_of(configuration, q).estimate.is_some_and(|it| it.timestamp == round);
+    let is_able =
+        |q: &ProcessId| can_reach_round(configuration, *q, round, wiped) || has_agreed(*q);
+    configuration.surviving().iter().filter(is_able).collect()
+}
+
+/// True if `p` can decide although too few processes survive to answer a new proposal, assuming
+/// that the `wiped` processes lose their disks. Either the decision is known or in flight to `p`,
+/// or a majority has acked its current proposal or still can.
+fn may_decide(
+    configuration: &dyn GlobalState<ChandraTouegProcess>,
+    p: ProcessId,
+    wiped: ProcessSet,
+) -> bool {
+    let Disk { decided, round_state, round, .. } = *state_of(configuration, p);
+    let is_told = || {
+        !senders_in_transit(configuration, p, |it| {
+            ChandraTouegProcess::announced_decision(it).is_some()
+        })
+        .is_empty()
+    };
+    if decided.is_some() || is_told() {
+        return true;
+    }
+    let others = wiped.without(ProcessSet::from_iter([p]));
+    if [others, wiped].iter().any(|who| has_replies_in_flight(configuration, p, *who)) {
+        return true;
+    }
+    let ignores_nacks = configuration.state_of(p).process.config.bug == Bug::IgnoresNacks;
+    let RoundState::AwaitingAcks { acks, nacks } = round_state else { return false };
+    let coming = senders_in_transit(configuration, p, |it| match it {
+        Message::Ack(of) => *of == round,
+        Message::Nack(of) => *of == round && ignores_nacks,
+        _ => false,
+    });
+    let able = match ignores_nacks {
+        true => configuration.surviving(),
+        false => possible_ackers(configuration, round, others),
+    };
+    let all = acks.union(nacks).union(coming).union(able);
+    (nacks.is_empty() || ignores_nacks) && all.len() >= majority(configuration.processes())
+}
+
+/// True if enough replies are in flight to `p` for a proposal that it has yet to make. The replies
+/// are nacks, if an injected bug counts them, or acks to an earlier proposal, if `p` is `wiped` and
+/// starts over.
+fn has_replies_in_flight(
+    configuration: &dyn GlobalState<ChandraTouegProcess>,
+    p: ProcessId,
+    wiped: ProcessSet,
+) -> bool {
+    let state = state_of(configuration, p);
+    let n = configuration.processes();
+    let begins_anew = wiped.contains(p);
+    let ignores_nacks = configuration.state_of(p).process.config.bug == Bug::IgnoresNacks;
+    let answered = |message: &Message| match *message {
+        Message::Ack(round) if begins_anew => Some(round),
+        Message::Nack(round) if ignores_nacks => Some(round),
+        _ => None,
+    };
+    let messages = configuration.messages().map(|(_, it)| it).filter(|it| it.to == p);
+    let mut rounds = messages.filter_map(|it| answered(it.message));
+    rounds.any(|round| {
+        let is_made = round < state.round
+            || round == state.round && state.round_state != RoundState::CollectingEstimates;
+        let told = state.estimates.keys().filter(|(of, _)| *of == round && !begins_anew);
+        let told: ProcessSet = told.map(|(_, q)| *q).collect();
+        let estimates = senders_in_transit(
+            configuration,
+            p,
+            |it| matches!(it, Message::Estimate(of, _) if *of == round),
+        );
+        let left = configuration.surviving();
+        let tellers =
+            left.iter().filter(|q| can_reach_round(configuration, *q, round, wiped)).collect();
+        let answers = senders_in_transit(configuration, p, |it| answered(it) == Some(round));
+        let able = match ignores_nacks {
+            true => left,
+            false => possible_ackers(configuration, round, wiped),
+        };
+        (begins_anew || !is_made)
+            && answers.union(able).len() >= majority(n)
+            && estimates.union(told).union(tellers).len() >= majority(n)
+    })
+}
+
+impl Consensus for ChandraTouegProcess {
+    const TERMINOLOGY: ConsensusTerminology = ConsensusTerminology {
+        outcome: phrase!("decide", "已决定"),
+        ..ConsensusTerminology::PAXOS_TERMS
+    };
+
+    fn consensus_event(output: &ConsensusEvent) -> Option<ConsensusEvent> {
+        Some(*output)
+    }
+
+    fn announced_decision(message: &Message) -> Option<Value> {
+        if let Message::Decide(value) = message { Some(*value) } else { None }
+    }
+
+    fn decision(local_state: LocalState<'_, Self>) -> Option<Value> {
+        local_state.stable.decided
+    }
+
+    fn proposal(local_state: LocalState<'_, Self>) -> Option<Value> {
+        local_state.stable.proposed
+    }
+
+    fn waiting_for(configuration: &dyn GlobalState<Self>, p: ProcessId) -> WaitingFor {
+        let state = state_of(configuration, p);
+        let n = configuration.processes();
+        let (round, coordinator) = (state.round, coordinator(state.round, n));
+        let others = configuration.surviving().without(ProcessSet::from_iter([p]));
+        let can_begin = configuration.surviving().len() >= majority(n);
+        let round_of = |q| self::state_of(configuration, q).round;
+        // It keeps retransmitting, and processes that have decided reply with the decision.
+        let knows = |q: &ProcessId| self::state_of(configuration, *q).decided.is_some();
+        let informed: ProcessSet = others.iter().filter(knows).collect();
+        let nobody = ProcessSet::default();
+        if !can_begin && !may_decide(configuration, p, nobody) {
+            let can = |q: &ProcessId| may_decide(configuration, *q, nobody);
+            return WaitingFor::Decision(others.iter().filter(can).collect());
+        }
+        let (kind, have, need, sent) = match state.round_state {
+            RoundState::AwaitingProposal if informed.contains(coordinator) => {
+                return WaitingFor::Decision(ProcessSet::from_iter([coordinator]));
+            }
+            RoundState::AwaitingProposal => {
+                let is_match =
+                    |it: &Message| matches!(it, Message::Proposal(of, _) if *of == round);
+                let sent = senders_in_transit(configuration, p, is_match);
+                let from = ProcessSet::from_iter([coordinator]);
+                let is_due = others.contains(coordinator);
+                let kind = match sent.is_empty() && round_of(coordinator) > round {
+                    // The coordinator will reply with a heartbeat from its later round.
+                    true => phrase!("message", "条消息"),
+                    false => phrase!("proposal", "个提议"),
+                };
+                return match is_due || !sent.is_empty() {
+                    true => WaitingFor::Messages(MessageWait {
+                        sent,
+                        ..MessageWait::new(p, kind, 1, from)
+                    }),
+                    // It will suspect the crashed coordinator and enter the next round.
+                    false => WaitingFor::Retry,
+                };
+            }
+            RoundState::CollectingEstimates => {
+                let is_match =
+                    |it: &Message| matches!(it, Message::Estimate(of, _) if *of == round);
+                let sent = senders_in_transit(configuration, p, is_match);
+                (phrase!("estimate", "个估计值"), state.estimate_senders(), majority(n), sent)
+            }
+            RoundState::AwaitingAcks { acks, nacks } => {
+                let is_match = |it: &Message| matches!(it, Message::Ack(of) | Message::Nack(of) if *of == round);
+                let sent = senders_in_transit(configuration, p, is_match);
+                (phrase!("reply", "个答复"), acks.union(nacks), majority(n), sent)
+            }
+        };
+        let sent = sent.without(have);
+        let need = need.saturating_sub(have.len()).max(1);
+        if sent.len() < need && !informed.is_empty() {
+            return WaitingFor::Decision(informed);
+        }
+        let from = others.union(sent).without(have);
+        let is_past = |q: ProcessId| round_of(q) > round && !sent.contains(q);
+        let kind = match state.round_state {
+            // A process in a later round sends no estimate for this one.
+            RoundState::CollectingEstimates if from.iter().any(is_past) => {
+                phrase!("message", "条消息")
+            }
+            _ => kind,
+        };
+        match from.len() < need {
+            true => WaitingFor::Retry,
+            false => {
+                WaitingFor::Messages(MessageWait { sent, ..MessageWait::new(p, kind, need, from) })
+            }
+        }
+    }
+
+    fn retries_by_itself(_: &dyn GlobalState<Self>, _: ProcessId) -> bool {
+        true
+    }
+
+    /// Returns whether a decision is still possible: always if a majority survives, and otherwise
+    /// only if replies already received or in flight suffice.
+    fn decision_prospect(configuration: &dyn GlobalState<Self>, _: ProcessId) -> DecisionProspect {
+        let left = configuration.surviving();
+        let need = majority(configuration.processes());
+        let may_decide = |wiped| left.iter().any(|q| self::may_decide(configuration, q, wiped));
+        if left.len() >= need || may_decide(ProcessSet::default()) {
+            return DecisionProspect::Possible;
+        }
+        match may_decide(left) {
+            true => DecisionProspect::IfStorageLost,
+            false => DecisionProspect::Impossible,
+        }
+    }
+
+    fn can_decide_after_storage_loss(
+        configuration: &dyn GlobalState<Self>,
+        _: ProcessId,
+        who: ProcessSet,
+    ) -> bool {
+        configuration.surviving().iter().any(|q| may_decide(configuration, q, who))
+    }
+
+    fn guarantees_agreement(configuration: &dyn GlobalState<Self>) -> bool {
+        configuration.ids().all(|p| configuration.state_of(p).process.config.bug == Bug::None)
+    }
+
+    fn explain_obstacle(
+        configuration: &dyn GlobalState<Self>,
+        _: ProcessId,
+        language: Language,
+    ) -> ProgressObstacle {
+        explain_too_few_survivors(configuration, majority(configuration.processes()), language)
+    }
+}

@@ -1,0 +1,79 @@
+//! The constants that `build.rs` generates from the content files, in one module per protocol.
+//!
+//! Each is a separate static, so that a program contains only those that it uses.
+
+use bivalent_engine::check::VerdictStatus;
+use bivalent_engine::run::{Caption, RunSpec, ScenarioSpec};
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{FaultBudget, TaskRestrictions};
+
+include!(concat!(env!("OUT_DIR"), "/content.rs"));
+
+/// An algorithm's `catalog.toml` and `exercises.toml`.
+pub struct AlgorithmContent {
+    /// The path of the folder that contains them.
+    pub folder: &'static str,
+    pub listing: Listing,
+    pub exercises: &'static [Exercise],
+}
+
+/// An algorithm's entry in the catalog.
+pub struct Listing {
+    pub group: &'static str,
+    /// Algorithms with lower positions come first in their group.
+    pub position: u32,
+    /// Replaces a title that does not say what people look for.
+    pub title: Option<Phrase>,
+    /// Other names that an address may use.
+    pub aliases: &'static [&'static str],
+    /// Lessons, most relevant first.
+    pub lessons: &'static [&'static str],
+    /// The link that the algorithm's page opens instead of its first scenario.
+    pub opens: Option<&'static str>,
+}
+
+/// An exercise in both languages.
+#[derive(Clone, Copy)]
+pub struct Exercise {
+    /// The identifier used in URLs.
+    pub name: &'static str,
+    /// The name of its group in the list of exercises.
+    pub group: &'static str,
+    /// Exercises with lower positions come first in their group.
+    pub position: u32,
+    pub minutes: u32,
+    pub title: Phrase,
+    pub text: Phrase,
+    /// The starting link. For a programming exercise, the name of the built-in starter program.
+    pub start: &'static str,
+    pub kind: ExerciseKind,
+}
+
+#[derive(Clone, Copy)]
+pub enum ExerciseKind {
+    /// A multiple-choice or free-text question whose answer the run demonstrates.
+    Quiz {
+        answers: &'static [QuizAnswer],
+        is_typed: bool,
+        until: Option<u32>,
+        interventions: Option<&'static str>,
+        /// A condition that holds once the run has continued.
+        expected: &'static str,
+    },
+    Task {
+        condition: &'static str,
+        allowed: TaskRestrictions,
+        hint: Phrase,
+        solution: &'static str,
+    },
+    /// A programming exercise. `solution` names a built-in program.
+    Program { condition: &'static str, faults: FaultBudget, hint: Phrase, solution: &'static str },
+}
+
+/// A possible answer, with the feedback shown to those who choose it.
+#[derive(Clone, Copy)]
+pub struct QuizAnswer {
+    pub text: Phrase,
+    pub is_correct: bool,
+    pub feedback: Phrase,
+}

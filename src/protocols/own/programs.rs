@@ -1,0 +1,89 @@
+//! The built-in example programs and exercises.
+
+use super::{CODE, Own};
+use crate::content::own::SCENARIOS;
+use bivalent_engine::run::{BuiltInScenario, Protocol, RunSpec, Scenario, ScenarioSpec};
+use bivalent_language::{EXAMPLES, Example};
+use bivalent_wire::fragment::{pack, unpack};
+use bivalent_wire::words::Language;
+use std::sync::OnceLock;
+
+/// Returns the scenario with the default program.
+pub fn default_scenario() -> Scenario {
+    let about = Own.info();
+    let mut scenario = Scenario::new(about.name, about.parameters);
+    let set = scenario.set(CODE.name, &pack(&EXAMPLES[0].source(Language::English)));
+    debug_assert!(set.is_ok(), "{set:?}");
+    scenario
+}
+
+/// The source of a blank program.
+const EMPTY: &str = "def on_start():\n    pass\n";
+
+/// Returns the source of a program, which is named by its file in the language's `programs` folder.
+fn source(program: &str) -> Option<String> {
+    let find = |name| EXAMPLES.iter().find(|example| example.name == name);
+    match program.strip_prefix("exercises/") {
+        Some(name) => find(name)?.exercise_source(Language::English),
+        None if program == "empty" => Some(EMPTY.to_owned()),
+        None => Some(find(program)?.source(Language::English)),
+    }
+}
+
+fn built_in(spec: &ScenarioSpec) -> BuiltInScenario {
+    let source = spec.program.and_then(source);
+    debug_assert!(source.is_some(), "own/scenarios.toml: `{}` names no program", spec.name);
+    let code = pack(&source.unwrap_or_default());
+    BuiltInScenario::new(spec, &|run: &RunSpec| {
+        let settings = [&[(CODE.name, &*code)], run.settings].concat();
+        Own.scripted_scenario(&settings, run.interventions, run.until)
+    })
+}
+
+pub fn scenarios() -> Vec<BuiltInScenario> {
+    // Cached, because every view of a run searches these for its title, and packing a program takes
+    // longer than a step.
+    static ALL: OnceLock<Vec<BuiltInScenario>> = OnceLock::new();
+    ALL.get_or_init(|| SCENARIOS.iter().map(built_in).collect()).clone()
+}
+
+/// Maps a protocol to the exercise that implements it.
+const EXERCISES: [(&str, &str); 5] = [
+    ("lamport", "write-lamport-clocks"),
+    ("commit", "write-two-phase-commit"),
+    ("paxos", "write-paxos"),
+    ("raft", "write-raft-election"),
+    ("total-order", "write-lamport-order"),
+];
+
+/// Returns the programming exercise for a protocol, if there is one.
+pub fn exercise_on(protocol: &str) -> Option<BuiltInScenario> {
+    let (_, name) = EXERCISES.iter().find(|(of, _)| *of == protocol)?;
+    scenarios().into_iter().find(|one| one.name == *name)
+}
+
+/// Returns the scenario with the comments of a built-in program translated to `language`. Other
+/// programs are unchanged.
+pub fn in_language(scenario: &Scenario, language: Language) -> Scenario {
+    let mut scenario = scenario.clone();
+    if !crate::parts::own::PART.is_linked() {
+        return scenario;
+    }
+    let code = scenario.settings.text_value(&CODE);
+    if code.is_empty() {
+        return scenario;
+    }
+    let Ok(source) = unpack(code) else { return scenario };
+    let texts = |language| {
+        let both = move |one: &'static Example| {
+            [Some(one.source(language)), one.exercise_source(language)]
+        };
+        EXAMPLES.iter().flat_map(both)
+    };
+    let same = texts(Language::English).position(|text| text.as_ref() == Some(&source));
+    if let Some(text) = same.and_then(|index| texts(language).nth(index)).flatten() {
+        let set = scenario.set(CODE.name, &pack(&text));
+        debug_assert!(set.is_ok(), "{set:?}");
+    }
+    scenario
+}

@@ -1,0 +1,309 @@
+//! The labels of Paxos in the diagram, and its grid of acceptors by ballots.
+
+use super::messages::{Disk, Message, Timer, Vote};
+use super::process::{PaxosProcess, majority};
+use super::value_text;
+use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
+use bivalent_engine::run::{Step, Trigger};
+use bivalent_engine::sim::{GlobalState, ProcessId};
+use bivalent_wire::words::Language;
+use bivalent_wire::{
+    ArrowLabel, CellForm, EventLabel, GridCell, GridGroup, GridLink, GridQuorum, GridRemark,
+    GridSymbol, GridView, LabelTone, say,
+};
+use std::collections::BTreeMap;
+
+const PROMISE: u32 = 0;
+const VOTE: u32 = 1;
+
+pub fn labels(step: &Step<'_, PaxosProcess>, language: Language) -> Vec<EventLabel> {
+    let p = step.process;
+    let output = |output: &&ConsensusEvent| match **output {
+        ConsensusEvent::Proposed(value) => {
+            let name = value_text(value);
+            EventLabel::start(say!(language, "wants {name}", "想提出 {name}")).with_mark(value.0)
+        }
+        ConsensusEvent::Voted { ballot, value } => EventLabel::new(value_text(value))
+            .with_mark(value.0)
+            .with_note(say!(language, "vote in {ballot}", "第 {ballot} 轮投票")),
+        ConsensusEvent::Decided { value, .. } => {
+            let name = value_text(value);
+            EventLabel::result(say!(language, "decides {name}", "决定 {name}")).with_mark(value.0)
+        }
+    };
+    let begun = step.messages().find_map(|message| match message {
+        Message::Prepare(ballot) => Some(ballot),
+        _ => None,
+    });
+    let begun = begun.map(|ballot| {
+        let label = EventLabel::start(say!(language, "ballot {ballot}", "第 {ballot} 轮"));
+        match step.trigger {
+            Trigger::Timer(Timer::Retry) => {
+                label.with_milestone(say!(language, "{p} times out", "{p} 超时"))
+            }
+            _ => label,
+        }
+    });
+    step.outputs.iter().map(output).chain(begun).collect()
+}
+
+pub fn arrow_label(message: &Message, language: Language) -> ArrowLabel {
+    match *message {
+        Message::Prepare(ballot) => {
+            ArrowLabel::new(say!(language, "prepare {ballot}", "准备 {ballot}")).in_instance(ballot)
+        }
+        Message::Promise(ballot, vote) => {
+            let text = vote.map(|vote| value_text(vote.value));
+            let text = text.map(|name| say!(language, "voted {name}", "投过 {name}"));
+            ArrowLabel { text, ..ArrowLabel::default() }.in_instance(ballot)
+        }
+        Message::Accept(ballot, value) => {
+            let name = value_text(value);
+            ArrowLabel::new(say!(language, "accept {name}", "接受 {name}")).in_instance(ballot)
+        }
+        Message::Accepted(ballot, _) | Message::Chosen(ballot, ..) => {
+            ArrowLabel::default().in_instance(ballot).minor()
+        }
+        Message::Heartbeat => ArrowLabel::default().minor(),
+        Message::Forward(value) => ArrowLabel::new(value_text(value)),
+    }
+}
+
+/// One run of a ballot. A proposer that has forgotten a ballot may run it again.
+struct Attempt {
+    ballot: Ballot,
+    own_value: Option<Value>,
+    /// The promises that acceptors sent: (acceptor, step, reported vote).
+    promises: Vec<(ProcessId, u32, Option<Vote>)>,
+    /// The promises that the proposer counted.
+    counted: Vec<(ProcessId, Option<Vote>)>,
+    /// The value that the proposer asked to accept, and the step in which it did.
+    proposal: Option<(Value, u32)>,
+    /// The acceptors that voted, each with its step.
+    votes: Vec<(ProcessId, u32)>,
+}
+
+impl Attempt {
+    fn vote(&self) -> Option<Vote> {
+        self.proposal.map(|(value, _)| Vote { ballot: self.ballot, value })
+    }
+
+    /// Returns the vote of the highest ballot among the counted promises.
+    fn highest_report(&self) -> Option<Vote> {
+        self.counted.iter().filter_map(|(_, vote)| *vote).max_by_key(|vote| vote.ballot)
+    }
+}
+
+/// Returns the ballots that began in `steps`, in the order of their numbers.
+fn attempts(steps: &[Step<'_, PaxosProcess>], all: &dyn GlobalState<PaxosProcess>) -> Vec<Attempt> {
+    let mut attempts: Vec<Attempt> = Vec::new();
+    let mut own_values = BTreeMap::new();
+    for step in steps {
+        let (p, number) = (step.process, step.number);
+        let latest = attempts.iter().rposition(|attempt| attempt.ballot.leader == p);
+        if let (Some((from, Message::Promise(_, vote))), Some(latest)) = (step.received(), latest) {
+            attempts[latest].counted.push((from, *vote));
+        }
+        for output in &step.outputs {
+            match **output {
+                ConsensusEvent::Proposed(value) => _ = own_values.insert(p, value),
+                ConsensusEvent::Voted { ballot, value } => {
+                    let vote = Some(Vote { ballot, value });
+                    // A vote exists once it is on the disk or has been sent.
+                    let bug = all.state_of(p).process.config.bug;
+                    let written = bug.state_to_persist(Disk { accepted: vote, ..Disk::default() });
+                    let is_cast =
+                        !step.sent.is_empty() || step.has_persisted && written.accepted == vote;
+                    let attempt = attempts.iter_mut().find(|attempt| attempt.vote() == vote);
+                    let is_new = |it: &&mut Attempt| it.votes.iter().all(|(q, _)| *q != p);
+                    if let Some(attempt) = attempt.filter(is_new).filter(|_| is_cast) {
+                        attempt.votes.push((p, number));
+                    }
+                }
+                ConsensusEvent::Decided { .. } => {}
+            }
+        }
+        match (step.messages().next(), latest) {
+            (Some(&Message::Prepare(ballot)), _) => attempts.push(Attempt {
+                ballot,
+                own_value: own_values.get(&p).copied(),
+                promises: Vec::new(),
+                counted: Vec::new(),
+                proposal: None,
+                votes: Vec::new(),
+            }),
+            (Some(&Message::Promise(ballot, vote)), _) => {
+                let attempt = attempts.iter_mut().rfind(|attempt| attempt.ballot == ballot);
+                attempt.into_iter().for_each(|attempt| attempt.promises.push((p, number, vote)));
+            }
+            (Some(&Message::Accept(ballot, value)), Some(latest))
+                if attempts[latest].ballot == ballot =>
+            {
+                attempts[latest].proposal = Some((value, number));
+            }
+            _ => {}
+        }
+    }
+    attempts.sort_by_key(|attempt| attempt.ballot);
+    attempts
+}
+
+pub fn grid(
+    steps: &[Step<'_, PaxosProcess>],
+    all: &dyn GlobalState<PaxosProcess>,
+    language: Language,
+) -> GridView {
+    let attempts = attempts(steps, all);
+    let needed = majority(all.processes()) as usize;
+    let chosen = attempts.iter().filter(|attempt| attempt.votes.len() >= needed);
+    let mut chosen = chosen.filter_map(|attempt| Some(attempt.proposal?.0));
+    let is_conflict = chosen.next().is_some_and(|first| chosen.any(|other| other != first));
+    let mut grid = GridView::new(&say!(language, "Ballots", "轮次"), 0..all.processes());
+    for (id, attempt) in (0..).zip(&attempts) {
+        let mut group = GridGroup { id, ..heading(attempt, language) };
+        add_promises(&mut group, attempt, needed, language);
+        add_votes(&mut group, attempt, (needed, is_conflict), language);
+        grid.groups.push(group);
+        grid.links.extend(links(&attempts, id));
+    }
+    grid.placeholder = say!(
+        language,
+        "No ballot has begun. Ask a process to propose a value.",
+        "还没有任何一轮开始。请让一个进程提出值。"
+    );
+    grid.key = vec![
+        (GridSymbol::Cell(CellForm::Check), say!(language, "Promise", "承诺")),
+        (
+            GridSymbol::Cell(CellForm::Badge),
+            say!(language, "Promise that reports a vote", "报告了投票的承诺"),
+        ),
+        (GridSymbol::Quorum, say!(language, "Majority", "多数派")),
+        (
+            GridSymbol::Link,
+            say!(language, "The vote of the highest ballot wins", "轮次最高的投票胜出"),
+        ),
+    ];
+    grid
+}
+
+fn heading(Attempt { ballot, own_value, .. }: &Attempt, language: Language) -> GridGroup {
+    let p = ballot.leader;
+    let subtitle = match own_value {
+        Some(_) => say!(language, "{p} wants", "{p} 想提出"),
+        None => say!(language, "run by {p}", "由 {p} 发起"),
+    };
+    GridGroup {
+        title: say!(language, "Ballot {ballot}", "第 {ballot} 轮"),
+        subtitle: Some(GridRemark::new(subtitle, own_value.map(|value| value.0))),
+        columns: vec![say!(language, "promise", "承诺"), say!(language, "vote", "投票")],
+        ..GridGroup::default()
+    }
+}
+
+fn add_promises(group: &mut GridGroup, attempt: &Attempt, needed: usize, language: Language) {
+    for &(p, step, vote) in &attempt.promises {
+        let promised = attempt.ballot;
+        let cell =
+            GridCell { process: p.0, column: PROMISE, step: Some(step), ..GridCell::default() };
+        group.cells.push(match vote {
+            None => {
+                let about = say!(language, "{p} promised ballot {promised}", "{p} 承诺了第 {promised} 轮");
+                GridCell { form: CellForm::Check, about, ..cell }
+            }
+            Some(Vote { ballot, value }) => {
+                let name = value_text(value);
+                let about = say!(
+                    language,
+                    "{p} promised ballot {promised}, and reported its vote for {name} in ballot {ballot}",
+                    "{p} 承诺了第 {promised} 轮，并报告它在第 {ballot} 轮投给了 {name}"
+                );
+                let note = say!(language, "in {ballot}", "{ballot} 轮");
+                GridCell { form: CellForm::Badge, mark: Some(value.0), note, about, ..cell }
+            }
+        });
+    }
+    let Some((value, step)) = attempt.proposal else {
+        let have = attempt.counted.len();
+        let text =
+            say!(language, "has {have} of {needed} promises", "已收到 {have}/{needed} 个承诺");
+        return group.footer.push(GridRemark::new(text, None));
+    };
+    let members = attempt.counted.iter().map(|(p, _)| p.0).collect();
+    group.quorums.push(GridQuorum { column: PROMISE, members, step, ..GridQuorum::default() });
+    let (text, tone) = match attempt.highest_report() {
+        None => (say!(language, "proposes", "提议"), LabelTone::Plain),
+        Some(vote) if vote.value == value => {
+            (say!(language, "must propose", "必须提议"), LabelTone::Start)
+        }
+        Some(_) => (say!(language, "adopts", "错选了"), LabelTone::Fault),
+    };
+    group.footer.push(GridRemark::new(text, Some(value.0)).with_tone(tone));
+}
+
+fn add_votes(
+    group: &mut GridGroup,
+    attempt: &Attempt,
+    (needed, is_conflict): (usize, bool),
+    language: Language,
+) {
+    let Some(Vote { ballot, value }) = attempt.vote() else { return };
+    let (name, mark, have) = (value_text(value), Some(value.0), attempt.votes.len());
+    group.cells.extend(attempt.votes.iter().map(|&(p, step)| GridCell {
+        process: p.0,
+        column: VOTE,
+        step: Some(step),
+        form: if have >= needed { CellForm::Final } else { CellForm::Tentative },
+        mark,
+        about: say!(
+            language,
+            "{p} voted for {name} in ballot {ballot}",
+            "{p} 在第 {ballot} 轮投给了 {name}"
+        ),
+        ..GridCell::default()
+    }));
+    let Some(majority) = attempt.votes.get(..needed) else {
+        let text = match have {
+            1 => say!(language, "1 vote, needs {needed}", "1 票，需要 {needed} 票"),
+            _ => say!(language, "{have} votes, needs {needed}", "{have} 票，需要 {needed} 票"),
+        };
+        return group.footer.push(GridRemark::new(text, None));
+    };
+    let outcome = say!(language, "{name} is chosen", "{name} 被选定");
+    let tone = if is_conflict { LabelTone::Fault } else { LabelTone::Final };
+    group.footer.push(GridRemark::new(outcome.clone(), None).with_tone(tone));
+    group.quorums.push(GridQuorum {
+        column: VOTE,
+        members: majority.iter().map(|(p, _)| p.0).collect(),
+        step: majority[needed - 1].1,
+        mark,
+        about: say!(
+            language,
+            "A majority voted for {name} in ballot {ballot}: {outcome}",
+            "多数派在第 {ballot} 轮投给了 {name}：{outcome}"
+        ),
+        outcome: Some(outcome),
+        is_conflict,
+    });
+}
+
+/// Links each vote that the proposer of attempt `id` was told of to the promise that reported it.
+fn links(attempts: &[Attempt], id: u32) -> impl Iterator<Item = GridLink> {
+    let attempt = &attempts[id as usize];
+    let proposed = attempt.proposal.map(|(value, _)| value);
+    let highest = attempt.highest_report();
+    attempt.counted.iter().filter_map(move |&(p, report)| {
+        let vote = report?;
+        let source = attempts.iter().position(|it| it.vote() == report)? as u32;
+        let tone = match highest {
+            _ if proposed != Some(vote.value) => LabelTone::Plain,
+            Some(highest) if highest == vote => LabelTone::Start,
+            Some(highest) if highest.value != vote.value => LabelTone::Fault,
+            _ => LabelTone::Plain,
+        };
+        (source < id).then_some(GridLink {
+            from: (source, VOTE, p.0),
+            to: (id, PROMISE, p.0),
+            tone,
+        })
+    })
+}

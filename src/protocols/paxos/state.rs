@@ -1,0 +1,150 @@
+//! Describes the state of a Paxos process.
+
+use super::messages::{Disk, Vote};
+use super::process::{PaxosProcess, ProposerState, majority};
+use super::value_text;
+use bivalent_engine::check::{Ballot, Value};
+use bivalent_engine::run::{self, ProcessSummary, StateEntry};
+use bivalent_engine::sim::ProcessSet;
+use bivalent_wire::words::{Language, Phrase, list, or_dash};
+use bivalent_wire::{QuorumProgress, phrase, say};
+
+const LAST_TRIED: Phrase = phrase!("last tried", "最近使用的轮次");
+const PROMISED: Phrase = phrase!("promised", "已承诺");
+const ACCEPTED: Phrase = phrase!("accepted", "已接受");
+const CHOSEN: Phrase = phrase!("chosen", "已选定");
+const OUTCOME: Phrase = phrase!("outcome", "结果");
+const OWN_VALUE: Phrase = phrase!("own value", "自己的值");
+const WANTS: Phrase = phrase!("wants", "希望的值");
+const BALLOT: Phrase = phrase!("ballot", "当前轮次");
+
+pub fn summary(
+    process: &PaxosProcess,
+    stable: &Disk,
+    n: u32,
+    language: Language,
+) -> ProcessSummary {
+    let mut state = disk_entries(&process.disk, language);
+    state.push(value_entry(OWN_VALUE, process.own_value).with_name(WANTS));
+    let ballot = describe_ballot(&process.proposer, |it| it.to_string(), value_text, language);
+    state.push(StateEntry::new(BALLOT, ballot));
+    if let Some(leader) = process.leader {
+        state.push(
+            StateEntry::new(phrase!("distinguished proposer", "主提案者"), leader)
+                .with_name(phrase!("distinguished", "主提案者")),
+        );
+    }
+    ProcessSummary {
+        highlights: highlight(process, stable, language).into_iter().collect(),
+        state,
+        stable: disk_entries(stable, language),
+        quorum: quorum_progress(&process.proposer, n, language),
+        decided: stable.outcome,
+    }
+}
+
+/// Returns the furthest that a process has come: its decision, vote, promise or own value.
+fn highlight(process: &PaxosProcess, stable: &Disk, language: Language) -> Option<StateEntry> {
+    Some(if stable.outcome.is_some() {
+        value_entry(phrase!("decided", "已决定"), stable.outcome)
+    } else if process.disk.accepted.is_some() {
+        vote_entry(phrase!("voted", "投给"), process.disk.accepted, language)
+    } else if let Some(ballot) = process.disk.promised {
+        StateEntry::new(PROMISED, ballot)
+    } else {
+        value_entry(phrase!("wants", "想提出"), Some(process.own_value?))
+    })
+}
+
+fn value_entry(title: Phrase, value: Option<Value>) -> StateEntry {
+    StateEntry::new(title, or_dash(value.map(value_text))).with_proposed_value(value)
+}
+
+fn vote_entry(title: Phrase, vote: Option<Vote>, language: Language) -> StateEntry {
+    let text = vote.map(|Vote { ballot, value }| {
+        let value = value_text(value);
+        say!(language, "{value} in {ballot}", "{value}（第 {ballot} 轮）")
+    });
+    StateEntry::new(title, or_dash(text)).with_proposed_value(vote.map(|vote| vote.value))
+}
+
+fn disk_entries(disk: &Disk, language: Language) -> Vec<StateEntry> {
+    vec![
+        StateEntry::new(phrase!("ballot counter", "轮次计数器"), disk.last_tried)
+            .with_name(LAST_TRIED),
+        StateEntry::new(PROMISED, or_dash(disk.promised)),
+        vote_entry(ACCEPTED, disk.accepted, language),
+        value_entry(CHOSEN, disk.outcome).with_name(OUTCOME),
+    ]
+}
+
+fn describe_ballot(
+    attempt: &ProposerState,
+    write_ballot: fn(Ballot) -> String,
+    write_value: fn(Value) -> String,
+    language: Language,
+) -> String {
+    let voters = |who: ProcessSet| or_dash((!who.is_empty()).then(|| list(language, who.iter())));
+    match *attempt {
+        ProposerState::Idle => say!(language, "none", "无"),
+        ProposerState::Preparing { ballot, promises, .. } => {
+            let (ballot, who) = (write_ballot(ballot), voters(promises));
+            say!(language, "{ballot}, promises: {who}", "第 {ballot} 轮，承诺：{who}")
+        }
+        ProposerState::Proposing { ballot, value, votes, .. } => {
+            let (ballot, value, who) = (write_ballot(ballot), write_value(value), voters(votes));
+            say!(
+                language,
+                "{ballot} for {value}, votes: {who}",
+                "第 {ballot} 轮，值 {value}，得票：{who}"
+            )
+        }
+    }
+}
+
+fn quorum_progress(attempt: &ProposerState, n: u32, language: Language) -> Option<QuorumProgress> {
+    let progress = |title, have: ProcessSet, mark| {
+        run::quorum_progress(title, have.iter(), majority(n), mark, language)
+    };
+    match *attempt {
+        ProposerState::Idle => None,
+        ProposerState::Preparing { promises, highest_vote, .. } => Some(progress(
+            phrase!("promises", "承诺"),
+            promises,
+            highest_vote.map(|vote| vote.value),
+        )),
+        ProposerState::Proposing { votes, value, .. } => {
+            Some(progress(phrase!("votes", "得票"), votes, Some(value)))
+        }
+    }
+}
+
+/// Returns the state in the notation of published scripts, where a ballot is `round.process`, a
+/// value is a number and a vote is `2.1: 3`.
+pub fn script_entries(process: &PaxosProcess, language: Language) -> Vec<StateEntry> {
+    let pair = |ballot: Ballot| format!("{}.{}", ballot.round, ballot.leader.0);
+    let vote = |Vote { ballot, value }| format!("{}: {value}", pair(ballot));
+    let disk = &process.disk;
+    let proposer = match process.proposer {
+        ProposerState::Preparing { ballot, .. } => {
+            Some(StateEntry::new(phrase!("prepares", "正在准备"), pair(ballot)))
+        }
+        ProposerState::Proposing { ballot, value, .. } => {
+            Some(StateEntry::new(phrase!("proposes", "正在提议"), vote(Vote { ballot, value })))
+        }
+        ProposerState::Idle => (process.own_value.filter(|_| disk.outcome.is_none()))
+            .map(|value| StateEntry::new(phrase!("wants", "想提出"), value)),
+    };
+    let ballot = describe_ballot(&process.proposer, pair, |it| it.to_string(), language);
+    let entries = [
+        StateEntry::new(phrase!("last ballot", "最近使用的轮次"), disk.last_tried),
+        StateEntry::new(PROMISED, or_dash(disk.promised.map(pair)))
+            .with_name(phrase!("promised", "承诺")),
+        StateEntry::new(ACCEPTED, or_dash(disk.accepted.map(vote)))
+            .with_name(phrase!("accepted", "接受")),
+        StateEntry::new(CHOSEN, or_dash(disk.outcome)).with_name(OUTCOME),
+        StateEntry::new(OWN_VALUE, or_dash(process.own_value)).with_name(WANTS),
+        StateEntry::new(BALLOT, ballot),
+    ];
+    proposer.into_iter().chain(entries).collect()
+}

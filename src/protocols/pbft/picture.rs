@@ -1,0 +1,152 @@
+//! The labels of PBFT in the diagram, and the phases of figure 1 of the paper.
+
+use super::digest::{Digest, display_value};
+use super::messages::{Message, Output, Phase, SignedRequest};
+use super::monitors::ReplicationEvent;
+use super::process::PbftProcess;
+use bivalent_engine::run::Step;
+use bivalent_engine::sim::ProcessId;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{ArrowLabel, EventLabel, phrase, say};
+
+/// The phases of a request, and those of a view change.
+pub const PHASES: &[&[(&str, Phrase)]] = &[
+    &[
+        ("request", phrase!("client asks", "客户端发出")),
+        ("pre-prepare", phrase!("primary orders", "主节点排序")),
+        ("prepare", phrase!("backups compare", "备份节点核对")),
+        ("commit", phrase!("all confirm", "全体确认")),
+        ("reply", phrase!("f + 1 must match", "须 f + 1 个一致")),
+    ],
+    &[
+        ("view-change", phrase!("replicas report what they prepared", "副本报告已准备的请求")),
+        ("new-view", phrase!("the new primary proposes it again", "新的主节点重新提议")),
+    ],
+];
+
+fn slot(view: u32, sequence: u32, language: Language) -> String {
+    say!(language, "View {view}, sequence number {sequence}", "视图 {view}，序号 {sequence}")
+}
+
+fn view_change(view: u32, language: Language) -> String {
+    say!(language, "View change to view {view}", "切换到视图 {view}")
+}
+
+fn request_name(client: ProcessId, timestamp: u32, language: Language) -> String {
+    say!(language, "Request {timestamp} of {client}", "{client} 的请求 {timestamp}")
+}
+
+fn name_of(request: &SignedRequest, language: Language) -> String {
+    request_name(request.signer(), request.timestamp, language)
+}
+
+/// Places a label in the figure of a slot. After the first slot, a note tells the slots apart.
+fn in_slot(
+    label: EventLabel,
+    (view, sequence): (u32, u32),
+    kind: &str,
+    language: Language,
+) -> EventLabel {
+    let note = (sequence > 1).then(|| say!(language, "seq {sequence}", "序号 {sequence}"));
+    EventLabel { note, ..label }.after(slot(view, sequence, language), kind)
+}
+
+fn colour(digest: Digest) -> Option<u32> {
+    display_value(digest).map(|value| value.0)
+}
+
+pub fn arrow_label(message: &Message, language: Language) -> ArrowLabel {
+    let plain = ArrowLabel::default();
+    match message {
+        Message::Request(request) => plain.in_instance(name_of(request, language)),
+        Message::PrePrepare(vote, request) => ArrowLabel {
+            related: request.as_ref().map(|request| name_of(request, language)),
+            ..plain.in_instance(slot(vote.view, vote.sequence, language))
+        },
+        Message::Vote(vote) => plain.in_instance(slot(vote.view, vote.sequence, language)),
+        Message::Reply(reply) => {
+            plain.in_instance(request_name(reply.client, reply.timestamp, language))
+        }
+        Message::ViewChange(it) => ArrowLabel::new(say!(language, "view-change", "视图切换"))
+            .in_instance(view_change(it.view, language)),
+        Message::NewView(it) => ArrowLabel::new(say!(language, "new-view", "新视图"))
+            .in_instance(view_change(it.view, language)),
+        Message::Checkpoint(_) | Message::Status(_) | Message::Fetch(_) | Message::Body(_) => {
+            plain.minor()
+        }
+        Message::State(..) => ArrowLabel::new(say!(language, "state", "状态")),
+    }
+}
+
+pub fn labels(step: &Step<'_, PbftProcess>, language: Language) -> Vec<EventLabel> {
+    let mut labels = Vec::new();
+    if let Some((_, Message::PrePrepare(vote, request))) =
+        step.received().filter(|_| !step.is_rejected)
+    {
+        let agrees = |it: &Message| matches!(it, Message::Vote(own) if own.phase == Phase::Prepare && own.sequence == vote.sequence);
+        let text =
+            request.as_ref().map_or_else(|| vote.digest.to_string(), |it| it.operation.to_string());
+        let label = EventLabel::new(text).with_mark(colour(vote.digest));
+        let label = in_slot(label, (vote.view, vote.sequence), "pre-prepare", language);
+        labels.extend(step.messages().any(agrees).then_some(label));
+    }
+    labels.extend(step.outputs.iter().filter_map(|output| label(step, output, language)));
+    labels
+}
+
+fn label(step: &Step<'_, PbftProcess>, output: &Output, language: Language) -> Option<EventLabel> {
+    let p = step.process;
+    let vote = match step.received() {
+        Some((_, Message::Vote(vote) | Message::PrePrepare(vote, _))) => Some(vote),
+        _ => None,
+    };
+    Some(match *output {
+        Output::Event(ReplicationEvent::Issued { request, .. }) => {
+            let sent = step.messages().find_map(|message| match message {
+                Message::Request(request) => Some(request),
+                _ => None,
+            })?;
+            EventLabel::start(sent.operation.to_string())
+                .with_mark(colour(Digest::of_request(sent)))
+                .after(request_name(request.client, request.timestamp, language), "")
+                .repeating()
+        }
+        Output::Prepared(view, sequence, digest) => {
+            let label =
+                EventLabel::new(say!(language, "prepared", "已准备")).with_mark(colour(digest));
+            in_slot(label, (view, sequence), "prepare", language)
+        }
+        Output::Event(ReplicationEvent::Executed { sequence, .. }) => {
+            let label = EventLabel::result(say!(language, "executed", "已执行"));
+            let own = vote.filter(|vote| vote.sequence == sequence);
+            let label = label.with_mark(own.and_then(|vote| colour(vote.digest)));
+            match vote {
+                Some(vote) => in_slot(label, (vote.view, sequence), "commit", language),
+                None => label,
+            }
+        }
+        Output::Event(ReplicationEvent::Accepted { request, result, .. }) => {
+            EventLabel::result(say!(language, "result {result}", "结果 {result}"))
+                .after(request_name(request.client, request.timestamp, language), "reply")
+                .with_milestone(say!(language, "{p} accepts a result", "{p} 接受结果"))
+        }
+        Output::Event(ReplicationEvent::Restored { .. }) => {
+            EventLabel::new(say!(language, "catches up", "已追上"))
+        }
+        Output::StartedViewChange(view) => {
+            EventLabel::start(say!(language, "view {view}?", "视图 {view}？"))
+                .after(view_change(view, language), "")
+        }
+        Output::EnteredView(view) => {
+            let label = EventLabel::result(say!(language, "view {view}", "视图 {view}"));
+            match step.messages().any(|message| matches!(message, Message::NewView(_))) {
+                true => label
+                    .after(view_change(view, language), "view-change")
+                    .with_milestone(say!(language, "{p} becomes primary", "{p} 成为主节点")),
+                false => label.after(view_change(view, language), "new-view"),
+            }
+        }
+        Output::RolledBack(_) => EventLabel::new(say!(language, "rolls back", "回滚")),
+        Output::Event(_) | Output::Tentative(_) | Output::CheckpointStable(_) => return None,
+    })
+}

@@ -1,0 +1,149 @@
+//! The labels that several protocols share in the diagram, and the hooks that reach a `picture.rs`.
+
+use crate::access::Output;
+use crate::service::ServerOutput;
+use bivalent_engine::check::{ConsensusEvent, ReadWriteEvent, Value};
+use bivalent_engine::run::Step;
+use bivalent_engine::sim::{Process, ProcessId};
+use bivalent_wire::words::Language;
+use bivalent_wire::{BarTone, EventLabel, say};
+
+/// Implements the named hooks of `ProtocolText` with the functions of the protocol's `picture`
+/// module, which must be in scope.
+macro_rules! picture_hooks {
+    (labels) => {
+        fn labels(
+            &self,
+            step: &bivalent_engine::run::Step<'_, Self::Process>,
+            language: Language,
+        ) -> Vec<bivalent_wire::EventLabel> {
+            picture::labels(step, language)
+        }
+    };
+    (labels_in_run) => {
+        fn labels_in_run<'a>(
+            &self,
+            step: &bivalent_engine::run::Step<'a, Self::Process>,
+            earlier: impl Iterator<Item = bivalent_engine::run::Step<'a, Self::Process>>,
+            all: &dyn bivalent_engine::sim::GlobalState<Self::Process>,
+            language: Language,
+        ) -> Vec<bivalent_wire::EventLabel> {
+            picture::labels(step, earlier, all, language)
+        }
+    };
+    (arrow_label) => {
+        fn arrow_label(&self, message: &Message, language: Language) -> bivalent_wire::ArrowLabel {
+            picture::arrow_label(message, language)
+        }
+    };
+    (grid) => {
+        fn grid<'a>(
+            &self,
+            steps: impl FnOnce() -> Vec<bivalent_engine::run::Step<'a, Self::Process>>,
+            all: &dyn bivalent_engine::sim::GlobalState<Self::Process>,
+            language: Language,
+        ) -> Option<bivalent_wire::GridView> {
+            Some(picture::grid(steps, all, language))
+        }
+    };
+    ($($hook:ident),+) => { $(picture_hooks!($hook);)+ };
+}
+pub(crate) use picture_hooks;
+
+/// Labels a proposal, a vote or a decision.
+pub fn consensus_label(event: &ConsensusEvent, language: Language) -> EventLabel {
+    match *event {
+        ConsensusEvent::Proposed(value) => {
+            EventLabel::start(say!(language, "proposes {value}", "提出 {value}")).with_mark(value.0)
+        }
+        ConsensusEvent::Voted { value, .. } => {
+            EventLabel::new(say!(language, "votes {value}", "投给 {value}")).with_mark(value.0)
+        }
+        ConsensusEvent::Decided { value, .. } => {
+            EventLabel::result(say!(language, "decides {value}", "决定 {value}")).with_mark(value.0)
+        }
+    }
+}
+
+/// Returns the value that the process decided in this step.
+pub fn decided<P: Process<Output = ConsensusEvent>>(step: &Step<'_, P>) -> Option<Value> {
+    step.outputs.iter().find_map(|event| event.values().0)
+}
+
+/// Returns the value that the process proposed in this step.
+pub fn proposed<P: Process<Output = ConsensusEvent>>(step: &Step<'_, P>) -> Option<Value> {
+    step.outputs.iter().find_map(|event| event.values().1)
+}
+
+pub fn describe_decision(p: ProcessId, value: Value, language: Language) -> String {
+    say!(language, "{p} decides {value}", "{p} 决定 {value}")
+}
+
+/// Labels the decision of a step. It is a milestone, unless it was learned from another process.
+pub fn decision_label<P: Process<Output = ConsensusEvent>>(
+    step: &Step<'_, P>,
+    is_learned: bool,
+    language: Language,
+) -> Option<EventLabel> {
+    let event = step.outputs.iter().find(|event| event.values().0.is_some())?;
+    let milestone = decided(step).filter(|_| !is_learned);
+    let milestone = milestone.map(|value| describe_decision(step.process, value, language));
+    Some(EventLabel { milestone, ..consensus_label(event, language) })
+}
+
+pub fn describe_timeout(p: ProcessId, language: Language) -> String {
+    say!(language, "{p} times out", "{p} 超时")
+}
+
+/// Labels the invocation or the response of a client's operation. A bar joins the two.
+pub fn operation_label(Output(key, event): Output, language: Language) -> EventLabel {
+    match event {
+        ReadWriteEvent::InvokeRead => {
+            EventLabel::start(say!(language, "read{key}", "读{key}")).opening(BarTone::Waiting, "")
+        }
+        ReadWriteEvent::InvokeWrite(value) => {
+            let text = key.0.map_or_else(|| value.to_string(), |key| format!("{key}={value}"));
+            EventLabel::start(say!(language, "write {text}", "写 {text}"))
+                .with_mark(value.0)
+                .opening(BarTone::Waiting, "")
+        }
+        ReadWriteEvent::ReadReturned(value) => {
+            EventLabel::result(format!("→ {value}")).with_mark(value.0).closing()
+        }
+        ReadWriteEvent::WriteReturned(_) => {
+            EventLabel::result(say!(language, "done", "完成")).closing()
+        }
+    }
+}
+
+/// Labels an output of a server of a replicated log. `commits` is true if the server has just
+/// counted the acknowledgement that lets it apply more of its log.
+pub fn server_label(
+    p: ProcessId,
+    output: ServerOutput,
+    commits: bool,
+    language: Language,
+) -> Option<EventLabel> {
+    Some(match output {
+        ServerOutput::BecameLeader(epoch) => {
+            EventLabel::result(say!(language, "leader {epoch}", "当选 {epoch}"))
+                .with_term(epoch)
+                .with_milestone(say!(language, "{p} becomes leader", "{p} 成为领导者"))
+        }
+        ServerOutput::Applied(index, _) if commits => {
+            EventLabel::result(say!(language, "commit {index}", "提交 {index}")).with_milestone(
+                say!(language, "{p} commits index {index}", "{p} 提交到索引 {index}"),
+            )
+        }
+        ServerOutput::Applied(index, _) => {
+            EventLabel::result(say!(language, "apply {index}", "执行 {index}"))
+        }
+        ServerOutput::Client(output) => operation_label(output, language),
+        ServerOutput::Corrected => return None,
+    })
+}
+
+/// Labels a command that a server of a replicated log takes from the user.
+pub fn command_label(value: Value, language: Language) -> EventLabel {
+    EventLabel::start(say!(language, "cmd {value}", "命令 {value}"))
+}

@@ -1,0 +1,132 @@
+//! Termination of primary-backup replication: whether an operation can still return, and what it waits for.
+
+use super::messages::{Message, Timer};
+use super::process::{Bug, PRIMARY, PrimaryBackupProcess};
+use bivalent_engine::check::{MessageWait, ProgressObstacle, SharedRegister, senders_in_transit};
+use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, ProcessStatus};
+use bivalent_wire::words::{Language, list};
+use bivalent_wire::{phrase, say};
+
+impl SharedRegister for PrimaryBackupProcess {
+    fn has_operations_left(LocalState { process, status, .. }: LocalState<'_, Self>) -> bool {
+        // An operation interrupted by a crash is not resumed.
+        let is_at_one = process.pending.is_some() && !status.is_down();
+        status != ProcessStatus::Stopped
+            && (is_at_one || !process.config.workload.remaining(process.begun).is_empty())
+    }
+
+    fn will_start_operation(configuration: &dyn GlobalState<Self>, p: ProcessId) -> bool {
+        configuration.is_timer_set(p, Timer::NextOperation)
+    }
+
+    fn can_never_finish(
+        configuration: &dyn GlobalState<Self>,
+        _: ProcessSet,
+        p: ProcessId,
+    ) -> bool {
+        let LocalState { process, status, .. } = configuration.state_of(p);
+        let is_stuck = process.pending.filter(|_| !status.is_down()).is_some_and(|operation| {
+            let is_answer =
+                |one: &Message| matches!(one, Message::Reply(serial, _) if *serial == process.begun);
+            let mut under_way = configuration.messages().filter(|(_, one)| one.to == p);
+            !can_complete_pending(configuration, process, p, operation.writes.is_some())
+                && !under_way.any(|(_, one)| is_answer(one.message))
+        });
+        // The user can still ask it to read instead of its next operation.
+        let has_more = !process.config.workload.remaining(process.begun).is_empty();
+        let can_begin = |writes| can_complete_new(configuration, process, writes);
+        is_stuck || has_more && !can_begin(true) && !can_begin(false)
+    }
+
+    fn explain_obstacle(
+        configuration: &dyn GlobalState<Self>,
+        _: ProcessId,
+        language: Language,
+    ) -> ProgressObstacle {
+        let gone =
+            ProcessSet::from_count(configuration.processes()).without(configuration.surviving());
+        let primary = ProcessSet::from_iter([PRIMARY]);
+        if gone.contains(PRIMARY) {
+            let why = say!(
+                language,
+                "the primary {PRIMARY} crashed permanently, and there is no failover here",
+                "主副本 {PRIMARY} 已永久崩溃，而这里没有故障转移",
+            );
+            return ProgressObstacle::from_crashes(why, primary);
+        }
+        let who = list(language, gone.iter());
+        let why = say!(
+            language,
+            "a write waits for every backup, and {who} crashed permanently",
+            "写入要等每个备份，而 {who} 已永久崩溃",
+        );
+        ProgressObstacle::from_crashes(why, gone)
+    }
+
+    fn wait_chain(configuration: &dyn GlobalState<Self>, p: ProcessId) -> Vec<MessageWait> {
+        let process = &configuration.state_of(p).process;
+        if process.pending.is_none() {
+            return Vec::new();
+        }
+        let is_reply =
+            |it: &Message| matches!(it, Message::Reply(serial, _) if *serial == process.begun);
+        let sent = senders_in_transit(configuration, p, is_reply);
+        let kind = phrase!("response", "个应答");
+        let primary = ProcessSet::from_iter([PRIMARY]);
+        let answer = MessageWait { sent, ..MessageWait::new(p, kind, 1, primary) };
+        // The primary may wait for the backups before it answers.
+        let PrimaryBackupProcess { config, disk, acked_versions, .. } =
+            &configuration.state_of(PRIMARY).process;
+        let (serial, number) = disk.last_writes[p.0 as usize];
+        let lacks = |q: &ProcessId| *q != PRIMARY && acked_versions[q.0 as usize] < number;
+        let lacking: ProcessSet = configuration.ids().filter(lacks).collect();
+        let is_served = config.is_synchronous && serial == process.begun && sent.is_empty();
+        let kept = (is_served && !lacking.is_empty()).then(|| {
+            let is_kept = |it: &Message| matches!(it, Message::Ack(kept) if *kept >= number);
+            let sent = senders_in_transit(configuration, PRIMARY, is_kept).intersection(lacking);
+            let kind = phrase!("ack", "个确认");
+            MessageWait { sent, ..MessageWait::new(PRIMARY, kind, lacking.len(), lacking) }
+        });
+        Some(answer).filter(|_| p != PRIMARY).into_iter().chain(kept).collect()
+    }
+}
+
+/// True if an operation invoked from now on can complete.
+fn can_complete_new(
+    configuration: &dyn GlobalState<PrimaryBackupProcess>,
+    process: &PrimaryBackupProcess,
+    writes: bool,
+) -> bool {
+    let is_gone = |p: ProcessId| configuration.state_of(p).status == ProcessStatus::Stopped;
+    match writes {
+        true if process.config.is_synchronous => !configuration.ids().any(is_gone),
+        true => !is_gone(PRIMARY),
+        false => process.config.bug != Bug::None || !is_gone(PRIMARY),
+    }
+}
+
+/// True if the pending operation of `p` can complete. Crashed backups may have acknowledged its
+/// write before they crashed.
+fn can_complete_pending(
+    configuration: &dyn GlobalState<PrimaryBackupProcess>,
+    process: &PrimaryBackupProcess,
+    p: ProcessId,
+    writes: bool,
+) -> bool {
+    let primary = configuration.state_of(PRIMARY);
+    let (serial, number) = primary.process.disk.last_writes[p.0 as usize];
+    let is_served = writes
+        && process.config.is_synchronous
+        && serial == process.begun
+        && !primary.status.is_down();
+    if !is_served {
+        return can_complete_new(configuration, process, writes);
+    }
+    let has_acked = |q: ProcessId| {
+        let mut sent_by = configuration.messages().filter(|(_, one)| one.id.from == q);
+        sent_by.any(|(_, one)| matches!(*one.message, Message::Ack(kept) if kept >= number))
+    };
+    let is_gone = |q: &ProcessId| configuration.state_of(*q).status == ProcessStatus::Stopped;
+    let mut gone = configuration.ids().filter(is_gone);
+    gone.all(|q| primary.process.acked_versions[q.0 as usize] >= number || has_acked(q))
+}

@@ -1,0 +1,139 @@
+//! The value lanes and operation bars of the ABD register in the diagram, and its grid of replicas.
+
+use super::format_tag;
+use super::messages::{Body, Message, Timer, Version};
+use super::process::{AbdProcess, Bug};
+use crate::access::{KEY_COUNT, OptionalKey, Output};
+use crate::picture::operation_label;
+use crate::versions::{StoredVersion, versions_grid};
+use bivalent_engine::check::{ReadWriteEvent, StoreKey, Value};
+use bivalent_engine::run::{Step, Trigger};
+use bivalent_engine::sim::{GlobalState, ProcessId};
+use bivalent_wire::words::Language;
+use bivalent_wire::{ArrowLabel, BarTone, EventLabel, GridView, say};
+use std::collections::BTreeMap;
+
+fn format_value(key: OptionalKey, value: Value) -> String {
+    key.0.map_or_else(|| value.to_string(), |key| format!("{key}={value}"))
+}
+
+fn update(message: &Message) -> Option<(OptionalKey, Version)> {
+    if let Body::Update(version) = message.body { Some((message.key, version)) } else { None }
+}
+
+/// Returns the version that the process's replica stored in a step, unless it is the only replica
+/// and wrote it itself, which takes no message.
+fn stored(step: &Step<'_, AbdProcess>) -> Option<(OptionalKey, Version)> {
+    let received = step.received().map(|(_, message)| message);
+    received.into_iter().chain(step.messages()).find_map(update).filter(|_| step.has_persisted)
+}
+
+pub fn labels<'a>(
+    step: &Step<'a, AbdProcess>,
+    earlier: impl Iterator<Item = Step<'a, AbdProcess>>,
+    all: &dyn GlobalState<AbdProcess>,
+    language: Language,
+) -> Vec<EventLabel> {
+    let own = all.state_of(step.process).process;
+    // A line has one colour, so it can show only a single register.
+    let lane = |key: OptionalKey, value: Value| {
+        let label = EventLabel::new(format_value(key, value)).with_mark(value.0);
+        if own.config.has_keys { label } else { label.opening(BarTone::Value, "") }
+    };
+    if matches!(step.trigger, Trigger::Start)
+        && own.is_replica(step.process)
+        && !own.config.has_keys
+    {
+        return vec![lane(OptionalKey(None), Value(0))];
+    }
+    let sends = |is: fn(&Body) -> bool| step.messages().any(|message| is(&message.body));
+    let is_retry = matches!(step.trigger, Trigger::Timer(Timer::Retry));
+    let is_invocation = |Output(_, event): &&Output| {
+        matches!(event, ReadWriteEvent::InvokeRead | ReadWriteEvent::InvokeWrite(_))
+    };
+    let (invoked, returned): (Vec<&Output>, Vec<&Output>) =
+        step.outputs.iter().copied().partition(is_invocation);
+    let mut labels = Vec::new();
+    for output in invoked {
+        let label = operation_label(*output, language);
+        let queries = sends(|body| *body == Body::Query);
+        labels.push(if queries {
+            label.opening(BarTone::Waiting, say!(language, "query", "查询"))
+        } else {
+            label
+        });
+    }
+    let written = returned.iter().find_map(|Output(key, event)| match event {
+        ReadWriteEvent::WriteReturned(value) if step.has_persisted => Some((*key, *value)),
+        _ => None,
+    });
+    let kept = stored(step).map(|(key, version)| (key, version.value())).or(written);
+    labels.extend(kept.map(|(key, value)| lane(key, value)));
+    if sends(|body| matches!(body, Body::Update(_))) && !is_retry && returned.is_empty() {
+        let mut outputs = earlier.filter(|it| it.process == step.process).flat_map(|it| it.outputs);
+        let label = match outputs.next() {
+            Some(Output(_, ReadWriteEvent::InvokeWrite(value))) => EventLabel::default()
+                .with_mark(value.0)
+                .opening(BarTone::Waiting, say!(language, "store", "写入")),
+            _ => EventLabel::default()
+                .opening(BarTone::Waiting, say!(language, "write back", "写回")),
+        };
+        labels.push(label);
+    }
+    labels.extend(returned.into_iter().map(|output| operation_label(*output, language)));
+    labels
+}
+
+pub fn arrow_label(message: &Message, language: Language) -> ArrowLabel {
+    let label = match message.body {
+        Body::QueryReply(version) => {
+            let value = version.value;
+            ArrowLabel::new(say!(language, "has {value}", "值为 {value}"))
+        }
+        Body::Update(_) => ArrowLabel::default(),
+        Body::Query | Body::UpdateAck => ArrowLabel::default().minor(),
+    };
+    label.in_instance(message.operation)
+}
+
+pub fn grid<'a>(
+    steps: impl FnOnce() -> Vec<Step<'a, AbdProcess>>,
+    all: &dyn GlobalState<AbdProcess>,
+    language: Language,
+) -> GridView {
+    let first = all.state_of(ProcessId(0)).process;
+    let (replicas, has_keys) = (first.config.replicas, first.config.has_keys);
+    let keys = if has_keys { KEY_COUNT as u8 } else { 1 };
+    let ids = || (0..replicas).map(ProcessId);
+    let mut versions: BTreeMap<(Version, u8), Vec<_>> = (0..keys)
+        .map(|key| ((Version::default(), key), ids().map(|p| (p, None)).collect()))
+        .collect();
+    for step in steps() {
+        if let Some((key, version)) = stored(&step) {
+            let stored = versions.entry((version, key.key_or_default().0)).or_default();
+            if stored.iter().all(|(p, _)| *p != step.process) {
+                stored.push((step.process, Some(step.number)));
+            }
+        }
+    }
+    let held = |p: ProcessId, key: u8| all.state_of(p).stable[usize::from(key)];
+    for (p, key) in ids().flat_map(|p| (0..keys).map(move |key| (p, key))) {
+        versions.entry((held(p, key), key)).or_default();
+    }
+    let versions = versions.into_iter().map(|((version, key), stored)| {
+        let (tag, writer) = (format_tag(version), version.tag.1);
+        StoredVersion {
+            title: say!(language, "Tag {tag}", "时间戳 {tag}"),
+            subtitle: match version.tag.0 {
+                0 => say!(language, "initial", "初始值"),
+                _ if first.config.bug == Bug::NoWriterId => String::new(),
+                _ => say!(language, "by {writer}", "{writer} 写入"),
+            },
+            text: format_value(OptionalKey(has_keys.then_some(StoreKey(key))), version.value()),
+            value: version.value(),
+            stored,
+            holders: ids().filter(|p| held(*p, key) == version).collect(),
+        }
+    });
+    versions_grid(versions, replicas, Some(first.majority()), language)
+}

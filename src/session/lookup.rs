@@ -1,0 +1,171 @@
+//! Follows the latest lookup of a small overlay through the log, and judges its result.
+
+use crate::OpenRun;
+use bivalent_engine::run::{
+    IdSpace, InputSpec, LoggedEffect, LookupResult, OverlayEvent, Protocol, ProtocolText,
+};
+use bivalent_engine::sim::{Action, Event, GlobalState, ProcessId, ProcessSet};
+use bivalent_wire::identifiers::{LookupStatus, LookupTrace, PeerView};
+
+/// The number of steps after its request for which a lookup is shown.
+const MAX_LOOKUP_STEPS: u32 = 5000;
+
+/// A lookup, put or get that a node has accepted.
+#[derive(Clone, Copy)]
+pub(crate) struct KeyRequest {
+    step: u32,
+    origin: ProcessId,
+    pub key: u32,
+}
+
+/// A change of a node's membership.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Change {
+    Join,
+    Leave,
+    Crash,
+}
+
+impl OpenRun {
+    /// Returns the node and the key, if the action is a request with a valid key.
+    pub(crate) fn requested_key(
+        &self,
+        space: &IdSpace,
+        action: &Action,
+    ) -> Option<(ProcessId, u32)> {
+        let Action::Input(p, text) = action else { return None };
+        let inputs = self.protocol().inputs(&self.scenario().settings);
+        Some((*p, space.key(InputSpec::parse_key(inputs, text).ok()??.1)?))
+    }
+
+    pub(crate) fn latest_key_request(&self, space: &IdSpace) -> Option<KeyRequest> {
+        let (log, now) = (self.tree.current_run().log(), self.current_step());
+        let past = self.scenario().interventions.iter().rev().skip_while(|it| it.step > now);
+        past.take_while(|it| now - it.step < MAX_LOOKUP_STEPS).find_map(|intervention| {
+            let (origin, key) = self.requested_key(space, &intervention.action)?;
+            let step = intervention.step;
+            let is_applied = matches!(log.step_record(step)?.event, Event::Intervention(_));
+            let is_rejected = (log.effects(step).iter())
+                .any(|it| matches!(it, LoggedEffect::Ignored(..) | LoggedEffect::Rejected(..)));
+            (is_applied && !is_rejected).then_some(KeyRequest { step, origin, key })
+        })
+    }
+
+    /// Returns the progress of a request. `nodes` are those of the current step.
+    pub(crate) fn trace_lookup(
+        &self,
+        space: &IdSpace,
+        request: KeyRequest,
+        nodes: &[PeerView],
+    ) -> Option<LookupTrace> {
+        let (protocol, run) = (self.protocol(), self.tree.current_run());
+        let KeyRequest { step: start, origin, key } = request;
+        let (log, sought) = (run.log(), space.key_ref(key));
+        let mut lookup = LookupTrace { key, origin: origin.0, ..LookupTrace::default() };
+        for step in start..=self.current_step() {
+            let effects = log.effects(step);
+            if let Event::Deliver { id, to, origin } = log.step_record(step)?.event
+                && let Some(sent) = log.sent_message(origin).filter(|sent| sent.step >= start)
+                && protocol.lookup_key(sent.message) == Some(sought)
+                && !effects
+                    .iter()
+                    .any(|it| matches!(it, LoggedEffect::Lost { id: lost, .. } if *lost == id))
+                && !lookup.hops.contains(&(id.from.0, to.0))
+            {
+                lookup.hops.push((id.from.0, to.0));
+            }
+            let result = effects.iter().find_map(|effect| {
+                let LoggedEffect::Output(p, output) = effect else { return None };
+                let OverlayEvent::Finished(it) = protocol.overlay_event(output)? else {
+                    return None;
+                };
+                (it.key == sought && it.origin.unwrap_or(*p) == origin).then_some(it)
+            });
+            let Some(LookupResult { found, is_replica, .. }) = result else { continue };
+            let Some(found) = found else {
+                return Some(LookupTrace { status: LookupStatus::Failed, ..lookup });
+            };
+            let owners = self.owners_during(space, request, step, nodes);
+            let (status, true_owner) = match is_replica || owners.contains(&found) {
+                true => (LookupStatus::Correct, None),
+                false => (LookupStatus::Misdelivered, owners.last().map(|owner| owner.0)),
+            };
+            return Some(LookupTrace { owner: Some(found.0), status, true_owner, ..lookup });
+        }
+        if !protocol.is_lookup_active(space, run.engine(), key) {
+            lookup.status = LookupStatus::Failed;
+        }
+        Some(lookup)
+    }
+
+    /// Returns the successive owners of a key from its request to the step `end`. A lookup that
+    /// overlaps with a join or a crash may return any of them.
+    fn owners_during(
+        &self,
+        space: &IdSpace,
+        request: KeyRequest,
+        end: u32,
+        nodes: &[PeerView],
+    ) -> Vec<ProcessId> {
+        let mut members = self.members_before(space, request.step, nodes);
+        let owner = |members| self.protocol().key_owner(space, request.key, members);
+        let mut owners = Vec::from_iter(owner(members));
+        for (p, change) in (request.step..=end).flat_map(|step| self.membership_changes(step)) {
+            let node = ProcessSet::from_iter([p]);
+            members =
+                if change == Change::Join { members.union(node) } else { members.without(node) };
+            owners.extend(owner(members));
+        }
+        owners
+    }
+
+    /// Returns the live members before a step. It reasons back from the current step, because reading
+    /// the whole log of a long run is slow.
+    fn members_before(&self, space: &IdSpace, step: u32, nodes: &[PeerView]) -> ProcessSet {
+        let engine = self.tree.current_run().engine();
+        let later: Vec<_> =
+            (step..=self.current_step()).flat_map(|it| self.membership_changes(it)).collect();
+        let was_member = |p: &ProcessId| {
+            let (is_down, is_member) =
+                (engine.state_of(*p).status.is_down(), nodes[p.0 as usize].is_member);
+            let mut own = later.iter().filter(|it| it.0 == *p).map(|it| it.1);
+            match (own.next(), own.next()) {
+                (None, _) if !is_down => is_member,
+                (None, _) | (Some(Change::Join), _) => false,
+                (Some(Change::Leave), _) => true,
+                (Some(Change::Crash), None) if is_down => is_member,
+                // A restart has erased whether the node had joined.
+                (Some(Change::Crash), _) => {
+                    let mut earlier = (0..step)
+                        .rev()
+                        .flat_map(|it| self.membership_changes(it).into_iter().rev());
+                    earlier
+                        .find(|it| it.0 == *p)
+                        .map_or(p.0 < space.members, |it| it.1 == Change::Join)
+                }
+            }
+        };
+        (0..engine.processes()).map(ProcessId).filter(was_member).collect()
+    }
+
+    /// Returns the changes of membership in a step, in order.
+    fn membership_changes(&self, step: u32) -> Vec<(ProcessId, Change)> {
+        let log = self.tree.current_run().log();
+        let mut changes = Vec::new();
+        if let Some(Event::Intervention(action)) = log.step_record(step).map(|it| &it.event)
+            && let Action::Crash(p) = **action
+        {
+            changes.push((p, Change::Crash));
+        }
+        changes.extend(log.effects(step).iter().filter_map(|effect| match effect {
+            LoggedEffect::CrashedMidStep(p) => Some((*p, Change::Crash)),
+            LoggedEffect::Output(p, output) => match self.protocol().overlay_event(output)? {
+                OverlayEvent::Joined => Some((*p, Change::Join)),
+                OverlayEvent::Left => Some((*p, Change::Leave)),
+                OverlayEvent::Finished(_) => None,
+            },
+            _ => None,
+        }));
+        changes
+    }
+}

@@ -1,0 +1,62 @@
+//! Narrates free play: a timeout, a new leader, a commit and a chosen value become stops.
+
+use super::stops;
+use bivalent_engine::run::{ProtocolText, TimeMachine};
+use bivalent_protocols::AnyProtocol;
+use bivalent_wire::words::Language;
+use bivalent_wire::{GridView, Stop};
+
+/// The number of latest milestones that are kept.
+const MAX_MILESTONES: usize = 8;
+
+/// The number of latest steps that are searched after a jump.
+const MAX_SEARCHED_STEPS: u32 = 1000;
+
+/// The latest milestones of one branch. Each step is searched once.
+#[derive(Default)]
+pub(super) struct Milestones {
+    /// The branch and language of `stops`.
+    key: Option<(u32, Language)>,
+    /// The last step that has been searched.
+    searched: u32,
+    stops: Vec<Stop>,
+}
+
+impl Milestones {
+    /// Returns the milestones up to the last simulated step: the protocol's own, and the final
+    /// quorums of `grid`.
+    pub(super) fn update(
+        &mut self,
+        branch: u32,
+        machine: &TimeMachine<AnyProtocol>,
+        grid: Option<&GridView>,
+        language: Language,
+    ) -> &[Stop] {
+        let (log, key) = (machine.log(), Some((branch, language)));
+        let last = log.last_step();
+        if self.key != key || last < self.searched {
+            *self = Self { key, ..Self::default() };
+        }
+        let quorums = grid.iter().flat_map(|grid| &grid.groups).flat_map(|group| &group.quorums);
+        let settled = quorums.filter_map(|quorum| {
+            let stop = stops::event(quorum.step, quorum.outcome.clone()?);
+            Some(Stop { caption: quorum.about.clone(), ..stop })
+        });
+        let announced = |step: u32| {
+            let reactions = log.reactions(step);
+            let mut labels = reactions.flat_map(|it| machine.protocol().labels(&it, language));
+            Some(stops::event(step, labels.find_map(|label| label.milestone)?))
+        };
+        let first = self.searched.max(last.saturating_sub(MAX_SEARCHED_STEPS)) + 1;
+        let announced = (first..=last).rev().filter_map(announced).take(MAX_MILESTONES);
+        for stop in settled.rev().take(MAX_MILESTONES).chain(announced) {
+            if self.stops.iter().all(|known| known.step != stop.step) {
+                let stop = Stop { is_milestone: true, ..stops::complete(stop, machine, language) };
+                stops::insert(&mut self.stops, stop);
+            }
+        }
+        self.stops.drain(..self.stops.len().saturating_sub(MAX_MILESTONES));
+        self.searched = last;
+        &self.stops
+    }
+}

@@ -1,0 +1,86 @@
+//! Collects the protocol's labels and cells, and labels the faults, which are alike in all protocols.
+
+use super::roles;
+use bivalent_engine::run::{LogReader, Protocol, ProtocolText, TimeMachine};
+use bivalent_engine::sim::{Action, Event, ProcessId, RecoveredState};
+use bivalent_protocols::AnyProtocol;
+use bivalent_wire::words::Language;
+use bivalent_wire::{EventLabel, EventView, GridView, PhaseView, RoleKind, StatusChange, say};
+
+/// The number of latest steps from which a grid is made.
+const GRID_STEPS: u32 = 2000;
+
+/// The number of cells beyond which the oldest groups of a grid are left out.
+const GRID_CELLS: usize = 400;
+
+/// Returns the labels of an event whose other fields are complete.
+pub(super) fn labels(
+    log: LogReader<'_, AnyProtocol>,
+    event: &EventView,
+    language: Language,
+) -> Vec<EventLabel> {
+    let mut labels = Vec::new();
+    for step in log.reactions(event.step) {
+        let earlier = (0..event.step).rev().flat_map(|number| log.reactions(number));
+        let own = log.protocol().labels_in_run(&step, earlier, log.current_state(), language);
+        let own = own.into_iter();
+        labels.extend(own.map(|label| EventLabel { process: step.process.0, ..label }));
+    }
+    let fault = |process: u32, text: String| EventLabel { process, ..EventLabel::fault(text) };
+    if let Some((process, turn)) = event.process.zip(event.turn) {
+        labels.push(fault(process, describe_turn(log, event.step, turn, language)));
+    }
+    labels.extend(event.turned.iter().map(|p| fault(*p, say!(language, "Byzantine", "拜占庭"))));
+    labels.extend(
+        event.cut_off.iter().flatten().map(|p| fault(*p, say!(language, "cut off", "被隔离"))),
+    );
+    labels
+}
+
+fn describe_turn(
+    log: LogReader<'_, AnyProtocol>,
+    step: u32,
+    turn: StatusChange,
+    language: Language,
+) -> String {
+    let is_emptied = log.step_record(step).is_some_and(|record| {
+        matches!(&record.event, Event::Intervention(action)
+            if matches!(**action, Action::Recover(_, Some(RecoveredState::Nothing))))
+    });
+    match turn {
+        StatusChange::Crash => say!(language, "crash", "崩溃"),
+        StatusChange::Recover if is_emptied => say!(language, "disk lost", "磁盘丢失"),
+        StatusChange::Recover => say!(language, "restart", "重启"),
+        StatusChange::Pause => say!(language, "pause", "暂停"),
+        StatusChange::Resume => say!(language, "resume", "恢复"),
+    }
+}
+
+/// Returns the protocol's grid at the current step, with the name and status of each process.
+pub(super) fn grid(machine: &TimeMachine<AnyProtocol>, language: Language) -> Option<GridView> {
+    let (protocol, all) = (machine.protocol(), machine.engine().configuration());
+    let numbers = machine.step().saturating_sub(GRID_STEPS)..=machine.step();
+    let steps = || numbers.flat_map(|number| machine.log().reactions(number)).collect();
+    let mut grid = protocol.grid(steps, machine.engine(), language)?;
+    grid.keep_latest(GRID_CELLS);
+    for row in &mut grid.rows {
+        let p = ProcessId(row.process);
+        let role = roles::role(protocol, machine.engine(), p, language);
+        row.name = p.to_string();
+        row.status = all.state_of(p).status;
+        row.byzantine = all.state_of(p).byzantine.is_some();
+        row.leads = role.as_ref().is_some_and(|role| role.kind == RoleKind::Leader);
+        row.about.splice(0..0, role.map(|role| role.title));
+    }
+    Some(grid)
+}
+
+/// Returns the columns of each of the protocol's phase figures.
+pub(super) fn phases(protocol: &AnyProtocol, language: Language) -> Vec<Vec<PhaseView>> {
+    let figures = protocol.info().presentation.phases.iter();
+    let columns = figures.map(|figure| {
+        let columns = figure.iter().map(|(kind, about)| (kind, about.say(language).to_owned()));
+        columns.map(|(kind, about)| PhaseView { kind: (*kind).to_owned(), about }).collect()
+    });
+    columns.collect()
+}

@@ -1,0 +1,190 @@
+//! Joins the event of a step and its effects into one sentence.
+
+use bivalent_engine::run::{LogReader, LoggedEffect, ProtocolText};
+use bivalent_engine::sim::ProcessId;
+use bivalent_protocols::AnyProtocol;
+use bivalent_wire::compact::CompactSort;
+use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{EventKind, EventView, StatusChange, say};
+
+/// One effect of a step.
+enum Clause {
+    /// A verb phrase about the step's process.
+    Action(String),
+    /// A verb phrase that gives the reason why the process ignores or rejects the event.
+    Refusal(String),
+    /// A verb phrase about messages that the step's process sends.
+    Send(String),
+    /// A clause with its own subject.
+    Other(String),
+}
+
+/// Returns the line of an event, given the clause that describes its cause. Records the effects in
+/// `view`.
+pub(super) fn event_line(
+    log: LogReader<'_, AnyProtocol>,
+    opening: &str,
+    view: &mut EventView,
+    language: Language,
+) -> String {
+    let mut clauses = effects(log, view, language);
+    clauses.extend(sends(log, view, language));
+    let is_plain = view.turn.is_none() && view.ignored.is_none();
+    let mut own = log.reactions(view.step).filter(|_| is_plain && view.process.is_some());
+    let whole = own.next().and_then(|step| log.protocol().describe_step(&step, language));
+    let line = whole.unwrap_or_else(|| join(opening, view.process, &clauses, language));
+    say!(language, "{line}.", "{line}。")
+}
+
+fn join(opening: &str, process: Option<u32>, clauses: &[Clause], language: Language) -> String {
+    let Some(first) = clauses.first() else { return opening.to_owned() };
+    let Some(p) = process.map(ProcessId) else {
+        let rest = enumerate(None, clauses, language);
+        return say!(language, "{opening}: {rest}", "{opening}：{rest}");
+    };
+    let after_subject = opening.strip_prefix(&format!("{p} "));
+    let is_active = after_subject.is_some_and(|it| !it.starts_with("is ") && !it.starts_with('的'));
+    let subject = match (language, after_subject) {
+        _ if is_active || matches!(first, Clause::Other(_)) => String::new(),
+        (Language::English, Some(_)) => "it ".to_owned(),
+        (Language::English, None) => format!("{p} "),
+        (Language::Chinese, Some(_)) => String::new(),
+        (Language::Chinese, None) => "它".to_owned(),
+    };
+    let rest = enumerate(None, clauses, language);
+    match first {
+        Clause::Refusal(_) => {
+            say!(language, "{opening}, but {subject}{rest}", "{opening}，但{subject}{rest}")
+        }
+        _ if is_active => enumerate(Some(opening), clauses, language),
+        _ => say!(language, "{opening}, so {subject}{rest}", "{opening}，于是{subject}{rest}"),
+    }
+}
+
+/// Lists `clauses` after an optional first one, with a conjunction before the last.
+fn enumerate(first: Option<&str>, clauses: &[Clause], language: Language) -> String {
+    let mut text = first.unwrap_or_default().to_owned();
+    let is_simple = clauses.iter().all(|it| matches!(it, Clause::Action(_) | Clause::Send(_)));
+    for (nth, clause) in clauses.iter().enumerate() {
+        let (Clause::Action(words)
+        | Clause::Refusal(words)
+        | Clause::Send(words)
+        | Clause::Other(words)) = clause;
+        text += match language {
+            _ if text.is_empty() => "",
+            Language::English if nth + 1 < clauses.len() => ", ",
+            Language::English if is_simple && !text.contains(" and ") => " and ",
+            Language::English => ", and ",
+            Language::Chinese if nth + 1 == clauses.len() && matches!(clause, Clause::Send(_)) => {
+                "，并"
+            }
+            Language::Chinese => "，",
+        };
+        text += words;
+    }
+    text
+}
+
+/// Returns the effects other than messages. Changes of role, term, view or ballot come first.
+fn effects(
+    log: LogReader<'_, AnyProtocol>,
+    view: &mut EventView,
+    language: Language,
+) -> Vec<Clause> {
+    let (protocol, process) = (log.protocol(), view.process);
+    let about = |p: ProcessId, words: String| match process == Some(p.0) {
+        true => Clause::Action(words),
+        false => Clause::Other(format!("{p} {words}")),
+    };
+    let is_restart = view.turn == Some(StatusChange::Recover);
+    let mut clauses = Vec::new();
+    for change in log.standing_changes(view.step) {
+        let words = change.clauses(is_restart, language).into_iter();
+        clauses.extend(words.map(|words| about(change.process, words)));
+    }
+    let has_changed = !clauses.is_empty();
+    for effect in log.effects(view.step) {
+        match effect {
+            LoggedEffect::Output(p, output) => {
+                let (decided, proposed) = protocol.values(output);
+                view.decided = decided.map(|v| v.0).or(view.decided);
+                view.proposed = proposed.map(|v| v.0).or(view.proposed);
+                view.clock = protocol.timestamp(output).or(view.clock);
+                let words = protocol.describe_output(*p, output, language);
+                clauses.extend(words.map(|words| about(*p, words)));
+            }
+            // An event that changes a process is not ignored. After a new term, the reason would
+            // only describe the state that the event has brought about.
+            LoggedEffect::Ignored(_, reason) if has_changed => {
+                let mut changes = log.standing_changes(view.step);
+                if changes.all(|it| it.after.epoch <= it.before.epoch) {
+                    let why = protocol.describe_reason(reason, language);
+                    clauses.push(Clause::Refusal(say!(
+                        language,
+                        "does nothing more, because {why}",
+                        "不再做别的，因为{why}"
+                    )));
+                }
+            }
+            LoggedEffect::Ignored(_, reason) => {
+                let why = protocol.describe_reason(reason, language);
+                clauses.push(Clause::Refusal(match view.kind {
+                    EventKind::Deliver => {
+                        say!(language, "ignores it, because {why}", "将其忽略，因为{why}")
+                    }
+                    _ => say!(language, "does nothing, because {why}", "没有动作，因为{why}"),
+                }));
+                view.ignored = Some(why);
+            }
+            LoggedEffect::Rejected(_, reason) => {
+                let why = protocol.describe_reason(reason, language);
+                let words = say!(language, "rejects it, because {why}", "予以拒绝，因为{why}");
+                clauses.push(Clause::Refusal(words));
+            }
+            LoggedEffect::CrashedMidStep(p) => {
+                view.turn = Some(StatusChange::Crash);
+                clauses.push(about(*p, say!(language, "crashes mid-step", "在此过程中崩溃")));
+            }
+            _ => {}
+        }
+    }
+    clauses
+}
+
+/// Returns a clause for each kind of message that was sent. It names the receivers, or the senders
+/// if the step belongs to no single process.
+fn sends(log: LogReader<'_, AnyProtocol>, view: &EventView, language: Language) -> Vec<Clause> {
+    let mut kinds: Vec<(&'static str, Phrase, Vec<ProcessId>)> = Vec::new();
+    for effect in log.effects(view.step) {
+        if let LoggedEffect::Sent { id, to, message, .. } = effect {
+            let (name, title) = log.protocol().kind(message);
+            let who = if view.process.is_some() { *to } else { id.from };
+            match kinds.iter_mut().find(|(kind, ..)| *kind == name) {
+                Some((.., processes)) => processes.push(who),
+                None => kinds.push((name, title, vec![who])),
+            }
+        }
+    }
+    let asker = view.received.as_ref().map(|message| ProcessId(message.from));
+    let clause = |(_, title, mut processes): (_, Phrase, Vec<ProcessId>)| {
+        processes.compact_sort();
+        processes.dedup();
+        let (what, count) = (title.say(language), processes.len() as u32);
+        let who = list(language, &processes);
+        let Some(me) = view.process.map(ProcessId) else {
+            let verb = if count == 1 { "sends" } else { "send" };
+            return Clause::Other(say!(language, "{who} {verb} {what}", "{who} 发送“{what}”"));
+        };
+        let left_out = log.process_count().saturating_sub(count);
+        Clause::Send(match processes[..] {
+            [to] if Some(to) == asker => say!(language, "replies with {what}", "回复“{what}”"),
+            [to] if to == me => say!(language, "sends {what} to itself", "向自己发送“{what}”"),
+            _ if left_out == 0 => say!(language, "sends {what} to all", "向所有进程发送“{what}”"),
+            [_, _, ..] if left_out == 1 && !processes.contains(&me) => {
+                say!(language, "sends {what} to all others", "向其他所有进程发送“{what}”")
+            }
+            _ => say!(language, "sends {what} to {who}", "向 {who} 发送“{what}”"),
+        })
+    };
+    kinds.into_iter().map(clause).collect()
+}

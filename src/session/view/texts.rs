@@ -1,0 +1,120 @@
+//! Lists the texts of a view that can name a process or a key.
+//!
+//! Each list names every field of its type, so a new field does not compile until it is classified.
+
+use bivalent_wire::identifiers::{IdRegion, IdSpaceView, PeerCell, PeerTable, PeerView};
+use bivalent_wire::{
+    ArrowLabel, BarChange, BranchView, ComparedBranch, EventLabel, EventMessage, EventView,
+    GridCell, GridGroup, GridQuorum, GridRemark, GridRow, GridView, LogEntryView, LogRowView,
+    MessageLabel, MessageView, ProcessView, PropertyStatus, ReplayableMessage, ReplicaView,
+    ReplicatedLogView, RunView, ScriptView, ScriptedFault, StateField, Stop, StopKind,
+    SummaryLineView, SummarySectionView, SummaryView, TimeSeriesView, TimerView, ViolationView,
+};
+
+/// A value that contains texts about processes.
+pub(crate) trait Texts {
+    fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String));
+}
+
+impl Texts for String {
+    fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
+        visit(self);
+    }
+}
+
+impl<T: Texts> Texts for Option<T> {
+    fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
+        self.iter_mut().for_each(|it| it.for_each_text(visit));
+    }
+}
+
+impl<T: Texts> Texts for Vec<T> {
+    fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
+        self.iter_mut().for_each(|it| it.for_each_text(visit));
+    }
+}
+
+impl Texts for (String, String) {
+    fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
+        visit(&mut self.0);
+        visit(&mut self.1);
+    }
+}
+
+impl Texts for BarChange {
+    fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
+        if let Self::Open(_, text) = self {
+            visit(text);
+        }
+    }
+}
+
+impl Texts for Stop {
+    fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
+        let Self { title, caption, kind, step: _, process: _, focus: _, is_milestone: _ } = self;
+        // A note is the author's own text.
+        if *kind != StopKind::Note {
+            visit(title);
+            visit(caption);
+        }
+    }
+}
+
+/// Implements [`Texts`]. The fields in brackets contain texts about processes, and those after
+/// them are numbers, identifiers, fixed labels or the user's own words.
+macro_rules! texts {
+    ($($Type:ident [$($text:ident)*] $($other:ident)*;)*) => {$(
+        impl Texts for $Type {
+            fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
+                let Self { $($text,)* $($other: _,)* } = self;
+                $($text.for_each_text(visit);)*
+            }
+        }
+    )*};
+}
+
+texts! {
+    RunView [title about happened warnings lanes processes messages branches ledger grid account curve script overlay]
+        protocol algorithm opens main_properties actions lesson beside broken_rules scenario program step steps
+        target now coming timed quiescent digest under_way topology cuts quality links by_hand
+        clocks base per_unit jitter fifo can_undo can_redo link notes parameters inputs schedule
+        schedule_title crashes crashes_title kinds values conducts tolerated has_history quorum_attack operations phases;
+    PropertyStatus [why] name title verdict verdict_title witness strip history;
+    ProcessView [name glance state stable timers choices seen]
+        id status status_title role x y clock clock_offset clock_drift gathering decided doomed
+        fails traitor conduct;
+    StateField [value was] name title mark changed;
+    TimerView [title] id set due;
+    ReplayableMessage [text] id from to title;
+    MessageView [text label] id from to kind title mark sent due held sent_step forged parts;
+    MessageLabel [name detail] accepts terms;
+    BranchView [title] id parent at steps current;
+    ComparedBranch [branch parts_with lanes] step time messages decided;
+    ReplicatedLogView [holders rows] title stages focus parts number index_title commit_title;
+    ReplicaView [name part] process leads room role status byzantine commit_index progress;
+    LogRowView [cells] place;
+    LogEntryView [what note] mark term stage votes;
+    SummaryView [title parts];
+    SummarySectionView [title answer lines];
+    SummaryLineView [text] who mark;
+    TimeSeriesView [title promised] points bound since series;
+    ScriptView [faults stops violation] length allow_restarts is_changed;
+    ScriptedFault [title] step kind;
+    ViolationView [cause explanation] step property;
+    IdSpaceView [nodes regions] format is_tree lookup maintenance;
+    PeerView [mark tables] id is_member is_moved pointers claim;
+    PeerTable [title columns rows];
+    PeerCell [text correction] node is_used;
+    IdRegion [title] first;
+    EventView [text received sends ignored labels]
+        step time kind process decided proposed causes lamport clock reading turn cut_off turned;
+    EventLabel [text note bar milestone phase] process mark tone repeats;
+    ArrowLabel [text instance related] is_minor;
+    GridView [rows groups] title corner links key placeholder;
+    GridRow [name about] process role status byzantine leads markers;
+    GridGroup [title subtitle columns cells quorums footer] id;
+    GridRemark [text] mark tone;
+    GridCell [text short note about] process column step form mark term is_conflict;
+    GridQuorum [outcome about] column members step mark is_conflict;
+    EventMessage [text label] id from to kind mark sent_step lost forged;
+}

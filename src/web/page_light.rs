@@ -1,5 +1,0 @@
-//! The entry point of the light page, which shows only plain runs of built-in protocols.
-
-fn main() {
-    bivalent_page::start();
-}

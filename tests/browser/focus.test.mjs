@@ -1,0 +1,137 @@
+// The Quorums view, the views that lessons and stops open, presenting, and the keyboard focus.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { showView } from "./frame.mjs";
+import { chromium, until } from "./support.mjs";
+
+const still = { reducedMotion: "reduce" };
+const laptop = { ...still, viewport: { width: 1280, height: 720 } };
+const openTab = (page, name) => page.getByRole("tab", { name, exact: true, selected: true }).waitFor();
+const hasFocus = (page, selector) =>
+  until(() => page.evaluate((it) => document.activeElement.matches(it), selector), `the focus on ${selector}`);
+
+test("n and f change only the picture, and Run it opens the violation that it predicts", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/pbft?at=1", still);
+  const picture = (name) => page.locator(".quorums").getByRole("img", { name }).waitFor();
+  const link = () => page.evaluate(() => globalThis.bivalent.link());
+  await picture(/^n = 4, f = 1\..*n − 3f = 1\..*cannot both/);
+  await accessible(page);
+  const before = await link();
+  await page.getByRole("button", { name: "Increase f" }).click();
+  await picture(/^n = 5, f = 2\..*n − 3f = −1\..*can both/);
+  assert.equal(await link(), before);
+  await page.getByRole("button", { name: "Run it: n = 5, f = 2" }).click();
+  await until(async () => (await link()).includes("collude"), "the run");
+  const verdict = await page.evaluate(async () => {
+    await globalThis.bivalent.seek(125);
+    return (await globalThis.bivalent.view()).lanes.find((it) => it.name === "agreement").verdict;
+  });
+  assert.equal(verdict, "violated");
+});
+
+test("a lesson part opens its view, and the reader's own tab lasts until the next part", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?lesson=liars&beat=5", still);
+  await openTab(page, "Quorums");
+  await showView(page, "Events");
+  await page.locator(".answer").first().click();
+  await page.locator(".reveal").waitFor();
+  await openTab(page, "Events");
+  await page.locator(".lesson-next").click();
+  await openTab(page, "Log");
+  await page.locator(".lesson-turn select").selectOption("13");
+  await page.locator(".place-first .diagram").waitFor();
+  assert.equal(await page.locator(".program").count(), 0, "the generals are not shown as source code");
+});
+
+test("a stop opens its view, unless the user has chosen a tab in that pane", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/pbft?requests=3&name=view-change&do=13:crash.0;58:recover.0&at=12", still);
+  await openTab(page, "Quorums");
+  await page.keyboard.press("ArrowRight");
+  await openTab(page, "Log");
+  await showView(page, "Network");
+  await page.evaluate(() => globalThis.bivalent.seek(31));
+  await page.locator(".where", { hasText: "31" }).waitFor();
+  await openTab(page, "Network");
+});
+
+test("at 1280 × 720 the questions of the main lessons are in view with all their answers", async (t) => {
+  const { open } = await chromium(t);
+  const cut = [];
+  for (const lesson of ["log", "liars", "clocks"]) {
+    const parts = readFileSync(new URL(`../../www/lessons/${lesson}/en.md`, import.meta.url), "utf8").split(/^## /m).slice(1);
+    const page = await open(`?lesson=${lesson}`, laptop);
+    for (const [index, part] of parts.entries()) {
+      if (!part.includes("### predict")) continue;
+      await page.locator(".lesson-turn select").selectOption(String(index));
+      await page.locator(".lesson-beat h2", { hasText: /^(.*) \{#/.exec(part)[1] }).waitFor();
+      const [text, question] = await Promise.all([".lesson-beat", ".prediction"].map((it) => page.locator(it).boundingBox()));
+      const hidden = Math.round(question.y + question.height - text.y - text.height);
+      if (hidden > 0) cut.push(`${lesson} ${index + 1}: ${hidden} px`);
+    }
+    await page.release();
+  }
+  assert.deepEqual(cut, []);
+});
+
+test("presenting keeps the logs, the caption and the timeline", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/raft?name=first-leader&at=16", laptop);
+  await page.keyboard.press("f");
+  await page.locator(".presented-caption", { hasText: "commitIndex becomes 2" }).waitFor();
+  for (const part of [".stage-drawing", ".log-grid-room", ".timeline"]) {
+    const { x, y, width, height } = await page.locator(`.presenting ${part}`).first().boundingBox();
+    assert.ok(width > 400 && x + width <= 1281 && y + height <= 721, `${part} is in view`);
+  }
+});
+
+test("the search opens the part of a lesson", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/raft?at=1", still);
+  await page.keyboard.press("/");
+  await page.getByRole("searchbox").fill("partitioned follower higher term");
+  await page.getByRole("button", { name: /Disruptive servers/ }).click();
+  await page.locator(".lesson-beat h2", { hasText: "Disruptive servers" }).waitFor();
+});
+
+test("a few keys lead from the home page to a search, and no action loses the focus", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?home", still);
+  await page.locator(".top .skip").press("Enter");
+  await hasFocus(page, ".tiles a");
+  await page.locator('[data-algorithm="raft"]').press("Enter");
+  await page.getByRole("button", { name: "Skip to the actions" }).press("Enter");
+  await hasFocus(page, ".actions button");
+  await page.getByRole("button", { name: "Inject a bug" }).press("Enter");
+  await hasFocus(page, ".bug-actions button");
+  await page.keyboard.press("Enter");
+  await page.getByRole("button", { name: /^Search for a violation/ }).waitFor();
+  await page.keyboard.press("Tab");
+  await hasFocus(page, '[aria-label^="Search for a violation"]');
+  await page.keyboard.press("Enter");
+  await page.locator(".bug-list").waitFor({ state: "detached" });
+  await hasFocus(page, ".side, .side *");
+
+  const lesson = await open("?lesson=clocks", still);
+  await lesson.locator(".answer").first().press("Enter");
+  await lesson.locator(".reveal").waitFor();
+  await hasFocus(lesson, ".lesson :not(:disabled)");
+});
+
+test("an exercise shows its title, and offers the next once it is answered", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("?exercise=receipt-number", still);
+  const title = page.locator(".question-head > span");
+  await until(async () => (await title.innerText()) !== "Question", "its title");
+  assert.equal(await page.locator(".next-exercise").count(), 0);
+  await page.locator(".question input").fill("1");
+  await page.keyboard.press("Enter");
+  const next = (await page.locator(".next-exercise").innerText()).replace("Next exercise: ", "");
+  await page.locator(".next-exercise").click();
+  await title.filter({ hasText: next }).waitFor();
+});

@@ -1,0 +1,91 @@
+// Dragging by touch, with real touch events: the browser decides whether a finger scrolls.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { point } from "./diagram.mjs";
+import { fragment, handle, menu, opened, phone, rewritten } from "./story.mjs";
+import { chromium, until } from "./support.mjs";
+import { shown, weblog } from "./weblog.mjs";
+
+const PHONE = { viewport: phone, touch: true, reducedMotion: "reduce" };
+const DIRECTIONS = { up: [0, -60], down: [0, 60], sideways: [-60, 0], diagonally: [35, -50] };
+
+async function centre(locator) {
+  const { x, y, width, height } = await locator.boundingBox();
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+async function swipe(page, from, [dx, dy]) {
+  const session = await page.context().newCDPSession(page);
+  const send = (type, ...touchPoints) => session.send("Input.dispatchTouchEvent", { type, touchPoints });
+  await send("touchStart", from);
+  for (let part = 1; part <= 10; part++) await send("touchMove", { x: from.x + (dx * part) / 10, y: from.y + (dy * part) / 10 });
+  await send("touchEnd");
+  await session.detach();
+}
+
+/** Makes the browser ignore `touch-action` within an SVG, as WebKit does. */
+const ignoreInnerTouchAction = (frame) =>
+  frame.evaluate(() => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync("svg * { touch-action: auto !important }");
+    document.adoptedStyleSheets = [sheet];
+  });
+
+for (const [direction, by] of Object.entries(DIRECTIONS)) {
+  test(`a finger drags a process ${direction}`, async (t) => {
+    const { open } = await chromium(t);
+    const page = await opened(open, "#v1/paxos?at=3", PHONE);
+    await ignoreInnerTouchAction(page);
+    const from = await centre(handle(page, 3));
+    await swipe(page, from, by);
+    await rewritten(page, /move\.3\./);
+    assert.equal(await menu(page).count(), 0);
+  });
+}
+
+test("a tap on a process still opens its menu", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "#v1/paxos?at=3", PHONE);
+  await handle(page, 3).tap();
+  await menu(page).waitFor();
+  assert.doesNotMatch(await fragment(page), /move/);
+});
+
+/** Opens an article that can scroll, with an embed of `link`. */
+async function article(t, link) {
+  const body = `<bivalent-run src="${link}"></bivalent-run>${"<p>Text</p>".repeat(100)}`;
+  const { open } = await weblog(t, { body, script: true });
+  const page = await open("", PHONE);
+  await until(() => page.evaluate(() => Boolean(customElements.get("bivalent-run"))), "the element");
+  await shown(page);
+  const currentLink = () => page.evaluate(() => document.querySelector("bivalent-run").link());
+  return { page, frame: page.frames().find((frame) => frame.url().includes("embed.html")), link: currentLink };
+}
+
+const scrolled = (page) => page.evaluate(() => scrollY);
+
+test("in an article, a finger drags a process upwards, and scrolls from the background", async (t) => {
+  const { page, frame, link } = await article(t, "#v1/paxos?at=3");
+  await ignoreInnerTouchAction(frame);
+  await swipe(page, await centre(handle(frame, 3)), DIRECTIONS.up);
+  await until(async () => /move\.3\./.test(await link()), "the move");
+  assert.equal(await scrolled(page), 0);
+
+  const { x, y, height } = await frame.locator(".stage-drawing").boundingBox();
+  await swipe(page, { x: x + 6, y: y + height * 0.6 }, DIRECTIONS.up);
+  await until(() => scrolled(page), "the article to scroll");
+});
+
+test("in an article, a finger draws a message upwards in a diagram", async (t) => {
+  const { page, frame } = await article(t, "#v1/diagram");
+  const canvas = frame.locator(".diagram-drawing[data-unit]");
+  const { x, y } = await canvas.boundingBox();
+  const inner = await canvas.evaluate((it) => it.getBoundingClientRect().toJSON());
+  const steps = () => page.evaluate(async () => (await document.querySelector("bivalent-run").view()).steps);
+  const before = await steps();
+  const [from, to] = [await point(frame, before + 0.5, 1), await point(frame, before + 0.5, 0)];
+  await swipe(page, { x: from.x - inner.x + x, y: from.y - inner.y + y }, [10, to.y - from.y]);
+  await until(async () => (await steps()) > before, "the message");
+  assert.equal(await scrolled(page), 0);
+});

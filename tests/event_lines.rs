@@ -1,0 +1,79 @@
+//! Tests that event lines state changes of role, term, view and ballot.
+
+use crate::variants::run_link;
+use bivalent::protocols::AnyProtocol;
+use bivalent::run::Protocol;
+use bivalent::session::open;
+use bivalent::wire::{EventKind, EventView};
+use bivalent::words::Language::{self, Chinese, English};
+
+fn event(link: &str, step: u32, language: Language) -> EventView {
+    let mut run = open(link).expect("it opens");
+    run.seek(step);
+    run.events(step, step + 1, language).events.remove(0)
+}
+
+#[test]
+fn reply_that_deposes_a_leader_is_not_ignored() {
+    let link = "#v1/raft?n=3&do=30:split.2;130:join";
+    let deposed = event(link, 136, English);
+    let effects = "steps down as leader; becomes a follower; raises its term from 2 to 8.";
+    assert!(deposed.text.ends_with(&format!("from p2: {effects}")), "{}", deposed.text);
+    assert_eq!(deposed.ignored, None);
+    let chinese = event(link, 136, Chinese).text;
+    assert!(chinese.ends_with("：不再是领导者；成为跟随者；任期从 2 升到 8。"), "{chinese}");
+    let timeout = event(link, 140, English).text;
+    assert!(timeout.contains(": raises its term from 8 to 9; sends"), "{timeout}");
+
+    let mut run = open(link).expect("it opens");
+    run.seek(135);
+    assert!(run.view(English).coming.is_some_and(|step| step.matters));
+}
+
+#[test]
+fn paxos_states_its_ballots() {
+    let link = "#v1/paxos?n=3&proposers=0&bug=promise-amnesia&do=ask.0.propose.1;next.0-2;crash.1;recover.1";
+    for (step, effects) in [
+        (1, ": becomes a proposer; starts ballot 1.0; proposes 1;"),
+        (2, ": promises ballot 1.0; sends promise."),
+        (4, ": forgets its promise for ballot 1.0."),
+    ] {
+        let text = event(link, step, English).text;
+        assert!(text.contains(effects), "{text}");
+    }
+}
+
+/// Compares the lines with the roles that the network drawing shows before and after each step.
+#[test]
+fn every_change_of_a_displayed_role_or_term_comes_first() {
+    const OPENINGS: [&str; 8] =
+        ["steps down", "becomes", "enters", "starts", "stops", "is ", "raises", "falls"];
+    let mut changes = 0;
+    for protocol in AnyProtocol::ALL {
+        let link = run_link(protocol.info().name, "seed=3&storm=12&loss=50");
+        let mut run = open(&link).expect("it opens");
+        let mut before = run.view(English).processes;
+        while run.at() < 120 && before.iter().any(|it| it.role.is_some()) && run.step(1) > 0 {
+            let after = run.view(English).processes;
+            let event = run.events(run.at(), run.at() + 1, English).events.remove(0);
+            for (old, new) in before.iter().zip(&after) {
+                let [old, new] = [old, new].map(|it| it.role.clone().map(|it| (it.title, it.term)));
+                if old == new || event.turn.is_some() || event.kind == EventKind::Refused {
+                    continue;
+                }
+                let is_first = OPENINGS.iter().any(|it| event.text.contains(&format!(": {it}")));
+                assert!(is_first && event.ignored.is_none(), "{link}: {}", event.text);
+                let term = new.and_then(|(_, term)| term);
+                if let Some((number, _)) =
+                    term.filter(|it| old.is_some_and(|old| old.1.as_ref() != Some(it)))
+                {
+                    let effects = event.text.rsplit(": ").next().unwrap_or_default();
+                    assert!(effects.contains(&format!(" {number}")), "{link}: {}", event.text);
+                }
+                changes += 1;
+            }
+            before = after;
+        }
+    }
+    assert!(changes > 30, "{changes}");
+}

@@ -1,0 +1,222 @@
+//! Tests the labelled diagram, the phase figure and the grid of ballots on real runs.
+
+use bivalent::draw::stage::Rect;
+use bivalent::draw::{
+    Camera, CausalCone, CausalRelation, DiagramHighlights, DiagramInput, EventCache, LayoutCache,
+    PlanOptions, Primitive, RunExtent, Timestamps, draw_diagram, word_areas,
+};
+use bivalent::session::open;
+use bivalent::wire::{DiagramAxis, LabelTone, RunView, VerdictStatus};
+use bivalent::words::Language;
+
+/// Runs of seven protocols, half of them counterexamples, on which the layout was not tuned.
+const RUNS: &str = include_str!("diagram-runs.txt");
+
+/// A run's diagram, planned for a width and drawn without scrolling.
+struct Diagram {
+    view: RunView,
+    events: EventCache,
+    cache: LayoutCache,
+    camera: Camera,
+    clocks: Timestamps,
+    focus: Vec<u32>,
+}
+
+impl Diagram {
+    fn new(link: &str, axis: DiagramAxis, width: f64, language: Language) -> Self {
+        let mut run = open(link).unwrap_or_else(|error| panic!("{link}: {error}"));
+        let target = run.view(language).target;
+        run.seek(target);
+        let view = run.view(language);
+        let events: EventCache =
+            run.events(0, view.step + 1, language).events.into_iter().collect();
+        let violated = view.lanes.iter().find(|it| it.verdict == VerdictStatus::Violated);
+        let focus = violated.map(|it| it.witness.clone()).unwrap_or_default();
+        let rows = view.processes.len();
+        let clocks = Timestamps::new(&events, rows, view.clocks);
+        let mut camera =
+            Camera::new(axis, (width, 70.0 * rows as f64 + 50.0), rows, RunExtent::default());
+        camera.fit_names(&view.processes);
+        let (width, row_height) = (camera.fitting_width(), camera.row_height);
+        let options = PlanOptions {
+            axis,
+            width,
+            row_height,
+            focus: &focus,
+            clocks: &clocks,
+            instance: None,
+            language,
+        };
+        let cache = LayoutCache::new(&view, &events).planned(&view, &events, options);
+        camera.size.0 += (cache.plan.length - width).max(0.0);
+        Self { view, events, cache, camera, clocks, focus }
+    }
+
+    fn input(&self) -> DiagramInput<'_> {
+        DiagramInput {
+            view: &self.view,
+            events: &self.events,
+            cache: &self.cache,
+            reordering: None,
+        }
+    }
+
+    fn highlights(&self) -> DiagramHighlights<'_> {
+        DiagramHighlights {
+            clocks: Some(&self.clocks),
+            focus: &self.focus,
+            show_current_step: true,
+            ..DiagramHighlights::default()
+        }
+    }
+
+    fn texts(&self) -> Vec<String> {
+        let shapes = draw_diagram(self.input(), &self.camera, &self.highlights());
+        let texts = shapes.into_iter().filter_map(|shape| match shape.form {
+            Primitive::Text { text, .. } => Some(text),
+            _ => None,
+        });
+        texts.collect()
+    }
+}
+
+fn english(link: &str, axis: DiagramAxis) -> Diagram {
+    Diagram::new(link, axis, 700.0, Language::English)
+}
+
+#[test]
+fn every_label_is_whole_and_none_overlaps_another() {
+    for (width, language) in [(700.0, Language::English), (390.0, Language::Chinese)] {
+        for link in RUNS.lines() {
+            let diagram = Diagram::new(link, DiagramAxis::Causal, width, language);
+            let Camera { size, margins, .. } = diagram.camera;
+            let plot = Rect { min: (margins.names, 0.0), max: size };
+            let areas = word_areas(diagram.input(), &diagram.camera, &diagram.highlights());
+            for (nth, area) in areas.iter().enumerate() {
+                assert!(plot.contains(area), "{link}: {area:?} is cut");
+                assert!(!areas[..nth].iter().any(|it| it.intersects(area)), "{link}: {area:?}");
+            }
+            let mut texts = diagram.texts();
+            let labels = diagram.cache.plan.nodes.iter().filter_map(|node| node.label.as_ref());
+            for label in labels.filter(|label| !label.text.is_empty()) {
+                let index = texts.iter().position(|text| *text == label.text);
+                texts.swap_remove(index.unwrap_or_else(|| panic!("{link}: {label:?} is missing")));
+            }
+        }
+    }
+}
+
+#[test]
+fn arrows_run_forwards_and_show_only_real_causality() {
+    for link in RUNS.lines() {
+        let diagram = english(link, DiagramAxis::Causal);
+        let plan = &diagram.cache.plan;
+        for arrow in plan.arrows.iter().take(60) {
+            let (from, Some(to)) = (&plan.nodes[arrow.from], arrow.to.map(|to| &plan.nodes[to]))
+            else {
+                continue;
+            };
+            assert!(from.position < to.position, "{link}: {arrow:?}");
+            let relation = CausalCone::new(&diagram.events, to.step).relation(from.step);
+            assert_eq!(relation, CausalRelation::Past, "{link}: {arrow:?}");
+        }
+        for (nth, node) in plan.nodes.iter().enumerate() {
+            let mut earlier = plan.nodes[..nth].iter().filter(|it| it.process == node.process);
+            assert!(earlier.all(|it| it.step < node.step && it.position < node.position), "{link}");
+        }
+    }
+}
+
+#[test]
+fn steps_in_focus_are_never_left_out() {
+    let mut checked = 0;
+    for link in RUNS.lines() {
+        let diagram = english(link, DiagramAxis::Causal);
+        let plan = &diagram.cache.plan;
+        for step in diagram.focus.iter().filter(|step| **step >= plan.first.max(1)) {
+            let is_drawn = plan.nodes.iter().any(|node| node.step == *step)
+                || plan.arrows.iter().any(|arrow| arrow.ended == *step);
+            let has_process = diagram.events.get(step).is_some_and(|it| it.process.is_some());
+            assert!(is_drawn || !has_process, "{link}: step {step}");
+            checked += 1;
+        }
+    }
+    assert!(checked > 80, "{checked}");
+}
+
+#[test]
+fn clocks_show_real_events_with_their_calculation() {
+    let link = "#v1/lamport?n=3&name=happened-before&at=25";
+    let diagram = Diagram::new(link, DiagramAxis::Causal, 1000.0, Language::English);
+    let mut labels = diagram.cache.plan.nodes.iter().map(|node| node.label.as_ref());
+    assert!(labels.all(|label| label.is_some_and(|it| it.tone == LabelTone::Clock)));
+    assert!(diagram.texts().contains(&"max(3, 4) + 1".to_owned()), "{:?}", diagram.texts());
+    let vectors = Diagram::new(
+        &format!("{link}&event-clocks=vector"),
+        DiagramAxis::Causal,
+        1000.0,
+        Language::English,
+    );
+    assert!(vectors.texts().contains(&"(4,1,4)".to_owned()), "{:?}", vectors.texts());
+}
+
+#[test]
+fn formula_is_shown_only_where_the_clock_follows_it() {
+    let diagram = english("#v1/lamport?n=3&bug=no-jump&name=no-jump&at=60", DiagramAxis::Causal);
+    let mut wrong = 0;
+    for node in &diagram.cache.plan.nodes {
+        let event = diagram.events.get(&node.step).expect("it is loaded");
+        let Some(message) = &event.received else { continue };
+        let sent = diagram.events.get(&message.sent_step).and_then(|it| it.clock);
+        if sent >= event.clock {
+            assert_eq!(node.label.as_ref().and_then(|it| it.note.as_ref()), None);
+            wrong += 1;
+        }
+    }
+    assert!(wrong > 0);
+}
+
+#[test]
+fn phase_figure_has_the_messages_of_the_paper() {
+    let diagram = english("#v1/pbft?name=one-request&at=34", DiagramAxis::Phase);
+    let plan = &diagram.cache.plan;
+    let count = |kind: &str| plan.arrows.iter().filter(|arrow| arrow.kind == kind).count();
+    assert_eq!(
+        ["request", "pre-prepare", "prepare", "commit", "reply"].map(count),
+        [1, 3, 9, 12, 4]
+    );
+    let titles: Vec<&str> = plan.headings.iter().map(|heading| heading.title.as_str()).collect();
+    assert_eq!(titles, ["Request", "Pre-prepare", "Prepare", "Commit", "Reply"]);
+    assert_eq!(plan.instances, ["View 0, sequence number 1"]);
+    assert!(diagram.texts().contains(&"Client".to_owned()));
+}
+
+#[test]
+fn view_change_has_its_own_figure() {
+    let diagram =
+        english("#v1/pbft?requests=3&do=13:crash.0;58:recover.0&at=65", DiagramAxis::Phase);
+    let instances = &diagram.cache.plan.instances;
+    assert!(instances.contains(&"View change to view 1".to_owned()), "{instances:?}");
+}
+
+#[test]
+fn grid_of_ballots_agrees_with_the_monitor_of_chosen_values() {
+    let (mut chosen, mut conflicts) = (0, 0);
+    let seeded =
+        (0..40).map(|seed| format!("#v1/paxos?seed={seed}&proposers=3&loss=150&storm=3&at=150"));
+    let links = RUNS.lines().filter(|link| link.starts_with("v1/paxos")).map(str::to_owned);
+    for link in links.chain(seeded) {
+        let view = english(&link, DiagramAxis::Causal).view;
+        let groups = view.grid.as_ref().expect("Paxos has a grid").groups.iter();
+        let outcomes: Vec<_> =
+            groups.flat_map(|it| &it.quorums).filter(|it| it.outcome.is_some()).collect();
+        let monitor = view.lanes.iter().find(|it| it.name == "one-chosen").expect("it is checked");
+        let is_violated = monitor.verdict == VerdictStatus::Violated;
+        assert_eq!(outcomes.iter().any(|it| it.is_conflict), is_violated, "{link}");
+        assert_eq!(outcomes.is_empty(), monitor.why.starts_with("No value is chosen"), "{link}");
+        assert!(outcomes.iter().all(|it| 2 * it.members.len() > view.processes.len()), "{link}");
+        chosen += usize::from(!outcomes.is_empty());
+        conflicts += usize::from(is_violated);
+    }
+    assert!(chosen > 20 && conflicts > 2, "{chosen}, {conflicts}");
+}

@@ -1,0 +1,236 @@
+//! Tests the verdicts on small overlays and on their lookups, and runs with new identifiers.
+
+use bivalent::overlay::open::OverlaySession;
+use bivalent::refute::check_scenario_verdicts;
+use bivalent::session::{self, Link, Session, open_at_link_step};
+use bivalent::wire::VerdictStatus::{self, Holds, Impossible, Pending, Violated};
+use bivalent::wire::identifiers::{IDENTIFIERS, LookupStatus};
+use bivalent::words::Language::{Chinese, English};
+
+/// Opens a link at its step.
+fn open(link: &str) -> Box<Session> {
+    let link = Link::read(&format!("#v1/{link}")).expect("the link is valid");
+    open_at_link_step(link).expect("the link opens")
+}
+
+#[track_caller]
+fn assert_verdict(link: &str, property: &str, status: VerdictStatus, reason: &str) {
+    let lanes = open(link).view(English).lanes;
+    let lane = lanes.iter().find(|lane| lane.name == property).expect("the property exists");
+    assert!(lane.verdict == status && lane.why.contains(reason), "{link}: {lane:?}");
+}
+
+#[track_caller]
+fn assert_never_violated(link: &str) {
+    for lane in open(link).view(English).lanes {
+        assert!(lane.strip.iter().all(|(_, status)| *status != Violated), "{link}: {lane:?}");
+    }
+}
+
+/// Returns the status of the latest lookup, with the names of its result and of the true owner.
+fn lookup(link: &str) -> (LookupStatus, String) {
+    let view = open(link).view(English);
+    let lookup = view.overlay.as_ref().and_then(|it| it.lookup.clone()).expect("it has a lookup");
+    let nodes = lookup.owner.into_iter().chain(lookup.true_owner).map(|p| view.name(p));
+    (lookup.status, nodes.collect::<Vec<_>>().join(" "))
+}
+
+#[test]
+fn restarted_node_is_not_evicted_by_a_request_from_before_its_restart() {
+    let link = "pastry?seed=172&ids=1301,0021,3122,1033,1021,3010&upkeep=timed&do=20:crash.1;220:recover.1&at=600";
+    assert_verdict(link, "correct-delivery", Holds, "");
+    assert_verdict(link, "leaf-sets", Holds, "");
+    for protocol in ["pastry", "one-hop"] {
+        for seed in 0..24 {
+            let (node, restart) = (seed % 6, 21 + seed * 7 % 90);
+            assert_never_violated(&format!(
+                "{protocol}?n=6&seed={seed}&upkeep=timed&do=20:crash.{node};{restart}:recover.{node}&at=350"
+            ));
+        }
+    }
+}
+
+#[test]
+fn leaving_chord_node_is_replaced_by_its_message_in_transit() {
+    let link = "chord?ids=8,24,40,56&list=1&do=ask.1.leave";
+    assert_never_violated(&format!("{link}&at=9"));
+    assert_verdict(&format!("{link}&at=9"), "assumptions", Holds, "");
+    assert_verdict(&format!("{link}&at=9"), "ideal-ring", Holds, "");
+    for loss in ["drop.1-1", "crash.2"] {
+        let lost = format!("{link};{loss}&at=2");
+        assert_verdict(
+            &lost,
+            "at-least-one-ring",
+            Violated,
+            "step 2. The only successor of N8 is N24, which left at step 1.",
+        );
+        assert_verdict(&lost, "assumptions", Impossible, "Assumption broken at step 2.");
+    }
+}
+
+#[test]
+fn lost_pastry_handover_breaks_the_assumptions() {
+    let link = "pastry?ids=0000,1000,2000,3000&l=2&do=ask.1.leave";
+    assert_verdict(&format!("{link}&at=9"), "assumptions", Holds, "");
+    assert_verdict(&format!("{link};drop.1-1&at=2"), "assumptions", Impossible, "without notice");
+}
+
+#[test]
+fn unreachable_value_is_pending_until_the_links_are_back() {
+    let put = "kademlia?n=8&do=ask.0.put.1011";
+    assert_verdict(&format!("{put};20:split.0-1-2-3&at=20"), "retrievable", Pending, "cut links");
+    assert_verdict(&format!("{put};20:split.0-1-2-3;join&at=21"), "retrievable", Holds, "");
+    let paused = format!("{put};20:pause.4;pause.5;pause.6;pause.7&at=23");
+    assert_verdict(&paused, "retrievable", Pending, "paused");
+    let apart = "kademlia?n=8&upkeep=timed&do=ask.0.put.1011;20:split.0-1-2-3;900:join&at=1000";
+    assert_verdict(apart, "retrievable", Pending, "no chain of contacts");
+}
+
+#[test]
+fn false_suspicion_is_not_an_overlapping_join() {
+    for link in [
+        "one-hop?n=12&do=ask.0.keep-alive;drop.0-1&at=200",
+        "one-hop?n=12&do=ask.0.keep-alive;drop.0-1;drop.0-2&at=200",
+        "one-hop?n=7&joins=30&do=ask.6.join;90:ask.6.keep-alive;split.6&at=200",
+    ] {
+        assert_verdict(link, "separate-joins", Holds, "");
+        assert_verdict(link, "assumptions", Impossible, "which is up");
+    }
+    let overlap = "one-hop?n=8&joins=20,40&do=ask.6.join;ask.7.join&at=2";
+    assert_verdict(overlap, "separate-joins", Impossible, "Assumption broken at step 2.");
+    assert_verdict(overlap, "assumptions", Holds, "");
+}
+
+#[test]
+fn broken_assumption_is_called_broken() {
+    for protocol in ["chord", "pastry", "one-hop", "kademlia"] {
+        let mut run = open(&format!("{protocol}?n=6&do=split.0;ask.0.upkeep&at=30"));
+        for (language, title) in [(English, "broken"), (Chinese, "不成立")] {
+            let lane = run.view(language).lanes.pop().expect("there are properties");
+            assert_eq!((lane.verdict, lane.verdict_title.as_str()), (Impossible, title));
+            assert!(!lane.why.contains("Violated") && !lane.why.contains("被违反"), "{lane:?}");
+        }
+    }
+}
+
+#[test]
+fn pastry_reports_leaf_sets_that_maintenance_cannot_repair() {
+    let split = "pastry?n=8&upkeep=timed&do=split.0-1-2-3";
+    assert_verdict(&format!("{split};600:join&at=900"), "leaf-sets", Impossible, "separate rings");
+    assert_verdict(&format!("{split}&at=200"), "leaf-sets", Impossible, "");
+    let cut = "pastry?n=8&do=cut.1-0;ask.0.keep-alive";
+    assert_verdict(&format!("{cut}&at=40"), "leaf-sets", Impossible, "link is cut");
+    assert_verdict(&format!("{cut};40:join&at=40"), "leaf-sets", Pending, "");
+    assert_verdict(&format!("{cut};40:join;ask.1.keep-alive&at=80"), "leaf-sets", Holds, "");
+}
+
+#[test]
+fn lookups_are_judged_against_the_true_owner() {
+    use LookupStatus::{Correct, Failed, Misdelivered, Running};
+    let chord = "chord?ids=0,4,7,12,32,50";
+    let cases = [
+        (
+            format!("{chord}&joins=45&do=ask.6.join;10:ask.0.lookup.40&at=30"),
+            Misdelivered,
+            "N50 N45",
+        ),
+        (
+            format!("{chord}&joins=45&do=ask.6.join;10:ask.0.lookup.40;25:crash.6;recover.6&at=26"),
+            Misdelivered,
+            "N50 N45",
+        ),
+        (format!("{chord}&do=ask.0.lookup.40;20:crash.5&at=20"), Correct, "N50"),
+        (format!("{chord}&do=crash.5;ask.0.lookup.40&at=30"), Correct, "N0"),
+        (format!("{chord}&do=ask.0.lookup.40&at=2"), Running, ""),
+        (format!("{chord}&do=ask.0.lookup.40;crash.0&at=30"), Failed, ""),
+        (format!("{chord}&do=split.0;ask.0.lookup.40&at=30"), Failed, ""),
+        ("pastry?ids=0000,2000&do=ask.0.lookup.1001&at=9".into(), Correct, "2000"),
+        (
+            "pastry?ids=0000,2000&do=split.0;ask.0.lookup.2000&at=9".into(),
+            Misdelivered,
+            "0000 2000",
+        ),
+        ("one-hop?ids=1,20,40&do=ask.0.lookup.41&at=9".into(), Correct, "N1"),
+        ("one-hop?ids=1,20,40&do=split.1;ask.0.lookup.5&at=30".into(), Misdelivered, "N40 N20"),
+        ("kademlia?ids=0000,0111,1000&do=ask.2.lookup.0100&at=20".into(), Correct, "0111"),
+        (
+            "kademlia?ids=0000,0111,1000&do=split.1;ask.2.put.0100&at=20".into(),
+            Misdelivered,
+            "0000 0111",
+        ),
+        (
+            "kademlia?ids=0000,0111,1000&do=ask.2.put.0100;20:ask.0.get.0100&at=20".into(),
+            Correct,
+            "0000",
+        ),
+        ("kademlia?ids=0000,0111,1000&do=ask.2.get.0100&at=20".into(), Failed, ""),
+    ];
+    for (link, status, nodes) in cases {
+        assert_eq!(lookup(&link), (status, nodes.to_owned()), "{link}");
+    }
+}
+
+#[test]
+fn one_failure_does_not_judge_the_rate_of_first_attempts() {
+    let link = "#v1/one-hop?nodes=128&slices=4&units=3&session=0&do=kill.20;live.60";
+    let mut session = OverlaySession::open(link).expect("the link opens");
+    while !session.is_idle() {
+        session.advance(10_000);
+    }
+    let lane = session.view(English).lanes.remove(1);
+    assert!(lane.status == Pending && lane.why.contains("long-run rate"), "{lane:?}");
+}
+
+#[test]
+fn new_identifiers_start_an_empty_run() {
+    for (link, parameter, value) in [
+        (
+            "chord?n=10&ids=1,8,14,21,32,38,42,48,51,56&name=lookup&do=ask.1.lookup.54",
+            IDENTIFIERS,
+            "6&0,16,32,48&",
+        ),
+        ("kademlia?n=8&do=ask.0.put.1011;20:ask.1.get.1011", IDENTIFIERS, "4&0000,1000&"),
+        ("one-hop?n=6&do=crash.1", "n", "7"),
+        ("pastry?n=6&do=crash.1", "b", "4"),
+    ] {
+        let mut run = session::open(&format!("#v1/{link}")).expect("the link opens");
+        run.intervene("crash.0").expect("the node is up");
+        let before = run.view(English).link;
+        run.set(parameter, value).expect("the value is valid");
+        let view = run.view(English);
+        assert!(view.quiescent && view.script.length == 0, "{link}");
+        assert!(!view.link.contains("do=") && !view.link.contains("name="), "{}", view.link);
+        run.undo();
+        assert_eq!(run.view(English).link, before);
+    }
+    let mut run = open("chord?n=6&do=crash.1&at=1");
+    run.set("list", "3").expect("the value is valid");
+    assert!(run.view(English).link.contains("crash.1"));
+}
+
+#[test]
+fn users_lookup_replaces_the_scripted_one() {
+    let mut run =
+        session::open("#v1/chord?n=6&do=3:crash.4;ask.1.lookup.54&at=0").expect("it opens");
+    run.intervene("ask.0.lookup.20").expect("the node is up");
+    run.step(50);
+    let view = run.view(English);
+    assert!(view.link.contains("crash.4"), "{}", view.link);
+    assert_eq!(view.overlay.and_then(|space| space.lookup).map(|it| it.key), Some(20));
+}
+
+#[test]
+fn refuter_accepts_the_verdicts_of_overlays() {
+    for link in REFUTED_ONCE {
+        let link = Link::read(&format!("#v1/{link}")).expect("the link is valid");
+        assert_eq!(check_scenario_verdicts(&link.scenario), Ok(()));
+    }
+}
+
+const REFUTED_ONCE: &[&str] = &[
+    "one-hop?n=2&schedule=async&ids=1,6&do=ask.0.keep-alive&at=2",
+    "pastry?seed=172&ids=1301,0021,3122,1033,1021,3010&upkeep=timed&do=20:crash.1;220:recover.1&at=268",
+    "one-hop?n=4&seed=760&schedule=async&ids=43,13,27,0&upkeep=timed&do=9:ask.2.upkeep;recover.2;19:crash.1;ask.2.leave;join;41:ask.3.upkeep&at=74",
+    "pastry?n=5&loss=1000&do=crash.4&at=1",
+    "pastry?n=7&seed=290&ids=3320,2110,0000,0200,0330,0020&joins=2100&l=2&upkeep=timed&do=20:crash.6&at=72",
+];
