@@ -8,7 +8,8 @@ use bivalent::worker::Worker;
 
 const RUN: &str = "#v1/paxos?n=3&do=6:crash.0&at=12";
 const FIELDS: &str = "fig-view=diagram&fig-names=Alice,%E5%8C%97%E4%BA%AC&fig-from=2&fig-to=12\
-                      &fig-poster=7&fig-pause=3&fig-show=agreement&fig-loop=1&notes=4:Look";
+                      &fig-poster=7&fig-pause=3&fig-show=agreement&fig-loop=1&notes=4:Look\
+                      &fig-title=A%26B&fig-about=Why&fig-values=1:a%2Cb&fig-hide=chosen&fig-time=down";
 
 fn ask(worker: &mut Worker, command: Command) -> Answer {
     let mut answer = Answer::Nothing;
@@ -90,6 +91,8 @@ fn errors_name_the_field_and_what_it_accepts() {
     for (fields, expected) in [
         ("fig-view=movie", "`fig-view` must be stage, diagram"),
         ("fig-names=Abcdefghijklm", "at most 12 characters"),
+        ("fig-values=X", "such as 1:X,2:Y"),
+        ("fig-time=up", "across or down"),
         ("fig-from=-1", "a step from 0"),
         ("fig-pause=61", "0 to 60 seconds"),
         ("fig-colour=red", "must be view, names"),

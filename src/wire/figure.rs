@@ -3,6 +3,10 @@
 //! ```text
 //! field = "fig-view=" view                   ; stage, diagram, phases, grid, logs, quorums, game, ...
 //!       / "fig-names=" name *( "," name )    ; percent-encoded; an empty name keeps the default
+//!       / "fig-title=" text / "fig-about=" text
+//!       / "fig-values=" value ":" name *( "," value ":" name )
+//!       / "fig-hide=" item *( "," item )     ; a kind of message, or a process such as p4
+//!       / "fig-time=" ( "across" / "down" )
 //!       / "fig-from=" step / "fig-to=" step / "fig-poster=" step
 //!       / "fig-loop=" ( "0" / "1" )
 //!       / "fig-pause=" ( seconds / "wait" )  ; at each caption
@@ -14,6 +18,7 @@
 
 use crate::fragment::LinkFragment;
 use crate::presentation::ViewKind;
+use crate::property::{is_assumption, main_properties};
 use crate::words::{Language, LocalizedError, Phrase, clip};
 use crate::{
     ExportedFile, PropertyStatus, RunView, StepNote, Stop, StopKind, VerdictStatus, phrase, say,
@@ -23,10 +28,16 @@ use serde::{Deserialize, Serialize};
 
 /// The maximum length of a process's name, in characters.
 pub const MAX_NAME_CHARS: usize = 12;
+/// The maximum length of a title, in characters.
+pub const MAX_TITLE_CHARS: usize = 120;
 /// The maximum length of a caption, in characters.
 pub const MAX_CAPTION_CHARS: usize = 500;
 /// The maximum number of names, of captions and of properties.
 pub const MAX_ENTRIES: usize = 100;
+/// The largest value that can have a name.
+const MAX_NAMED_VALUE: u32 = 999;
+/// The number of properties that a figure names unless its author chooses them.
+const DEFAULT_VERDICTS: usize = 3;
 const MAX_PAUSE_SECONDS: u32 = 60;
 pub const MAX_STEP: u32 = 200_000;
 /// The time for which a looping figure shows its last step, in milliseconds.
@@ -103,6 +114,32 @@ impl ViewKind {
     }
 }
 
+/// The direction in which time runs in a diagram.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum TimeDirection {
+    #[default]
+    Across,
+    Down,
+}
+
+impl TimeDirection {
+    pub const ALL: [Self; 2] = [Self::Across, Self::Down];
+
+    /// Returns the direction's name in links.
+    pub fn name(self) -> &'static str {
+        if self.is_down() { "down" } else { "across" }
+    }
+
+    pub fn is_down(self) -> bool {
+        self == Self::Down
+    }
+
+    /// Converts a pair along time and across the lines to (x, y), or back.
+    pub fn turn<T>(self, (a, b): (T, T)) -> (T, T) {
+        if self.is_down() { (b, a) } else { (a, b) }
+    }
+}
+
 /// The pause of playback at each caption.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum CaptionPause {
@@ -173,13 +210,22 @@ pub struct Figure {
     pub view: Option<ViewKind>,
     /// The names of the processes, or of a history's clients, by number.
     pub names: Vec<String>,
+    pub title: Option<String>,
+    /// One sentence below the title.
+    pub about: Option<String>,
+    /// Values with the names that the author gave them.
+    pub values: Vec<(u32, String)>,
+    /// The kinds of message and the processes, such as `p4`, that the diagram leaves out.
+    pub hidden: Vec<String>,
+    /// The direction of time in the diagram; `None` for the one in which it fits.
+    pub time: Option<TimeDirection>,
     pub from: Option<u32>,
     pub to: Option<u32>,
     /// The step that the still picture shows.
     pub poster: Option<u32>,
     pub looping: bool,
     pub pause: CaptionPause,
-    /// The identifiers of the properties to show; `None` for all.
+    /// The identifiers of the properties to show; `None` for the main ones.
     pub properties: Option<Vec<String>>,
     /// The captions, in the order of their steps. An open run keeps them as its notes instead.
     pub captions: Vec<StepNote>,
@@ -211,6 +257,17 @@ const NAMES: Phrase = phrase!(
     "at most 100 names of at most 12 characters, separated by commas",
     "用逗号分隔的名字（最多 100 个，每个最多 12 个字符）"
 );
+const A_TITLE: Phrase = phrase!("a text of at most 120 characters", "最多 120 个字符的文字");
+const A_SENTENCE: Phrase = phrase!("a text of at most 500 characters", "最多 500 个字符的文字");
+const A_DIRECTION: Phrase = phrase!("across or down", "以下之一：across、down");
+const VALUES: Phrase = phrase!(
+    "at most 100 values up to 999 with names of at most 12 characters, such as 1:X,2:Y",
+    "用逗号分隔的“值:名字”（最多 100 个，值不超过 999，名字最多 12 个字符），例如 1:X,2:Y"
+);
+const HIDDEN: Phrase = phrase!(
+    "at most 100 kinds of message and processes separated by commas, such as heartbeat,p4",
+    "用逗号分隔的消息类型和进程（最多 100 个），例如 heartbeat,p4"
+);
 const PROPERTIES: Phrase = phrase!(
     "at most 100 properties separated by commas, such as agreement,validity",
     "用逗号分隔的性质（最多 100 个），例如 agreement,validity"
@@ -220,8 +277,8 @@ const SOME_CAPTIONS: Phrase = phrase!(
     "用分号分隔的说明文字“步数:文字”（最多 100 条，每条最多 500 个字符）"
 );
 const A_FIELD: Phrase = phrase!(
-    "view, names, from, to, poster, loop, pause or show",
-    "以下之一：view、names、from、to、poster、loop、pause、show"
+    "view, names, title, about, values, hide, time, from, to, poster, loop, pause or show",
+    "以下之一：view、names、title、about、values、hide、time、from、to、poster、loop、pause、show"
 );
 
 /// Replaces each word that consists of `prefix` and a number by the name of that number, if any.
@@ -294,6 +351,10 @@ impl Figure {
     pub fn set(&mut self, key: &str, text: &str) -> Result<(), FigureError> {
         let invalid = |expected| FigureError { field: clip(key), text: clip(text), expected };
         let step = || parse_number(text, MAX_STEP).map(Some).ok_or_else(|| invalid(&A_STEP));
+        let line = |most, expected| {
+            let line = decode(text, most).ok_or_else(|| invalid(expected))?;
+            Ok(Some(line).filter(|line| !line.is_empty()))
+        };
         match key {
             "fig-view" => {
                 let view = ViewKind::in_figures().find(|view| view.name() == text);
@@ -301,6 +362,14 @@ impl Figure {
             }
             "fig-names" => {
                 self.names = parse_list(text, MAX_NAME_CHARS).ok_or_else(|| invalid(&NAMES))?;
+            }
+            "fig-title" => self.title = line(MAX_TITLE_CHARS, &A_TITLE)?,
+            "fig-about" => self.about = line(MAX_CAPTION_CHARS, &A_SENTENCE)?,
+            "fig-values" => self.values = parse_values(text).ok_or_else(|| invalid(&VALUES))?,
+            "fig-hide" => self.hidden = parse_list(text, 100).ok_or_else(|| invalid(&HIDDEN))?,
+            "fig-time" => {
+                let time = TimeDirection::ALL.into_iter().find(|time| time.name() == text);
+                self.time = Some(time.ok_or_else(|| invalid(&A_DIRECTION))?);
             }
             "fig-from" => self.from = step()?,
             "fig-to" => self.to = step()?,
@@ -339,10 +408,17 @@ impl Figure {
         };
         let caption = |note: &StepNote| format!("{}:{}", note.step, encode(&note.text));
         let captions: Vec<String> = self.captions.iter().map(caption).collect();
+        let value = |(value, name): &(u32, String)| format!("{value}:{}", encode(name));
+        let values: Vec<String> = self.values.iter().map(value).collect();
         let named = self.names.iter().rposition(|name| !name.is_empty());
         let values = [
             ("fig-view", self.view.map(|view| view.name().to_owned())),
             ("fig-names", named.map(|last| list(&self.names[..=last]))),
+            ("fig-title", self.title.as_deref().map(encode)),
+            ("fig-about", self.about.as_deref().map(encode)),
+            ("fig-values", (!values.is_empty()).then(|| values.join(","))),
+            ("fig-hide", (!self.hidden.is_empty()).then(|| list(&self.hidden))),
+            ("fig-time", self.time.map(|time| time.name().to_owned())),
             ("fig-from", number(self.from)),
             ("fig-to", number(self.to)),
             ("fig-poster", number(self.poster)),
@@ -372,6 +448,17 @@ impl Figure {
         self.names.get(number).map(String::as_str).filter(|name| !name.is_empty())
     }
 
+    /// Returns the author's name for a value.
+    pub fn value_name(&self, value: u32) -> Option<&str> {
+        self.values.iter().find(|(named, _)| *named == value).map(|(_, name)| name.as_str())
+    }
+
+    /// Hides or shows a kind of message, or a process such as `p4`.
+    pub fn set_hidden(&mut self, item: &str, is_hidden: bool) {
+        self.hidden.retain(|hidden| hidden != item);
+        self.hidden.extend(is_hidden.then(|| item.to_owned()));
+    }
+
     /// Replaces each word that consists of `prefix` and a number, such as `p0`, by the author's
     /// name for that number.
     pub fn rename(&self, prefix: &str, text: &mut String) {
@@ -391,14 +478,23 @@ impl Figure {
         stops.map(|stop| StepNote { step: stop.step, text: stop.caption.clone() }).collect()
     }
 
-    /// Summarizes the shown properties for one line: all by name if they are few, or else the
-    /// first violated one by name and the others counted.
+    /// Returns [`Self::verdicts`] for a subject that prefers no properties.
     pub fn summarize(
         &self,
         properties: &[PropertyStatus],
         language: Language,
     ) -> Vec<(VerdictStatus, String)> {
-        let shown = || properties.iter().filter(|property| self.shows(&property.name));
+        self.verdicts(properties, &[], language)
+    }
+
+    /// Names the properties that the author chose, with their verdicts. By default these are the
+    /// `main` ones. The first failed guarantee and the first failed assumption take precedence.
+    pub fn verdicts(
+        &self,
+        properties: &[PropertyStatus],
+        main: &[String],
+        language: Language,
+    ) -> Vec<(VerdictStatus, String)> {
         let named = |property: &PropertyStatus| {
             let PropertyStatus { title, verdict, verdict_title, .. } = property;
             let text = match verdict {
@@ -407,28 +503,20 @@ impl Figure {
             };
             (*verdict, text)
         };
-        if shown().count() <= if self.properties.is_some() { 3 } else { 2 } {
-            return shown().map(named).collect();
+        if self.properties.is_some() {
+            return properties.iter().filter(|it| self.shows(&it.name)).map(named).collect();
         }
-        let mut line = Vec::new();
-        for status in [VerdictStatus::Violated, VerdictStatus::Impossible] {
-            let mut failed = shown().filter(|property| property.verdict == status).map(named);
-            line.extend(failed.next().map(|(_, text)| match failed.count() {
-                0 => (status, text),
-                more => (status, format!("{text} (+{more})")),
-            }));
-        }
-        for status in [VerdictStatus::Holds, VerdictStatus::Pending, VerdictStatus::Unknown] {
-            let count = shown().filter(|property| property.verdict == status).count();
-            let verdict = status.title().say(language);
-            line.extend((count > 0).then(|| match (status, count) {
-                (VerdictStatus::Holds, 2..) => {
-                    (status, say!(language, "{count} hold", "{count} 项{verdict}"))
-                }
-                _ => (status, say!(language, "{count} {verdict}", "{count} 项{verdict}")),
-            }));
-        }
-        line
+        let names: Vec<&str> = properties.iter().map(|it| it.name.as_str()).collect();
+        let main = main_properties(&names, &main.iter().map(String::as_str).collect::<Vec<_>>());
+        let main = || properties.iter().filter(|it| main.contains(&it.name));
+        let failed = [false, true].map(|assumed| {
+            main().chain(properties).find(|it| {
+                matches!(it.verdict, VerdictStatus::Violated | VerdictStatus::Impossible)
+                    && is_assumption(&it.name) == assumed
+            })
+        });
+        let others = main().filter(|it| failed[0].is_none_or(|first| first.name != it.name));
+        failed.into_iter().flatten().chain(others).take(DEFAULT_VERDICTS).map(named).collect()
     }
 }
 
@@ -470,6 +558,18 @@ fn parse_list(text: &str, most_chars: usize) -> Option<Vec<String>> {
         items.push(decode(item, most_chars).filter(|_| items.len() < MAX_ENTRIES)?);
     }
     Some(items)
+}
+
+fn parse_values(text: &str) -> Option<Vec<(u32, String)>> {
+    let mut values = Vec::new();
+    for item in parse_list(text, 100)? {
+        let (value, name) = item.split_once(':')?;
+        let value = parse_number(value.trim(), MAX_NAMED_VALUE)?;
+        let name = Some(name.trim()).filter(|name| name.chars().count() <= MAX_NAME_CHARS)?;
+        values.retain(|(named, _)| *named != value);
+        values.extend((!name.is_empty()).then(|| (value, name.to_owned())));
+    }
+    Some(values)
 }
 
 fn parse_captions(text: &str) -> Option<Vec<StepNote>> {
