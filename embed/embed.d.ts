@@ -168,6 +168,8 @@ export interface ActionHints {
   leader: string | null;
   /** True if the protocol has bugs that can be injected. */
   has_bugs: boolean;
+  /** The Byzantine behaviours, the most instructive first: (identifier, explanation). */
+  behaviours: Array<[string, string]>;
 }
 
 /** A condition that holds in the open run and could be the goal of a task. */
@@ -196,6 +198,7 @@ export type Answer =
   | { possible: Array<string | null> }
   | { explored: Explored }
   | { searched: Searched }
+  | { graph: GraphView }
   | { outlook: Outlook }
   | { retried: { violated: number; runs: number } }
   | { failures: FailureRow | null }
@@ -235,6 +238,24 @@ export interface ArcView {
   slice_leader: number | null;
 }
 
+/** The way in which the diagram treats a message. */
+export interface ArrowLabel {
+  /** The text on the arrow, if it needs one. */
+  text: string | null;
+  /**
+   * The name of the ballot, term or slot that the message belongs to. Replies of one kind and
+   * instance end at one point, where they complete a quorum.
+   */
+  instance: string | null;
+  /**
+   * Another instance whose messages belong in the same phase figure, such as the request that
+   * is being ordered.
+   */
+  related: string | null;
+  /** True for an acknowledgement or a heartbeat, which is left out when space is short. */
+  is_minor: boolean;
+}
+
 /** Assumptions that restrict the runs of a search, besides its fault budget. */
 export interface Assumed {
   /** True if FIFO network links lose no message, unless the run gives them a loss rate. */
@@ -258,7 +279,13 @@ export interface Attempt {
 }
 
 /** The horizontal axis of a space-time diagram. */
-export type Axis = "order" | "lamport" | "time";
+export type Axis = "order" | "lamport" | "time" | "causal" | "phase";
+
+/** The beginning or end of a bar on a process's line. A crash ends a bar too. */
+export type BarChange = { open: [BarTone, string] } | "close";
+
+/** The state that a bar stands for. */
+export type BarTone = "waiting" | "holding" | "error" | "value";
 
 /** A run of the same scenario under another protocol. */
 export interface Beside {
@@ -324,6 +351,9 @@ export interface Cell {
   /** The total size of the sent messages' contents, in bytes. */
   bytes: number;
 }
+
+/** The appearance of a cell. */
+export type CellForm = "plain" | "check" | "badge" | "ringed" | "tentative" | "final";
 
 /** A section of a progress summary. */
 export interface ChapterView {
@@ -444,6 +474,12 @@ export type Command =
   | { search: { sought?: Sought; round: Round } }
   | { assume: { assumed: Assumed } }
   | { fail: { row: number } }
+  | {
+      graph: {
+        /** The approximate number of further states to visit. */
+        more: number;
+      };
+    }
   | {
       foresee: {
         /** True to also look for a next step that keeps the run undecided. */
@@ -646,6 +682,8 @@ export interface CurveView {
   since: number;
   /** An explanation of the bound. */
   promised: string;
+  /** The measurements of the processes, whose greatest difference is the quantity. */
+  series: Array<Series>;
 }
 
 /** The kind of an operation. */
@@ -679,6 +717,30 @@ export interface EntryView {
 
 /** The kind of a step. */
 export type EventKind = "start" | "deliver" | "lost" | "timer" | "choose" | "act" | "refused" | "idle";
+
+/** The label of an event that matters. Events without one are drawn only if they lead to one. */
+export interface EventLabel {
+  /** The process on whose line the label lies. */
+  process: number;
+  /** A word or two, such as `votes X`. If it is empty, the event is drawn as a dot. */
+  text: string;
+  /** The value that determines the label's colour. */
+  mark: number | null;
+  tone: LabelTone;
+  /** A remark beside the label, which is drawn where it fits. */
+  note: string | null;
+  /** The bar that begins or ends at this event. */
+  bar: BarChange | null;
+  /** True if the label is dropped when the process has had the same one, as in a retransmission. */
+  repeats: boolean;
+  /** A title, if the event is worth a stop in free play: `p2 becomes leader`. */
+  milestone: string | null;
+  /**
+   * The label's place in a phase figure: (instance, kind of message that it follows). The kind
+   * is empty for the first column.
+   */
+  phase: [string, string] | null;
+}
 
 /** The event of one step. */
 export interface EventView {
@@ -724,6 +786,8 @@ export interface EventView {
   cut_off: Array<number> | null;
   /** The processes that became Byzantine. */
   turned: Array<number>;
+  /** The event's labels in the diagram; empty if it does not matter by itself. */
+  labels: Array<EventLabel>;
 }
 
 /** Consecutive events of one branch. */
@@ -898,6 +962,14 @@ export interface Finding {
   assumptions: string;
 }
 
+/** A view, and the steps that it highlights with their messages and cells. The rest is dimmed. */
+export interface Focus {
+  /** The view to open; null to keep the open one. */
+  view: ViewKind | null;
+  /** The highlighted steps; empty to dim nothing. */
+  steps: Array<number>;
+}
+
 /** The format of an exported file. */
 export type Format = "json" | "text" | "mermaid" | "plantuml" | "svg" | "png" | "html" | "edn" | "animatedSvg";
 
@@ -938,6 +1010,168 @@ export interface Gathering {
   need: number;
   /** The proposed value that the replies support. */
   mark: number | null;
+}
+
+/** A move that is possible now. */
+export interface GraphMove {
+  /** The user actions that make the move, in the syntax of the `act` command. */
+  act: string;
+  /** The label in two parts, between which a line may break: `Prepare 1`, `to p2`. */
+  label: [string, string];
+  /** The valency of the configuration to which the move leads. */
+  valency: Valency;
+  is_timeout: boolean;
+  /** True if the move delivers the message that has waited longest. */
+  is_oldest: boolean;
+  /** True if the move is the first of the plan. */
+  is_planned: boolean;
+}
+
+/** A configuration that a run went through. */
+export interface GraphNode {
+  step: number;
+  /** The move that led here. Empty for the initial configuration. */
+  label: string;
+  valency: Valency;
+  /** The moves that were not taken and would have left only one value: (value, labels). */
+  exits: Array<[number, Array<string>]>;
+}
+
+/**
+ * The latest configurations of a run, and the moves that are possible in the current one.
+ * A move delivers a message or fires a timer. It includes the messages that the process then sends
+ * to itself, and the delivery of all messages that their receivers ignore.
+ */
+export interface GraphView {
+  /** The digest of the run at the current step, as in its view. */
+  digest: string;
+  /** The proposed values, in increasing order. */
+  values: Array<number>;
+  /** The configurations that the run went through. The last is the current one. */
+  path: Array<GraphNode>;
+  /** The step of the initial configuration, in which the processes have their proposals. */
+  start: number;
+  /** The number of moves that precede `path`. */
+  earlier: number;
+  /** The moves from the current configuration. Empty if at most one value can be decided. */
+  moves: Array<GraphMove>;
+  /**
+   * The moves of the FLP construction, as labels: they deliver the oldest message and end in a
+   * bivalent configuration. Empty if none were found.
+   */
+  plan: Array<string>;
+  /** The number of fair rounds without a decision. */
+  rounds: number;
+  /** The number of further timeouts that the searches allow. They allow no other faults. */
+  timeouts: number;
+  /** True if another request will determine more valencies, or the plan. */
+  is_searching: boolean;
+}
+
+/** The content of one column of a group at one process. */
+export interface GridCell {
+  process: number;
+  /** The index of the column in its group. */
+  column: number;
+  /** The step that filled the cell, if it is known. */
+  step: number | null;
+  form: CellForm;
+  /** The main text. If it is empty, the name of the value is shown. */
+  text: string;
+  /** The text to show if the main one does not fit. */
+  short: string | null;
+  /** A second line. */
+  note: string;
+  /** The value that determines the cell's colour. */
+  mark: number | null;
+  /** The term that determines the cell's colour, in place of a value. */
+  term: number | null;
+  /** True if the cell contradicts another one. */
+  is_conflict: boolean;
+  /** A description, for tooltips and screen readers. */
+  about: string;
+}
+
+/** The columns of one ballot, round or slot. */
+export interface GridGroup {
+  /** The number by which links and markers refer to the group. */
+  id: number;
+  title: string;
+  subtitle: GridRemark | null;
+  /** The headings of the columns. A group with one column may leave it empty. */
+  columns: Array<string>;
+  /** The cells that are not empty. Of several at one place, the last counts. */
+  cells: Array<GridCell>;
+  quorums: Array<GridQuorum>;
+  /** The lines below the cells. */
+  footer: Array<GridRemark>;
+}
+
+/** An arrow from one cell to a later one that depends on it. */
+export interface GridLink {
+  /** The earlier cell: (`id` of its group, column, process). */
+  from: [number, number, number];
+  to: [number, number, number];
+  /** `plain` is dashed. `start` marks the arrow that determines a value, and `fault` a wrong one. */
+  tone: LabelTone;
+}
+
+/** The cells of one column that form a quorum. */
+export interface GridQuorum {
+  column: number;
+  members: Array<number>;
+  /** The step that completed the quorum. */
+  step: number;
+  /** The value that the quorum supports. */
+  mark: number | null;
+  /** What the quorum settles, such as `Y is chosen`; null if it is not final. */
+  outcome: string | null;
+  /** A sentence about a final quorum: `A majority voted for Y in ballot 8: Y is chosen`. */
+  about: string;
+  /** True if the outcome contradicts that of another quorum. */
+  is_conflict: boolean;
+}
+
+/** A short line of text, optionally followed by a value's badge. */
+export interface GridRemark {
+  text: string;
+  mark: number | null;
+  /** `start` highlights the text. `final` and `fault` put it on a filled label. */
+  tone: LabelTone;
+}
+
+/** The row of a process. */
+export interface GridRow {
+  process: number;
+  name: string;
+  /** The role, if it is shown beside the name. */
+  role: RoleView | null;
+  status: ProcessStatus;
+  byzantine: boolean;
+  leads: boolean;
+  /** Further facts, for tooltips and screen readers. */
+  about: Array<string>;
+  /** Symbols at the row's cells, each with the `id` of its group. */
+  markers: Array<[GridSymbol, number]>;
+}
+
+/** A symbol of a grid. */
+export type GridSymbol = { cell: CellForm } | "quorum" | "link" | "conflict" | "number" | "bar" | "triangle" | "dot";
+
+/** The data of a grid. */
+export interface GridView {
+  /** The name of the grid and of its tab, such as `Ballots`. */
+  title: string;
+  /** The heading above the names of the processes. */
+  corner: string;
+  rows: Array<GridRow>;
+  /** The groups from left to right. If they do not all fit, the first ones are folded. */
+  groups: Array<GridGroup>;
+  links: Array<GridLink>;
+  /** The symbols in use, with their meanings. */
+  key: Array<[GridSymbol, string]>;
+  /** A sentence that stands in for the groups while there are none. */
+  placeholder: string;
 }
 
 /** A lookup that the user forwards hop by hop. */
@@ -1024,7 +1258,7 @@ export interface HopView {
 
 /** The width and notation of identifiers and keys. */
 export interface IdFormat {
-  /** The width in bits, at most 16. */
+  /** The width in bits, at most 32. */
   bits: number;
   /** The base in which identifiers are written: 2, 4, 8, 10 or 16. */
   radix: number;
@@ -1045,6 +1279,8 @@ export interface IdSpaceView {
   is_tree: boolean;
   /** The nodes, by process number. */
   nodes: Array<PeerView>;
+  /** The keys that are or were stored, in ascending order. */
+  keys: Array<StoredKey>;
   /** The slices and units into which the ring is divided. */
   regions: Array<IdRegion>;
   /** The lookup that the user requested last. */
@@ -1118,6 +1354,9 @@ export interface LabView {
   can_undo: boolean;
   can_redo: boolean;
 }
+
+/** The emphasis of a label. */
+export type LabelTone = "plain" | "start" | "final" | "fault" | "clock";
 
 /** A property with its verdict. */
 export interface Lane {
@@ -1422,7 +1661,10 @@ export interface OutlineView {
   bits: number;
 }
 
-/** The valence of a run: for each process, the value decided if it is silent from now on. */
+/**
+ * For each process, the value decided if it is silent from now on. Each prediction comes from one
+ * run, so it rules no value out.
+ */
 export interface Outlook {
   /**
    * The decision reached for each choice of silent process. Empty once a process has decided, or
@@ -1622,6 +1864,8 @@ export interface Passage {
   lost: string | null;
   /** True if a Byzantine process forged the message or sent it outside the protocol. */
   forged: boolean;
+  /** The way in which the diagram treats the message. */
+  label: ArrowLabel;
 }
 
 /** A cell of a node's table. */
@@ -1668,6 +1912,14 @@ export interface PeerView {
   /** A short remark that is marked at the node, such as `has not heard yet`. */
   mark: string | null;
   tables: Array<PeerTable>;
+}
+
+/** A column of a phase figure: the messages of one kind. */
+export interface PhaseView {
+  /** The identifier of the kind of message. */
+  kind: string;
+  /** The purpose of the phase, in two or three words. */
+  about: string;
 }
 
 /** The lesson or scenario that illustrates a paper in the timeline. */
@@ -1823,6 +2075,8 @@ export interface RoleView {
   title: string;
   /** The process's term, ballot or view: (number, display text such as `term 2`). */
   term: [number, string] | null;
+  /** True for a leader that nobody elected, such as the proposer with the highest ballot. */
+  is_unelected: boolean;
 }
 
 /**
@@ -1944,6 +2198,8 @@ export interface Scope {
   model_bounds: string;
   /** True if the protocol has periodic rounds, of which randomized searches take more. */
   has_rounds: boolean;
+  /** The names of proposed values, by number. A value past the end has none. */
+  values: Array<string>;
 }
 
 /** The planned course of a run. It includes steps that have not been played yet. */
@@ -1952,7 +2208,7 @@ export interface Script {
   length: number;
   /** The injected faults and repairs, in the order of their steps. */
   faults: Array<ScriptedFault>;
-  /** The steps at which playback pauses, in order. A step has at most one stop. */
+  /** The steps that have a caption, in order. A step has at most one stop. */
   stops: Array<Stop>;
   /** The first violation of a safety property, if the script or the steps so far contain one. */
   violation: Violation | null;
@@ -2005,6 +2261,17 @@ export interface Searched {
   unreached: Array<string>;
 }
 
+/** The course of one process's clock relative to real time. */
+export interface Series {
+  process: number;
+  /** (virtual time, offset) pairs in order, in microseconds. A jump is two points at one time. */
+  points: Array<[number, number]>;
+  /** The current rate at which the offset grows, in parts per million. */
+  drift: number;
+  /** True if the process is down, so that its clock does not count. */
+  is_down: boolean;
+}
+
 /** The colour theme of a drawing. */
 export type Shade = "light" | "dark";
 
@@ -2038,10 +2305,26 @@ export interface Stop {
   title: string;
   /** One or two sentences, or nothing. For a note: its whole text, which is never markup. */
   caption: string;
+  /** What the pictures highlight at this stop. */
+  focus: Focus;
+  /** True for an event that narrates free play, such as a new leader. Playback does not pause at it. */
+  is_milestone: boolean;
 }
 
 /** The origin of a [`Stop`]. */
 export type StopKind = "caption" | "note" | "event" | "cause";
+
+/** A key that is or was stored in a small overlay. */
+export interface StoredKey {
+  key: number;
+  name: string | null;
+  /** The live processes that store it. */
+  holders: Array<number>;
+  /** The handover in progress, as (from, to). */
+  transfer: [number, number] | null;
+  /** The live member that should store it. */
+  owner: number | null;
+}
 
 /** A topic in the gallery's search index. */
 export interface Subject {
@@ -2147,6 +2430,9 @@ export type Until =
       };
     };
 
+/** The decisions that are reachable from a configuration, within the bounds of the search. */
+export type Valency = "unknown" | "bivalent" | { univalent: number } | "blocked";
+
 /** The verdict on a property at some step of a run. */
 export type VerdictName = "holds" | "pending" | "violated" | "impossible" | "unknown";
 
@@ -2195,6 +2481,8 @@ export interface View {
   digest: string;
   /** The properties with their verdicts. */
   lanes: Array<Lane>;
+  /** The names of up to three properties that are always shown. */
+  main_properties: Array<string>;
   /** The processes by number. */
   processes: Array<ProcessView>;
   /** The messages in transit. Of very many, only the next to arrive and those that are held. */
@@ -2270,10 +2558,18 @@ export interface View {
   conducts: Array<[string, string]>;
   /** The number of Byzantine processes tolerated, if the protocol has such faults. */
   tolerated: number | null;
-  /** The latest client operations, if the run opens with their history. Times are steps. */
+  /** The template of a link in which f of n replicas try to get quorums for two requests. */
+  quorum_attack: string | null;
+  /** True if the page offers the history of the clients' operations. */
+  has_history: boolean;
+  /** The latest client operations, if the page offers their history. Times are steps. */
   operations: Array<OperationView>;
   /** The replicated log, if the protocol has one. */
   ledger: LedgerView | null;
+  /** The grid of ballots, rounds or the like, if the protocol has one. */
+  grid: GridView | null;
+  /** The columns of each phase figure of the protocol. */
+  phases: Array<Array<PhaseView>>;
   /** A summary of the protocol's progress, if it provides one. */
   account: AccountView | null;
   /** A quantity plotted over time, if one of the properties sets a bound on it. */
@@ -2299,7 +2595,10 @@ export type ViewKind =
   | "matrix"
   | "reference"
   | "game"
-  | "route";
+  | "route"
+  | "grid"
+  | "phases"
+  | "quorums";
 
 /** A violation of a safety property, with its cause. */
 export interface Violation {

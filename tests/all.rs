@@ -31,6 +31,7 @@ mod overlay_chord;
 mod overlay_command;
 mod overlay_compare;
 mod overlay_kademlia;
+mod overlay_keys;
 mod overlay_one_hop;
 mod overlay_pastry;
 mod overlay_session;

@@ -16,6 +16,7 @@ mod run;
 mod salvage;
 mod saved;
 mod script;
+mod stored_keys;
 mod until;
 mod view;
 

@@ -39,16 +39,22 @@ impl OpenRun {
     }
 
     pub(crate) fn latest_key_request(&self, space: &IdSpace) -> Option<KeyRequest> {
-        let (log, now) = (self.tree.current_run().log(), self.current_step());
+        let now = self.current_step();
         let past = self.scenario().interventions.iter().rev().skip_while(|it| it.step > now);
         past.take_while(|it| now - it.step < MAX_LOOKUP_STEPS).find_map(|intervention| {
             let (origin, key) = self.requested_key(space, &intervention.action)?;
             let step = intervention.step;
-            let is_applied = matches!(log.step_record(step)?.event, Event::Intervention(_));
-            let is_rejected = (log.effects(step).iter())
-                .any(|it| matches!(it, LoggedEffect::Ignored(..) | LoggedEffect::Rejected(..)));
-            (is_applied && !is_rejected).then_some(KeyRequest { step, origin, key })
+            self.is_accepted(step).then_some(KeyRequest { step, origin, key })
         })
+    }
+
+    /// True if the request of a step has reached its node, and was not rejected.
+    pub(crate) fn is_accepted(&self, step: u32) -> bool {
+        let log = self.tree.current_run().log();
+        let is_rejection =
+            |it: &_| matches!(it, &LoggedEffect::Ignored(..) | &LoggedEffect::Rejected(..));
+        log.step_record(step).is_some_and(|it| matches!(it.event, Event::Intervention(_)))
+            && !log.effects(step).iter().any(is_rejection)
     }
 
     /// Returns the progress of a request. `nodes` are those of the current step.

@@ -1,12 +1,16 @@
 //! The identifier space of an overlay that runs on the common engine: its view, and changes to its nodes.
 
 use crate::OpenRun;
-use bivalent_engine::run::{BranchCause, IdSpace, Protocol, ProtocolText, RunError, Scenario};
+use bivalent_engine::run::{
+    BranchCause, IdSpace, Parameter, Protocol, ProtocolText, RunError, Scenario,
+};
 use bivalent_engine::sim::ProcessId;
 use bivalent_protocols::parts::ID_SPACES;
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::words::Language;
 use std::iter::successors;
+
+const LISTS: [Parameter; 3] = [IdSpace::IDS, IdSpace::JOINS, IdSpace::KEYS];
 
 impl OpenRun {
     /// Returns the identifiers of the nodes, if the protocol is an overlay. It is inlined so that
@@ -34,6 +38,7 @@ impl OpenRun {
             node.is_moved = engine.position(p) != home;
         }
         let lookup = request.and_then(|request| self.trace_lookup(space, request, &view.nodes));
+        self.complete_keys(space, &mut view);
         IdSpaceView { format: space.format, is_tree: space.is_tree, lookup, ..view }
     }
 
@@ -50,27 +55,50 @@ impl OpenRun {
             })
     }
 
-    /// Starts an empty run with other identifiers, given as `BITS&IDS&JOINS`.
+    /// Starts an empty run with other identifiers, given as `BITS&IDS&JOINS` and further fields.
     pub(crate) fn set_identifiers(&mut self, values: &str) -> Result<(), RunError> {
-        let (bits, lists) = values.split_once('&').unwrap_or((values, ""));
-        let (ids, joins) = lists.split_once('&').unwrap_or((lists, ""));
-        let others = [("bits", bits), (IdSpace::JOINS.name, joins)];
+        let mut values = values.split('&');
+        let [bits, ids, joins] = [(); 3].map(|()| values.next().unwrap_or_default());
+        let mut others =
+            vec![("bits", bits), (IdSpace::JOINS.name, joins), (IdSpace::KEYS.name, "")];
+        others.extend(values.map(|field| field.split_once('=').unwrap_or((field, ""))));
         self.tree.set_parameters(&others, IdSpace::IDS.name, ids)
+    }
+
+    /// Sets a parameter. If it changes the base, the listed identifiers and keys keep their values.
+    pub(crate) fn set_overlay_parameter(
+        &mut self,
+        mut space: IdSpace,
+        parameter: &str,
+        value: &str,
+    ) -> Result<(), RunError> {
+        let mut scenario = self.scenario().clone();
+        scenario.set(parameter, value)?;
+        // Lists are only checked later, and may be very long.
+        let is_list = LISTS.iter().any(|list| list.name == parameter);
+        let new = if is_list { None } else { self.id_space_in(&scenario) };
+        let Some(new) = new.filter(|new| new.format.radix != space.format.radix) else {
+            return self.tree.set_parameter(parameter, value);
+        };
+        space.format.radix = new.format.radix;
+        let values = space.lists();
+        let given =
+            LISTS.iter().zip(&values).filter(|it| !scenario.settings.text_value(it.0).is_empty());
+        let others: Vec<_> = given.map(|(list, value)| (list.name, value.as_str())).collect();
+        self.tree.set_parameters(&others, parameter, value)
     }
 
     /// Replays the run to the current step with one more node, and asks that node to join.
     pub(crate) fn add_node(&mut self, space: &IdSpace, id: &str) -> Result<(), RunError> {
         let step = self.current_step();
-        let ids: Vec<String> = space.ids.iter().map(|id| space.format.write(*id)).collect();
-        let (members, joins) = ids.split_at(space.members as usize);
-        let joins = [joins, &[id.to_owned()]].concat().join(",");
-        let members = members.join(",");
+        let ([members, joins, _], new) = (space.lists(), space.ids.len());
+        let joins = if joins.is_empty() { id.to_owned() } else { format!("{joins},{id}") };
         self.tree.set_parameters(&[(IdSpace::IDS.name, &members)], IdSpace::JOINS.name, &joins)?;
         self.seek(step);
         // With timed maintenance, the node may already have joined during the replay.
         let view = self.id_space().map(|space| self.overlay_view(&space, Language::English));
-        match view.as_ref().and_then(|view| view.nodes.get(ids.len())) {
-            Some(node) if !node.is_member => self.intervene(&format!("ask.{}.join", ids.len())),
+        match view.as_ref().and_then(|view| view.nodes.get(new)) {
+            Some(node) if !node.is_member => self.intervene(&format!("ask.{new}.join")),
             _ => Ok(()),
         }
     }

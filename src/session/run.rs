@@ -160,7 +160,8 @@ impl OpenRun {
         match self.id_space() {
             Some(space) if parameter == ADD_NODE => self.add_node(&space, value),
             Some(_) if parameter == IDENTIFIERS => self.set_identifiers(value),
-            _ => self.tree.set_parameter(parameter, value),
+            Some(space) => self.set_overlay_parameter(space, parameter, value),
+            None => self.tree.set_parameter(parameter, value),
         }
     }
 

@@ -2,29 +2,60 @@
 //! pointers and tables. Large overlays have their own views in [`overlay`](super::overlay).
 
 use crate::compact::CompactSort;
+use percent_encoding::{CONTROLS, percent_decode_str, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
 
 /// The parameter of the `set` command that adds a node with the given identifier and lets it join.
 pub const ADD_NODE: &str = "add-node";
 
 /// The parameter of the `set` command that sets `bits`, `ids` and `joins` at once. Its value is
-/// their values, joined by `&`.
+/// their values, joined by `&`. Other parameters may follow, as in `&keys=1,2&base=16`.
 pub const IDENTIFIERS: &str = "identifiers";
+
+/// Decodes the names in a link's list of identifiers or keys, such as `8:Alice,24`.
+pub fn readable_list(list: &str) -> String {
+    percent_decode_str(list).decode_utf8_lossy().into_owned()
+}
+
+/// The inverse of [`readable_list`].
+pub fn encoded_list(list: &str) -> String {
+    utf8_percent_encode(list, CONTROLS).to_string()
+}
 
 /// The width and notation of identifiers and keys.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct IdFormat {
-    /// The width in bits, at most 16.
+    /// The width in bits, at most 32.
     pub bits: u32,
     /// The base in which identifiers are written: 2, 4, 8, 10 or 16.
     pub radix: u32,
 }
 
 impl IdFormat {
-    /// The number of identifiers.
+    /// The number of identifiers, saturated at 32 bits. [`Self::count`] is exact.
     pub fn size(self) -> u32 {
+        self.last().saturating_add(1)
+    }
+
+    /// The number of identifiers.
+    pub fn count(self) -> u64 {
         1 << self.bits
+    }
+
+    /// The largest identifier.
+    pub fn last(self) -> u32 {
+        (self.count() - 1) as u32
+    }
+
+    /// Returns the identifier that is `steps` further clockwise.
+    pub fn after(self, id: u32, steps: u32) -> u32 {
+        id.wrapping_add(steps) & self.last()
+    }
+
+    /// Returns the clockwise distance between two identifiers.
+    pub fn distance(self, from: u32, to: u32) -> u32 {
+        to.wrapping_sub(from) & self.last()
     }
 
     /// Writes an identifier. In bases other than 10 it has leading zeros, so that prefixes align.
@@ -40,7 +71,8 @@ impl IdFormat {
     /// Parses an identifier. Returns `None` if it has an invalid digit or is out of range.
     pub fn parse(self, text: &str) -> Option<u32> {
         let append = |id: u32, digit: char| {
-            Some(id * self.radix + digit.to_digit(self.radix)?).filter(|id| *id < self.size())
+            let id = id.checked_mul(self.radix)?.checked_add(digit.to_digit(self.radix)?);
+            id.filter(|id| *id <= self.last())
         };
         text.chars().try_fold(0, append).filter(|_| !text.is_empty())
     }
@@ -55,6 +87,9 @@ pub struct IdSpaceView {
     pub is_tree: bool,
     /// The nodes, by process number.
     pub nodes: Vec<PeerView>,
+    /// The keys that are or were stored, in ascending order.
+    #[serde(default)]
+    pub keys: Vec<StoredKey>,
     /// The slices and units into which the ring is divided.
     pub regions: Vec<IdRegion>,
     /// The lookup that the user requested last.
@@ -66,10 +101,30 @@ pub struct IdSpaceView {
 impl IdSpaceView {
     /// Returns the process numbers in the order of their identifiers.
     pub fn order(&self) -> Vec<u32> {
-        let mut keys: Vec<u32> =
-            (0..).zip(&self.nodes).map(|(p, node)| node.id << 16 | p).collect();
-        keys.compact_sort();
-        keys.into_iter().map(|key| key & 0xffff).collect()
+        let mut order: Vec<u32> = (0..self.nodes.len() as u32).collect();
+        order.compact_sort_by_key(|p| self.nodes[*p as usize].id);
+        order
+    }
+}
+
+/// A key that is or was stored in a small overlay.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct StoredKey {
+    pub key: u32,
+    pub name: Option<String>,
+    /// The live processes that store it.
+    pub holders: Vec<u32>,
+    /// The handover in progress, as (from, to).
+    pub transfer: Option<(u32, u32)>,
+    /// The live member that should store it.
+    pub owner: Option<u32>,
+}
+
+impl StoredKey {
+    /// True if no live node has the key, and none is about to receive it.
+    pub fn is_lost(&self) -> bool {
+        self.holders.is_empty() && self.transfer.is_none()
     }
 }
 

@@ -1,37 +1,72 @@
-//! The identifiers of an overlay's nodes: the parameters `bits`, `ids` and `joins`, and the names
-//! and positions that follow from them.
+//! The identifiers of an overlay's nodes: the parameters `bits`, `ids`, `joins` and `keys`, and
+//! the names and positions that follow from them.
 
 use super::parameter::{Parameter, ProtocolSettings, SettingError, TextError, TextSyntax};
 use super::protocol::{InputError, InputSpec};
 use super::scenario::{Scenario, on_circle};
 use crate::sim::{CanvasPosition, ProcessId};
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::identifiers::IdFormat;
+use bivalent_wire::figure::MAX_NAME_CHARS;
+use bivalent_wire::identifiers::{IdFormat, encoded_list, readable_list};
 use bivalent_wire::words::{Language, Phrase, clip};
 use bivalent_wire::{ParameterGroup, phrase, say};
 use std::fmt;
+use std::hash::{Hash, Hasher};
 
 /// The maximum width of an identifier.
-const MAX_BITS: u32 = 16;
+const MAX_BITS: u32 = 32;
+/// The maximum number of initial keys.
+const MAX_KEYS: usize = 64;
 /// The range of the number of nodes.
 pub const NODE_COUNTS: (u32, u32) = (2, 64);
 
 const ID_LIST: TextSyntax = TextSyntax {
     expected: phrase!(
-        "identifiers separated by commas, such as 0,4,7",
-        "用逗号分隔的标识符，例如 0,4,7"
+        "identifiers separated by commas, such as 0,4,7, or with names 0:Alice,4:Bob",
+        "用逗号分隔的标识符，例如 0,4,7；也可以带名称，例如 0:甲,4:乙"
     ),
     parse: parse_list,
     program: None,
 };
 
-/// Accepts the list as people copy it: with spaces, Chinese commas, or names such as `N8`.
+/// Accepts the list as people copy it: with spaces, Chinese punctuation, or prefixes as in `N8`.
 fn parse_list(text: &str) -> Result<String, TextError> {
-    let text = text.to_ascii_lowercase();
-    let entries = text.split([',', ' ', '，', '、']).filter(|entry| !entry.is_empty());
-    let ids: Vec<&str> = entries.map(|entry| entry.strip_prefix('n').unwrap_or(entry)).collect();
-    let is_valid = ids.iter().all(|id| TypedKey::parse(id).is_some());
-    if is_valid { Ok(ids.join(",")) } else { Err(TextError::Syntax) }
+    let mut text = readable_list(text).replace('：', ":");
+    for sign in [":", "="] {
+        text = text.split(sign).map(str::trim).collect::<Vec<_>>().join(sign);
+    }
+    let entries = text.split(|c: char| c.is_whitespace() || ",，、".contains(c));
+    let entries = entries.filter(|entry| !entry.is_empty()).map(parse_entry);
+    Ok(encoded_list(&entries.collect::<Result<Vec<_>, _>>()?.join(",")))
+}
+
+/// Parses `8`, `8:Alice` or `Alice=8`.
+fn parse_entry(entry: &str) -> Result<String, TextError> {
+    let (id, name) = entry.split_once('=').map_or(split_name(entry), |(name, id)| (id, name));
+    let id = id.to_ascii_lowercase();
+    let id = ["n", "k", "0x"].iter().find_map(|prefix| id.strip_prefix(prefix)).unwrap_or(&id);
+    TypedKey::parse(id).ok_or(TextError::Syntax)?;
+    let is_allowed = |c: char| c.is_alphanumeric() || "-_.".contains(c);
+    if name.chars().count() > MAX_NAME_CHARS || !name.chars().all(is_allowed) {
+        let name = clip(name);
+        return Err(TextError::from_constraint(|language| {
+            say!(
+                language,
+                "`{name}` is not a name; use up to {MAX_NAME_CHARS} letters, digits, hyphens and dots",
+                "`{name}` 不能用作名称；名称最多由 {MAX_NAME_CHARS} 个文字、数字、连字符或点组成"
+            )
+        }));
+    }
+    Ok(with_name(id, name))
+}
+
+/// Splits an entry of a list into its identifier and its name, which may be empty.
+fn split_name(entry: &str) -> (&str, &str) {
+    entry.split_once(':').unwrap_or((entry, ""))
+}
+
+fn with_name(id: &str, name: &str) -> String {
+    if name.is_empty() { id.to_owned() } else { format!("{id}:{name}") }
 }
 
 /// The identifiers of an overlay's nodes.
@@ -44,6 +79,33 @@ pub struct IdSpace {
     pub ids: Vec<u32>,
     /// The number of initial members. The processes from this number on join later.
     pub members: u32,
+    /// The keys that are stored at the start.
+    pub keys: Vec<u32>,
+    node_names: Names,
+    key_names: Names,
+}
+
+/// The names that the user gave to identifiers or keys.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Names(Vec<(u32, String)>);
+
+impl Names {
+    fn new(settings: &ProtocolSettings, lists: &[Parameter], format: IdFormat) -> Self {
+        let named =
+            lists.iter().flat_map(|list| entries(settings, list)).filter(|it| !it.1.is_empty());
+        Self(
+            named.filter_map(|(id, name)| Some((format.parse(id)?, readable_list(name)))).collect(),
+        )
+    }
+
+    fn get(&self, id: u32) -> Option<&str> {
+        self.0.iter().find(|it| it.0 == id).map(|it| it.1.as_str())
+    }
+
+    fn list(&self, ids: &[u32], format: IdFormat) -> String {
+        let entry = |id: &u32| with_name(&format.write(*id), self.get(*id).unwrap_or_default());
+        ids.iter().map(entry).collect::<Vec<_>>().join(",")
+    }
 }
 
 /// An output of an overlay's node that the view of a lookup depends on.
@@ -91,6 +153,18 @@ impl IdSpace {
     )
     .in_group(ParameterGroup::Basics);
 
+    /// The parameter `keys`.
+    pub const KEYS: Parameter = Parameter::new_text(
+        "keys",
+        phrase!("stored keys", "已存入的键"),
+        phrase!(
+            "The keys that are stored at the start, separated by commas.",
+            "开始时已存入的键，用逗号分隔。"
+        ),
+        ID_LIST,
+    )
+    .in_group(ParameterGroup::Basics);
+
     /// Creates the parameter `bits`.
     pub const fn bits_parameter(default: u32) -> Parameter {
         let title = phrase!("identifier bits", "标识符位数");
@@ -105,7 +179,7 @@ impl IdSpace {
     pub fn ring(n: u32, settings: &ProtocolSettings, radix: u32) -> Self {
         let bits = settings.get(&Self::bits_parameter(MAX_BITS)).max(bits_for(n));
         let format = IdFormat { bits, radix };
-        let listed = |parameter| entries(settings, parameter).filter_map(|id| format.parse(id));
+        let listed = |parameter| entries(settings, parameter).filter_map(|it| format.parse(it.0));
         let mut joins = Vec::new();
         listed(&Self::JOINS).for_each(|id| push_new(&mut joins, id));
         joins.truncate(n.saturating_sub(1) as usize);
@@ -116,17 +190,27 @@ impl IdSpace {
         for index in ids.len() as u32..members {
             // Each node gets an irregular position in the first half of its share of the ring.
             let offset = (index + 1).wrapping_mul(2_654_435_761) >> 25;
-            let start = (index * 256 + offset) * format.size() / (members * 256);
-            let mut candidates = (start..).map(|id| id % format.size());
+            let start = u64::from(index * 256 + offset) * format.count() / u64::from(members * 256);
+            let mut candidates = (0..).map(|steps| format.after(start as u32, steps));
             ids.extend(candidates.find(|id| !ids.contains(id) && !joins.contains(id)));
         }
         ids.extend(joins);
-        Self { format, is_tree: false, ids, members }
+        Self {
+            format,
+            is_tree: false,
+            ids,
+            members,
+            keys: listed(&Self::KEYS).collect(),
+            node_names: Names::new(settings, &[Self::IDS, Self::JOINS], format),
+            key_names: Names::new(settings, &[Self::KEYS], format),
+        }
     }
 
-    /// Returns the binary identifiers of `n` nodes that are drawn as a tree.
-    pub fn tree(n: u32, settings: &ProtocolSettings) -> Self {
-        Self { is_tree: true, ..Self::ring(n, settings, 2) }
+    /// Returns the values of `ids`, `joins` and `keys` that give this space.
+    pub fn lists(&self) -> [String; 3] {
+        let (members, joins) = self.ids.split_at(self.members as usize);
+        [(&self.node_names, members), (&self.node_names, joins), (&self.key_names, &self.keys)]
+            .map(|(names, ids)| names.list(ids, self.format))
     }
 
     /// Implements [`Protocol::settle`](super::Protocol::settle) for an overlay: derives `n` from
@@ -163,13 +247,23 @@ impl IdSpace {
                 )
             }));
         }
+        if entries(&scenario.settings, &Self::KEYS).count() > MAX_KEYS {
+            return Err(violation(Self::KEYS.name, |language| {
+                say!(
+                    language,
+                    "a run starts with at most {MAX_KEYS} keys",
+                    "一次运行开始时最多有 {MAX_KEYS} 个键"
+                )
+            }));
+        }
         let mut bits = scenario.settings.get(&Self::bits_parameter(MAX_BITS));
         if bits < bits_for(n) && !given.contains(&"bits") {
             bits = bits_for(n);
             scenario.settings.set("bits", &bits.to_string())?;
         }
         let format = IdFormat { bits, radix };
-        check_lists(&scenario.settings, format)?;
+        check_lists(&scenario.settings, &[Self::IDS, Self::JOINS], format)?;
+        check_lists(&scenario.settings, &[Self::KEYS], format)?;
         if bits < bits_for(n) {
             let needed = bits_for(n);
             return Err(violation("bits", |language| {
@@ -181,9 +275,8 @@ impl IdSpace {
             }));
         }
         if is_resized {
-            let Self { ids, members, .. } = Self::ring(n, &scenario.settings, radix);
-            let ids: Vec<_> = ids[..members as usize].iter().map(|id| format.write(*id)).collect();
-            scenario.settings.set("ids", &ids.join(","))?;
+            let [ids, ..] = Self::ring(n, &scenario.settings, radix).lists();
+            scenario.settings.set("ids", &ids)?;
         }
         Ok(())
     }
@@ -198,10 +291,18 @@ impl IdSpace {
         self.format.radix != old.format.radix || self.ids.iter().zip(&old.ids).any(|(a, b)| a != b)
     }
 
-    /// Returns the name of a process: `N24` in base 10, otherwise its digits.
+    /// Returns the name of a process. Default: `N24` in base 10, otherwise its digits.
     pub fn name(&self, p: ProcessId) -> String {
+        if let Some(name) = self.node_names.get(self.id(p)) {
+            return name.to_owned();
+        }
         let prefix = if self.format.radix == 10 { "N" } else { "" };
         format!("{prefix}{}", self.format.write(self.id(p)))
+    }
+
+    /// Returns the name that the user gave to a key.
+    pub fn key_name(&self, key: u32) -> Option<&str> {
+        self.key_names.get(key)
     }
 
     /// Returns the key that the user typed, unless it has an invalid digit or is out of range.
@@ -211,12 +312,12 @@ impl IdSpace {
 
     /// Returns a key or identifier in the form that texts use.
     pub fn key_ref(&self, key: u32) -> KeyRef {
-        KeyRef((key << (MAX_BITS - self.format.bits)) as u16)
+        KeyRef(key << (MAX_BITS - self.format.bits))
     }
 
     /// The inverse of [`Self::key_ref`].
     pub fn resolve(&self, key: KeyRef) -> u32 {
-        u32::from(key.0) >> (MAX_BITS - self.format.bits)
+        key.0 >> (MAX_BITS - self.format.bits)
     }
 
     /// Returns the initial positions, which determine latencies: on a circle at the angle of the
@@ -226,7 +327,7 @@ impl IdSpace {
         sorted.compact_sort();
         let position = |id: &u32| {
             if !self.is_tree {
-                return on_circle(((360 * id) >> self.format.bits) as i32);
+                return on_circle(((360 * u64::from(*id)) >> self.format.bits) as i32);
             }
             let rank = sorted.partition_point(|other| other < id) as i32;
             let x = CanvasPosition::SIZE * (2 * rank + 1) / (2 * sorted.len() as i32);
@@ -247,20 +348,25 @@ fn push_new(ids: &mut Vec<u32>, id: u32) {
     }
 }
 
+/// Returns the identifiers of a list, with their names.
 fn entries<'a>(
     settings: &'a ProtocolSettings,
     list: &Parameter,
-) -> impl Iterator<Item = &'a str> + use<'a> {
-    settings.text_value(list).split(',').filter(|id| !id.is_empty())
+) -> impl Iterator<Item = (&'a str, &'a str)> + use<'a> {
+    settings.text_value(list).split(',').filter(|id| !id.is_empty()).map(split_name)
 }
 
-fn check_lists(settings: &ProtocolSettings, format: IdFormat) -> Result<(), SettingError> {
-    let mut seen = Vec::new();
-    for list in [IdSpace::IDS, IdSpace::JOINS] {
-        for text in entries(settings, &list) {
+fn check_lists(
+    settings: &ProtocolSettings,
+    lists: &[Parameter],
+    format: IdFormat,
+) -> Result<(), SettingError> {
+    let (mut seen, mut names) = (Vec::new(), Vec::new());
+    for list in lists {
+        for (text, name) in entries(settings, list) {
             let Some(id) = format.parse(text) else {
                 let IdFormat { bits, radix } = format;
-                let (first, last) = (format.write(0), format.write(format.size() - 1));
+                let (first, last) = (format.write(0), format.write(format.last()));
                 return Err(violation(list.name, |language| {
                     say!(
                         language,
@@ -269,6 +375,13 @@ fn check_lists(settings: &ProtocolSettings, format: IdFormat) -> Result<(), Sett
                     )
                 }));
             };
+            let is_taken = !name.is_empty() && names.contains(&name);
+            if is_taken || seen.contains(&id) && list.name == IdSpace::KEYS.name {
+                let entry = readable_list(if is_taken { name } else { text });
+                return Err(violation(list.name, |language| {
+                    say!(language, "{entry} occurs twice", "{entry} 出现了两次")
+                }));
+            }
             if seen.contains(&id) {
                 return Err(violation(list.name, |language| {
                     say!(
@@ -279,6 +392,7 @@ fn check_lists(settings: &ProtocolSettings, format: IdFormat) -> Result<(), Sett
                 }));
             }
             seen.push(id);
+            names.push(name);
         }
     }
     Ok(())
@@ -294,15 +408,25 @@ fn violation(name: &'static str, explain: impl Fn(Language) -> String) -> Settin
 
 /// The digits of a key in a request such as `lookup.54`. Their base depends on the settings, so a
 /// process converts them with [`IdSpace::key`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TypedKey {
-    digits: u64,
+    digits: u128,
     length: u8,
+}
+
+impl Hash for TypedKey {
+    /// Omits an empty upper half, as the check digests in links require.
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        match u64::try_from(self.digits) {
+            Ok(digits) => (digits, self.length).hash(hasher),
+            Err(_) => (self.digits, self.length).hash(hasher),
+        }
+    }
 }
 
 impl TypedKey {
     fn parse(text: &str) -> Option<Self> {
-        let append = |all: u64, digit: char| Some(all << 4 | u64::from(digit.to_digit(16)?));
+        let append = |all: u128, digit: char| Some(all << 4 | u128::from(digit.to_digit(16)?));
         let digits = text.chars().try_fold(0, append)?;
         (1..=MAX_BITS as usize)
             .contains(&text.len())
@@ -316,11 +440,11 @@ impl fmt::Display for TypedKey {
     }
 }
 
-/// The 16 most significant bits of a key, for texts that are written without the settings. It is
+/// The 32 most significant bits of a key, for texts that are written without the settings. It is
 /// displayed as `k55296`, which the session replaces with the key in the overlay's base, just as it
 /// replaces `p3` with the node's name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct KeyRef(pub u16);
+pub struct KeyRef(pub u32);
 
 impl fmt::Display for KeyRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -365,7 +489,8 @@ impl InputSpec {
 mod tests {
     use super::*;
 
-    const PARAMETERS: &[Parameter] = &[IdSpace::bits_parameter(6), IdSpace::IDS, IdSpace::JOINS];
+    const PARAMETERS: &[Parameter] =
+        &[IdSpace::bits_parameter(6), IdSpace::IDS, IdSpace::JOINS, IdSpace::KEYS];
 
     fn apply(mut scenario: Scenario, fields: &str) -> Result<Scenario, String> {
         let fields: Vec<_> = fields.split('&').filter_map(|it| it.split_once('=')).collect();
@@ -410,6 +535,11 @@ mod tests {
             ("ids=1,2&joins=2", "two nodes have the identifier 2"),
             ("n=4&ids=1,2", "4 nodes do not match"),
             ("n=9&bits=3", "at least 4 bits"),
+            ("bits=32&ids=1,4294967296", "from 0 to 4294967295"),
+            ("keys=64", "64 is not an identifier"),
+            ("keys=3,K3", "3 occurs twice"),
+            ("ids=1:甲,2:甲", "甲 occurs twice"),
+            ("ids=1:<b>,2", "is not a name"),
             ("n=65", "2 to 64 nodes"),
             ("ids=1;2", "separated by commas"),
         ] {

@@ -22,6 +22,7 @@ pub fn config(list: u32) -> Config {
         bug: Bug::None,
         is_recursive: false,
         retries: true,
+        falls_back: false,
         maintains_on_join: true,
         period: STABILIZE_PERIOD,
     }

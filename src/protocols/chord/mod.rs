@@ -20,8 +20,8 @@ mod tests;
 mod view;
 
 use crate::peers::{
-    self, ACK, JOIN, JOIN_VIA, LEAVE, LOOKUP, Overlay, OverlayProtocol, PERIOD, PeerProcess, ROUND,
-    TIMEOUT, UPKEEP, World,
+    self, ACK, ATTEMPTS, BASE, GET, JOIN, JOIN_VIA, LEAVE, LOOKUP, Overlay, OverlayProtocol,
+    PERIOD, PUT, PeerProcess, ROUND, STORAGE_KINDS, TIMEOUT, UPKEEP, World,
 };
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
@@ -29,6 +29,7 @@ use bivalent_engine::run::{
     ProtocolSettings, Scenario, ScenarioSpec, SettingError, Trace, option_names,
 };
 use bivalent_engine::sim::{SystemModel, Time};
+use bivalent_overlay::Node;
 use bivalent_overlay::chord::node::{Bug, ChordNode, Config, Message, Purpose, Task};
 use bivalent_overlay::id::Id;
 use bivalent_overlay::peer::Context;
@@ -41,8 +42,6 @@ pub type Chord = OverlayProtocol<ChordNode>;
 pub const Chord: Chord = OverlayProtocol::NEW;
 
 type Cx<'a> = Context<'a, ChordNode>;
-
-const RADIX: u32 = 10;
 
 const BUGS: [EnumOption<Bug>; 6] = [
     (Bug::None, "none", phrase!("none, with Zave's corrections", "无，采用 Zave 的修正")),
@@ -86,6 +85,15 @@ const LIST: Parameter = Parameter::new_number(
     2,
 );
 
+const FALLBACK: Parameter = Parameter::new_flag(
+    "fallback",
+    phrase!("fall back on fingers", "用指针表补充后继"),
+    phrase!(
+        "A node that has lost all its successors takes its nearest finger, or else its predecessor.",
+        "节点失去全部后继时，改用最近的指针；没有指针则改用前驱。"
+    ),
+);
+
 const ROUTING_STYLES: [EnumOption<bool>; 2] = [
     (true, "recursive", phrase!("recursive", "递归")),
     (false, "iterative", phrase!("iterative", "迭代")),
@@ -119,14 +127,18 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         IdSpace::bits_parameter(6),
         IdSpace::IDS,
         IdSpace::JOINS,
+        IdSpace::KEYS,
+        BASE,
         LIST,
+        FALLBACK,
         ROUTING,
         UPKEEP,
         PERIOD,
         TIMEOUT,
+        ATTEMPTS,
         BUG,
     ],
-    inputs: &[LOOKUP, STABILIZE, FIX_FINGERS, ROUND, JOIN, JOIN_VIA, LEAVE, COPY_LIST],
+    inputs: &[LOOKUP, PUT, GET, STABILIZE, FIX_FINGERS, ROUND, JOIN, JOIN_VIA, LEAVE, COPY_LIST],
     kinds: &[
         ("lookup", phrase!("lookup", "查找")),
         ("referral", phrase!("referral", "指引")),
@@ -142,6 +154,10 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("leave", phrase!("leave", "离开")),
         ("fix-finger", phrase!("fix finger", "修正指针")),
         ACK,
+        STORAGE_KINDS[0],
+        STORAGE_KINDS[1],
+        STORAGE_KINDS[2],
+        STORAGE_KINDS[3],
     ],
     is_store: false,
     presentation: peers::PRESENTATION,
@@ -168,15 +184,12 @@ impl Overlay for ChordNode {
         &["stabilize", "neighbours", "probe", "successors", "notify", "ping", "fix-finger", ACK.0];
     const SCENARIOS: &'static [ScenarioSpec] = crate::content::chord::SCENARIOS;
 
-    fn radix(_: &ProtocolSettings) -> u32 {
-        RADIX
-    }
-
     fn config(settings: &ProtocolSettings, _: &IdSpace) -> Config {
         Config {
             list: settings.get(&LIST),
             bug: settings.selected_option(&BUG, &BUGS),
             is_recursive: settings.selected_option(&ROUTING, &ROUTING_STYLES),
+            falls_back: settings.is_on(&FALLBACK),
             retries: true,
             maintains_on_join: false,
             period: Time::millis(settings.get(&PERIOD).into()),
@@ -189,10 +202,11 @@ impl Overlay for ChordNode {
     }
 
     fn settle(scenario: &mut Scenario, given: &[&str]) -> Result<(), SettingError> {
+        let radix = Self::radix(&scenario.settings);
         if given == [BUG.name] && lacks_joining_node(&scenario.settings) {
-            peers::add_joining_nodes(scenario, RADIX, 1)?;
+            peers::add_joining_nodes(scenario, radix, 1)?;
         }
-        IdSpace::settle(scenario, given, RADIX)
+        IdSpace::settle(scenario, given, radix)
     }
 
     fn warnings(settings: &ProtocolSettings, language: Language) -> Vec<String> {
@@ -207,6 +221,10 @@ impl Overlay for ChordNode {
 
     fn monitors(_: &ProtocolSettings) -> Vec<Box<dyn Monitor<PeerProcess<Self>>>> {
         properties::monitors()
+    }
+
+    fn neighbours(&self, _: Cx<'_>) -> Vec<Node> {
+        self.successors().iter().copied().chain(self.predecessor()).collect()
     }
 
     fn system_model(_: &Config) -> SystemModel {

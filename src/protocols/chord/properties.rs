@@ -135,7 +135,7 @@ fn describe_ring(ring: &[Node]) -> String {
 /// Returns the key that directly follows a node's identifier.
 fn key_after(facts: &Network, node: Node) -> Id {
     let space = &facts.setup.space;
-    to_id(space, (space.id(name(node)) + 1) % space.format.size())
+    to_id(space, space.format.after(space.id(name(node)), 1))
 }
 
 /// Returns the steps at which the given nodes crashed or left.
@@ -342,6 +342,7 @@ fn broken_ring(
         has_closer || expects_news(facts, state, node)
     };
     let evidence = match members(facts).find(|node| best_successor(facts, *node).is_none()) {
+        Some(_) if facts.setup.config.falls_back => None,
         Some(stranded) => stranded_member(facts).filter(|_| !may_repair(stranded)),
         None => (two_rings(facts).or_else(|| disordered_ring(facts)))
             .filter(|_| !members(facts).any(may_repair)),

@@ -49,10 +49,11 @@ pub fn node(
     };
     let finger_row = |index: u32| {
         let start = number(finger_start(cx, index));
-        let end = (start + (1 << index)) % space.format.size();
+        let [start, end] =
+            [start, space.format.after(start, 1 << index)].map(|id| space.format.write(id));
         vec![
             PeerCell::text(index + 1),
-            PeerCell::text(start),
+            PeerCell::text(&start),
             PeerCell::text(format!("[{start}, {end})")),
             entry(node.finger(cx, index), ideal.finger(cx, index), used_finger == Some(index)),
         ]
@@ -83,7 +84,7 @@ pub fn node(
     let successors = (0..).zip(node.successors());
     let successors = successors.map(|(index, to)| pointer(PointerKind::Successor, index, *to));
     let finger = |index| Some(pointer(PointerKind::Finger, index, node.finger(cx, index)?));
-    let claim = |it| ((number(cx.id(it)) + 1) % space.format.size(), number(cx.my_id()));
+    let claim = |it| (space.format.after(number(cx.id(it)), 1), number(cx.my_id()));
     PeerView {
         pointers: successors.chain((0..cx.bits).filter_map(finger)).collect(),
         claim: node.predecessor().filter(|_| is_member).map(claim),

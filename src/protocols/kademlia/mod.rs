@@ -21,8 +21,9 @@ mod text;
 
 use crate::labels;
 use crate::peers::{
-    self, ACK, Argument, JOIN, JOIN_VIA, LEAVE, LOOKUP, Overlay, OverlayProtocol, PRESENTATION,
-    PeerProcess, ROUND, TIMEOUT, UPKEEP, World, crash_stop, key_ref, name, request,
+    self, ACK, ATTEMPTS, Argument, GET, JOIN, JOIN_VIA, LEAVE, LOOKUP, Overlay, OverlayProtocol,
+    PRESENTATION, PUT, PeerProcess, ROUND, TIMEOUT, UPKEEP, World, crash_stop, key_ref, name,
+    request,
 };
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
@@ -36,7 +37,7 @@ use bivalent_overlay::kademlia::node::{
     Command, Config, Context, KademliaNode, Message, Output, Purpose, Task,
 };
 use bivalent_overlay::peer::Peer;
-use bivalent_wire::identifiers::{IdFormat, PeerView};
+use bivalent_wire::identifiers::PeerView;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ParameterGroup, phrase};
 
@@ -65,6 +66,9 @@ const ALPHA: Parameter = Parameter::new_number(
 )
 .in_group(ParameterGroup::Lookups);
 
+/// Binary by default.
+const BASE: Parameter = Parameter { default: 1, ..peers::BASE };
+
 /// A refresh takes one lookup per bucket, so it runs less often than other overlays' maintenance.
 const PERIOD: Parameter = Parameter { default: 2000, ..peers::PERIOD };
 
@@ -78,8 +82,6 @@ const BUGS: [EnumOption<bool>; 2] = [
 ];
 const BUG: Parameter = Parameter::new_bug_choice(&option_names(BUGS));
 
-const PUT: InputSpec = InputSpec::with_key("put", phrase!("put a value", "存入值"));
-const GET: InputSpec = InputSpec::with_key("get", phrase!("get a value", "读取值"));
 const PING: InputSpec = InputSpec {
     name: "ping",
     title: phrase!("send a ping", "发送 ping"),
@@ -102,11 +104,14 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         IdSpace::bits_parameter(4),
         IdSpace::IDS,
         IdSpace::JOINS,
+        IdSpace::KEYS,
+        BASE,
         K,
         ALPHA,
         UPKEEP,
         PERIOD,
         TIMEOUT,
+        ATTEMPTS,
         BUG,
     ],
     inputs: &[LOOKUP, PUT, GET, PING, REFRESH, REPUBLISH, ROUND, JOIN, JOIN_VIA, LEAVE],
@@ -139,15 +144,12 @@ impl Overlay for KademliaNode {
     const ABOUT: &'static ProtocolInfo = &ABOUT;
     const NODES: u32 = 8;
     const IS_TREE: bool = true;
+    const HAS_STORAGE: bool = true;
     const TASKS: &'static [(Task, InputSpec)] =
         &[(Task::Refresh, REFRESH), (Task::Republish, REPUBLISH)];
     const MAINTENANCE_KINDS: &'static [&'static str] = &["ping", "pong", "refresh", "refreshed"];
     const BEHAVIOURS: &'static [&'static str] = &[DENY];
     const SCENARIOS: &'static [ScenarioSpec] = crate::content::kademlia::SCENARIOS;
-
-    fn radix(_: &ProtocolSettings) -> u32 {
-        2
-    }
 
     fn config(settings: &ProtocolSettings, _: &IdSpace) -> Config {
         let period = Time::millis(settings.get(&PERIOD).into());
@@ -163,6 +165,14 @@ impl Overlay for KademliaNode {
 
     fn monitors(settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<PeerProcess<Self>>>> {
         properties::monitors(settings.get(&K))
+    }
+
+    fn preload(&mut self, cx: Context<'_>, key: Id, members: &[Node]) {
+        self.store_if_close(cx, key, members);
+    }
+
+    fn stored_keys(&self) -> Vec<Id> {
+        self.records().map(|record| record.key).collect()
     }
 
     fn contact_rank(cx: Context<'_>, contact: Node) -> u128 {
@@ -189,9 +199,8 @@ impl Overlay for KademliaNode {
 
     /// Offers a put and a get of one key: the last node's identifier, which is that of a joining node
     /// if there is one.
-    fn search_requests(&self, cx: Context<'_>) -> Vec<SearchRequest> {
-        let key = cx.ids.last().map_or(0, |id| (id.0 / cx.unit()) as u32);
-        let key = IdFormat { bits: cx.bits, radix: 2 }.write(key);
+    fn search_requests(&self, space: &IdSpace) -> Vec<SearchRequest> {
+        let key = space.format.write(space.ids.last().copied().unwrap_or(0));
         let request = |verb: &str| SearchRequest { text: format!("{verb}.{key}"), is_round: true };
         if self.is_member() { vec![request(PUT.name), request(GET.name)] } else { Vec::new() }
     }

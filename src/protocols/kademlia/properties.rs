@@ -1,6 +1,8 @@
 //! The properties of Kademlia: values stay retrievable, and live contacts stay in their buckets.
 
-use crate::peers::{self, PeerProcess, World, key_ref, name, names, reachable, to_number};
+use crate::peers::{
+    self, PeerProcess, Setup, World, key_ref, name, names, reachable, to_id, to_number,
+};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_overlay::Node;
@@ -96,6 +98,19 @@ struct Retrievability {
 }
 
 impl Retrievability {
+    /// Counts the initial keys as puts of step 0.
+    fn start(&mut self, setup: &Setup<KademliaNode>) {
+        self.stored = vec![Vec::new(); setup.ids.len()];
+        for key in setup.space.keys.iter().map(|key| to_id(&setup.space, *key)) {
+            let mut replicas: Vec<Node> = (0..setup.space.members).collect();
+            replicas.compact_sort_by_key(|node| setup.id(*node).xor(key));
+            replicas.truncate(setup.config.k as usize);
+            if let Err(index) = self.find_put(key) {
+                self.puts.insert(index, Put { key, step: 0, replicas });
+            }
+        }
+    }
+
     fn find_put(&self, key: Id) -> Result<usize, usize> {
         self.puts.binary_search_by_key(&key, |put| put.key)
     }
@@ -191,7 +206,9 @@ impl Monitor<Process> for Retrievability {
     }
 
     fn on_state(&mut self, _: u32, ProcessId(node): ProcessId, state: LocalState<'_, Process>) {
-        self.stored.resize(state.process.setup.ids.len(), Vec::new());
+        if self.stored.is_empty() {
+            self.start(&state.process.setup);
+        }
         self.stored[node as usize] = stored_keys(state);
         if !correct_peer(state).is_some_and(Peer::is_member) {
             self.gets.retain(|(origin, _)| *origin != node);

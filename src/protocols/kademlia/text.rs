@@ -1,22 +1,18 @@
 //! The tables and texts of a Kademlia node.
 
-use crate::peers::{key_ref, name, names};
+use crate::peers::{key_list, key_ref, name, names};
 use bivalent_engine::run::{ProcessSummary, StateEntry};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::kademlia::node::{Context, KademliaNode, Message, Output, Record};
 use bivalent_wire::identifiers::{PeerCell, PeerPointer, PeerTable, PeerView, PointerKind};
-use bivalent_wire::words::{Language, join_or_dash};
+use bivalent_wire::words::Language;
 use bivalent_wire::{phrase, say};
 
-fn keys(keys: impl Iterator<Item = Id>) -> String {
-    join_or_dash(keys.map(|key| key_ref(key).to_string()), ", ")
-}
-
 pub fn summary(node: &KademliaNode) -> ProcessSummary {
-    let stored = keys(node.records().map(|record| record.key));
+    let stored = key_list(node.records().map(|record| record.key));
     let stored = StateEntry::new(phrase!("stores", "存有"), stored);
-    let lookups = keys(node.lookups().iter().map(|lookup| lookup.query.key));
+    let lookups = key_list(node.lookups().iter().map(|lookup| lookup.query.key));
     let pinged = names(node.pings().iter().map(|(oldest, _)| *oldest));
     ProcessSummary {
         highlights: Vec::from_iter(node.records().next().map(|_| stored.clone())),
@@ -48,7 +44,7 @@ pub fn view(node: &KademliaNode, cx: Context<'_>, key: Option<Id>, language: Lan
     let (mut rows, mut pointers) = (Vec::new(), Vec::new());
     for level in 0..cx.bits {
         let index = cx.bits - 1 - level;
-        let distances = format!("[{}, {})", 1 << index, 2 << index);
+        let distances = format!("[{}, {})", 1_u64 << index, 2_u64 << index);
         let mut row =
             [index.to_string(), distances, prefix(cx, level)].map(PeerCell::text).to_vec();
         row.extend(bucket(level).iter().map(cell));

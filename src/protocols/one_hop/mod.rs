@@ -9,8 +9,8 @@
 //! 3. Each slice leader batches events for `t_wait`, and sends them to its unit leaders.
 //! 4. From a unit leader, events travel outwards on the keep-alives, up to the unit's borders.
 //!
-//! To keep runs short, `t_wait` is two keep-alive periods and `t_big` is four. One timeout suffices to
-//! declare a neighbour failed. The node's rules are in [`bivalent_overlay::one_hop::node`].
+//! To keep runs short, `t_wait` is two keep-alive periods and `t_big` is four.
+//! The node's rules are in [`bivalent_overlay::one_hop::node`].
 
 mod properties;
 #[cfg(test)]
@@ -19,8 +19,9 @@ mod view;
 
 use crate::labels;
 use crate::peers::{
-    self, ACK, JOIN, JOIN_VIA, LEAVE, LOOKUP, Overlay, OverlayProtocol, PERIOD, PeerProcess, ROUND,
-    Setup, TIMEOUT, UPKEEP, World, key_ref, name, names, to_id,
+    self, ACK, ATTEMPTS, BASE, GET, JOIN, JOIN_VIA, LEAVE, LOOKUP, Overlay, OverlayProtocol,
+    PERIOD, PUT, PeerProcess, ROUND, STORAGE_KINDS, Setup, TIMEOUT, UPKEEP, World, key_ref, name,
+    names, to_id,
 };
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::Role;
@@ -94,14 +95,17 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         IdSpace::bits_parameter(6),
         IdSpace::IDS,
         IdSpace::JOINS,
+        IdSpace::KEYS,
+        BASE,
         SLICES,
         UNITS,
         UPKEEP,
         PERIOD,
         TIMEOUT,
+        ATTEMPTS,
         BUG,
     ],
-    inputs: &[LOOKUP, KEEP_ALIVE, ROUND, JOIN, JOIN_VIA, LEAVE],
+    inputs: &[LOOKUP, PUT, GET, KEEP_ALIVE, ROUND, JOIN, JOIN_VIA, LEAVE],
     kinds: &[
         ("keep-alive", phrase!("keep-alive", "保活")),
         ("events", phrase!("events", "事件")),
@@ -116,6 +120,10 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         ("answer", phrase!("answer", "应答")),
         ("redirect", phrase!("redirect", "重定向")),
         ACK,
+        STORAGE_KINDS[0],
+        STORAGE_KINDS[1],
+        STORAGE_KINDS[2],
+        STORAGE_KINDS[3],
     ],
     is_store: false,
     presentation: peers::PRESENTATION.with_leader(phrase!("slice leader", "切片领导者")),
@@ -138,10 +146,6 @@ impl Overlay for OneHopNode {
     const MAINTENANCE_KINDS: &'static [&'static str] = &["keep-alive", ACK.0];
     const SCENARIOS: &'static [ScenarioSpec] = crate::content::one_hop::SCENARIOS;
 
-    fn radix(_: &ProtocolSettings) -> u32 {
-        10
-    }
-
     fn config(settings: &ProtocolSettings, space: &IdSpace) -> Config {
         let ids: Vec<Id> = space.ids.iter().map(|number| to_id(space, *number)).collect();
         let period = u64::from(settings.get(&PERIOD));
@@ -154,6 +158,10 @@ impl Overlay for OneHopNode {
 
     fn monitors(_: &ProtocolSettings) -> Vec<Box<dyn Monitor<PeerProcess<Self>>>> {
         properties::monitors()
+    }
+
+    fn neighbours(&self, cx: Cx<'_>) -> Vec<Node> {
+        cx.config.after(cx.me).filter(|node| self.believes(*node)).collect()
     }
 
     fn system_model(_: &Config) -> SystemModel {

@@ -110,7 +110,7 @@ pub fn node(
     let number = |it: Node| to_number(space, cx.id(it));
     let is_member = world.is_member(cx.me);
     let predecessor = node.partner(Route::Predecessor).unwrap_or(cx.me);
-    let first = (number(predecessor) + 1) % space.format.size();
+    let first = space.format.after(number(predecessor), 1);
     let successor = node.partner(Route::Successor);
     let mut nodes = 0..world.setup.count();
     let unheard = nodes.find(|it| node.believes(*it) != world.is_member(*it)).map(name);
@@ -132,13 +132,13 @@ pub fn node(
 }
 
 pub fn regions(setup: &Setup<OneHopNode>, language: Language) -> Vec<IdRegion> {
-    let (layout, size) = (setup.config.layout(), setup.space.format.size());
+    let (layout, size) = (setup.config.layout(), setup.space.format.count());
     let region = |unit: u32| {
         let slice = layout.slice_of_unit(unit);
         let number = slice + 1;
         let is_first = layout.units_of(slice).start == unit;
         IdRegion {
-            first: (unit * size).div_ceil(layout.arcs()) % size,
+            first: ((u64::from(unit) * size).div_ceil(layout.arcs().into()) % size) as u32,
             title: is_first.then(|| say!(language, "slice {number}", "切片 {number}")),
         }
     };

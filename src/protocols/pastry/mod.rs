@@ -21,8 +21,8 @@ mod text;
 mod view;
 
 use crate::peers::{
-    self, JOIN, JOIN_VIA, LEAVE, LOOKUP, Overlay, OverlayProtocol, PERIOD, PeerProcess, ROUND,
-    TIMEOUT, UPKEEP, World,
+    self, ATTEMPTS, GET, JOIN, JOIN_VIA, LEAVE, LOOKUP, Overlay, OverlayProtocol, PERIOD, PUT,
+    PeerProcess, ROUND, TIMEOUT, UPKEEP, World,
 };
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
@@ -140,8 +140,21 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     ),
     paper: "Rowstron, Druschel, Pastry, Middleware 2001; Azmy, Merz, Weidenbach, A Rigorous \
         Correctness Proof for Pastry, ABZ 2016",
-    parameters: &[BITS, IdSpace::IDS, IdSpace::JOINS, B, L, M, UPKEEP, PERIOD, TIMEOUT, BUG],
-    inputs: &[LOOKUP, KEEP_ALIVE, REFRESH, ROUND, JOIN, JOIN_VIA, LEAVE],
+    parameters: &[
+        BITS,
+        IdSpace::IDS,
+        IdSpace::JOINS,
+        IdSpace::KEYS,
+        B,
+        L,
+        M,
+        UPKEEP,
+        PERIOD,
+        TIMEOUT,
+        ATTEMPTS,
+        BUG,
+    ],
+    inputs: &[LOOKUP, PUT, GET, KEEP_ALIVE, REFRESH, ROUND, JOIN, JOIN_VIA, LEAVE],
     kinds: text::KINDS,
     is_store: false,
     presentation: peers::PRESENTATION,
@@ -164,7 +177,7 @@ fn align_bits(scenario: &mut Scenario, given: &[&str]) -> Result<(), SettingErro
             zh: format!("标识符由完整的数位组成，所以位数必须是 b = {b} 的倍数"),
         });
     }
-    let aligned = bits.next_multiple_of(b).min(16 / b * b);
+    let aligned = bits.next_multiple_of(b).min(u32::BITS / b * b);
     scenario.settings.set("bits", &aligned.to_string())?;
     Ok(())
 }
@@ -198,8 +211,9 @@ impl Overlay for PastryNode {
     fn settle(scenario: &mut Scenario, given: &[&str]) -> Result<(), SettingError> {
         align_bits(scenario, given)?;
         let (radix, needed) = (Self::radix(&scenario.settings), joins_needed(&scenario.settings));
-        if given == [BUG.name] && needed > 0 && join_count(&scenario.settings) == 0 {
-            peers::add_joining_nodes(scenario, radix, needed)?;
+        let missing = needed.saturating_sub(join_count(&scenario.settings));
+        if given == [BUG.name] && missing > 0 {
+            peers::add_joining_nodes(scenario, radix, missing)?;
         }
         IdSpace::settle(scenario, given, radix)?;
         // That widens the identifiers if there are too few.
@@ -260,6 +274,10 @@ impl Overlay for PastryNode {
 
     fn monitors(_: &ProtocolSettings) -> Vec<Box<dyn Monitor<PeerProcess<Self>>>> {
         properties::monitors()
+    }
+
+    fn neighbours(&self, _: Cx<'_>) -> Vec<Node> {
+        self.tables().leaves().collect()
     }
 
     fn contact_rank(cx: Cx<'_>, contact: Node) -> u128 {

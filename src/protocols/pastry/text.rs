@@ -1,7 +1,7 @@
 //! The kinds and descriptions of Pastry's messages.
 
 use super::properties::side_name;
-use crate::peers::{ACK, key_ref, name, names};
+use crate::peers::{ACK, STORAGE_KINDS, key_ref, name, names};
 use bivalent_overlay::pastry::node::{EntrySearch, Message, Purpose};
 use bivalent_overlay::{NO_NODE, Node};
 use bivalent_wire::words::{Language, Phrase};
@@ -26,6 +26,10 @@ pub const KINDS: &[(&str, Phrase)] = &[
     ("refresh", phrase!("refresh", "刷新")),
     ("tables", phrase!("tables", "路由状态")),
     ACK,
+    STORAGE_KINDS[0],
+    STORAGE_KINDS[1],
+    STORAGE_KINDS[2],
+    STORAGE_KINDS[3],
 ];
 
 pub const MAINTENANCE_KINDS: &[&str] = &["ping", "pong", "refresh", "tables", ACK.0];

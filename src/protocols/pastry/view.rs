@@ -136,7 +136,7 @@ pub fn node(
     let own = to_number(space, cx.my_id());
     PeerView {
         pointers: pointers.collect(),
-        claim: arc_around(&claims(node, cx), own, space.format.size()).filter(|_| is_member),
+        claim: arc_around(&claims(node, cx), own, space.format.last()).filter(|_| is_member),
         mark: admits.filter(|_| is_member),
         tables: [comparison.leaf_set(), comparison.routing_table()]
             .into_iter()

@@ -1,5 +1,6 @@
 //! The messages, timers, inputs, outputs and reasons of a small overlay on the common engine.
 
+use super::storage;
 use bivalent_engine::run::TypedKey;
 use bivalent_overlay::Node;
 use bivalent_overlay::peer::LookupTrace;
@@ -11,18 +12,50 @@ use std::sync::Arc;
 /// make the state space infinite.
 pub type Tag = u32;
 
+/// The content of a message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Body<M> {
+    Peer(M),
+    Storage(Arc<storage::Message>),
+}
+
+impl<M> Body<M> {
+    pub fn peer(&self) -> Option<&M> {
+        if let Self::Peer(message) = self { Some(message) } else { None }
+    }
+
+    pub fn storage(&self) -> Option<&storage::Message> {
+        if let Self::Storage(message) = self { Some(message) } else { None }
+    }
+}
+
+impl<M: Hash> Hash for Body<M> {
+    /// Adds nothing to the overlay's own messages, as the check digests in links require.
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        match self {
+            Self::Peer(message) => message.hash(hasher),
+            Self::Storage(message) => (u64::MAX, message).hash(hasher),
+        }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message<M> {
-    OneWay(M),
-    Request(Tag, M),
-    Reply(Tag, M),
+    OneWay(Body<M>),
+    Request(Tag, Body<M>),
+    Reply(Tag, Body<M>),
     /// The answer to a request that needs no reply.
     Ack(Tag),
 }
 
 impl<M> Message<M> {
-    /// Returns the overlay's own message, or `None` for an acknowledgement.
+    /// Returns the overlay's own message, if this is one.
     pub fn payload(&self) -> Option<&M> {
+        self.body()?.peer()
+    }
+
+    /// Returns the content, or `None` for an acknowledgement.
+    pub fn body(&self) -> Option<&Body<M>> {
         match self {
             Self::OneWay(it) | Self::Request(_, it) | Self::Reply(_, it) => Some(it),
             Self::Ack(_) => None,
@@ -72,6 +105,9 @@ pub enum Output<O> {
     Timeout(Node),
     Lookup(Arc<LookupTrace>),
     Peer(Arc<O>),
+    /// A request to this node has timed out, and is sent again.
+    Retry(Node),
+    Storage(Arc<storage::Output>),
 }
 
 /// The reason for ignoring a message or rejecting a request.

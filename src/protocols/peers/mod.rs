@@ -8,8 +8,10 @@
 //! pub const Chord: Chord = OverlayProtocol::NEW;
 //! ```
 //!
-//! This module supplies request timeouts, joins, periodic tasks, the common user requests and their
-//! texts. A node's number is its process number: the order of `ids`, followed by `joins`. Texts
+//! This module supplies request timeouts, joins, periodic tasks, key storage, the common user
+//! requests and their texts.
+//!
+//! A node's number is its process number: the order of `ids`, followed by `joins`. Texts
 //! write nodes as [`name`] and keys as [`key_ref`], which the session converts to the overlay's base.
 
 mod messages;
@@ -17,13 +19,15 @@ pub mod monitors;
 mod process;
 mod protocol;
 mod settings;
+mod storage;
 mod text;
 mod world;
 
-pub use messages::{Argument, Input, Message, Output, Reason, Timer};
+pub use messages::{Argument, Body, Input, Message, Output, Reason, Timer};
 pub use process::PeerProcess;
 pub use protocol::OverlayProtocol;
-pub use settings::{PERIOD, Setup, TIMEOUT, UPKEEP};
+pub use settings::{ATTEMPTS, BASE, PERIOD, Setup, TIMEOUT, UPKEEP};
+pub use storage::KINDS as STORAGE_KINDS;
 pub use world::{World, reachable};
 
 use bivalent_engine::check::Monitor;
@@ -43,10 +47,12 @@ use bivalent_wire::{MessageLabel, phrase};
 
 pub const PRESENTATION: Presentation = Presentation::new(ViewKind::Network, ViewKind::Inspector);
 
-/// The kind of acknowledgements. It must be the last of an overlay's message kinds.
+/// The kind of acknowledgements. It must be among an overlay's message kinds.
 pub const ACK: (&str, Phrase) = ("ack", phrase!("ack", "确认"));
 
 pub const LOOKUP: InputSpec = InputSpec::with_key("lookup", phrase!("look up a key", "查找键"));
+pub const PUT: InputSpec = InputSpec::with_key("put", phrase!("put a value", "存入值"));
+pub const GET: InputSpec = InputSpec::with_key("get", phrase!("get a value", "读取值"));
 pub const JOIN: InputSpec = request("join", phrase!("join", "加入"));
 pub const JOIN_VIA: InputSpec = InputSpec {
     number: Some(phrase!("contact", "引导节点")),
@@ -88,7 +94,12 @@ pub fn names(nodes: impl IntoIterator<Item = Node>) -> String {
 
 /// Returns a key in the form that texts use.
 pub fn key_ref(key: Id) -> KeyRef {
-    KeyRef((key.0 >> (Id::BITS - u16::BITS)) as u16)
+    KeyRef((key.0 >> (Id::BITS - u32::BITS)) as u32)
+}
+
+/// Returns keys separated by commas, or a dash if there are none.
+pub fn key_list(keys: impl IntoIterator<Item = Id>) -> String {
+    join_or_dash(keys.into_iter().map(|key| key_ref(key).to_string()), ", ")
 }
 
 /// Converts a number of the identifier space to an identifier.
@@ -101,7 +112,8 @@ pub fn to_number(space: &IdSpace, id: Id) -> u32 {
     (id.0 >> (Id::BITS - space.format.bits)) as u32
 }
 
-/// Adds `count` joining nodes, evenly spaced in the widest gap, if there is room for them.
+/// Adds `count` joining nodes, evenly spaced in the widest gap beside a joining node, if there is
+/// room for them. Without joining nodes, any gap qualifies.
 ///
 /// # Errors
 ///
@@ -111,14 +123,22 @@ pub fn add_joining_nodes(
     radix: u32,
     count: u32,
 ) -> Result<(), SettingError> {
-    let IdSpace { ids, format, .. } = IdSpace::ring(scenario.processes, &scenario.settings, radix);
-    let size = format.size();
-    let gap = |id: u32| ids.iter().map(|next| (next + size - id - 1) % size + 1).min();
-    let widest = ids.iter().filter_map(|id| Some((gap(*id)?, *id))).max();
-    let has_room = |gap| gap > count && scenario.processes + count <= NODE_COUNTS.1;
-    if let Some((gap, id)) = widest.filter(|(gap, _)| has_room(*gap)) {
-        let joins = (1..=count).map(|index| format.write((id + gap * index / (count + 1)) % size));
-        scenario.settings.set(IdSpace::JOINS.name, &joins.collect::<Vec<_>>().join(","))?;
+    let mut space = IdSpace::ring(scenario.processes, &scenario.settings, radix);
+    let (format, joins) = (space.format, &space.ids[space.members as usize..]);
+    let gap_after = |&id: &u32| {
+        let free = |next: u32| format.distance(format.after(id, 1), next);
+        let next = space.ids.iter().copied().min_by_key(|next| free(*next))?;
+        let qualifies = joins.is_empty() || joins.contains(&id) || joins.contains(&next);
+        qualifies.then_some((u64::from(free(next)) + 1, id))
+    };
+    let has_room = |gap: u64| gap > count.into() && scenario.processes + count <= NODE_COUNTS.1;
+    if let Some((gap, id)) =
+        space.ids.iter().filter_map(gap_after).max().filter(|it| has_room(it.0))
+    {
+        let offset = |index| (gap * u64::from(index) / u64::from(count + 1)) as u32;
+        space.ids.extend((1..=count).map(|index| format.after(id, offset(index))));
+        let [_, joins, _] = space.lists();
+        scenario.settings.set(IdSpace::JOINS.name, &joins)?;
         scenario.processes += count;
     }
     Ok(())
@@ -126,14 +146,17 @@ pub fn add_joining_nodes(
 
 /// The settings, properties, views and texts that make a [`Peer`] a protocol.
 pub trait Overlay: Peer {
-    /// The parameters must include `bits`, `ids` and `joins` of [`IdSpace`], [`UPKEEP`] and
-    /// [`TIMEOUT`]. The inputs can include [`LOOKUP`], [`JOIN`], [`JOIN_VIA`], [`LEAVE`], [`ROUND`]
-    /// and those of [`Self::TASKS`]. Any other input goes to [`Self::command`].
+    /// The parameters must include those of [`IdSpace`], [`UPKEEP`], [`TIMEOUT`] and [`ATTEMPTS`].
+    /// The inputs can include [`LOOKUP`], [`PUT`], [`GET`], [`JOIN`], [`JOIN_VIA`], [`LEAVE`],
+    /// [`ROUND`] and those of [`Self::TASKS`]. Any other input goes to [`Self::command`].
     const ABOUT: &'static ProtocolInfo;
     /// The default number of nodes.
     const NODES: u32;
     /// True if identifiers are drawn as a binary tree.
     const IS_TREE: bool = false;
+    /// True if the peer stores keys itself, and gets puts and gets as commands. Otherwise its message
+    /// kinds must include [`STORAGE_KINDS`], and it needs [`Self::neighbours`].
+    const HAS_STORAGE: bool = false;
     /// False if a node ignores requests until it has joined, so that they rightly time out.
     const ANSWERS_WHILE_JOINING: bool = true;
     /// Every periodic task, with the request that runs it. The title is a verb phrase.
@@ -147,7 +170,9 @@ pub trait Overlay: Peer {
     const SCENARIOS: &'static [ScenarioSpec];
 
     /// Returns the base in which identifiers are written: 2, 4, 8, 10 or 16.
-    fn radix(settings: &ProtocolSettings) -> u32;
+    fn radix(settings: &ProtocolSettings) -> u32 {
+        settings.selected_option(&BASE, &settings::BASES)
+    }
 
     fn config(settings: &ProtocolSettings, space: &IdSpace) -> Self::Config;
 
@@ -178,6 +203,19 @@ pub trait Overlay: Peer {
     /// Creates the monitors, usually with the functions of [`monitors`].
     fn monitors(settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<PeerProcess<Self>>>>;
 
+    /// Returns the nodes to which this one may hand keys over.
+    fn neighbours(&self, _: Context<'_, Self>) -> Vec<Node> {
+        Vec::new()
+    }
+
+    /// Offers an initial key to a peer that [has storage](Self::HAS_STORAGE).
+    fn preload(&mut self, _: Context<'_, Self>, _key: Id, _members: &[Node]) {}
+
+    /// Returns the keys of a peer that [has storage](Self::HAS_STORAGE).
+    fn stored_keys(&self) -> Vec<Id> {
+        Vec::new()
+    }
+
     /// Orders the contacts that a joining node tries, lowest first. Default: its predecessors.
     fn contact_rank(cx: Context<'_, Self>, contact: Node) -> u128 {
         cx.id(contact).clockwise(cx.my_id())
@@ -205,7 +243,7 @@ pub trait Overlay: Peer {
     }
 
     /// Returns the requests that a search may make, besides joins and periodic tasks.
-    fn search_requests(&self, _: Context<'_, Self>) -> Vec<SearchRequest> {
+    fn search_requests(&self, _: &IdSpace) -> Vec<SearchRequest> {
         Vec::new()
     }
 

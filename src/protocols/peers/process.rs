@@ -1,10 +1,11 @@
 //! The adapter that runs a [`Peer`] as a process of the common engine.
 //!
-//! A request sets a timer that its reply cancels. A dropped or delayed message therefore makes the
-//! sender suspect a node that is up.
+//! A request sets a timer that its reply cancels. If a message is dropped or delayed in every
+//! attempt, the sender therefore suspects a node that is up.
 
-use super::messages::{Argument, Input, Message, Output, Reason, Tag, Timer};
-use super::{JOIN, Overlay, Setup, to_id};
+use super::messages::{Argument, Body, Input, Message, Output, Reason, Tag, Timer};
+use super::storage::{self, Store};
+use super::{GET, JOIN, Overlay, PUT, Setup, to_id};
 use bivalent_engine::run::TypedKey;
 use bivalent_engine::sim::{
     self, CanvasPosition, Effects, Process, ProcessId, ProcessSet, SearchRequest, SystemModel,
@@ -49,10 +50,8 @@ struct State<P: Peer> {
     /// `None` while the node is outside the overlay.
     peer: Option<P>,
     /// The requests that await an answer, sorted by receiver and tag.
-    pending: Vec<(Node, Tag, P::Message)>,
-    /// The pending requests that are sent again at their timeout, sorted. See
-    /// [`Overlay::is_repeated_after`].
-    repeats: Vec<(Node, Tag)>,
+    pending: Vec<Pending<P::Message>>,
+    store: Store,
     /// The peer's own pending timers, sorted.
     timers: Vec<P::Timer>,
     /// The contacts that the current join has tried.
@@ -60,10 +59,22 @@ struct State<P: Peer> {
     behaviour: Option<u8>,
 }
 
+/// A request that awaits an answer.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct Pending<M> {
+    to: Node,
+    tag: Tag,
+    body: Body<M>,
+    /// The number of attempts that may follow the current one.
+    retries: u8,
+    /// True if the attempts start again at the timeout. See [`Overlay::is_repeated_after`].
+    is_repeated: bool,
+}
+
 impl<P: Peer> State<P> {
     fn outside(me: Node, behaviour: Option<u8>) -> Self {
         let (pending, timers, tried) = (Vec::new(), Vec::new(), ProcessSet::default());
-        Self { me, peer: None, pending, repeats: Vec::new(), timers, tried, behaviour }
+        Self { me, peer: None, pending, store: Store::default(), timers, tried, behaviour }
     }
 }
 
@@ -95,7 +106,15 @@ impl<P: Overlay> PeerProcess<P> {
         if me < initial {
             let members: Vec<Node> =
                 setup.ring.iter().copied().filter(|it| *it < initial).collect();
-            state.peer = Some(P::converged(setup.context(me, &positions, Time(0)), &members));
+            let cx = setup.context(me, &positions, Time(0));
+            let peer = state.peer.insert(P::converged(cx, &members));
+            for key in setup.space.keys.iter().map(|key| to_id(&setup.space, *key)) {
+                if P::HAS_STORAGE {
+                    peer.preload(cx, key, &members);
+                } else if storage::closest(cx, key, members.iter().copied()) == Some(me) {
+                    state.store.insert(&[key]);
+                }
+            }
         }
         Self { setup: Arc::new(setup), positions, state }
     }
@@ -114,15 +133,59 @@ impl<P: Overlay> PeerProcess<P> {
         self.setup.context(self.state.me, &self.positions, Time(0))
     }
 
-    /// Returns the requests that await an answer, with their receivers.
+    /// Returns the peer's requests that await an answer, with their receivers.
     pub fn pending(&self) -> impl Iterator<Item = (Node, &P::Message)> {
-        self.state.pending.iter().map(|(to, _, request)| (*to, request))
+        self.requests().filter_map(|(to, body)| Some((to, body.peer()?)))
+    }
+
+    /// Like [`Self::pending`], and includes the storage's requests.
+    pub(super) fn requests(&self) -> impl Iterator<Item = (Node, &Body<P::Message>)> {
+        self.state.pending.iter().map(|it| (it.to, &it.body))
+    }
+
+    pub(super) fn store(&self) -> &Store {
+        &self.state.store
+    }
+
+    /// Returns the keys whose handover has not been acknowledged.
+    fn outgoing_keys(&self) -> Vec<Id> {
+        let requests = self.requests().filter_map(|(_, body)| body.storage());
+        requests.flat_map(storage::Message::handed_keys).copied().collect()
+    }
+
+    /// Lets the storage act on the step's events and on the peer's new tables.
+    fn advance_storage(&mut self, fx: &mut Effects<Self>) {
+        if self.state.store.is_empty() || !self.is_member() {
+            return;
+        }
+        let outgoing = self.outgoing_keys();
+        let State { me, peer: Some(peer), store, .. } = &mut self.state else { return };
+        let effects =
+            store.advance(peer, self.setup.context(*me, &self.positions, Time(0)), &outgoing);
+        for output in effects.outputs {
+            fx.output(Output::Storage(Arc::new(output)));
+        }
+        for (to, message) in effects.messages {
+            self.request(to, Body::Storage(Arc::new(message)), fx);
+        }
+    }
+
+    /// Sends the node's last messages, which nobody acknowledges, and takes it out of the overlay.
+    fn leave(&mut self, now: Time, fx: &mut Effects<Self>) {
+        self.handle(now, Event::Leave, None, fx);
+        let mut store = std::mem::take(&mut self.state.store);
+        store.insert(&self.outgoing_keys());
+        let handovers = self.peer().map(|peer| store.hand_over(peer, self.context(), true));
+        for (to, message) in handovers.unwrap_or_default() {
+            fx.send(ProcessId(to), Message::OneWay(Body::Storage(Arc::new(message))));
+        }
+        self.discard(fx);
+        fx.output(Output::Left);
     }
 
     /// True if a request to `node` is pending whose timeout would make this node suspect it.
     pub(super) fn may_suspect(&self, node: Node) -> bool {
-        let State { pending, repeats, .. } = &self.state;
-        pending.iter().any(|(to, tag, _)| *to == node && !repeats.contains(&(node, *tag)))
+        self.state.pending.iter().any(|it| it.to == node && !it.is_repeated && it.retries == 0)
     }
 
     /// Passes an event to the peer and performs its actions. `tag` belongs to the request that the
@@ -136,11 +199,15 @@ impl<P: Overlay> PeerProcess<P> {
         let mut retries_join = false;
         for action in out.actions {
             match action {
-                Action::Send(to, message) => fx.send(ProcessId(to), Message::OneWay(message)),
-                Action::Request(to, message) => self.request(to, message, fx),
+                Action::Send(to, message) => {
+                    fx.send(ProcessId(to), Message::OneWay(Body::Peer(message)))
+                }
+                Action::Request(to, message) => self.request(to, Body::Peer(message), fx),
                 Action::Reply(message) => match tag.take() {
-                    Some(tag) => fx.send(ProcessId(sender), Message::Reply(tag, message)),
-                    None => fx.send(ProcessId(sender), Message::OneWay(message)),
+                    Some(tag) => {
+                        fx.send(ProcessId(sender), Message::Reply(tag, Body::Peer(message)))
+                    }
+                    None => fx.send(ProcessId(sender), Message::OneWay(Body::Peer(message))),
                 },
                 Action::Ignore(reason) => {
                     tag = None;
@@ -173,35 +240,53 @@ impl<P: Overlay> PeerProcess<P> {
         }
     }
 
-    fn request(&mut self, to: Node, message: P::Message, fx: &mut Effects<Self>) {
-        let tag = digest_of(&message) as Tag;
+    fn request(&mut self, to: Node, body: Body<P::Message>, fx: &mut Effects<Self>) {
+        self.attempt(to, body, self.setup.attempts - 1, fx);
+    }
+
+    fn attempt(&mut self, to: Node, body: Body<P::Message>, retries: u8, fx: &mut Effects<Self>) {
+        let tag = digest_of(&body) as Tag;
         if let Err(index) = self.find_pending(to, tag) {
-            self.state.pending.insert(index, (to, tag, message.clone()));
+            let pending = Pending { to, tag, body: body.clone(), retries, is_repeated: false };
+            self.state.pending.insert(index, pending);
             fx.set_timer(Timer::Timeout(to, tag), self.setup.timeout, self.setup.timeout);
         }
-        fx.send(ProcessId(to), Message::Request(tag, message));
+        fx.send(ProcessId(to), Message::Request(tag, body));
     }
 
     fn find_pending(&self, to: Node, tag: Tag) -> Result<usize, usize> {
-        self.state.pending.binary_search_by_key(&(to, tag), |(to, tag, _)| (*to, *tag))
+        self.state.pending.binary_search_by_key(&(to, tag), |it| (it.to, it.tag))
     }
 
-    fn take_pending(&mut self, to: Node, tag: Tag) -> Option<P::Message> {
+    fn take_pending(&mut self, to: Node, tag: Tag) -> Option<Pending<P::Message>> {
         let index = self.find_pending(to, tag).ok()?;
-        self.state.repeats.retain(|other| *other != (to, tag));
-        Some(self.state.pending.remove(index).2)
+        Some(self.state.pending.remove(index))
+    }
+
+    fn time_out(&mut self, now: Time, to: Node, tag: Tag, fx: &mut Effects<Self>) {
+        let Some(Pending { body, retries, is_repeated, .. }) = self.take_pending(to, tag) else {
+            return;
+        };
+        if is_repeated {
+            return self.request(to, body, fx);
+        }
+        if retries > 0 {
+            fx.output(Output::Retry(to));
+            return self.attempt(to, body, retries - 1, fx);
+        }
+        fx.output(Output::Timeout(to));
+        match body {
+            Body::Peer(request) => self.handle(now, Event::Timeout(to, request), None, fx),
+            Body::Storage(request) => self.state.store.on_timeout(to, &request),
+        }
     }
 
     /// Notes the pending requests that may have been sent before `from` restarted.
     fn mark_repeats(&mut self, from: Node, news: &P::Message) {
-        let State { peer: Some(peer), pending, repeats, .. } = &mut self.state else { return };
-        for (to, tag, request) in pending.iter() {
-            if *to == from
-                && peer.is_repeated_after(request, from, news)
-                && let Err(index) = repeats.binary_search(&(from, *tag))
-            {
-                repeats.insert(index, (from, *tag));
-            }
+        let State { peer: Some(peer), pending, .. } = &mut self.state else { return };
+        for it in pending.iter_mut().filter(|it| it.to == from) {
+            it.is_repeated |=
+                it.body.peer().is_some_and(|request| peer.is_repeated_after(request, from, news));
         }
     }
 
@@ -233,7 +318,7 @@ impl<P: Overlay> PeerProcess<P> {
 
     /// Takes the node out of the overlay.
     fn discard(&mut self, fx: &mut Effects<Self>) {
-        let timeouts = self.state.pending.iter().map(|(to, tag, _)| Timer::Timeout(*to, *tag));
+        let timeouts = self.state.pending.iter().map(|it| Timer::Timeout(it.to, it.tag));
         let timers = self.state.timers.iter().copied().map(Timer::Peer);
         let tasks = P::tasks(&self.setup.config).iter().copied().map(Timer::Task);
         timeouts.chain(timers).chain(tasks).for_each(|timer| fx.cancel_timer(timer));
@@ -274,11 +359,7 @@ impl<P: Overlay> PeerProcess<P> {
             Input::Join(Some(node)) if !is_valid(*node) => return Err(Reason(NO_CONTACT)),
             Input::Join(contact) => self.join(now, *contact, fx),
             _ if !self.is_member() => return Err(Reason(NOT_JOINED)),
-            Input::Leave => {
-                self.handle(now, Event::Leave, None, fx);
-                self.discard(fx);
-                fx.output(Output::Left);
-            }
+            Input::Leave => self.leave(now, fx),
             Input::Lookup(key) => {
                 let key = self.key(*key)?;
                 self.handle(now, Event::Lookup(key), None, fx);
@@ -289,6 +370,12 @@ impl<P: Overlay> PeerProcess<P> {
                 }
             }
             Input::Task(task) => self.handle(now, Event::Task(*task), None, fx),
+            Input::Command(verb, Argument::Key(key))
+                if !P::HAS_STORAGE && [PUT.name, GET.name].contains(verb) =>
+            {
+                let key = self.key(*key)?;
+                self.state.store.start(self.state.me, key, *verb == PUT.name);
+            }
             Input::Command(verb, argument) => {
                 let argument = match *argument {
                     Argument::Key(key) => Argument::Key(self.key(key)?),
@@ -298,6 +385,7 @@ impl<P: Overlay> PeerProcess<P> {
                 self.handle(now, Event::Command(command), None, fx);
             }
         }
+        self.advance_storage(fx);
         Ok(())
     }
 }
@@ -341,26 +429,29 @@ impl<P: Overlay> Process for PeerProcess<P> {
                 None => return fx.ignored(Reason(NOT_PENDING)),
             },
         }
-        if let Some(payload) = message.payload() {
-            self.mark_repeats(from, payload);
-            self.handle(cx.clock, Event::Message(from, payload.clone()), request, fx);
+        self.state.store.hear_from(from);
+        match message.body() {
+            Some(Body::Peer(payload)) => {
+                self.mark_repeats(from, payload);
+                self.handle(cx.clock, Event::Message(from, payload.clone()), request, fx);
+            }
+            Some(Body::Storage(message)) => {
+                if let Some(output) = self.state.store.receive(from, message) {
+                    fx.output(Output::Storage(Arc::new(output)));
+                }
+                if let Some(tag) = request {
+                    fx.send(ProcessId(from), Message::Ack(tag));
+                }
+            }
+            None => {}
         }
+        self.advance_storage(fx);
     }
 
     fn timer(&mut self, cx: sim::Context, timer: Self::Timer, fx: &mut Effects<Self>) {
         // A timer can outlive a crash, so each case checks that it still applies.
         match timer {
-            Timer::Timeout(to, tag) => {
-                let is_repeated = self.state.repeats.contains(&(to, tag));
-                match self.take_pending(to, tag) {
-                    Some(request) if is_repeated => self.request(to, request, fx),
-                    Some(request) => {
-                        fx.output(Output::Timeout(to));
-                        self.handle(cx.clock, Event::Timeout(to, request), None, fx);
-                    }
-                    None => {}
-                }
-            }
+            Timer::Timeout(to, tag) => self.time_out(cx.clock, to, tag, fx),
             Timer::Peer(timer) => {
                 if let Ok(index) = self.state.timers.binary_search(&timer) {
                     self.state.timers.remove(index);
@@ -374,6 +465,7 @@ impl<P: Overlay> Process for PeerProcess<P> {
             Timer::Join if self.peer().is_none() => self.join(cx.clock, None, fx),
             Timer::Task(_) | Timer::Join => {}
         }
+        self.advance_storage(fx);
     }
 
     fn is_routine_timer(timer: Self::Timer) -> bool {
@@ -403,7 +495,7 @@ impl<P: Overlay> Process for PeerProcess<P> {
         let Some(peer) = self.peer() else {
             return Vec::from_iter((!self.setup.is_timed).then(|| request(JOIN.name, false)));
         };
-        let mut requests = peer.search_requests(self.context());
+        let mut requests = peer.search_requests(&self.setup.space);
         if peer.is_member() && !self.setup.is_timed {
             let tasks = P::tasks(&self.setup.config);
             let searched =

@@ -18,7 +18,9 @@ impl<P: Overlay> OverlayProtocol<P> {
     pub const NEW: Self = Self(PhantomData);
 
     fn space(n: u32, settings: &ProtocolSettings) -> IdSpace {
-        IdSpace { is_tree: P::IS_TREE, ..IdSpace::ring(n, settings, P::radix(settings)) }
+        let mut space = IdSpace::ring(n, settings, P::radix(settings));
+        space.is_tree = P::IS_TREE;
+        space
     }
 }
 
@@ -42,7 +44,10 @@ impl<P: Overlay> Protocol for OverlayProtocol<P> {
         parameter: &str,
         value: &str,
     ) -> &'static [(&'static str, &'static str)] {
-        P::implied_settings(parameter, value)
+        match (parameter, value) {
+            ("upkeep", "timed") => &[("attempts", "3")],
+            _ => P::implied_settings(parameter, value),
+        }
     }
 
     fn settle(&self, scenario: &mut Scenario, given: &[&str]) -> Result<(), SettingError> {

@@ -1,4 +1,4 @@
-//! The maintenance parameters that all small overlays share, and the constant part of a run.
+//! The parameters that all small overlays share, and the constant part of a run.
 
 use super::Overlay;
 use bivalent_engine::run::{EnumOption, IdSpace, Parameter, ProtocolSettings, option_names};
@@ -8,6 +8,19 @@ use bivalent_overlay::id::Id;
 use bivalent_overlay::peer::{Context, Peer};
 use bivalent_overlay::plane::Position;
 use bivalent_wire::{ParameterGroup, phrase};
+
+pub(super) const BASES: [EnumOption<u32>; 3] = [
+    (10, "10", phrase!("decimal", "十进制")),
+    (2, "2", phrase!("binary", "二进制")),
+    (16, "16", phrase!("hexadecimal", "十六进制")),
+];
+
+pub const BASE: Parameter = Parameter::new_choice(
+    "base",
+    phrase!("notation", "进制"),
+    phrase!("The base in which identifiers and keys are written.", "书写标识符和键所用的进制。"),
+    &option_names(BASES),
+);
 
 const UPKEEP_MODES: [EnumOption<bool>; 2] = [
     (false, "hand", phrase!("on request", "手动触发")),
@@ -42,11 +55,23 @@ pub const TIMEOUT: Parameter = Parameter::new_number(
     "timeout",
     phrase!("request timeout (ms)", "请求超时（毫秒）"),
     phrase!(
-        "The time after which a node suspects that the receiver of its request has crashed.",
-        "请求发出这么久仍无应答，节点就怀疑接收者已崩溃。"
+        "The time that a node waits for an answer. After the last attempt, it suspects that the receiver has crashed.",
+        "节点等待应答的时间。最后一次尝试也超时后，它就怀疑接收者已崩溃。"
     ),
     (10, 60_000),
     200,
+)
+.in_group(ParameterGroup::Timing);
+
+pub const ATTEMPTS: Parameter = Parameter::new_number(
+    "attempts",
+    phrase!("attempts per request", "每个请求的尝试次数"),
+    phrase!(
+        "The number of times that a request is sent before its receiver is suspected. With 1, a lost message counts as a crash.",
+        "一个请求发送这么多次仍无应答，才怀疑接收者已崩溃。取 1 时，丢失一条消息就会被当作崩溃。"
+    ),
+    (1, 8),
+    1,
 )
 .in_group(ParameterGroup::Timing);
 
@@ -62,6 +87,7 @@ pub struct Setup<P: Peer> {
     /// True if timers start joins and periodic tasks.
     pub is_timed: bool,
     pub timeout: Time,
+    pub attempts: u8,
 }
 
 impl<P: Overlay> Setup<P> {
@@ -75,6 +101,7 @@ impl<P: Overlay> Setup<P> {
             config: P::config(settings, &space),
             is_timed: settings.selected_option(&UPKEEP, &UPKEEP_MODES),
             timeout: Time::millis(settings.get(&TIMEOUT).into()),
+            attempts: settings.get(&ATTEMPTS) as u8,
             space,
             ids,
             ring,

@@ -1,8 +1,8 @@
 //! The texts and views that all small overlays share.
 
 use super::{
-    Argument, Input, Message, Output, Overlay, OverlayProtocol, PeerProcess, ROUND, Reason, Timer,
-    World, key_ref, name, to_id,
+    ACK, Argument, Body, Input, Message, Output, Overlay, OverlayProtocol, PeerProcess, ROUND,
+    Reason, Timer, World, key_list, key_ref, name, storage, to_id,
 };
 use bivalent_engine::run::{
     Cause, IdSpace, KeyRef, LookupResult, OverlayEvent, ProcessSummary, ProtocolSettings,
@@ -58,20 +58,40 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
         if !process.is_member() {
             summary.highlights = vec![status.clone()];
         }
+        if let keys @ [_, ..] = process.store().keys() {
+            summary
+                .state
+                .push(StateEntry::new(phrase!("stores", "存有"), key_list(keys.iter().copied())));
+        }
         summary.state.insert(0, status);
         summary
     }
 
     fn message_label(&self, message: &Message<P::Message>, language: Language) -> MessageLabel {
-        message.payload().map(|it| P::message_label(it, language)).unwrap_or_default()
+        match message.body() {
+            Some(Body::Peer(it)) => P::message_label(it, language),
+            Some(Body::Storage(it)) => {
+                MessageLabel { detail: Some(it.detail()), ..MessageLabel::default() }
+            }
+            None => MessageLabel::default(),
+        }
     }
 
     fn kind_of(&self, message: &Message<P::Message>) -> usize {
-        message.payload().map_or(P::ABOUT.kinds.len() - 1, P::kind_of)
+        let kind = match message.body() {
+            Some(Body::Peer(it)) => return P::kind_of(it),
+            Some(Body::Storage(it)) => it.kind(),
+            None => ACK.0,
+        };
+        P::ABOUT.kinds.iter().rposition(|it| it.0 == kind).unwrap_or_default()
     }
 
     fn describe_message(&self, message: &Message<P::Message>, language: Language) -> String {
-        message.payload().map(|it| P::describe_message(it, language)).unwrap_or_default()
+        match message.body() {
+            Some(Body::Peer(it)) => P::describe_message(it, language),
+            Some(Body::Storage(it)) => it.describe(language),
+            None => String::new(),
+        }
     }
 
     fn timer_title(&self, timer: Timer<P::Timer, P::Task>) -> Phrase {
@@ -129,6 +149,11 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
                 let node = name(*node);
                 say!(language, "gets no answer from {node}", "没有收到 {node} 的应答")
             }
+            Output::Retry(node) => {
+                let node = name(*node);
+                say!(language, "tries {node} again", "再次尝试联系 {node}")
+            }
+            Output::Storage(output) => output.describe(language),
             Output::Lookup(trace) => describe_lookup(trace, language),
             Output::Peer(output) => P::describe_output(output, language)?,
         })
@@ -151,6 +176,7 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
         };
         IdSpaceView {
             nodes: state.ids().map(node).collect(),
+            keys: world.stored_keys(),
             regions: P::regions(world.setup, language),
             maintenance: P::MAINTENANCE_KINDS.iter().map(|kind| (*kind).to_owned()).collect(),
             ..IdSpaceView::default()
@@ -158,7 +184,10 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
     }
 
     fn lookup_key(&self, message: &Message<P::Message>) -> Option<KeyRef> {
-        P::lookup_key(message.payload()?).map(key_ref)
+        match message.body()?.storage() {
+            Some(storage::Message::Route(operation)) => Some(key_ref(operation.key)),
+            _ => P::lookup_key(message.payload()?).map(key_ref),
+        }
     }
 
     fn overlay_event(&self, output: &Output<P::Output>) -> Option<OverlayEvent> {
@@ -172,7 +201,16 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
                 is_replica: false,
             }),
             Output::Peer(output) => OverlayEvent::Finished(P::lookup_result(output)?),
-            Output::JoinFailed | Output::Timeout(_) => return None,
+            Output::Storage(output) => {
+                let storage::Output::Done(outcome) = **output else { return None };
+                OverlayEvent::Finished(LookupResult {
+                    key: key_ref(outcome.key),
+                    origin: None,
+                    found: outcome.holder.map(name),
+                    is_replica: !outcome.is_put,
+                })
+            }
+            Output::JoinFailed | Output::Timeout(_) | Output::Retry(_) => return None,
         })
     }
 
@@ -183,12 +221,16 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
         key: u32,
     ) -> bool {
         let key = to_id(space, key);
-        let serves = |message: &P::Message| P::served_key(message) == Some(key);
+        let serves = |body: &Body<P::Message>| match body {
+            Body::Peer(message) => P::served_key(message) == Some(key),
+            Body::Storage(message) => message.served_key() == Some(key),
+        };
         let mut running = state.ids().map(|p| state.state_of(p)).filter(|it| !it.status.is_down());
         running.any(|LocalState { process, .. }| {
-            process.pending().any(|(_, request)| serves(request))
+            process.requests().any(|(_, request)| serves(request))
+                || process.store().defers(key)
                 || process.peer().is_some_and(|peer| peer.defers_lookup(key))
-        }) || state.messages().any(|(_, it)| it.message.payload().is_some_and(serves))
+        }) || state.messages().any(|(_, it)| it.message.body().is_some_and(serves))
     }
 
     fn key_owner(&self, space: &IdSpace, key: u32, members: ProcessSet) -> Option<ProcessId> {

@@ -1,8 +1,10 @@
 //! Read access to all nodes of a run, for views that compare a node's tables with the truth.
 
-use super::{Overlay, PeerProcess, Setup, name};
+use super::{Overlay, PeerProcess, Setup, name, to_number};
 use bivalent_engine::sim::{GlobalState, ProcessSet, ProcessStatus};
 use bivalent_overlay::Node;
+use bivalent_overlay::id::Id;
+use bivalent_wire::identifiers::StoredKey;
 
 pub struct World<'a, P: Overlay> {
     pub setup: &'a Setup<P>,
@@ -28,6 +30,38 @@ impl<'a, P: Overlay> World<'a, P> {
     /// True if the node is up and has joined.
     pub fn is_member(&self, node: Node) -> bool {
         self.peer(node).is_some_and(P::is_member)
+    }
+
+    /// Returns the keys that live nodes store or that are being handed over, in ascending order.
+    pub(super) fn stored_keys(&self) -> Vec<StoredKey> {
+        let mut all: Vec<StoredKey> = Vec::new();
+        let mut update = |id: &Id, change: &dyn Fn(&mut StoredKey)| {
+            let key = to_number(&self.setup.space, *id);
+            let index = all.partition_point(|it| it.key < key);
+            if all.get(index).is_none_or(|it| it.key != key) {
+                all.insert(index, StoredKey { key, ..StoredKey::default() });
+            }
+            change(&mut all[index]);
+        };
+        let in_transit = self
+            .state
+            .messages()
+            .filter_map(|(_, it)| Some((it.id.from.0, it.to.0, it.message.body()?)));
+        let mut messages: Vec<_> = in_transit.collect();
+        for &node in &self.setup.ring {
+            let Some(peer) = self.peer(node) else { continue };
+            let process = self.state.state_of(name(node)).process;
+            for key in peer.stored_keys().iter().chain(process.store().keys()) {
+                update(key, &|it| it.holders.push(node));
+            }
+            messages.extend(process.requests().map(|(to, body)| (node, to, body)));
+        }
+        for (from, to, body) in messages {
+            for key in body.storage().into_iter().flat_map(|it| it.handed_keys()) {
+                update(key, &|it| it.transfer = it.holders.is_empty().then_some((from, to)));
+            }
+        }
+        all
     }
 
     /// True if neither a pause nor a cut link keeps `to` from answering a request of `from`.

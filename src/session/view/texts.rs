@@ -101,7 +101,7 @@ texts! {
     ScriptView [faults stops violation] length allow_restarts is_changed;
     ScriptedFault [title] step kind;
     ViolationView [cause explanation] step property;
-    IdSpaceView [nodes regions] format is_tree lookup maintenance;
+    IdSpaceView [nodes regions] format is_tree keys lookup maintenance;
     PeerView [mark tables] id is_member is_moved pointers claim;
     PeerTable [title columns rows];
     PeerCell [text correction] node is_used;

@@ -68,6 +68,8 @@ pub struct Config {
     /// True if a lookup continues after a timeout. A join always does. Without retries, a finger whose
     /// refresh fails stays empty until the next round.
     pub retries: bool,
+    /// True if a node whose successor list has become empty takes another node that it knows.
+    pub falls_back: bool,
     /// True if a node runs its periodic tasks as soon as it has joined.
     pub maintains_on_join: bool,
     /// The mean time between two runs of each periodic task.

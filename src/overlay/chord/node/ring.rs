@@ -40,9 +40,14 @@ impl ChordNode {
         self.successor().is_some_and(|it| strictly_within(cx.id(node), cx.my_id(), cx.id(it)))
     }
 
-    fn remove_successor(&mut self, node: Node) {
+    fn remove_successor(&mut self, cx: Context<'_>, node: Node) {
         let others = self.successors().iter().copied().filter(|other| *other != node);
         self.replace_successors(&others.collect::<Vec<_>>());
+        if cx.config.falls_back && self.successor().is_none() {
+            let mut known = self.fingers().iter().copied().chain(self.predecessor);
+            let next = known.find(|other| *other != cx.me).unwrap_or(cx.me);
+            self.replace_successors(&[next]);
+        }
     }
 
     fn ask(&mut self, to: Node, request: Message, out: &mut Outbox) {
@@ -143,7 +148,7 @@ impl ChordNode {
         match request {
             Message::Stabilize | Message::CopyList => {
                 self.is_stabilizing = false;
-                self.remove_successor(silent);
+                self.remove_successor(cx, silent);
                 if self.successor().is_some() {
                     self.stabilize(cx, out);
                 }
@@ -180,6 +185,6 @@ impl ChordNode {
         if self.successor() == Some(from) && !list.is_empty() {
             self.set_successors(cx, list.iter().copied());
         }
-        self.remove_successor(from);
+        self.remove_successor(cx, from);
     }
 }

@@ -44,6 +44,15 @@ impl KademliaNode {
         }
     }
 
+    /// Stores a value if this node is among the k closest `members`. The closest is its publisher.
+    pub fn store_if_close(&mut self, cx: Context<'_>, key: Id, members: &[Node]) {
+        let distance = |node: &Node| cx.id(*node).xor(key);
+        let closer = members.iter().copied().filter(|node| distance(node) < distance(&cx.me));
+        if closer.clone().count() < cx.config.k as usize {
+            self.store(cx, Record { key, publisher: closer.min_by_key(distance).unwrap_or(cx.me) });
+        }
+    }
+
     /// Stores a value at the closest nodes that a put or a republishing lookup has found.
     pub(super) fn replicate(&mut self, cx: Context<'_>, lookup: &Lookup, out: &mut Outbox) {
         let Query { key, purpose } = lookup.query;
