@@ -47,6 +47,7 @@ pub enum SmallEngine {
     Raft,
     Pbft,
     Stores,
+    Consensus,
     Others,
     Chord,
     Pastry,

@@ -18,7 +18,7 @@ test("an address selects its engine", async () => {
     "#v1/multi-paxos?n=3": "raft",
     [packed]: "pbft",
     "?lesson=raft": "raft",
-    "?algorithm=dls": "others",
+    "?algorithm=dls": "consensus",
     "#v1/pastry": "overlays",
     "#v1/pastry?n=8": "pastry",
     "#v1/history": "stores",
