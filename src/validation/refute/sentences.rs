@@ -123,5 +123,7 @@ fn numbers(text: &str) -> Vec<String> {
         .map(str::to_owned)
         .collect();
     all.sort_unstable();
+    // Chinese does not repeat the subject of a sentence.
+    all.dedup();
     all
 }
