@@ -45,7 +45,7 @@ pub fn catalog(
                 title: special.unwrap_or(&protocol.title).to_owned(),
                 group: group_title.say(language).to_owned(),
                 aliases: aliases.map(compact).collect(),
-                link: listing.opens.or(first).unwrap_or_default().to_owned(),
+                link: opening_link(listing.opens, first.unwrap_or_default()),
                 lessons: listing.lessons.iter().map(|&id| id.to_owned()).collect(),
                 bugs: links.iter().flat_map(|link| bugs(link, &scenarios, language)).collect(),
                 exercises: exercise_names(name, own, &exercises),
@@ -96,6 +96,14 @@ fn exercise_names(algorithm: &str, own: &[Exercise], exercises: &ExerciseList) -
     })
     .map(|exercise| exercise.name.clone())
     .collect()
+}
+
+/// Returns the link of an algorithm's page, given the catalog's `opens` and its first scenario.
+fn opening_link(opens: Option<&str>, first: &str) -> String {
+    match opens {
+        Some(step) if step.starts_with("at=") => format!("{first}&{step}"),
+        link => link.unwrap_or(first).to_owned(),
+    }
 }
 
 /// Returns every option of those parameters of `link` with which the scenarios inject bugs.
@@ -153,13 +161,14 @@ mod tests {
     #[test]
     fn entries_name_groups_lessons_and_links_that_exist() {
         let lessons = lesson_ids();
-        for (_, AlgorithmContent { folder, listing, .. }) in algorithms() {
+        let (_, catalog) = english();
+        for (name, AlgorithmContent { folder, listing, .. }) in algorithms() {
             let (file, group) = (format!("{folder}/catalog.toml"), listing.group);
             assert!(GROUPS.iter().any(|it| it.0 == group), "{file}: there is no group `{group}`");
             for id in listing.lessons {
                 assert!(lessons.iter().any(|it| it == id), "{file}: there is no lesson `{id}`");
             }
-            if let Some(Err(error)) = listing.opens.map(Document::open) {
+            if let Err(error) = Document::open(&catalog.algorithm(name).unwrap().link) {
                 panic!("{file}: `opens`: {error}");
             }
         }
