@@ -190,11 +190,14 @@ fn decision_name<'a>(view: &'a RunView, process: &ProcessView, radius: f64) -> O
 /// Returns the area of a process's decision, relative to the centre of the process.
 pub fn decision_bounds(view: &RunView, process: &ProcessView, radius: f64) -> Option<Rect> {
     let size = if radius < SMALL_RADIUS { 7.0 } else { 10.0 };
+    // The badge must not cover the name.
+    let badge = (radius / 3.0).clamp(7.0, 10.0) + 4.0;
+    let offset = (radius * 0.72).max(radius.min(badge + 6.0));
     process.decided.map(|_| match decision_name(view, process, radius) {
         Some(name) => {
             Rect::from_centre((0.0, -radius - 2.0), bold_width(name, 11.0) / 2.0 + 8.0, size)
         }
-        None => Rect::from_centre((radius * 0.72, -radius * 0.72), size + 4.0, size + 4.0),
+        None => Rect::from_centre((offset, -offset), badge, badge),
     })
 }
 

@@ -11,9 +11,9 @@ use super::layout::StageLayout;
 use super::process::{decision_bounds, name_size};
 use super::text::{bold_width, capitalized, text_width};
 use crate::id_space_of;
-use crate::labels::{BYZANTINE_LABEL, badge_text, byzantine_label};
+use crate::labels::{BYZANTINE_LABEL, badge_text, byzantine_label, value_name};
 use crate::shape::{Point, unit_direction};
-use bivalent_wire::{ProcessStatus, ProcessView, StateField};
+use bivalent_wire::{ProcessStatus, ProcessView, StateField, say};
 
 /// With more processes than this, a label appears only for the process under the pointer.
 const MAX_LABELLED: usize = 13;
@@ -277,6 +277,8 @@ impl StageLayout {
                 lines.extend(is_member.then(|| Line::plain(field.title.clone(), "quiet")));
                 lines.push(self.field_line(field, false));
             }
+        } else if let Some(decision) = self.decision_field(process, fields) {
+            lines.push(self.field_line(&decision, detail < Detail::Terse));
         } else if detail == Detail::Full {
             lines.extend(fields.iter().map(line));
         } else {
@@ -294,6 +296,20 @@ impl StageLayout {
             lines.truncate(1);
         }
         lines
+    }
+
+    /// Returns the decision of a process, which replaces the values among its `fields`.
+    fn decision_field(&self, process: &ProcessView, fields: &[StateField]) -> Option<StateField> {
+        let has_values = self.view.ledger.is_none() && fields.iter().any(|it| it.mark.is_some());
+        let value = process.decided.filter(|_| has_values)?;
+        Some(StateField {
+            title: say!(self.language, "decided", "已决定"),
+            value: value_name(&self.view.values, value),
+            mark: Some(value),
+            name: String::new(),
+            changed: false,
+            was: None,
+        })
     }
 
     fn field_line(&self, field: &StateField, is_named: bool) -> Line {
