@@ -353,8 +353,10 @@ impl OpenRun {
         };
         // A title that is a full sentence invites interventions, so it still applies after them.
         let invites = original.title.en.ends_with('.');
-        let parts_from = original.scenario.parts_from(now);
-        if parts_from.is_none_or(|step| invites && step > 0) {
+        let is_like = |it: &Scenario| it.parts_from(now).is_none_or(|step| invites && step > 0);
+        if is_like(&original.scenario)
+            || is_like(&own::in_language(&original.scenario, Language::Chinese))
+        {
             let title = original.title.say(language);
             let about = original.about.say(language);
             return (title.to_owned(), about.to_owned());
