@@ -4,7 +4,7 @@ use super::actions::RunActions;
 use crate::components::{PaneView, Panes, bug_buttons};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::throttle::{THROTTLE_MS, use_throttle};
-use crate::platform::viewport::use_is_narrow_layout;
+use crate::platform::viewport::{use_has_tall_panes, use_is_narrow_layout};
 use crate::run::client_history::ClientHistory;
 use crate::run::curve::TimeSeriesChart;
 use crate::run::diagram::Diagram;
@@ -21,7 +21,7 @@ use crate::run::replicated_log::{GridPanel, LogPanel};
 use crate::run::stage::render_network_view;
 use crate::run::status::{StatusLine, notices};
 use crate::run::timeline::Timeline;
-use crate::state::panes::{Arrangement, PaneTabs, arrange};
+use crate::state::panes::{Arrangement, PaneTabs, arrange, companion};
 use crate::state::{IdentityRc, LayoutAction, OpenQuestion, PageState, Pane, tab_title};
 use crate::texts;
 use bivalent_draw::EventCache;
@@ -43,6 +43,7 @@ const THROTTLED_REGIONS: usize = 3;
 pub fn RunLayout(props: &LayoutProps) -> Html {
     let page = &use_page_context();
     let is_narrow = use_is_narrow_layout();
+    let has_tall_panes = use_has_tall_panes();
     // The drawings update on every frame. Text is throttled to a readable rate.
     let state = &props.state;
     let latest = (state.run_view().cloned(), state.log.clone());
@@ -79,6 +80,10 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
         .is_some_and(|(it, pane)| pane.panels.contains(&it));
     let has_two_pictures = is_network_second || arrangement != Arrangement::Tabbed;
     let can_split = !is_narrow && state.course.open_lesson.is_none();
+    let shown = first.as_ref().zip(second.as_ref()).filter(|_| has_tall_panes && alone.is_none());
+    let below = shown.map_or([None; 2], |(a, b)| {
+        [companion(view, a.active, b.active), companion(view, b.active, a.active)]
+    });
     let bugs = bug_buttons(page, state, &view.broken_rules, view.actions.has_bugs);
     html! {
         <>
@@ -89,8 +94,8 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
                     can_search={!state.course.open_question.as_ref().is_some_and(OpenQuestion::forbids_search)} />
             }
             <Panes class={classes!(is_network_second.then_some("network-second"), is_second_leading.then_some("second-leads"), view.overlay.as_ref().map(|_| "with-ids"))}
-                first={first.map(|tabs| renderer.pane(Pane::First, tabs, can_split)).unwrap_or_default()}
-                second={second.map(|tabs| renderer.pane(Pane::Second, tabs, false))}
+                first={first.map(|tabs| renderer.pane(Pane::First, tabs, below[0], can_split)).unwrap_or_default()}
+                second={second.map(|tabs| renderer.pane(Pane::Second, tabs, below[1], false))}
                 status={html! { <StatusLine view={status.clone()} highlight={state.selection.highlight.clone()} /> }}
                 usual={if has_two_pictures { 50 } else { 57 }} {alone} />
             { notices(status, state.language) }
@@ -134,7 +139,13 @@ struct PanelRenderer<'a> {
 }
 
 impl PanelRenderer<'_> {
-    fn pane(&self, pane: Pane, PaneTabs { panels, active }: PaneTabs, can_split: bool) -> Html {
+    fn pane(
+        &self,
+        pane: Pane,
+        PaneTabs { panels, active }: PaneTabs,
+        below: Option<ViewKind>,
+        can_split: bool,
+    ) -> Html {
         let session = self.page.session.clone();
         let view = PaneView {
             pane,
@@ -150,7 +161,7 @@ impl PanelRenderer<'_> {
             }),
             can_split,
             can_present: matches!(active, ViewKind::Network | ViewKind::Phases),
-            content: self.panel(active),
+            content: html! { <><>{ self.panel(active) }</>{ below.map(|it| self.panel(it)) }</> },
         };
         view.render(self.page, &self.state.layout)
     }

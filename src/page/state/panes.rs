@@ -98,6 +98,23 @@ pub fn arrange(
     (pane(true, first), pane(false, beside))
 }
 
+/// With more processes than this, a grid needs its whole pane.
+const MAX_ROWS_WITH_COMPANION: usize = 5;
+
+/// Returns the picture that fills the room below `active`, while the other pane shows `other`.
+pub fn companion(view: &RunView, active: ViewKind, other: ViewKind) -> Option<ViewKind> {
+    use ViewKind::{Diagram, Game, Grid, Log, Network};
+    let found = match (active, other) {
+        _ if view.processes.len() > MAX_ROWS_WITH_COMPANION || view.overlay.is_some() => None,
+        (Network, Game) => Some(Grid),
+        _ if view.opens.0 == Network || view.account.is_some() || !view.phases.is_empty() => None,
+        (Grid, Network) if view.opens.0 == Grid => Some(Diagram),
+        (Grid | Log, _) if other != Network => Some(Network),
+        _ => None,
+    };
+    found.filter(|it| it.has_tab(view))
+}
+
 #[cfg(test)]
 mod tests {
     use super::Arrangement::{SideBySide, Tabbed};
@@ -125,6 +142,15 @@ mod tests {
             [Some(Network), Some(Log)]
         );
         assert_eq!(active(&view, SideBySide, &[]), [Some(Network), Some(Diagram)]);
+    }
+
+    #[test]
+    fn companion_is_a_picture_that_neither_pane_shows() {
+        let grid = ViewKind::Grid;
+        assert_eq!(companion(&opening(Diagram, grid), grid, Diagram), Some(Network));
+        assert_eq!(companion(&opening(Diagram, grid), grid, Network), None);
+        assert_eq!(companion(&opening(grid, Network), grid, Network), Some(Diagram));
+        assert_eq!(companion(&opening(Network, Log), Log, Diagram), None);
     }
 
     #[test]
