@@ -65,7 +65,7 @@ fn fault_icon(kind: FaultKind) -> &'static str {
     match kind {
         FaultKind::Crash => "M1 -6l-5 7h4l-1 5 5-7h-4z",
         FaultKind::Repair => "M4.5 2a5 5 0 1 1-.5-5M4.5-6v3.5h-3.5",
-        FaultKind::Network => "M0-6v3M0-1v2M0 3v3M-6 0h3M3 0h3",
+        FaultKind::Network => "M-2.5-2.5l5 5m0-5l-5 5",
         FaultKind::Byzantine => "M0-6l6 11h-12zM0-2v3",
     }
 }
@@ -124,7 +124,11 @@ pub fn Track(TrackProps { view, end, shows_script }: &TrackProps) -> Html {
         let mut inside = sides.into_iter().filter(|left| (0.0..width - size).contains(left));
         let left = inside.find(|left| row.occupy(*left, size));
         let shape = html! {
-            <><path d="M0-16V-2" /><path class="sign" d={fault_icon(fault.kind)} /></>
+            <>
+                // Lost messages come in bursts, whose stems would hide the track.
+                if fault.kind != FaultKind::Network { <path d="M0-16V-2" /> }
+                <path class="sign" d={fault_icon(fault.kind)} />
+            </>
         };
         mark(fault.step, classes!("fault"), shape, fault.title.clone(), left, "-21")
     };

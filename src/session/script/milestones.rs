@@ -4,7 +4,7 @@ use super::stops;
 use bivalent_engine::run::{ProtocolText, TimeMachine};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::words::Language;
-use bivalent_wire::{GridView, Stop};
+use bivalent_wire::{GridView, Stop, say};
 
 /// The number of latest milestones that are kept.
 const MAX_MILESTONES: usize = 8;
@@ -40,7 +40,9 @@ impl Milestones {
         let quorums = grid.iter().flat_map(|grid| &grid.groups).flat_map(|group| &group.quorums);
         let settled = quorums.filter_map(|quorum| {
             let stop = stops::event(quorum.step, quorum.outcome.clone()?);
-            Some(Stop { caption: quorum.about.clone(), ..stop })
+            let about = &quorum.about;
+            let caption = (!about.is_empty()).then(|| say!(language, "{about}.", "{about}。"));
+            Some(Stop { caption: caption.unwrap_or_default(), ..stop })
         });
         let announced = |step: u32| {
             let reactions = log.reactions(step);
