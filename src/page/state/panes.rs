@@ -99,7 +99,7 @@ pub fn arrange(
 }
 
 /// With more processes than this, a grid needs its whole pane.
-const MAX_ROWS_WITH_COMPANION: usize = 5;
+const MAX_ROWS_WITH_COMPANION: usize = 4;
 
 /// Returns the picture that fills the room below `active`, while the other pane shows `other`.
 pub fn companion(view: &RunView, active: ViewKind, other: ViewKind) -> Option<ViewKind> {
@@ -107,8 +107,10 @@ pub fn companion(view: &RunView, active: ViewKind, other: ViewKind) -> Option<Vi
     let found = match (active, other) {
         _ if view.processes.len() > MAX_ROWS_WITH_COMPANION || view.overlay.is_some() => None,
         (Network, Game) => Some(Grid),
-        _ if view.opens.0 == Network || view.account.is_some() || !view.phases.is_empty() => None,
-        (Grid, Network) if view.opens.0 == Grid => Some(Diagram),
+        _ if view.opens == (Network, Log) || view.account.is_some() || !view.phases.is_empty() => {
+            None
+        }
+        (Grid, Network) => Some(Diagram),
         (Grid | Log, _) if other != Network => Some(Network),
         _ => None,
     };
@@ -148,7 +150,7 @@ mod tests {
     fn companion_is_a_picture_that_neither_pane_shows() {
         let grid = ViewKind::Grid;
         assert_eq!(companion(&opening(Diagram, grid), grid, Diagram), Some(Network));
-        assert_eq!(companion(&opening(Diagram, grid), grid, Network), None);
+        assert_eq!(companion(&opening(Diagram, grid), grid, Network), Some(Diagram));
         assert_eq!(companion(&opening(grid, Network), grid, Network), Some(Diagram));
         assert_eq!(companion(&opening(Network, Log), Log, Diagram), None);
     }

@@ -122,6 +122,7 @@ fn certificate(
     GridCell {
         form: if is_reached { CellForm::Final } else { CellForm::Tentative },
         text: match is_reached {
+            true if have == 1 => say!(language, "1 vote", "1 票"),
             true => say!(language, "{have} votes", "{have} 票"),
             false => say!(language, "{have} of {need}", "{have}/{need}"),
         },
