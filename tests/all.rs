@@ -25,6 +25,7 @@ mod hostile;
 mod labelled_diagram;
 mod lessons;
 mod links;
+mod liveness;
 mod mark;
 mod memory_budget;
 mod overlay_chord;

@@ -554,21 +554,49 @@ fn explore_prints_a_counterexample_or_its_coverage() {
         "{description}"
     );
     assert!(description.contains("adopts the oldest accepted value"), "{description}");
-    let safe = ["explore", "#v1/attempts?n=3&rule=two-phase", "--seconds", "600", "--json"];
-    let safe: Value = serde_json::from_str(&out(&bivalent(&safe))).expect("it prints JSON");
-    let description = safe["told"].as_str().unwrap_or_default();
-    assert!(description.starts_with("No run with at most 2 crashes"), "{description}");
-    assert_eq!(safe["stuck"], true, "{description}");
-    assert_rejected(&["explore", "#v1/lamport"], &["no property"]);
+    let blocked =
+        json(&["explore", "#v1/attempts?n=3&rule=two-phase", "--seconds", "600", "--json"], 1);
+    assert_eq!([&blocked["stuck"], &blocked["proved"]], [true, true], "{blocked}");
+    assert_rejected(&["explore", "#v1/diagram"], &["no property"]);
 
     let commit = ["explore", "#v1/attempts?n=5&rule=two-phase&proposers=5", "--reduce"];
     let reduced = out(&bivalent(&[&commit[..], &["symmetry,order", "--depth-first"]].concat()));
-    for description in ["permutation of processes", "in one order only", "no run gets stuck"] {
+    for description in ["permutation of processes", "in one order only", "Every fair run"] {
         assert!(reduced.contains(description), "{reduced}");
     }
     let own = bivalent(&["explore", "#v1/paxos?n=3&learn=off", "--reduce", "symmetry"]);
     assert!(err(&own).contains("Not every reduction applies here"), "{}", err(&own));
     assert_rejected(&[&commit[..], &["luck"]].concat(), &["luck", "merging, symmetry or order"]);
+}
+
+#[test]
+fn explore_tells_proofs_stalls_and_replayed_loops_apart() {
+    for (arguments, code, kind, is_proved, assumption) in [
+        ("attempts?n=2&rule=give-way --crashes 0", 1, Some("loop"), true, ""),
+        ("commit?n=3 --property termination", 1, Some("loop"), true, "coordinator recovers"),
+        ("commit?n=3 --property termination --crashes 0", 0, None, false, ""),
+        ("commit?n=3 --crashes 1", 0, None, false, ""),
+        ("raft?n=3 --property termination", 1, Some("replayed_loop"), false, "timeouts"),
+        ("ben-or?bug=no-coin --property progress --crashes 2", 1, Some("stall"), false, ""),
+        ("attempts?n=3&rule=first --property agreement", 1, Some("violation"), true, ""),
+        ("attempts?n=3&rule=first --property validity", 0, None, false, ""),
+        ("lamport?bug=no-jump", 1, Some("violation"), true, ""),
+        ("paxos?n=3 --timeouts 2 --memory 5M", 4, None, false, ""),
+    ] {
+        let line = format!("explore #v1/{arguments} --seconds 600 --json");
+        let result = json(&line.split(' ').collect::<Vec<_>>(), code);
+        assert_eq!(
+            (result["kind"].as_str(), result["proved"] == true),
+            (kind, is_proved),
+            "{line}"
+        );
+        let broken = result["broken_assumption"].as_str();
+        assert_eq!(
+            broken.map(|it| it.contains(assumption)),
+            (!assumption.is_empty()).then_some(true)
+        );
+    }
+    assert_rejected(&["explore", "#v1/paxos", "--property", "luck"], &["luck", "termination"]);
 }
 
 #[test]

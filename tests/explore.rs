@@ -520,18 +520,19 @@ fn deadlocks_are_found_or_proven_absent() {
                 let is_over = why.contains("Nothing more happens") || why.contains("never decide");
                 assert!(is_over, "{link}, {crashes} crashes: {why}");
             }
-            None => assert!(description.contains("no run gets stuck"), "{description}"),
+            None => assert!(description.contains("Every fair run"), "{description}"),
         }
     }
 }
 
 #[test]
 fn deadlock_replays_on_fifo_links() {
-    let mut run = open("#v1/mutex?n=2&seed=40&fifo=1&bug=own-first").expect("it opens");
-    run.seek(12);
+    let mut run = open("#v1/attempts?n=3&rule=all&fifo=1").expect("it opens");
+    run.seek(1);
     let faults = FaultBudget { crashes: 1, ..FaultBudget::default() };
-    let explored = run.explore(SearchTarget::Violation, faults, 1_000_000, Language::English);
-    let explored = explored.expect("it is searched");
+    let mut go_on = || run.explore(SearchTarget::Violation, faults, 1_000_000, Language::English);
+    let mut statuses = std::iter::repeat_with(|| go_on().expect("it is searched"));
+    let explored = statuses.find(|it| it.told.is_some()).expect("it is over");
     assert!(explored.is_stuck, "{:?}", explored.told);
     run.act(&explored.way.expect("there is a trace")).expect("the trace replays");
     assert!(run.view(Language::English).quiescent);
@@ -541,13 +542,14 @@ fn deadlock_replays_on_fifo_links() {
 fn livelock_is_reported_as_a_cycle() {
     let mut run = open("#v1/attempts?n=2&rule=give-way").expect("a plain scenario opens");
     let explored = explored(&mut run);
-    let description = explored.told.unwrap_or_default();
-    assert!(description.contains("can livelock: the same 4 steps"), "{description}");
+    let found = explored.finding.expect("there is a livelock");
+    assert!(found.kind.is_proof() && found.loop_steps == 4, "{found:?}");
     let values = |run: &mut Session| -> Vec<String> {
         let fields = run.view(Language::English).processes.into_iter().flat_map(|it| it.state);
         fields.map(|field| field.value).collect()
     };
-    let before = values(&mut run);
-    run.act(&explored.way.expect("the circle is shown")).expect("the way is possible");
-    assert_eq!(values(&mut run), before);
+    run.act(&found.way).expect("the way is possible");
+    let after = values(&mut run);
+    run.seek(found.last_step - found.loop_steps);
+    assert_eq!(values(&mut run), after);
 }

@@ -2,16 +2,17 @@
 
 use super::print_notice;
 use super::seeds::interrupt_flag;
+use super::start::SearchStart;
 use bivalent_playground::{
-    Cluster, EarlyStop, Link, ParallelOptions, ParallelResult, Reductions, SearchProgress,
-    open_at_link_step,
+    Cluster, EarlyStop, ParallelOptions, ParallelResult, Reductions, SearchProgress,
 };
-use bivalent_wire::say;
 use bivalent_wire::words::{Language, group_digits};
+use bivalent_wire::{ExplorationStatus, say};
 use indicatif::ProgressBar;
 use std::error::Error;
 use std::num::NonZero;
 use std::sync::atomic::Ordering;
+use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::Duration;
 
 /// The stack size of a search thread. It is that of a main thread, which interpreted programs need.
@@ -21,9 +22,18 @@ const STACK_BYTES: usize = 8 << 20;
 const TERMINAL_INTERVAL: Duration = Duration::from_millis(200);
 const LOG_INTERVAL: Duration = Duration::from_secs(2);
 
+/// After Ctrl-C, a search that is silent for this long is abandoned. It cannot stop while
+/// it computes reductions.
+const POLL_INTERVAL: Duration = Duration::from_millis(350);
+
+enum Update {
+    Progress(SearchProgress),
+    Done(Result<Box<ParallelResult>, String>),
+}
+
 /// Runs an exhaustive search on `threads` threads, or on all cores, and shows its progress.
 pub fn search(
-    link: &Link,
+    start: &SearchStart,
     options: ParallelOptions,
     threads: Option<usize>,
     cluster: Cluster,
@@ -36,17 +46,35 @@ pub fn search(
         .build()?;
     let interrupted = interrupt_flag();
     let mut display = ProgressDisplay::new(language);
-    let result = pool.install(|| {
-        let run = open_at_link_step(link.clone()).map_err(|error| error.to_string())?;
+    let (sender, updates) = mpsc::channel();
+    let (start, stop) = (start.clone(), interrupted.clone());
+    pool.spawn(move || {
         let mut on_progress = |progress| {
-            display.show(progress);
-            !interrupted.load(Ordering::Relaxed)
+            sender.send(Update::Progress(progress)).is_ok() && !stop.load(Ordering::Relaxed)
         };
-        run.explore_in_parallel(options, cluster, language, &mut on_progress)
-            .map_err(|why| why.say(language).to_owned())
+        let result = start.open().map_err(|error| error.to_string()).and_then(|run| {
+            run.explore_in_parallel(options, cluster, language, &mut on_progress)
+                .map_err(|why| why.say(language).to_owned())
+        });
+        let _ = sender.send(Update::Done(result.map(Box::new)));
     });
+    let mut progress = SearchProgress { states: 0, depth: 0, bytes: 0 };
+    let result = loop {
+        let was_interrupted = interrupted.load(Ordering::Relaxed);
+        match updates.recv_timeout(POLL_INTERVAL) {
+            Ok(Update::Done(result)) => break result,
+            Ok(Update::Progress(latest)) => progress = latest,
+            Err(RecvTimeoutError::Timeout) if was_interrupted => {
+                display.spinner.finish_and_clear();
+                return Ok(abandoned(progress, language));
+            }
+            Err(RecvTimeoutError::Timeout) => {}
+            Err(error) => break Err(error.to_string()),
+        }
+        display.show(progress);
+    };
     display.spinner.finish_and_clear();
-    let result = result?;
+    let result = *result?;
     let has_counterexample = result.status.way.is_some() && !result.status.is_stuck;
     let is_as_asked = options.strategy.is_none_or(|it| it.reductions == result.reductions);
     if !is_as_asked && !has_counterexample {
@@ -65,6 +93,33 @@ pub fn search(
         ));
     }
     Ok(result)
+}
+
+/// Returns the result of an interrupted search that could not report what it had covered.
+fn abandoned(
+    SearchProgress { states, depth, .. }: SearchProgress,
+    language: Language,
+) -> ParallelResult {
+    let count = group_digits(states);
+    let told = Some(say!(
+        language,
+        "Interrupted after {count} states. The search was not exhaustive.",
+        "检查 {count} 个状态后被中断。搜索没有穷尽所有状态。"
+    ));
+    ParallelResult {
+        status: ExplorationStatus {
+            configurations: states,
+            steps: depth,
+            told,
+            ..Default::default()
+        },
+        distinct_states: 0,
+        reductions: Reductions::NONE,
+        early_stop: Some(EarlyStop::Interrupted),
+        completed_depth: None,
+        omits_runs: true,
+        exchanged_bytes: 0,
+    }
 }
 
 /// Shows progress on standard error: in place on a terminal, and otherwise line by line.
@@ -91,7 +146,10 @@ impl ProgressDisplay {
         if interval < if is_log { LOG_INTERVAL } else { TERMINAL_INTERVAL } {
             return;
         }
-        let line = describe_progress(progress, self.last.1, interval, self.language);
+        let line = match progress.states {
+            0 => say!(self.language, "Preparing the search", "正在准备搜索"),
+            _ => describe_progress(progress, self.last.1, interval, self.language),
+        };
         self.last = (now, progress.states);
         if is_log { print_notice(&line) } else { self.spinner.set_message(line) }
     }

@@ -1,18 +1,19 @@
 //! `explore`: model-checks a run, searching for a counterexample to a property.
 
 use super::portfolio::{DEFAULT_TIME_LIMIT_SECONDS, run_portfolio_search};
-use super::seeds::{SeedRange, Shard, ShardResult};
+use super::seeds::{SeedRange, Shard, ShardResult, interrupt_flag};
+use super::start::SearchStart;
 use super::{CommandResult, OutputFormat, Report, VIOLATED, exhaustive, print_notice, text};
-use bivalent_playground::{
-    EarlyStop, Link, ParallelOptions, Reductions, SearchStrategy, Session, open_at_link_step,
-};
+use bivalent_playground::{EarlyStop, Link, ParallelOptions, Reductions, SearchStrategy, Session};
 use bivalent_wire::say;
-use bivalent_wire::widening::NO_BYZANTINE_PROCESS_WARNING;
+use bivalent_wire::widening::tuning::MIN_SIMULATED_ROUNDS;
+use bivalent_wire::widening::{NO_BYZANTINE_PROCESS_WARNING, SearchPortfolio};
 use bivalent_wire::words::{Language, Phrase, group_digits, one_of};
 use bivalent_wire::{DiagnosticView, ExplorationStatus, FaultBudget, SearchTarget};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::error::Error;
+use std::sync::atomic::Ordering;
 
 /// The default memory limit of an exhaustive search. It is fixed, so that the result is the same on
 /// every machine.
@@ -26,7 +27,11 @@ pub struct Arguments {
     /// Time limit of the automatic search, in seconds
     #[arg(long, value_name = "N", default_value_t = DEFAULT_TIME_LIMIT_SECONDS)]
     seconds: u32,
-    /// Maximum number of crashes, each followed by recovery
+    /// Checks only this property. With `termination`, also tries runs that break the algorithm's
+    /// liveness assumptions
+    #[arg(long, value_name = "NAME", conflicts_with = "other_than")]
+    property: Option<String>,
+    /// Maximum number of crashes
     #[arg(long, value_name = "N")]
     crashes: Option<u8>,
     /// Maximum number of timers that fire
@@ -138,10 +143,23 @@ pub fn run_model_checker(arguments: &Arguments, language: Language) -> CommandRe
     let [crashes, timeouts, duplicates, lies] =
         [crashes, timeouts, duplicates, lies].map(Option::unwrap_or_default);
     let faults = FaultBudget { crashes, timeouts, duplicates, lies };
-    let link = Link::read(&arguments.link)?;
-    let mut run = open_at_link_step(link.clone())?;
+    let start = SearchStart::new(&arguments.link, arguments.property.as_deref(), language)?;
+    let mut run = start.open()?;
     let target = arguments.target(&run, language)?;
     warn(&run, faults, language);
+    if target == SearchTarget::Violation && run.needs_simulation() {
+        let has_limits = arguments.crashes.or(arguments.lies).is_some();
+        let mut portfolio = SearchPortfolio::simulation_only(has_limits.then_some(faults));
+        if arguments.is_manual() {
+            print_notice(&say!(
+                language,
+                "This search simulates runs. Of its options, only --crashes, --lies and --seconds apply.",
+                "这项搜索通过模拟运行来进行，只有 --crashes、--lies 和 --seconds 选项有效。"
+            ));
+            portfolio = portfolio.with_max_searches(MIN_SIMULATED_ROUNDS);
+        }
+        return explore_automatically(&start, portfolio, target, arguments, language);
+    }
     let violated = run.already_violated(language).filter(|_| arguments.other_than.is_none());
     if let Some(description) =
         violated.clone().filter(|_| run.search_limits(faults, language).is_err())
@@ -154,24 +172,25 @@ pub fn run_model_checker(arguments: &Arguments, language: Language) -> CommandRe
     let is_settled = matches!(target, SearchTarget::DecisionOtherThan(value)
         if run.is_final(value) || run.already_reached(target, language).is_some());
     if !arguments.is_manual() && !is_settled {
-        return explore_automatically(&link, target, arguments, language);
+        let portfolio = SearchPortfolio::new(target, None).with_simulated_rounds();
+        return explore_automatically(&start, portfolio, target, arguments, language);
     }
     if let Some(count) = arguments.random {
         if let Some(threads) = arguments.workers {
             rayon::ThreadPoolBuilder::new().num_threads(threads.into()).build_global()?;
         }
         let seeds = SeedRange::starting_at(arguments.from, count)?.select_shard(arguments.shard)?;
-        let searched = explore_randomly(&link, faults, seeds, language)?;
+        let searched = explore_randomly(&start, faults, seeds, language)?;
         let is_part = searched.seeds != seeds;
         return Ok(searched.report(&arguments.format, language)?.interrupted(is_part));
     }
-    explore_exhaustively(&mut run, &link, faults, arguments, language)
+    explore_exhaustively(&mut run, &start, faults, arguments, language)
 }
 
 /// Searches all runs within the fault budget.
 fn explore_exhaustively(
     run: &mut Session,
-    link: &Link,
+    start: &SearchStart,
     faults: FaultBudget,
     arguments: &Arguments,
     language: Language,
@@ -185,11 +204,15 @@ fn explore_exhaustively(
     let options =
         ParallelOptions { target, faults, strategy, finds_shortest: arguments.shortest, max_bytes };
     #[cfg(feature = "cluster")]
-    let cluster = arguments.cluster.connect(&link.write(), &format_options(options), language)?;
+    let cluster = arguments.cluster.connect(
+        &start.link.write(),
+        &format_options(options, arguments.property.as_deref()),
+        language,
+    )?;
     #[cfg(not(feature = "cluster"))]
     let cluster = bivalent_playground::Cluster::default();
     let threads = arguments.workers.map(usize::from);
-    let result = exhaustive::search(link, options, threads, cluster, language)?;
+    let result = exhaustive::search(start, options, threads, cluster, language)?;
     let details = json!({
         "distinct_states": result.distinct_states,
         "reductions": exhaustive::reduction_names(result.reductions),
@@ -202,12 +225,13 @@ fn explore_exhaustively(
         "exchanged_bytes": result.exchanged_bytes,
     });
     let report = report(run, result.status, target, details, &arguments.format, language)?;
+    let report = report.inconclusive(result.early_stop.is_some());
     Ok(report.interrupted(result.early_stop == Some(EarlyStop::Interrupted)))
 }
 
 /// Writes the options on which the result of a search depends, as flags.
 #[cfg(feature = "cluster")]
-fn format_options(options: ParallelOptions) -> String {
+fn format_options(options: ParallelOptions, property: Option<&str>) -> String {
     let ParallelOptions { target, faults, strategy, finds_shortest, max_bytes } = options;
     let FaultBudget { crashes, timeouts, duplicates, lies } = faults;
     let counts =
@@ -221,6 +245,7 @@ fn format_options(options: ParallelOptions) -> String {
         let names = exhaustive::reduction_names(strategy.reductions).join(",");
         flags.push(format!("--reduce {}", if names.is_empty() { "none" } else { &names }));
     }
+    flags.extend(property.map(|name| format!("--property {name}")));
     flags.extend(finds_shortest.then(|| "--shortest".to_owned()));
     flags.push(format!("--memory {}M", max_bytes as f64 / f64::from(1 << 20)));
     flags.join(" ")
@@ -258,7 +283,14 @@ fn report(
     language: Language,
 ) -> CommandResult {
     let ExplorationStatus {
-        configurations, steps, told: description, way: trace, is_stuck, ..
+        configurations,
+        steps,
+        told: description,
+        way: trace,
+        is_stuck,
+        finding,
+        simulated,
+        ..
     } = explored;
     let description = description.unwrap_or_default();
     let was_violated =
@@ -270,31 +302,46 @@ fn report(
     let text = match (&link, format.json) {
         (_, true) => {
             details["configurations"] = json!(configurations);
-            details["steps"] = json!(steps);
+            details["steps"] =
+                json!(finding.as_ref().filter(|_| is_stuck).map_or(steps, |it| it.steps));
             details["told"] = json!(description);
             details["link"] = json!(link);
             details["stuck"] = json!(is_stuck);
+            let kind =
+                finding.as_ref().map(|it| it.kind).filter(|_| sought == SearchTarget::Violation);
+            details["kind"] = json!(kind);
+            details["proved"] = json!(kind.map(|it| it.is_proof()));
+            details["property"] = json!(kind.and(finding.as_ref()).map(|it| &it.property));
+            details["broken_assumption"] = json!(finding.as_ref().map(|it| &it.broken_assumption));
+            details["loop_steps"] = json!(finding.as_ref().map(|it| it.loop_steps));
+            details["simulated_runs"] = json!(simulated.map_or(0, |it| it.runs));
             details["already_violated"] = json!(was_violated);
             text::format_json(&details)?
         }
         (Some(link), _) => format!("{}\n{link}\n", text::replace_controls(&description)),
         (None, _) => format!("{}\n", text::replace_controls(&description)),
     };
-    let is_violated = link.is_some() && sought == SearchTarget::Violation && !is_stuck;
+    let is_conclusive = finding.map_or(!is_stuck, |it| it.is_conclusive());
+    let is_violated = link.is_some() && sought == SearchTarget::Violation && is_conclusive;
     let code = if is_violated || was_violated { VIOLATED } else { 0 };
     Ok(Report { text, notices: Vec::new(), code })
 }
 
 /// Tries several search strategies with growing fault budgets, and reports the result.
 fn explore_automatically(
-    link: &Link,
+    start: &SearchStart,
+    portfolio: SearchPortfolio,
     target: SearchTarget,
     arguments: &Arguments,
     language: Language,
 ) -> CommandResult {
-    let search = run_portfolio_search(link, target, arguments.seconds, language)?;
+    // One thread makes the counts of a search with explicit bounds reproducible.
+    let threads = arguments.is_manual().then_some(1);
+    let search =
+        run_portfolio_search(start, portfolio, target, arguments.seconds, threads, language)?;
     let finding = search.counterexample();
-    let mut run = open_at_link_step(link.clone())?;
+    let stall = search.simulated().and_then(|it| it.stall.as_ref());
+    let mut run = start.open()?;
     let trace = finding.map(|finding| &*finding.way).or(search.stuck_trace()).map(str::to_owned);
     let description = match finding {
         Some(finding) => finding.full_description(language),
@@ -310,7 +357,11 @@ fn explore_automatically(
             &description,
             language,
         )),
-        is_stuck: finding.is_none() && trace.is_some(),
+        is_stuck: finding.map_or(trace.is_some(), |it| {
+            it.is_liveness && search.scope().has_liveness_assumptions
+        }),
+        finding: finding.or(stall).cloned().map(Box::new),
+        simulated: search.simulated().cloned().map(Box::new),
         way: trace,
         goes_on: false,
     };
@@ -326,7 +377,10 @@ fn explore_automatically(
             "exchanged_bytes": 0,
         }),
     };
-    report(&mut run, explored, target, details, &arguments.format, language)
+    let is_unchecked = run.needs_simulation() && search.simulated().is_none_or(|it| it.runs == 0);
+    let report = report(&mut run, explored, target, details, &arguments.format, language)?;
+    let report = report.inconclusive(start.property.is_some() && (stall.is_some() || is_unchecked));
+    Ok(report.interrupted(interrupt_flag().load(Ordering::Relaxed)))
 }
 
 /// Applies the actions in `trace` to the run and returns the run's scenario URL.
@@ -341,6 +395,8 @@ fn counterexample_link(run: &mut Session, trace: &str) -> Result<String, Box<dyn
 #[derive(Serialize, Deserialize)]
 pub struct RandomSearchResult {
     link: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    property_index: Option<u32>,
     faults: FaultBudget,
     seeds: SeedRange,
     #[serde(flatten)]
@@ -377,13 +433,13 @@ impl RandomSearchTotals {
 
 /// Runs one random search per seed.
 fn explore_randomly(
-    link: &Link,
+    start: &SearchStart,
     faults: FaultBudget,
     seeds: SeedRange,
     language: Language,
 ) -> Result<RandomSearchResult, Box<dyn Error>> {
     // An invalid link fails with every seed, so report it before the progress bar appears.
-    open_at_link_step(link.clone())?;
+    start.open()?;
     let one = |run: &mut Option<Box<Session>>, seed| {
         let Some(run) = run else { return Ok(RandomSearchTotals::default()) };
         let explored = run.wander(faults, seed, language)?;
@@ -392,14 +448,16 @@ fn explore_randomly(
         let found = violation.is_some().into();
         Ok(RandomSearchTotals { searches: 1, steps, found, violation })
     };
-    let totals = seeds.run_in_parallel(
-        language,
-        || open_at_link_step(link.clone()).ok(),
-        one,
-        RandomSearchTotals::merge,
-    );
+    let totals =
+        seeds.run_in_parallel(language, || start.open().ok(), one, RandomSearchTotals::merge);
     let (seeds, totals) = totals.map_err(|why: Phrase| why.say(language))?;
-    Ok(RandomSearchResult { link: link.write(), faults, seeds, totals })
+    Ok(RandomSearchResult {
+        link: start.link.write(),
+        property_index: start.property,
+        faults,
+        seeds,
+        totals,
+    })
 }
 
 impl ShardResult for RandomSearchResult {
@@ -408,7 +466,8 @@ impl ShardResult for RandomSearchResult {
     }
 
     fn merge(self, next: Self) -> Option<Self> {
-        let is_same = (&self.link, self.faults) == (&next.link, next.faults);
+        let is_same = (&self.link, self.property_index, self.faults)
+            == (&next.link, next.property_index, next.faults);
         let seeds = self.seeds.concat(next.seeds).filter(|_| is_same)?;
         Some(Self { seeds, totals: self.totals.merge(next.totals), ..self })
     }
@@ -417,7 +476,8 @@ impl ShardResult for RandomSearchResult {
         let RandomSearchTotals { violation, .. } = &self.totals;
         let counts = [self.totals.searches, self.totals.steps, self.totals.found];
         let [searches, steps, found] = counts.map(group_digits);
-        let mut run = open_at_link_step(Link::read(&self.link)?)?;
+        let mut run =
+            SearchStart { link: Link::read(&self.link)?, property: self.property_index }.open()?;
         let violated = run.already_violated(language);
         let limits = run.search_limits(self.faults, language).map_err(|why| why.say(language))?;
         let first = match violation {

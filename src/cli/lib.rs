@@ -35,6 +35,7 @@ mod program;
 mod refute;
 mod run;
 mod seeds;
+mod start;
 mod stepless;
 mod sweep;
 mod text;
@@ -70,6 +71,7 @@ Examples:
   bivalent run 'v1/paxos?do=12:crash.0&at=60' --to 40 --json
   bivalent sweep 'v1/paxos?storm=40&loss=50' --seeds 0..10000
   bivalent explore 'v1/paxos?n=3&bug=no-raise' --timeouts 1
+  bivalent explore 'v1/commit?n=3' --property termination
   bivalent adversary 'v1/paxos?n=3&at=0' --stages 100
   bivalent draw 'v1/paxos?n=3&at=40' --theme dark --svg
   bivalent export 'v1/paxos?n=3&at=40' --format mermaid
@@ -80,7 +82,7 @@ Exit codes:
   1  a sweep, search or check found a violation, or a verdict was refuted
   2  invalid link, file or option; standard error says which, and what is allowed
   3  the output could not be written
-  4  a check was inconclusive
+  4  a check or a search within fixed bounds was inconclusive
   5  another process of a distributed search was unreachable, failed or differed
   130  interrupted before anything was found";
 
@@ -164,9 +166,15 @@ struct Report {
 }
 
 impl Report {
-    /// Changes a successful exit code to `INTERRUPTED` if `is_interrupted` is true.
+    /// Changes a successful exit code to `UNKNOWN` if `is_inconclusive` is true.
+    fn inconclusive(self, is_inconclusive: bool) -> Self {
+        let code = if is_inconclusive && self.code == 0 { UNKNOWN } else { self.code };
+        Self { code, ..self }
+    }
+
+    /// Changes the exit code to `INTERRUPTED` if `is_interrupted` is true and nothing was found.
     fn interrupted(self, is_interrupted: bool) -> Self {
-        let code = if is_interrupted && self.code == 0 { INTERRUPTED } else { self.code };
+        let code = if is_interrupted && self.code != VIOLATED { INTERRUPTED } else { self.code };
         Self { code, ..self }
     }
 }

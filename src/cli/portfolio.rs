@@ -4,7 +4,8 @@
 
 use super::print_notice;
 use super::seeds::interrupt_flag;
-use bivalent_playground::{Link, Session, open_at_link_step};
+use super::start::SearchStart;
+use bivalent_playground::Session;
 use bivalent_wire::SearchTarget;
 use bivalent_wire::widening::SearchPortfolio;
 use bivalent_wire::words::{Language, Phrase};
@@ -22,25 +23,27 @@ pub const DEFAULT_TIME_LIMIT_SECONDS: u32 = 10;
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 
-/// Searches for a counterexample on all cores for at most `seconds` seconds, starting at the
-/// current step of the scenario link.
+/// Searches for a counterexample on `threads` threads, or on all cores, for at most `seconds`
+/// seconds.
 ///
 /// # Errors
 /// Returns an error if the run cannot be opened or searched.
 pub fn run_portfolio_search(
-    link: &Link,
+    from: &SearchStart,
+    portfolio: SearchPortfolio,
     target: SearchTarget,
     seconds: u32,
+    threads: Option<usize>,
     language: Language,
 ) -> Result<SearchPortfolio, Box<dyn Error>> {
-    let shared = Arc::new(Mutex::new(SearchPortfolio::new(target, None)));
+    let shared = Arc::new(Mutex::new(portfolio));
     // Opening the first run reports an invalid link before any thread starts.
-    let mut first = Some(open_at_link_step(link.clone())?);
+    let mut first = Some(from.open()?);
     let (done, rounds) = mpsc::channel();
-    for _ in 0..thread::available_parallelism().map_or(1, NonZero::get) {
+    for _ in 0..threads.unwrap_or_else(|| thread::available_parallelism().map_or(1, NonZero::get)) {
         let run = match first.take() {
             Some(run) => run,
-            None => open_at_link_step(link.clone())?,
+            None => from.open()?,
         };
         let shared = shared.clone();
         let done = done.clone();

@@ -7,6 +7,7 @@
 mod driver;
 pub mod explore;
 pub mod flp;
+mod simulation;
 
 #[cfg(feature = "cli")]
 pub use bivalent_statespace::{Cluster, Network};

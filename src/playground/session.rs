@@ -380,6 +380,11 @@ impl Session {
         self.driver().is_final(value)
     }
 
+    /// True if only [simulated rounds](SearchRound::Simulated) can check the properties.
+    pub fn needs_simulation(&self) -> bool {
+        self.driver().needs_simulation()
+    }
+
     /// True if a search can make a process Byzantine.
     pub fn can_lie(&self) -> bool {
         self.driver().has_byzantine_candidate()

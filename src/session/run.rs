@@ -13,6 +13,7 @@ use bivalent_protocols::{AnyProcess, AnyProtocol, own};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::pack;
 use bivalent_wire::identifiers::{ADD_NODE, IDENTIFIERS};
+use bivalent_wire::intervention::parse_continuation;
 use bivalent_wire::words::Language;
 use bivalent_wire::{EventBatch, EventView, MessageMatrix, OperationView, StepNote, StopCondition};
 
@@ -209,6 +210,9 @@ impl OpenRun {
     /// # Errors
     /// Returns the reason if one is not possible. The run is then unchanged.
     pub fn parse_and_apply(&mut self, text: &str) -> Result<(), RunError> {
+        if let Some((interventions, end)) = parse_continuation(text) {
+            return self.tree.continue_with(interventions, end);
+        }
         let actions: Vec<Action> = text.split(';').map(str::parse).collect::<Result<_, _>>()?;
         self.apply_actions(&actions)
     }

@@ -1,5 +1,6 @@
 //! Parameters and results of the model checker's search for a counterexample.
 
+use crate::{FindingKind, SimulatedRuns};
 use serde::{Deserialize, Serialize};
 
 /// The kind of state that the model checker searches for.
@@ -37,13 +38,16 @@ pub struct FaultBudget {
 pub struct SearchAssumptions {
     /// True if FIFO network links lose no message, unless the run gives them a loss rate.
     pub lossless_fifo: bool,
+    /// The index of the only property to check; null for all.
+    #[cfg_attr(test, ts(optional = nullable))]
+    pub property: Option<u32>,
 }
 
 impl SearchAssumptions {
     /// Returns the search assumptions for a programming task with this fault budget. In a task's
     /// URL, a budget of two timeouts means that messages may be lost.
     pub fn of_task(faults: FaultBudget) -> Self {
-        Self { lossless_fifo: faults.timeouts < 2 }
+        Self { lossless_fifo: faults.timeouts < 2, property: None }
     }
 }
 
@@ -73,6 +77,9 @@ pub struct SearchScope {
     /// True if the protocol has periodic rounds, of which randomized searches take more.
     #[serde(default)]
     pub has_rounds: bool,
+    /// True if a search can look for a run that breaks the protocol's liveness assumptions.
+    #[serde(default)]
+    pub has_liveness_assumptions: bool,
     /// The names of proposed values, by number. A value past the end has none.
     #[serde(default)]
     pub values: Vec<String>,
@@ -94,6 +101,12 @@ pub struct ExplorationStatus {
     pub is_stuck: bool,
     /// True if the search can continue, to look for a shorter trace.
     pub goes_on: bool,
+    /// The explanation of `way`, if there is one.
+    #[serde(default)]
+    pub finding: Option<Box<Counterexample>>,
+    /// The runs that were simulated after the search, to check termination.
+    #[serde(default)]
+    pub simulated: Option<Box<SimulatedRuns>>,
 }
 
 /// One bounded search for a counterexample, exhaustive or randomized. Its result depends only on
@@ -107,6 +120,9 @@ pub enum SearchRound {
     /// Small randomized searches, one per seed starting at `from`, until `work` units are spent.
     /// Each has its own fault budget within `limits`. Looking up one global state costs one unit.
     Random { method: RandomStrategy, limits: FaultBudget, from: u64, work: u32 },
+    /// The `nth` batch of runs on the simulator, which check termination and the properties that
+    /// depend on time or causality. Only the crashes and Byzantine faults of `limits` apply.
+    Simulated { nth: u32, limits: FaultBudget, drops_assumptions: bool },
 }
 
 /// A strategy of randomized search.
@@ -154,6 +170,9 @@ pub struct RoundResult {
     /// The handlers of a user's program that did not run.
     #[serde(default)]
     pub unreached: Vec<String>,
+    /// For a simulated round: its runs, unless the protocol has no property for it.
+    #[serde(default)]
+    pub simulated: Option<SimulatedRuns>,
 }
 
 /// A counterexample that a search found.
@@ -188,6 +207,17 @@ pub struct Counterexample {
     /// The number of actions at the end of the trace that only show the effect of the violation.
     #[serde(default)]
     pub demonstration_steps: u32,
+    /// The name of the property.
+    #[serde(default)]
+    pub property: String,
+    #[serde(default)]
+    pub kind: FindingKind,
+    /// The liveness assumption that the trace breaks, as a clause.
+    #[serde(default)]
+    pub broken_assumption: Option<String>,
+    /// The theory that explains why such a run exists, for display. May be empty.
+    #[serde(default)]
+    pub background: String,
     /// The declared system model that the trace keeps to, as a sentence. Empty if nothing is declared.
     #[serde(default)]
     pub assumptions: String,

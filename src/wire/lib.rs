@@ -39,6 +39,7 @@ mod role;
 mod script;
 mod settings;
 mod shared;
+mod simulation;
 mod status;
 mod task;
 mod text;
@@ -103,6 +104,7 @@ pub use role::{MessageLabel, RoleKind, RoleView};
 pub use script::{FaultKind, ScriptView, ScriptedFault, Stop, StopKind, ViolationView};
 pub use settings::{DiagnosticView, InputView, ParameterGroup, ParameterView, ProgramView};
 pub use shared::IdentityRc;
+pub use simulation::{FindingKind, SimulatedRuns};
 pub use status::{
     EventKind, FailureModel, ProcessStatus, PropertyStatus, StatusChange, VerdictStatus,
 };

@@ -12,6 +12,9 @@ pub const VALIDITY: &str = "validity";
 /// Liveness: every correct process decides, or every request is answered.
 pub const TERMINATION: &str = "termination";
 
+/// Liveness of a service that never ends, such as a replicated log.
+pub const PROGRESS: &str = "progress";
+
 /// The run stays within the failure and timing assumptions of the algorithm.
 pub const ASSUMPTIONS: &str = "assumptions";
 

@@ -62,12 +62,25 @@ test("a paused counterexample can be left for a step after its end", async (t) =
   assert.equal(await step(), later);
 });
 
+test("three clicks from the home page show two-phase commit block and Paxos livelock", async (t) => {
+  const { open } = await chromium(t);
+  for (const [algorithm, name] of [["commit", /Blocks if the coordinator crashes/], ["paxos", /Livelock/]]) {
+    const page = await open("");
+    await page.locator(`[data-algorithm="${algorithm}"]`).click();
+    await page.getByRole("button", { name: "Find a counterexample" }).click();
+    await page.getByRole("button", { name: "Show a run that never terminates" }).click();
+    await page.getByRole("heading", { name }).waitFor();
+    assert.match(await page.locator(".play-tab .background").innerText(), /FLP/);
+    await page.getByRole("button", { name: "Play the loop" }).click();
+    await page.locator(".timeline").getByRole("button", { name: "Pause" }).waitFor();
+  }
+});
+
 test("a search ends where everything is excluded, and is limited or stopped at any time", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("#v1/attempts?n=2&rule=two-phase");
+  const page = await open("#v1/attempts?n=2&rule=own&values=same");
   await find(page);
   await search(page).getByText(/No run with at most 2 crashes.* violates agreement/).waitFor();
-  await search(page).getByRole("button", { name: "Watch it get stuck" }).waitFor();
   await search(page).getByRole("button", { name: "Change" }).click();
   await search(page).getByLabel("crashes").fill("0");
   await search(page).getByLabel("timeouts").fill("0");

@@ -18,7 +18,7 @@ pub const DEEP_BUGS: &[(&str, &str, u64)] = &[
     ("multi-paxos", "no-raise", 26_000_000),
 ];
 
-/// The bugs that the search cannot find: they break only liveness, or something it does not model.
+/// The bugs that exhaustive and random rounds cannot find. Simulated rounds find most (`liveness.rs`).
 /// `tools/bench-convictions.mjs` reads this list.
 pub const UNSEARCHABLE_BUGS: &[(&str, &[&str])] = &[
     ("ben-or", &["no-coin"]),

@@ -1,6 +1,7 @@
 //! The `Protocol` trait, which every protocol implements, and its metadata.
 
 use super::built_in::BuiltInScenario;
+use super::guarantee::Guarantee;
 use super::identifiers::IdSpace;
 use super::parameter::{Parameter, ProtocolSettings, SettingError};
 use super::scenario::Scenario;
@@ -127,6 +128,12 @@ pub trait Protocol: Clone + Send + Sync + 'static {
 
     /// Creates the monitors that check the protocol's properties.
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<Self::Process>>>;
+
+    /// Returns the properties that a search checks by simulation, with their assumptions. The
+    /// scenario ends where the search starts.
+    fn guarantees(&self, _: &Scenario) -> Vec<Guarantee> {
+        Vec::new()
+    }
 
     /// Parses a request to a process: `propose.7`.
     ///

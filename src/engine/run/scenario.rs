@@ -217,6 +217,13 @@ impl Scenario {
         }
     }
 
+    /// Returns the number of requests with one of these verbs.
+    pub fn count_requests(&self, verbs: &[&str]) -> u32 {
+        let has_verb = |text: &str| text.split('.').next().is_some_and(|it| verbs.contains(&it));
+        let actions = self.interventions.iter().map(|it| &it.action);
+        actions.filter(|it| matches!(it, Action::Input(_, text) if has_verb(text))).count() as u32
+    }
+
     /// Returns the first step at which the run of another scenario may differ; `None` if the runs
     /// are the same.
     pub fn parts_from(&self, other: &Self) -> Option<u32> {

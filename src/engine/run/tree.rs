@@ -66,7 +66,7 @@ pub enum RunError {
 /// a parameter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BranchCause {
-    /// The first branch, which has no parent.
+    /// The first branch, or one that only leaves out later interventions of its parent.
     None,
     /// An injected fault or other user action, as written in URLs.
     Intervention(String),
@@ -327,6 +327,46 @@ impl<P: Protocol> RunTree<P> {
             if let Some(branch) = tree.branches.last_mut() {
                 branch.scenario = scenario;
             }
+            Ok(())
+        })
+    }
+
+    /// Replaces the interventions after the current step, in a new branch, and runs to step `end`.
+    /// As in a link, an impossible intervention takes its step without an effect.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error and changes nothing if a request is invalid or the run gets too long.
+    pub fn continue_with(
+        &mut self,
+        interventions: Vec<Intervention>,
+        end: u32,
+    ) -> Result<(), RunError> {
+        let (at, now) = (self.machine.step(), self.current_branch());
+        let (mut scenario, checks) = truncated(&now.scenario, &now.checks, at);
+        if end > MAX_STEPS {
+            return Err(RunError::TooLong);
+        }
+        if scenario.interventions.len() + interventions.len() > MAX_INTERVENTIONS {
+            return Err(RunError::TooMuch);
+        }
+        let cause = interventions
+            .first()
+            .map_or(BranchCause::None, |it| BranchCause::Intervention(it.action.to_string()));
+        for Intervention { step, action } in interventions {
+            action.clone().try_map_input(|input| self.protocol().parse_input(&input))?;
+            if (at + 1..=end).contains(&step) {
+                scenario.intervene(step, action);
+            }
+        }
+        self.undo_group(|tree| {
+            if scenario.interventions != tree.current_branch().scenario.interventions {
+                tree.save_known_steps();
+                tree.machine.discard_future();
+                tree.machine.replace_plan(&scenario.interventions)?;
+                tree.branch_off(at, cause, scenario, checks);
+            }
+            tree.machine.seek(end);
             Ok(())
         })
     }

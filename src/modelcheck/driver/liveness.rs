@@ -3,8 +3,11 @@
 use super::Driver;
 use super::query::Query;
 use crate::explore::{CounterexampleTrace, LivenessResult, ModelChecker, Reductions, SearchStatus};
-use bivalent_wire::SearchTarget;
-use bivalent_wire::widening::tuning::{LIVENESS_CALLS_PER_STATE, MAX_LIVENESS_BYTES};
+use bivalent_wire::widening::tuning::{
+    LIVENESS_CALLS_PER_STATE, MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_LIVENESS_BYTES,
+};
+use bivalent_wire::words::Language;
+use bivalent_wire::{ExplorationStatus, SearchTarget};
 
 /// The verdict on the liveness properties that are not yet satisfied.
 pub(super) enum Liveness {
@@ -35,7 +38,45 @@ impl Liveness {
     }
 }
 
+/// Adds the result of [`Driver::liveness_status`] to that of the search for a safety violation.
+pub(super) fn append(status: &mut ExplorationStatus, liveness: ExplorationStatus) {
+    *status.told.get_or_insert_default() += &liveness.told.unwrap_or_default();
+    status.is_stuck = liveness.way.is_some();
+    (status.way, status.finding, status.simulated) =
+        (liveness.way, liveness.finding, liveness.simulated);
+}
+
 impl Driver<'_> {
+    /// True if the protocol declares liveness assumptions for a property of this search.
+    pub(super) fn has_liveness_assumptions(&self) -> bool {
+        self.guarantees().iter().any(|it| it.is_liveness)
+    }
+
+    /// Checks liveness after a search with explicit bounds.
+    pub(super) fn liveness_status(
+        &self,
+        query: Query,
+        max_states: usize,
+        language: Language,
+    ) -> ExplorationStatus {
+        let liveness = self.check_liveness(query, MAX_EXHAUSTIVE_BUTTON_PRESSES, max_states);
+        let is_simulated =
+            query.sought == SearchTarget::Violation && self.has_liveness_assumptions();
+        let round = is_simulated.then(|| self.simulated_round(0, query.faults, false, language));
+        let (finding, simulated) = round.map(|it| (it.finding, it.simulated)).unwrap_or_default();
+        let result = finding.as_ref().map(|it| it.full_description(language));
+        let result = result.or(simulated.as_ref().map(|it| it.describe(language)));
+        let result = result.map(|it| language.gap().to_owned() + &it).unwrap_or_default();
+        let finding = finding.or_else(|| simulated.as_ref()?.stall.clone());
+        ExplorationStatus {
+            told: Some(self.describe_liveness(&liveness, language) + &result),
+            way: finding.as_ref().map(|it| it.way.clone()).or(liveness.counterexample_text()),
+            finding: finding.map(Box::new),
+            simulated: simulated.map(Box::new),
+            ..ExplorationStatus::default()
+        }
+    }
+
     /// Checks liveness with searches of up to `max_states` states each.
     pub(super) fn check_liveness(
         &self,
@@ -51,6 +92,9 @@ impl Driver<'_> {
         }
         if self.is_progress_unreachable(query, max_presses, max_states) {
             return Liveness::Unreachable;
+        }
+        if self.program().is_none() {
+            return Liveness::Unknown;
         }
         // A counterexample without crashes is the stronger result, so look for one first.
         let mut crashes = 0;

@@ -15,6 +15,7 @@
 //! | `parallel` | the exhaustive search on several threads and processes |
 //! | `random` | beam search, random walks and guided random runs |
 //! | `liveness` | the check for deadlocks and livelocks after an exhaustive search |
+//! | `simulation` | the rounds that run on the simulator |
 //! | `report` | results as text |
 //! | `errors` | why a search cannot start or continue |
 
@@ -28,6 +29,7 @@ mod query;
 mod random;
 mod report;
 mod scope;
+mod simulation;
 mod suggestions;
 
 pub use exhaustive::ExhaustiveSearch;
@@ -39,9 +41,9 @@ use crate::explore::{Reductions, SearchStrategy};
 use bivalent_engine::run::RunState;
 use bivalent_protocols::AnyProtocol;
 use bivalent_session::OpenRun;
+use bivalent_wire::property::is_assumption;
 use bivalent_wire::widening::tuning::{
-    MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_LIVENESS_STATES, SAFETY_TO_LIVENESS_STATE_RATIO,
-    STATES_PER_MEMORY_CHECK,
+    MAX_LIVENESS_STATES, SAFETY_TO_LIVENESS_STATE_RATIO, STATES_PER_MEMORY_CHECK,
 };
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
@@ -51,20 +53,31 @@ use exhaustive::{Outcome, Strategy};
 use query::Query;
 
 /// Runs model-checking searches from the current step of an open run, under the given assumptions.
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 pub struct Driver<'a> {
     run: &'a OpenRun,
     assumed: SearchAssumptions,
+    /// The start with only the selected property and the assumptions, if a property is selected.
+    narrowed: Option<RunState<AnyProtocol>>,
 }
 
 impl<'a> Driver<'a> {
     pub fn new(run: &'a OpenRun, assumed: SearchAssumptions) -> Self {
-        Self { run, assumed }
+        let state = run.tree().current_run().state();
+        let selected = assumed.property.and_then(|index| state.monitors().get(index as usize));
+        let narrowed = selected.map(|selected| {
+            // An error in a program ends its run, so it counts against every property.
+            let is_needed =
+                |name| name != selected.name() && (is_assumption(name) || name == "no-errors");
+            let others = state.monitors().iter().filter(|it| is_needed(it.name()));
+            state.with_monitors([selected].into_iter().chain(others).cloned().collect())
+        });
+        Self { run, assumed, narrowed }
     }
 
     /// The state from which searches start.
-    fn start(&self) -> &'a RunState<AnyProtocol> {
-        self.run.tree().current_run().state()
+    fn start(&self) -> &RunState<AnyProtocol> {
+        self.narrowed.as_ref().unwrap_or(self.run.tree().current_run().state())
     }
 
     /// Visits about `more` states of an exhaustive search with a fixed fault budget. Resumes
@@ -102,12 +115,8 @@ impl<'a> Driver<'a> {
                 *paused = explored.goes_on.then_some(search);
             }
             Outcome::Exhausted | Outcome::OutOfMemory => {
-                let liveness =
-                    self.check_liveness(query, MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_LIVENESS_STATES);
-                *explored.told.get_or_insert_default() +=
-                    &self.describe_liveness(&liveness, language);
-                explored.way = liveness.counterexample_text();
-                explored.is_stuck = explored.way.is_some();
+                let liveness = self.liveness_status(query, MAX_LIVENESS_STATES, language);
+                liveness::append(&mut explored, liveness);
             }
         }
         Ok(explored)
@@ -126,6 +135,13 @@ impl<'a> Driver<'a> {
         language: Language,
     ) -> Result<RoundResult, Phrase> {
         let searched = match round {
+            SearchRound::Simulated { nth, limits, drops_assumptions } => RoundResult {
+                unreached: self.unreached_handlers(&Default::default()),
+                ..self.simulated_round(nth, limits, drops_assumptions, language)
+            },
+            _ if sought == SearchTarget::Violation && self.needs_simulation() => {
+                RoundResult::default()
+            }
             SearchRound::Exhaustive { faults, most } => {
                 self.exhaustive_round(self.query(sought, faults), most as usize, language)?
             }

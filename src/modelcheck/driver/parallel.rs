@@ -8,7 +8,7 @@ use super::exhaustive::{ExhaustiveSearch, Outcome, Resources, Snapshot};
 use crate::explore::{ModelChecker, Reductions, SearchStrategy};
 use bivalent_protocols::AnyProtocol;
 use bivalent_statespace::Cluster;
-use bivalent_wire::widening::tuning::{MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_LIVENESS_STATES};
+use bivalent_wire::widening::tuning::MAX_LIVENESS_STATES;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ExplorationStatus, FaultBudget, SearchTarget, say};
 use std::sync::Arc;
@@ -89,9 +89,6 @@ impl PassSummary {
     }
 }
 
-/// The result of the liveness check: its description, and its counterexample as actions.
-type LivenessReport = (String, Option<String>);
-
 impl Driver<'_> {
     /// Runs an exhaustive search to its end, on the threads of the current `rayon` pool and the
     /// processes of `cluster`. Calls `on_progress` regularly, and stops if it returns false in any
@@ -165,25 +162,25 @@ impl Driver<'_> {
             exchanged_bytes: cluster.sum(snapshot.states, cluster.sent_bytes()),
         };
         drop(search);
+        result.status.told = Some(text);
         if let Outcome::Found { counterexample, .. } = snapshot.outcome {
             result.status.way = Some(counterexample.actions_text());
+            result.status.finding =
+                Some(Box::new(self.explain(query.sought, &counterexample, language)));
         } else if early_stop != Some(EarlyStop::Interrupted) {
-            let (description, trace) = liveness
+            let liveness = liveness
                 .and_then(|report| report.recv().ok())
                 .unwrap_or_else(|| self.liveness_report(options, language));
-            text += &description;
-            (result.status.is_stuck, result.status.way) = (trace.is_some(), trace);
+            super::liveness::append(&mut result.status, liveness);
         }
-        result.status.told = Some(text);
         Ok(result)
     }
 
-    fn liveness_report(&self, options: ParallelOptions, language: Language) -> LivenessReport {
+    fn liveness_report(&self, options: ParallelOptions, language: Language) -> ExplorationStatus {
         let query = self.query(options.target, options.faults);
         let affordable = options.max_bytes / BYTES_PER_LIVENESS_STATE;
         let max_states = affordable.min(MAX_LIVENESS_STATES as u64) as usize;
-        let liveness = self.check_liveness(query, MAX_EXHAUSTIVE_BUTTON_PRESSES, max_states);
-        (self.describe_liveness(&liveness, language), liveness.counterexample_text())
+        self.liveness_status(query, max_states, language)
     }
 
     /// Starts the liveness check on a second thread, if there is one. That thread would otherwise
@@ -192,7 +189,7 @@ impl Driver<'_> {
         &self,
         options: ParallelOptions,
         language: Language,
-    ) -> Option<Receiver<LivenessReport>> {
+    ) -> Option<Receiver<ExplorationStatus>> {
         if rayon::current_num_threads() == 1 {
             return None;
         }

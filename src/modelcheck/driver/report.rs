@@ -16,7 +16,7 @@ use bivalent_wire::widening::{
     describe_omitted_runs, describe_unchecked_properties, describe_unreached_handlers,
 };
 use bivalent_wire::words::{Language, group_digits, property_name, property_names, quoted};
-use bivalent_wire::{Counterexample, SearchTarget, phrase, say};
+use bivalent_wire::{Counterexample, FindingKind, SearchTarget, phrase, say};
 
 /// The maximum number of a counterexample's faults that are described individually.
 const MAX_DESCRIBED_FAULTS: usize = 3;
@@ -325,6 +325,14 @@ impl Driver<'_> {
             },
             is_liveness: !matches!(counterexample.kind, CounterexampleKind::Safety { .. }),
             last_step: start + steps,
+            property: counterexample.property.0.to_owned(),
+            kind: match counterexample.kind {
+                CounterexampleKind::Safety { .. } => FindingKind::Violation,
+                CounterexampleKind::Stuck => FindingKind::Stuck,
+                CounterexampleKind::Loop { .. } => FindingKind::Loop,
+            },
+            broken_assumption: None,
+            background: String::new(),
             demonstration_steps,
             assumptions: self.describe_assumptions(language),
         }

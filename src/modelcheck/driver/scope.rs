@@ -71,6 +71,7 @@ impl Driver<'_> {
             max_faults: self.max_faults(),
             model_bounds: self.describe_model_bounds(language),
             has_rounds: self.system_model().rounds > 0,
+            has_liveness_assumptions: self.has_liveness_assumptions(),
         }
     }
 

@@ -6,11 +6,13 @@
 //! | `graph`, `moves` | the graph of configurations that the user walks |
 //! | `valency` | the valencies in that graph, from the model checker |
 //! | `proof`, `resist` | the strategy of the proof against any protocol, for the command |
+//! | `livelock` | a periodic schedule without a decision, for the search |
 //! | `valence`, `foresee` | the decision that a run reaches if one process is paused |
 #![deny(clippy::float_arithmetic)]
 
 mod foresee;
 mod graph;
+mod livelock;
 mod moves;
 mod proof;
 #[cfg(feature = "cli")]
@@ -20,6 +22,7 @@ mod valency;
 
 pub use foresee::estimate_valence;
 pub use graph::GraphSearch;
+pub(crate) use livelock::{LOOP_REPETITIONS, livelocks};
 pub use proof::{FlpAdversary, GameRecord, GameStatus, MoveCycle};
 #[cfg(feature = "cli")]
 pub use resist::play_adversary;

@@ -110,11 +110,11 @@ pub struct FlpAdversary<P: ProtocolText> {
 }
 
 /// A pending event: when it was scheduled, the process at which it occurs, and its sender.
-struct PendingEvent<P: Process> {
-    since: u32,
-    at: ProcessId,
-    from: ProcessId,
-    action: ActionOf<P>,
+pub(super) struct PendingEvent<P: Process> {
+    pub since: u32,
+    pub at: ProcessId,
+    pub from: ProcessId,
+    pub action: ActionOf<P>,
 }
 
 /// Returns the pending events that can occur now.
@@ -124,7 +124,7 @@ fn enabled_events<P: Process>(engine: &Engine<P>) -> Vec<PendingEvent<P>> {
     events
 }
 
-fn pending_events<P: Process>(engine: &Engine<P>) -> Vec<PendingEvent<P>> {
+pub(super) fn pending_events<P: Process>(engine: &Engine<P>) -> Vec<PendingEvent<P>> {
     let configuration = engine.configuration();
     let messages = configuration.buffer.iter().map(|(key, envelope)| {
         let since = engine.delivery_state(key).origin;

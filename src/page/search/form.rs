@@ -1,5 +1,6 @@
 //! Runs the model checker from one step of a run, and shows its progress and the bounds covered.
 
+use super::nontermination::NonterminationSearch;
 use super::play::button;
 use super::pool::{SearchProgress, SearchRequest, WorkerPool};
 use super::search_after;
@@ -10,6 +11,7 @@ use crate::session::SessionHandle;
 use crate::state::{
     IdentityRc, LayoutAction, OpenQuestion, PageAction, SideTab, current_branch_id,
 };
+use bivalent_wire::intervention::parse_continuation;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, Phrase, group_digits, property_name};
 use bivalent_wire::{
@@ -103,8 +105,16 @@ pub fn SearchForm(props: &SearchFormProps) -> Html {
             session.pause();
             let (link, step) = (view.link.clone(), view.step);
             let assumed = SearchAssumptions::default();
-            let request =
-                SearchRequest { link, step, goal, limits, assumed, rounds: None, language };
+            let request = SearchRequest {
+                link,
+                step,
+                goal,
+                limits,
+                assumed,
+                rounds: None,
+                drops_assumptions: false,
+                language,
+            };
             let (session, view, report) = (session.clone(), view.clone(), progress.clone());
             let on_progress = Callback::from(move |news: SearchProgress| {
                 let finding = news.search.counterexample().filter(|_| !news.is_running).cloned();
@@ -151,10 +161,19 @@ pub fn SearchForm(props: &SearchFormProps) -> Html {
         (None, Some(_)) => SOMETHING_ELSE,
         (None, None) => SEARCH,
     };
-    let (view, current) = (props.view.clone(), progress.clone());
+    let offers_nontermination = is_violation
+        && finding.is_none()
+        && progress.as_ref().is_some_and(|it| it.search.scope().has_liveness_assumptions);
+    let stop = {
+        let (pool, current) = (pool.clone(), progress.clone());
+        Callback::from(move |()| {
+            pool.replace(None);
+            current.set((*current).clone().map(|it| SearchProgress { is_running: false, ..it }));
+        })
+    };
+    let (view, onstart) = (props.view.clone(), stop.clone());
     let act = move |session: &SessionHandle| {
-        pool.replace(None);
-        current.set((*current).clone().map(|it| SearchProgress { is_running: false, ..it }));
+        stop.emit(());
         match finding.clone() {
             Some(finding) => show_counterexample(session, &view, goal, finding),
             None if !is_running => search.emit(()),
@@ -181,6 +200,9 @@ pub fn SearchForm(props: &SearchFormProps) -> Html {
                         { button(page, "tool", icons::close(), CLOSE, Box::new(close)) }
                     }
                 </div>
+                if offers_nontermination {
+                    <NonterminationSearch view={props.view.clone()} limits={*limits} {onstart} />
+                }
                 { for progress.as_ref().filter(|_| !is_running).map(|it| result(page, props, it)) }
                 { suggestions(page, props, is_running) }
                 { for progress.as_ref().and_then(|it| prepared_counterexample(page, props, it)) }
@@ -209,8 +231,8 @@ fn status_line(progress: &SearchProgress, step: u32, language: Language) -> Stri
     let states = count_states(progress.search.visited_state_count(), language);
     match (progress.search.counterexample(), progress.is_running) {
         _ if let Some(error) = &progress.error => error.clone(),
-        (Some(_), true) => SHORTER.say(language).to_owned(),
-        (Some(_), false) => FOUND.say(language).to_owned(),
+        (Some(found), true) if !found.is_liveness => SHORTER.say(language).to_owned(),
+        (Some(_), _) => FOUND.say(language).to_owned(),
         (None, true) => say!(
             language,
             "Searching from step {step}: {states} explored so far.",
@@ -304,7 +326,7 @@ fn return_to(session: &SessionHandle, start: &RunView) {
 }
 
 /// Shows a violation in the space-time diagram, or plays a run that decides another value.
-fn show_counterexample(
+pub(super) fn show_counterexample(
     session: &SessionHandle,
     start: &RunView,
     goal: SearchTarget,
@@ -330,7 +352,8 @@ fn result(page: &PageContext, props: &SearchFormProps, progress: &SearchProgress
             return_to(session, &start);
             session.dispatch(LayoutAction::Close);
             session.send_request(Command::Act { act: act.clone() });
-            session.replay(start.step, start.step + act.split(';').count() as u32);
+            let end = parse_continuation(&act).map(|(_, end)| end);
+            session.replay(start.step, end.unwrap_or(start.step + act.split(';').count() as u32));
         };
         button(page, "deed primary", Html::default(), WATCH_STUCK, Box::new(watch))
     });

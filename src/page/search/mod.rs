@@ -1,6 +1,7 @@
 //! The Play tab of a run, and the search for counterexamples that runs in it.
 
 pub mod form;
+mod nontermination;
 pub mod notes;
 mod play;
 pub mod pool;

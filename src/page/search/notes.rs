@@ -1,16 +1,16 @@
 //! The notes below a counterexample: its loop, its assumptions, and the declarations that would rule
 //! it out.
 
-use super::play::button;
+use super::play::{button, replay_buttons};
 use super::search_after;
 use crate::components::icons;
 use crate::context::PageContext;
+use crate::glossary;
 use crate::session::SessionHandle;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Command, Counterexample, SuggestedAssumption, phrase, say};
+use bivalent_wire::{Command, Counterexample, RunView, SuggestedAssumption, phrase, say};
 use yew::prelude::*;
 
-const REPLAY: Phrase = phrase!("Replay", "重放");
 const PLAY_LOOP: Phrase = phrase!("Play the loop", "播放循环");
 const ADD_LINE: Phrase = phrase!("Add this line", "添加这一行");
 
@@ -52,13 +52,10 @@ fn offer(page: &PageContext, suggestion: &SuggestedAssumption) -> Html {
 }
 
 /// Shows the prefix and the loop of a counterexample to a liveness property, and replays them.
-pub fn liveness_replays(page: &PageContext, finding: &Counterexample) -> Html {
+pub fn liveness_replays(page: &PageContext, view: &RunView, finding: &Counterexample) -> Html {
     let end = finding.last_step;
     let (start, entry) = (end - finding.steps, end - finding.loop_steps);
-    let play = |label, from| {
-        let replay = move |session: &SessionHandle| session.replay(from, end);
-        button(page, "deed", icons::play(), label, Box::new(replay))
-    };
+    let play_loop = move |session: &SessionHandle| session.replay(entry, end);
     let first = entry + 1;
     let parts = say!(
         page.language,
@@ -69,9 +66,10 @@ pub fn liveness_replays(page: &PageContext, finding: &Counterexample) -> Html {
         <>
             if entry < end { <p class="loop">{ parts }</p> }
             <div class="replays">
-                if start < end { { play(REPLAY, start) } }
-                if entry < end { { play(PLAY_LOOP, entry) } }
+                if entry < end { { button(page, "deed", icons::play(), PLAY_LOOP, Box::new(play_loop)) } }
+                if start < end { { replay_buttons(page, view, end, Some(finding)) } }
             </div>
+            if !finding.background.is_empty() { <p class="background">{ glossary::text(page, &finding.background) }</p> }
         </>
     }
 }

@@ -48,7 +48,10 @@ pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Htm
     let script = state.script().unwrap_or(&no_script);
     let found = state.current_counterexample();
     let outcome = RunOutcome::from_view(view).describe(view, language);
-    let violation = script.violation.as_ref().filter(|it| found.is_some() || it.step <= view.step);
+    let violation = script
+        .violation
+        .as_ref()
+        .filter(|it| found.map_or(it.step <= view.step, |found| !found.is_liveness));
     let cause = violation.and_then(|it| Some((it.cause.as_ref()?, &it.explanation)));
     let (verdict, about) = match (found, outcome) {
         (Some(finding), _) if let (Some(violation), Some(_)) = (violation, cause) => {
@@ -88,7 +91,7 @@ pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Htm
                 </div>
             }
             if let Some(value) = &script.allow_restarts { { restart_offer(page, value) } }
-            if !script.stops.is_empty() && !is_searching {
+            if !script.stops.is_empty() && !is_searching && found.is_none_or(|it| !it.is_liveness) {
                 { stop_list(page, view, violation.is_some(), state.playback.playing) }
             }
             if let Some(violation) = violation.filter(|_| !is_searching) {
@@ -100,7 +103,7 @@ pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Htm
                 }
             }
             if let Some(finding) = found {
-                if finding.is_liveness { { liveness_replays(page, finding) } }
+                if finding.is_liveness { { liveness_replays(page, view, finding) } }
                 { assumption_notes(page, finding) }
             }
             if let Some(start) = &state.search {
@@ -184,7 +187,7 @@ fn stop_list(page: &PageContext, view: &RunView, is_violated: bool, playing: boo
 }
 
 /// The buttons that replay a violation at `step`, or the counterexample that leads to it.
-fn replay_buttons(
+pub(super) fn replay_buttons(
     page: &PageContext,
     view: &RunView,
     step: u32,

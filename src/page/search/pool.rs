@@ -4,6 +4,7 @@
 use crate::platform::browser;
 use crate::platform::client::WorkerConnection;
 use bivalent_wire::widening::SearchPortfolio;
+use bivalent_wire::widening::tuning::MIN_SIMULATED_ROUNDS;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     Answer, Command, FaultBudget, Request, Response, SearchAssumptions, SearchTarget,
@@ -29,6 +30,8 @@ pub struct SearchRequest {
     pub assumed: SearchAssumptions,
     /// The number of search jobs after which the search stops, or `None` for no limit.
     pub rounds: Option<u32>,
+    /// True to look only for a run that never terminates, also outside the liveness assumptions.
+    pub drops_assumptions: bool,
     pub language: Language,
 }
 
@@ -56,10 +59,15 @@ struct PoolState {
 impl WorkerPool {
     /// Starts one worker per processor, up to the maximum for the device.
     pub fn start(request: SearchRequest, on_progress: Callback<SearchProgress>) -> Self {
-        let mut search = SearchPortfolio::new(request.goal, request.limits);
-        if let Some(rounds) = request.rounds {
-            search = search.with_max_searches(rounds);
-        }
+        let search = match request.drops_assumptions {
+            true => SearchPortfolio::simulation_only(request.limits),
+            false => SearchPortfolio::new(request.goal, request.limits),
+        };
+        let search = match request.rounds {
+            Some(rounds) => search.with_max_searches(rounds),
+            None if request.drops_assumptions => search.with_max_searches(MIN_SIMULATED_ROUNDS),
+            None => search.with_simulated_rounds(),
+        };
         let progress = SearchProgress { search, error: None, is_running: true };
         let work = PoolState { request, progress, workers: Vec::new(), on_progress };
         let pool = Self(Rc::new(RefCell::new(work)));

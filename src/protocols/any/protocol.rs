@@ -87,6 +87,10 @@ macro_rules! define_any_protocol {
                 }
             }
 
+            fn guarantees(&self, scenario: &Scenario) -> Vec<bivalent_engine::run::Guarantee> {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).guarantees(scenario),)* }
+            }
+
             fn parse_input(&self, text: &str) -> Result<AnyInput, InputError> {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).parse_input(text).map(AnyInput::$Protocol),)* }
             }

@@ -56,12 +56,13 @@ use crate::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, InputError, InputSpec, Parameter, ProcessSummary, Protocol,
-    ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
+    self, BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry, option_names,
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::MessageLabel;
 use bivalent_wire::presentation::Presentation;
+use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
 use bivalent_wire::{ParameterGroup, QuorumProgress};
 use bivalent_wire::{phrase, say};
@@ -202,6 +203,19 @@ impl Protocol for Attempts {
             false => proposes.then(|| Value(settings.selected_option(&VALUES, &PROPOSALS)(p))),
         };
         NaiveProcess::new(Config { rule, pick: settings.selected_option(&PICK, &PICKS), proposal })
+    }
+
+    /// Each attempt is held to the requirement of FLP: it must tolerate one crash.
+    fn guarantees(&self, scenario: &Scenario) -> Vec<Guarantee> {
+        let n = scenario.processes;
+        let proposes = |p| self.process(p, n, &scenario.settings).config.proposal.is_some();
+        let unmet = (!scenario.ids().all(proposes))
+            .then_some(phrase!("every process starts with a value", "每个进程都有初始值"));
+        vec![Guarantee {
+            max_faulty: 1.min(n - 1),
+            unmet,
+            ..Guarantee::despite_delays(TERMINATION)
+        }]
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<NaiveProcess>>> {

@@ -69,7 +69,7 @@ const NO_BALLOT: Ballot = Ballot::new(0, APPOINTED);
 /// A process that runs a naive consensus algorithm.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct NaiveProcess {
-    config: Config,
+    pub config: Config,
     /// The in-memory copy of the persistent state.
     pub state: Disk,
 }

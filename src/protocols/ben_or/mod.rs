@@ -36,12 +36,13 @@ use crate::proposals::{self, ALTERNATING_PROPOSALS, IDENTICAL_PROPOSALS, Proposa
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, Milestone, Parameter, ProcessSummary, Protocol,
-    ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
+    self, BuiltInScenario, EnumOption, Guarantee, Milestone, Parameter, ProcessSummary, Protocol,
+    ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry, option_names,
 };
 use bivalent_engine::run::{Epoch, Standing};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::presentation::{Presentation, ViewKind};
+use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, or_dash};
 use bivalent_wire::{phrase, say};
 use messages::{Disk, Message, Phase, Reason, RetryTimer, RoundPhase};
@@ -135,6 +136,10 @@ impl Protocol for BenOr {
 
     fn standing(&self, process: &BenOrProcess, _: ProcessId, _: u32) -> Standing {
         Standing::default().in_epoch(Epoch::Round(process.state.stage.round))
+    }
+
+    fn guarantees(&self, scenario: &Scenario) -> Vec<Guarantee> {
+        vec![Guarantee::with_majority(TERMINATION, scenario.processes)]
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<BenOrProcess>>> {

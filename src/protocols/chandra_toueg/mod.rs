@@ -38,12 +38,14 @@ use crate::reasons;
 use crate::roles;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
-    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
+    self, BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter,
+    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry,
+    option_names,
 };
 use bivalent_engine::run::{Epoch, Standing};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::presentation::{Presentation, ViewKind};
+use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
 use bivalent_wire::{ParameterGroup, QuorumProgress};
 use bivalent_wire::{phrase, say};
@@ -152,6 +154,10 @@ impl Protocol for ChandraToueg {
         let state = &process.state;
         let leads = state.round > 0 && state.decided.is_none() && coordinator(state.round, n) == p;
         roles::leader_or_not(leads, &roles::COORDINATOR).in_epoch(Epoch::Round(state.round))
+    }
+
+    fn guarantees(&self, scenario: &Scenario) -> Vec<Guarantee> {
+        vec![Guarantee::with_majority(TERMINATION, scenario.processes)]
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<ChandraTouegProcess>>> {

@@ -207,6 +207,11 @@ impl ChandraTouegProcess {
         }
         let is_late = round == now && round_state != RoundState::CollectingEstimates;
         if is_late || self.state.estimates.insert((round, from), estimate).is_some() {
+            // The sender waits for this process in a later round, and the heartbeats of a collecting
+            // coordinator keep it from ever suspecting this one.
+            if round > now && round_state == RoundState::CollectingEstimates {
+                return self.enter_round(cx, round, fx);
+            }
             return fx.ignored(Reason::Redundant);
         }
         self.try_propose(cx, fx);

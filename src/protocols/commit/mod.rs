@@ -33,8 +33,9 @@ use crate::roles;
 use bivalent_engine::check::{Monitor, Termination, Value};
 use bivalent_engine::run::Standing;
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
-    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
+    self, BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter,
+    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry,
+    Survivor, option_names,
 };
 use bivalent_engine::run::{Cause, Trace};
 use bivalent_engine::sim::{ProcessId, ProcessSet};
@@ -42,6 +43,7 @@ use bivalent_wire::MessageLabel;
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::phrase;
 use bivalent_wire::presentation::{Presentation, ViewKind};
+use bivalent_wire::property::TERMINATION;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
 use messages::{
@@ -159,6 +161,21 @@ impl Protocol for TwoPhaseCommit {
 
     fn standing(&self, _: &CommitProcess, p: ProcessId, _: u32) -> Standing {
         roles::leader_or_not(p == process::COORDINATOR, &roles::COORDINATOR)
+    }
+
+    fn guarantees(&self, scenario: &Scenario) -> Vec<Guarantee> {
+        let survivor = Some(Survivor {
+            among: ProcessSet::from_count(1),
+            failure: phrase!("the coordinator crashes", "协调者崩溃"),
+            assumption: phrase!("the coordinator recovers", "协调者终会恢复"),
+        });
+        let max_faulty = scenario.processes - 1;
+        vec![Guarantee {
+            max_faulty,
+            tolerates_loss: true,
+            survivor,
+            ..Guarantee::despite_delays(TERMINATION)
+        }]
     }
 
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<CommitProcess>>> {

@@ -30,11 +30,12 @@ use crate::proposals::{self, ALTERNATING_PROPOSALS, IDENTICAL_PROPOSALS, Proposa
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, consensus_monitors};
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, Milestone, Parameter, ProcessSummary, Protocol,
-    ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
+    self, BuiltInScenario, EnumOption, Guarantee, Milestone, Parameter, ProcessSummary, Protocol,
+    ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry, option_names,
 };
 use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::presentation::Presentation;
+use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase, list, or_dash};
 use bivalent_wire::{phrase, say};
 use messages::{Disk, Message, Reason, Report, RetryTimer};
@@ -105,6 +106,10 @@ impl Protocol for InitiallyDead {
     fn process(&self, p: ProcessId, _: u32, settings: &ProtocolSettings) -> InitiallyDeadProcess {
         let proposal = Value(settings.selected_option(&VALUES, &PROPOSALS)(p));
         InitiallyDeadProcess::new(Config { bug: settings.selected_option(&BUG, &BUGS), proposal })
+    }
+
+    fn guarantees(&self, _: &Scenario) -> Vec<Guarantee> {
+        vec![Guarantee::despite_delays(TERMINATION)]
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<InitiallyDeadProcess>>> {

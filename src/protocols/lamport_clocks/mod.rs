@@ -28,8 +28,8 @@ use crate::events::{self, INPUTS, Input};
 use crate::labels;
 use bivalent_engine::check::{ClockCondition, ClockEventKind, LogicalClock, Monitor};
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, InputError, Milestone, Parameter, ProcessSummary, Protocol,
-    ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
+    BuiltInScenario, EnumOption, Guarantee, InputError, Milestone, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry, option_names,
 };
 use bivalent_engine::run::{Step, Trigger};
 use bivalent_engine::sim::ProcessId;
@@ -129,6 +129,10 @@ impl Protocol for LamportClocks {
 
     fn logical_clock(&self, process: &LamportProcess) -> Option<u64> {
         Some(process.clock())
+    }
+
+    fn guarantees(&self, _: &Scenario) -> Vec<Guarantee> {
+        vec![Guarantee { requests: Some(("send", 4)), ..Guarantee::safety("clock-condition") }]
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<LamportProcess>>> {

@@ -29,8 +29,9 @@ pub mod word;
 use crate::picture::picture_hooks;
 use bivalent_engine::check::{Monitor, Value};
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
-    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
+    BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter,
+    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry,
+    option_names,
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::ParameterGroup;
@@ -141,6 +142,28 @@ impl Protocol for BitFlips {
             other => other,
         };
         BalanceReplica::new(protection, settings.get(&REPORT_INTERVAL))
+    }
+
+    /// A memory should mask one flipped bit. The error-correcting code should also detect two.
+    fn guarantees(&self, scenario: &Scenario) -> Vec<Guarantee> {
+        let is_coded =
+            scenario.settings.selected_option(&PROTECTION, &PROTECTIONS) == Protection::Hamming;
+        let despite = |property, flips: u32| {
+            let flips = flips.saturating_sub(scenario.count_requests(&["flip"]));
+            Guarantee { requests: Some(("flip", flips)), ..Guarantee::safety(property) }
+        };
+        vec![despite("no-error", 1), despite("no-failure", if is_coded { 2 } else { 1 })]
+    }
+
+    fn implied_settings(
+        &self,
+        parameter: &str,
+        value: &str,
+    ) -> &'static [(&'static str, &'static str)] {
+        match (parameter, value) {
+            ("bug", "no-parity") => &[("protection", "ecc")],
+            _ => &[],
+        }
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<BalanceReplica>>> {

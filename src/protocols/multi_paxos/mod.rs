@@ -37,13 +37,14 @@ use crate::broadcast::{TotalOrder, broadcast_monitors};
 use crate::{roles, service};
 use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant_monitor};
 use bivalent_engine::run::{
-    BuiltInScenario, InputError, InputSpec, Milestone, Parameter, Protocol, ProtocolInfo,
-    ProtocolSettings,
+    BuiltInScenario, Guarantee, InputError, InputSpec, Milestone, Parameter, Protocol,
+    ProtocolInfo, ProtocolSettings, Scenario,
 };
 use bivalent_engine::run::{Epoch, Standing};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::phrase;
 use bivalent_wire::presentation::{Presentation, ViewKind};
+use bivalent_wire::property::{AGREEMENT, PROGRESS, VALIDITY};
 use messages::Input;
 use process::Server;
 use properties::SlotAgreement;
@@ -140,6 +141,17 @@ impl Protocol for MultiPaxos {
             _ => roles::leader_or_not(server.is_leader(), &roles::LEADER),
         };
         standing.in_epoch(Epoch::Ballot(server.ballot().unwrap_or(server.disk.promised)))
+    }
+
+    fn guarantees(&self, scenario: &Scenario) -> Vec<Guarantee> {
+        let has_heartbeats = settings::server_config(&scenario.settings).heartbeats;
+        vec![Guarantee {
+            unmet: (!has_heartbeats)
+                .then_some(phrase!("leaders send heartbeats", "领导者会发送心跳")),
+            requests: Some(("command", 6)),
+            related: &[AGREEMENT, VALIDITY],
+            ..Guarantee::with_majority(PROGRESS, scenario.processes)
+        }]
     }
 
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<Server>>> {

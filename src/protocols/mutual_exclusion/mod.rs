@@ -41,13 +41,14 @@ use bivalent_engine::check::{
     mutual_exclusion_violators,
 };
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, InputError, InputSpec, MessageComplexity, MessageCount, Parameter,
-    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry,
-    option_names, quorum_progress,
+    BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, MessageComplexity, MessageCount,
+    Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario,
+    StateEntry, option_names, quorum_progress,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId, Time};
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::presentation::{Presentation, ViewKind};
+use bivalent_wire::property::PROGRESS;
 use bivalent_wire::words::{Language, Phrase, or_dash};
 use bivalent_wire::{phrase, say};
 use messages::{Message, MessageKind, MutexOutput, Reason, RequestInput, Timer};
@@ -201,6 +202,10 @@ impl Protocol for MutualExclusion {
 
     fn logical_clock(&self, member: &MutexProcess) -> Option<u64> {
         Some(member.peer.clock)
+    }
+
+    fn guarantees(&self, _: &Scenario) -> Vec<Guarantee> {
+        vec![Guarantee::despite_delays(PROGRESS)]
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<MutexProcess>>> {

@@ -31,7 +31,7 @@ use bivalent_engine::check::{
     ClockCondition, Monitor, ReadWriteEvent, Value, consistency_monitors,
 };
 use bivalent_engine::run::{
-    self, BuiltInScenario, InputError, InputSpec, Parameter, ProcessSummary, Protocol,
+    self, BuiltInScenario, Guarantee, InputError, InputSpec, Parameter, ProcessSummary, Protocol,
     ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, SettingError, StateEntry, TextSyntax,
 };
 use bivalent_engine::sim::{GlobalState, Process, ProcessId};
@@ -121,6 +121,10 @@ impl Protocol for Own {
 
     fn logical_clock(&self, script: &ScriptProcess) -> Option<u64> {
         script.program().stamps.then(|| bivalent_engine::check::LogicalClock::clock(script))
+    }
+
+    fn guarantees(&self, _: &Scenario) -> Vec<Guarantee> {
+        vec![Guarantee::safety("clock-condition")]
     }
 
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<ScriptProcess>>> {

@@ -56,14 +56,16 @@ use crate::proposals::{self, DISTINCT_PROPOSALS, IDENTICAL_PROPOSALS, Proposal};
 use bivalent_engine::check::{ConsensusEvent, Monitor, Value, consensus_monitors};
 use bivalent_engine::run::Step;
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
-    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
+    BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter,
+    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, Survivor,
+    option_names,
 };
 use bivalent_engine::run::{Cause, Scenario, Trace};
 use bivalent_engine::run::{Epoch, Role, Standing};
-use bivalent_engine::sim::GlobalState;
 use bivalent_engine::sim::ProcessId;
+use bivalent_engine::sim::{GlobalState, ProcessSet};
 use bivalent_wire::presentation::{Presentation, ViewKind};
+use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ArrowLabel, EventLabel, GridView};
 use bivalent_wire::{MessageLabel, ParameterGroup, RoleKind, SummaryView};
@@ -244,6 +246,29 @@ impl Protocol for Paxos {
             epoch: ballot.map(Epoch::Proposal),
             promised: process.disk.promised,
         }
+    }
+
+    fn guarantees(&self, scenario: &Scenario) -> Vec<Guarantee> {
+        let proposers = scenario.settings.get(&PROPOSERS).min(scenario.processes);
+        let survivor = Some(Survivor {
+            among: ProcessSet::from_count(proposers),
+            failure: phrase!("every proposer crashes", "所有提案者都崩溃"),
+            assumption: phrase!("a proposer survives", "至少有一个提案者存活"),
+        });
+        let unmet = (proposers == 0)
+            .then_some(phrase!("a process starts with a value", "有进程带着初始值启动"));
+        // Without learning, a process that misses the announcement never asks for it.
+        let base = match scenario.settings.is_on(&LEARN) {
+            true => Guarantee::with_majority(TERMINATION, scenario.processes),
+            false => Guarantee::despite_delays(TERMINATION),
+        };
+        // A learner stops asking once a majority has reported no vote.
+        let unmet_if_stuck =
+            (base.tolerates_loss && !scenario.settings.is_on(&ELECT)).then_some(phrase!(
+                "a learner that asked too early hears of a later ballot",
+                "过早询问结果的学习者能收到后续轮次的消息"
+            ));
+        vec![Guarantee { survivor, unmet, unmet_if_stuck, ..base }]
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<PaxosProcess>>> {

@@ -428,7 +428,11 @@ impl Process for PaxosProcess {
     fn timer(&mut self, cx: Context, timer: Timer, fx: &mut Effects<Self>) {
         match timer {
             Timer::Retry if self.may_lead(cx) => self.begin_ballot(cx, fx),
-            Timer::Retry => fx.ignored(Reason::NotDistinguished),
+            Timer::Retry => {
+                // The ballot is abandoned, so that the process starts a new one if it is re-elected.
+                self.proposer = ProposerState::Idle;
+                fx.ignored(Reason::NotDistinguished);
+            }
             Timer::Heartbeat => {
                 fx.send_all(cx.others(), &Message::Heartbeat);
                 fx.set_timer(

@@ -101,8 +101,8 @@ use crate::labels;
 use crate::roles;
 use bivalent_engine::check::{KeyValueOperation, Monitor, StoreKey, consistency_monitors};
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, Protocol,
-    ProtocolInfo, ProtocolSettings, option_names,
+    BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter, Protocol,
+    ProtocolInfo, ProtocolSettings, Scenario, option_names,
 };
 use bivalent_engine::run::{Epoch, Role, Standing};
 use bivalent_engine::sim::ProcessId;
@@ -110,6 +110,7 @@ use bivalent_wire::ParameterGroup;
 use bivalent_wire::RoleKind;
 use bivalent_wire::phrase;
 use bivalent_wire::presentation::{Presentation, ViewKind};
+use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::Phrase;
 use config::{Bug, Config, QuorumRule};
 use messages::Input;
@@ -441,6 +442,8 @@ impl Protocol for Pbft {
             ("bug", "cheap-reads") => &[("reads", "on")],
             // Two requests must compete for one sequence number.
             ("bug", "not-highest-view") => &[("n", "6"), ("clients", "2")],
+            // A gap needs a later request.
+            ("bug", "no-null") => &[("n", "6"), ("clients", "2")],
             _ => &[],
         }
     }
@@ -463,6 +466,19 @@ impl Protocol for Pbft {
             false => Standing::of_role(&CHANGING_VIEW),
         };
         standing.in_epoch(Epoch::View(view))
+    }
+
+    /// Totality is not guaranteed: a replica may wait alone in a view change.
+    fn guarantees(&self, scenario: &Scenario) -> Vec<Guarantee> {
+        let Config { replicas, faults, quorum, .. } =
+            Config::new(scenario.processes, &scenario.settings);
+        vec![Guarantee {
+            max_faulty: faults.min(replicas - quorum),
+            behaviours: &["silent", "equivocate", "starve"],
+            requests: Some(("put-a", 2)),
+            related: &["totality"],
+            ..Guarantee::with_majority(TERMINATION, replicas)
+        }]
     }
 
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<PbftProcess>>> {

@@ -26,8 +26,8 @@ mod tests;
 use crate::labels;
 use bivalent_engine::check::{Monitor, invariant_monitor};
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, Parameter, ProcessSummary, Protocol, ProtocolInfo,
-    ProtocolSettings, ProtocolText, StateEntry, option_names,
+    BuiltInScenario, EnumOption, Guarantee, Parameter, ProcessSummary, Protocol, ProtocolInfo,
+    ProtocolSettings, ProtocolText, Scenario, StateEntry, option_names,
 };
 use bivalent_engine::sim::{LocalClock, ProcessId, Time};
 use bivalent_wire::ParameterGroup;
@@ -138,6 +138,10 @@ impl Protocol for PhysicalClocks {
 
     fn sends(&self, from: ProcessId, to: ProcessId, _: u32) -> bool {
         is_neighbour(from, to)
+    }
+
+    fn guarantees(&self, _: &Scenario) -> Vec<Guarantee> {
+        vec![Guarantee::safety("together")]
     }
 
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<Node>>> {

@@ -34,12 +34,13 @@ use crate::roles;
 use bivalent_engine::check::{Monitor, Value, register_monitors};
 use bivalent_engine::run::Standing;
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, InputError, Milestone, Parameter, ProcessSummary, Protocol,
-    ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
+    BuiltInScenario, EnumOption, Guarantee, InputError, Milestone, Parameter, ProcessSummary,
+    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry, option_names,
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::presentation::{Presentation, ViewKind};
+use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use messages::{Message, Reason, StoreOperation, Timer, VersionedStore};
@@ -131,6 +132,10 @@ impl Protocol for PrimaryBackup {
 
     fn standing(&self, _: &PrimaryBackupProcess, p: ProcessId, _: u32) -> Standing {
         roles::leader_or_not(p == process::PRIMARY, &roles::PRIMARY)
+    }
+
+    fn guarantees(&self, _: &Scenario) -> Vec<Guarantee> {
+        vec![Guarantee { tolerates_loss: true, ..Guarantee::despite_delays(TERMINATION) }]
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<PrimaryBackupProcess>>> {

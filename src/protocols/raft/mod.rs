@@ -53,14 +53,15 @@ use crate::roles;
 use crate::service;
 use bivalent_engine::check::{Monitor, Value, consistency_monitors, invariant_monitor};
 use bivalent_engine::run::{
-    BuiltInScenario, InputError, InputSpec, MAX_PROCESSES, Milestone, Parameter, Protocol,
-    ProtocolInfo, ProtocolSettings,
+    BuiltInScenario, Guarantee, InputError, InputSpec, MAX_PROCESSES, Milestone, Parameter,
+    Protocol, ProtocolInfo, ProtocolSettings, Scenario,
 };
 use bivalent_engine::run::{Epoch, Role, Standing};
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::RoleKind;
 use bivalent_wire::phrase;
 use bivalent_wire::presentation::{Presentation, ViewKind};
+use bivalent_wire::property::{AGREEMENT, PROGRESS, VALIDITY};
 use bivalent_wire::words::Phrase;
 use clients::ReadMode;
 use messages::Input;
@@ -196,6 +197,22 @@ impl Protocol for Raft {
             _ => roles::leader_or_not(server.is_leader(), &roles::LEADER),
         };
         standing.in_epoch(Epoch::Term(server.disk.current_term))
+    }
+
+    fn guarantees(&self, scenario: &Scenario) -> Vec<Guarantee> {
+        let config = settings::server_config(&scenario.settings);
+        let unmet = if config.election_timeout.0 == config.election_timeout.1 {
+            Some(phrase!("election timeouts are random", "选举超时是随机的"))
+        } else {
+            let has_changed = scenario.count_requests(&["add", "remove", "replace"]) > 0;
+            has_changed.then_some(phrase!("the membership is stable", "集群成员保持稳定"))
+        };
+        vec![Guarantee {
+            unmet,
+            requests: Some(("command", 6)),
+            related: &[AGREEMENT, VALIDITY],
+            ..Guarantee::with_majority(PROGRESS, config.initial_members.min(scenario.processes))
+        }]
     }
 
     fn monitors(&self, settings: &ProtocolSettings) -> Vec<Box<dyn Monitor<Server>>> {

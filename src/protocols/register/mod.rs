@@ -42,12 +42,14 @@ use crate::picture::picture_hooks;
 use crate::reasons;
 use bivalent_engine::check::{Monitor, Value, register_monitors};
 use bivalent_engine::run::{
-    self, BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
-    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
+    self, BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter,
+    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry,
+    option_names,
 };
 use bivalent_engine::sim::ProcessId;
 use bivalent_wire::ParameterGroup;
 use bivalent_wire::presentation::{Presentation, ViewKind};
+use bivalent_wire::property::TERMINATION;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
 use messages::{Body, Disk, Message, Reason, Timer, Version};
@@ -156,6 +158,11 @@ impl Protocol for Register {
             has_keys: settings.selected_option(&REGISTERS, &STORES),
             workload: Workload::from_settings(settings, &OPERATIONS),
         })
+    }
+
+    fn guarantees(&self, scenario: &Scenario) -> Vec<Guarantee> {
+        let replicas = scenario.settings.get(&REPLICAS).clamp(1, scenario.processes);
+        vec![Guarantee::with_majority(TERMINATION, replicas)]
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<AbdProcess>>> {

@@ -30,8 +30,9 @@ use bivalent_engine::check::{
     Liveness, Monitor, Value, always_monitor, eventually_monitor, mutual_exclusion_violators,
 };
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, InputError, InputSpec, Milestone, Parameter, ProcessSummary,
-    Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry, option_names,
+    BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, Milestone, Parameter,
+    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario, StateEntry,
+    option_names,
 };
 use bivalent_engine::run::{Role, Standing};
 use bivalent_engine::sim::ProcessId;
@@ -143,6 +144,14 @@ impl Protocol for Ring {
         let role =
             |leader| if leader == process.config.number { &ELECTED } else { &roles::LEADER[1] };
         Standing { role: process.leader.map(role), ..Standing::default() }
+    }
+
+    fn guarantees(&self, scenario: &Scenario) -> Vec<Guarantee> {
+        let is_started =
+            scenario.settings.get(&INITIATORS) + scenario.count_requests(&["begin"]) > 0;
+        let unmet =
+            (!is_started).then_some(phrase!("a process starts an election", "有进程发起选举"));
+        vec![Guarantee { unmet, ..Guarantee::despite_delays(TERMINATION) }]
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<RingProcess>>> {

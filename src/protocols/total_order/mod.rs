@@ -32,12 +32,13 @@ use bivalent_engine::check::{
     Liveness, Monitor, Value, always_eventually_monitor, consistency_monitors, invariant_monitor,
 };
 use bivalent_engine::run::{
-    BuiltInScenario, EnumOption, InputError, InputSpec, MessageComplexity, MessageCount, Parameter,
-    ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, StateEntry,
-    option_names, quorum_progress,
+    BuiltInScenario, EnumOption, Guarantee, InputError, InputSpec, MessageComplexity, MessageCount,
+    Parameter, ProcessSummary, Protocol, ProtocolInfo, ProtocolSettings, ProtocolText, Scenario,
+    StateEntry, option_names, quorum_progress,
 };
 use bivalent_engine::sim::{GlobalState, ProcessId};
 use bivalent_wire::presentation::{Presentation, ViewKind};
+use bivalent_wire::property::PROGRESS;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{LogEntryView, LogRowView, ParameterGroup, ReplicaView, ReplicatedLogView};
 use bivalent_wire::{phrase, say};
@@ -150,6 +151,10 @@ impl Protocol for TotalOrder {
 
     fn logical_clock(&self, replica: &Replica) -> Option<u64> {
         Some(replica.peer.clock)
+    }
+
+    fn guarantees(&self, _: &Scenario) -> Vec<Guarantee> {
+        vec![Guarantee::despite_delays(PROGRESS)]
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<Replica>>> {

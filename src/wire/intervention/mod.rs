@@ -14,6 +14,6 @@ pub use ids::{MessageId, ProcessId, TimerId};
 pub use network::{CanvasPosition, LinkQuality};
 pub use semantics::{CrashRetention, CrashSemantics, RecoveredState, Recovery, Schedule};
 pub use syntax::{
-    Intervention, InterventionError, action_verb_list, format_actions, letter_for_verb,
-    parse_crash_semantics, parse_schedule, verb_for_letter,
+    Intervention, InterventionError, action_verb_list, format_actions, format_continuation,
+    letter_for_verb, parse_continuation, parse_crash_semantics, parse_schedule, verb_for_letter,
 };

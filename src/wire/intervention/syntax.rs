@@ -150,6 +150,18 @@ pub fn format_actions(actions: &[Action<String>]) -> String {
     actions.iter().map(Action::to_string).collect::<Vec<_>>().join(";")
 }
 
+/// Formats the interventions of a run that continues up to step `end`: `3:crash.0;15:join;40:`.
+pub fn format_continuation(interventions: &[Intervention], end: u32) -> String {
+    interventions.iter().map(|it| format!("{it};")).chain([format!("{end}:")]).collect()
+}
+
+/// Parses the result of [`format_continuation`]. Returns `None` for any other text.
+pub fn parse_continuation(text: &str) -> Option<(Vec<Intervention>, u32)> {
+    let mut parts = text.strip_suffix(':')?.split(';');
+    let end = parts.next_back()?.parse().ok()?;
+    Some((parts.map(|it| it.parse().ok()).collect::<Option<_>>()?, end))
+}
+
 impl fmt::Display for Action {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -7,6 +7,7 @@
 //! counterexample from the lowest-numbered round that finds one and the few rounds after it.
 
 mod report;
+mod simulated;
 pub mod tuning;
 
 pub use report::{
@@ -18,13 +19,14 @@ pub use tuning::{SEARCHES_PER_PROGRAM_CHECK, SEARCHES_PER_TASK_CHECK};
 use crate::compact::CompactSort;
 use crate::words::{Language, Phrase, concat_spaced, list};
 use crate::{Counterexample, FaultBudget, RoundResult, SearchRound, SearchScope, SearchTarget};
-use crate::{SuggestedAssumption, phrase, say};
+use crate::{FindingKind, SimulatedRuns, SuggestedAssumption, phrase, say};
+use simulated::Simulating;
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
 use tuning::{
     DEFAULT_FAULT_BUDGET, EXHAUSTIVE_SEARCH_LIMITS, EXHAUSTIVE_STATES_PER_RANDOM_BATCH,
     MAX_SEARCHES, MAX_SHORT_TRACE_STEPS, RANDOM_BATCH_WORK_BUDGET, RANDOM_STRATEGY_CYCLE,
-    SEARCHES_FOR_SHORTER_TRACE,
+    SEARCHES_AFTER_NONTERMINATION, SEARCHES_FOR_SHORTER_TRACE,
 };
 
 /// A fault count that means "any number": this kind of fault has no effect or cannot occur.
@@ -63,6 +65,8 @@ pub struct SearchPortfolio {
     counterexamples: Vec<(u32, Counterexample)>,
     configurations: u64,
     samples: u64,
+    simulating: Simulating,
+    simulated: Option<SimulatedRuns>,
     properties: String,
     scope: SearchScope,
     /// The fault budget of the randomized searches, without the faults that cannot occur.
@@ -315,6 +319,8 @@ impl SearchPortfolio {
     /// True if a bounded search cannot find anything new.
     fn is_redundant(&self, round: SearchRound) -> bool {
         match round {
+            SearchRound::Simulated { .. } => !self.counterexamples.is_empty(),
+            _ if self.is_exhausted() => true,
             SearchRound::Exhaustive { faults, most } => {
                 self.is_verified(faults) || self.is_repeated(faults, most)
             }
@@ -324,22 +330,35 @@ impl SearchPortfolio {
         }
     }
 
+    /// True for a counterexample to recovery, to which any safety violation is preferred.
+    fn is_deferred(&self, (nth, finding): &(u32, Counterexample)) -> bool {
+        let round = self.scheduled_round(*nth);
+        finding.is_liveness
+            && matches!(round, SearchRound::Simulated { drops_assumptions: false, .. })
+    }
+
     /// Returns the number of the last bounded search whose result counts.
     fn last(&self) -> u32 {
-        let first = self.counterexamples.iter().min_by_key(|(nth, _)| nth);
-        let last = first.map(|(nth, it)| {
-            nth + if it.steps > MAX_SHORT_TRACE_STEPS { SEARCHES_FOR_SHORTER_TRACE } else { 0 }
+        let first = |is_deferred| {
+            let all = self.counterexamples.iter();
+            all.filter(|it| self.is_deferred(it) == is_deferred).min_by_key(|(nth, _)| nth)
+        };
+        let last = first(false).map(|(nth, it)| {
+            let is_long = it.steps > MAX_SHORT_TRACE_STEPS && self.simulating != Simulating::Always;
+            nth + if is_long { SEARCHES_FOR_SHORTER_TRACE } else { 0 }
         });
+        let deferred = first(true).map(|(nth, _)| nth + SEARCHES_AFTER_NONTERMINATION);
+        let last = last.into_iter().chain(deferred).min();
         last.unwrap_or(MAX_SEARCHES).min(self.last_round)
     }
 
     /// Returns the next bounded search for an idle worker, with its number, or `None` if none is
     /// left.
     pub fn assign_next_search(&mut self) -> Option<(u32, SearchRound)> {
-        while self.next <= self.last() && !self.is_exhausted() {
+        while self.next <= self.last() && !self.has_enough_rounds() {
             let nth = self.next;
             self.next += 1;
-            let round = self.round(nth);
+            let round = self.scheduled_round(nth);
             if !self.is_redundant(round) {
                 self.running.insert(nth);
                 return Some((nth, round));
@@ -364,6 +383,8 @@ impl SearchPortfolio {
         self.sampled = self.sampled.or(result.sampled);
         let unreached = self.unreached.get_or_insert_with(|| result.unreached.clone());
         unreached.retain(|handler| result.unreached.contains(handler));
+        self.simulated =
+            self.simulated.take().into_iter().chain(result.simulated).reduce(SimulatedRuns::merge);
         self.was_full |= result.is_full;
         self.samples += u64::from(result.samples);
         if !result.properties.is_empty() {
@@ -381,7 +402,12 @@ impl SearchPortfolio {
     pub fn counterexample(&self) -> Option<&Counterexample> {
         let last = self.last();
         let all = self.counterexamples.iter().filter(|(nth, _)| *nth <= last);
-        all.min_by_key(|(nth, finding)| (finding.steps, *nth)).map(|(_, finding)| finding)
+        // Simulated rounds stop at the first counterexample, so only the earliest of theirs is certain.
+        let rank = |it: &&(u32, Counterexample)| match self.scheduled_round(it.0) {
+            SearchRound::Simulated { .. } => (u32::MAX, it.0),
+            _ => (it.1.steps, it.0),
+        };
+        all.min_by_key(rank).map(|(_, finding)| finding)
     }
 
     /// True if every scheduled fault budget is proved free of violations. The smallest exhaustive
@@ -395,7 +421,7 @@ impl SearchPortfolio {
     /// True if no running or remaining search can change the result.
     pub fn is_over(&self) -> bool {
         let last = self.last();
-        let is_at_end = self.is_exhausted() || self.next > last;
+        let is_at_end = self.has_enough_rounds() || self.next > last;
         is_at_end && self.running.first().is_none_or(|open| *open > last)
     }
 
@@ -427,14 +453,19 @@ impl SearchPortfolio {
 
     /// Returns the user actions that lead to a state without possible progress, if one was found.
     pub fn stuck_trace(&self) -> Option<&str> {
-        self.stuck.as_ref().map(|(_, trace)| trace.as_str())
+        let stall = self.simulated().and_then(|it| it.stall.as_ref());
+        stall.map(|it| &*it.way).or(self.stuck.as_ref().map(|(_, trace)| trace.as_str()))
     }
 }
 
 impl Counterexample {
     /// Returns a sentence saying that fixing the seeded bug prevents the violation, if it does.
     pub fn describe_bug_fix_effect(&self, language: Language) -> Option<String> {
-        self.is_rule_at_fault.then(|| {
+        // The description of a stall already has the comparison.
+        (self.is_rule_at_fault && self.kind != FindingKind::Stall).then(|| {
+            if self.is_liveness {
+                return say!(language, "Without the bug, the run recovers from the same faults.", "去掉这个缺陷后，运行能从同样的故障中恢复。");
+            }
             say!(
                 language,
                 "Without the bug, the same steps violate no property, as far as they can be replayed.",
@@ -460,9 +491,9 @@ impl Counterexample {
             .describe_bug_fix_effect(language)
             .map(|rule| format!(" {rule}"))
             .unwrap_or_default();
-        let assumptions = Some(self.assumptions.clone()).filter(|it| !it.is_empty());
-        let notes =
-            assumptions.into_iter().chain(self.suggestions.iter().map(|it| it.describe(language)));
+        let assumptions =
+            [&self.background, &self.assumptions].into_iter().filter(|it| !it.is_empty()).cloned();
+        let notes = assumptions.chain(self.suggestions.iter().map(|it| it.describe(language)));
         let notes: String = notes.map(|it| format!(" {it}")).collect();
         let gap = if why.is_empty() { "" } else { " " };
         format!("{description}{gap}{why}{faults}{rule}{notes}")

@@ -92,11 +92,12 @@ impl SearchPortfolio {
     /// searches.
     pub fn describe(&self, language: Language) -> String {
         let is_program = self.scope.is_program;
-        let sentences: [&str; 6] = [
+        let sentences: [&str; 7] = [
             &self.describe_verified(language),
             if is_program { "" } else { self.remark() },
             &self.sampled_runs(language),
             when(self.was_full && !self.is_exhausted(), FULL, language),
+            &self.simulated().map(|it| it.describe(language)).unwrap_or_default(),
             &self.notes(language),
             &if is_program { self.describe_liveness_result(language) } else { String::new() },
         ];

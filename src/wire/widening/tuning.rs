@@ -50,6 +50,23 @@ pub const SEARCHES_PER_TASK_CHECK: u32 = 40;
 /// task.
 pub const SEARCHES_PER_PROGRAM_CHECK: u32 = 120;
 
+// Simulated rounds.
+
+/// One round in this many is simulated.
+pub const SIMULATED_ROUND_INTERVAL: u32 = 5;
+
+/// The number of steps of a simulated round.
+pub const SIMULATED_ROUND_STEPS: u64 = 30_000;
+
+/// The number of simulated rounds of a search that would otherwise have ended.
+pub const MIN_SIMULATED_ROUNDS: u32 = 12;
+
+/// The number of rounds that look for a safety violation after a simulated run has not terminated.
+pub const SEARCHES_AFTER_NONTERMINATION: u32 = 20;
+
+/// The maximum number of states of the search of all fair runs, in the first simulated round.
+pub const MAX_FAIR_STATES: usize = 10_000;
+
 // Exhaustive search.
 
 /// The memory limit for the visited states of an exhaustive search that runs on its own. It must

@@ -366,6 +366,12 @@ impl<P: Protocol> TimeMachine<P> {
     /// Discards the steps after the current one, and plans `action` as the next step. Randomly
     /// generated faults stay, because they belong to the scenario.
     pub(super) fn replace_future_with(&mut self, action: ActionOf<P>) {
+        self.discard_future();
+        self.plan.interventions.insert(self.step() + 1, action);
+    }
+
+    /// Discards the steps and the planned user actions after the current step.
+    pub(super) fn discard_future(&mut self) {
         let step = self.step();
         // The last page will be appended to, so it must be in memory.
         self.log().step_record(step);
@@ -375,7 +381,6 @@ impl<P: Protocol> TimeMachine<P> {
         self.timelines.iter_mut().for_each(|timeline| timeline.retain(|(at, _)| *at <= step));
         self.snapshots.retain(|&at, _| at <= step);
         self.plan.interventions.retain(|at, _| *at <= step);
-        self.plan.interventions.insert(step + 1, action);
         self.checks.retain(|&at, _| at <= step);
     }
 

@@ -31,11 +31,17 @@ impl<P: Protocol> RunState<P> {
 
     /// Returns a copy with `monitor` as its only monitor.
     pub fn with_only_monitor(&self, monitor: Box<dyn Monitor<P::Process>>) -> Self {
-        Self {
-            protocol: self.protocol.clone(),
-            engine: self.engine.clone(),
-            monitors: vec![monitor],
-        }
+        self.with_monitors(vec![monitor])
+    }
+
+    /// Returns a copy with other monitors.
+    pub fn with_monitors(&self, monitors: Monitors<P>) -> Self {
+        Self { protocol: self.protocol.clone(), engine: self.engine.clone(), monitors }
+    }
+
+    /// Returns a copy that continues with negligible latency and another seed.
+    pub fn with_negligible_latency(&self, seed: u64) -> Self {
+        Self { engine: self.engine.with_negligible_latency(seed), ..self.clone() }
     }
 
     /// Returns a copy that continues under an asynchronous schedule with another seed.

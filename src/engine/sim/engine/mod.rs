@@ -277,6 +277,16 @@ impl<P: Process> Engine<P> {
         other
     }
 
+    /// A copy with another seed, whose messages take at most 0.2 ms. They still take time, so that
+    /// they cannot starve the timers.
+    pub fn with_negligible_latency(&self, seed: u64) -> Self {
+        let mut other = self.clone();
+        let network = &mut other.env.network;
+        (network.base, network.per_unit, network.jitter) = (Time(100), Time(0), Time(100));
+        other.env.seed = seed;
+        other
+    }
+
     pub fn configuration(&self) -> &Configuration<P> {
         &self.configuration
     }

@@ -63,7 +63,7 @@ struct CheckResult {
 
 #[derive(Clone, Debug, PartialEq)]
 enum Replay {
-    Counterexample(Counterexample),
+    Counterexample(Box<Counterexample>),
     /// The actions that lead to a run that makes no progress.
     Stuck(String),
 }
@@ -218,7 +218,7 @@ fn result_row(page: &PageContext, row: &CheckResult) -> Html {
             session.seek(from);
             match run.clone() {
                 Replay::Counterexample(finding) => {
-                    form::play_counterexample(&session, from, finding)
+                    form::play_counterexample(&session, from, *finding)
                 }
                 Replay::Stuck(trace) => {
                     session.apply_action_text(trace);
@@ -294,7 +294,16 @@ impl CheckRun {
         });
         let goal = SearchTarget::Violation;
         let assumed = limits.map(SearchAssumptions::of_task).unwrap_or_default();
-        let request = SearchRequest { link, step: from, goal, limits, assumed, rounds, language };
+        let request = SearchRequest {
+            link,
+            step: from,
+            goal,
+            limits,
+            assumed,
+            rounds,
+            drops_assumptions: false,
+            language,
+        };
         let is_over = Cell::new(false);
         let on_progress = Callback::from(move |SearchProgress { search, error, is_running }| {
             if is_running {
@@ -400,7 +409,7 @@ fn search_results(search: &SearchPortfolio, from: u32, language: Language) -> Ve
         }
         let row = CheckResult::new(SEARCH, VerdictStatus::Violated, text);
         return vec![CheckResult {
-            run: Some((from, Replay::Counterexample(finding.clone()))),
+            run: Some((from, Replay::Counterexample(Box::new(finding.clone())))),
             ..row
         }];
     }

@@ -20,6 +20,8 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct RequestTermination {
     issued: BTreeMap<RequestId, u32>,
     answered: u32,
+    /// The client that was answered in this step. It may have issued its next request already.
+    served: Option<ProcessId>,
     faulty: ProcessSet,
     /// The step at which each process crashed permanently.
     stopped: BTreeMap<ProcessId, u32>,
@@ -104,6 +106,7 @@ impl<P: Replication> Monitor<P> for RequestTermination {
             }
             Some(ReplicationEvent::Accepted { request, .. }) => {
                 self.answered += 1;
+                self.served = Some(request.client);
                 self.issued.retain(|known, _| known.client != request.client);
             }
             Some(ReplicationEvent::LostStorage) => {
@@ -111,6 +114,16 @@ impl<P: Replication> Monitor<P> for RequestTermination {
             }
             _ => {}
         }
+    }
+
+    fn on_step_start(&mut self, _: Option<ProcessId>) {
+        self.served = None;
+    }
+
+    fn waiting_processes(&self) -> ProcessSet {
+        let clients = self.issued.keys().map(|it| it.client);
+        let waits = |p: &ProcessId| Some(*p) != self.served && !self.stopped.contains_key(p);
+        clients.filter(waits).collect::<ProcessSet>().without(self.faulty)
     }
 
     fn on_byzantine(&mut self, _: u32, p: ProcessId) {

@@ -1,0 +1,286 @@
+//! The results of a simulation as text.
+
+use super::assumptions::Broken;
+use super::recovery::STALL_STEPS;
+use super::run::Run;
+use super::{Ending, Finding, Simulation};
+use crate::flp::LOOP_REPETITIONS;
+use bivalent_engine::run::{Protocol, describe_action};
+use bivalent_engine::sim::{Action, ProcessStatus};
+use bivalent_wire::intervention::format_continuation;
+use bivalent_wire::property::{AGREEMENT, TERMINATION};
+use bivalent_wire::words::{Language, Phrase, group_digits, list, property_name, quoted};
+use bivalent_wire::{Counterexample, FindingKind, phrase, say};
+
+/// The maximum number of processes. Larger systems need too many steps to tell slow from stalled.
+const MAX_PROCESSES: u32 = 20;
+
+/// The maximum number of faults and requests that are described.
+const MAX_DESCRIBED_FAULTS: usize = 4;
+
+const FLP_LIVELOCK: Phrase = phrase!(
+    "The FLP theorem explains why: without a bound on delays, a slow process looks like a crashed one. Every deterministic consensus algorithm that is safe and tolerates a crash therefore has a run that never decides.",
+    "FLP 定理解释了其中的原因：延迟没有上界时，无法区分进程是慢还是已经崩溃。因此，任何既安全又能容忍一次崩溃的确定性共识算法，都存在永远无法做出决定的运行。"
+);
+const FLP_BLOCKING: Phrase = phrase!(
+    "The others cannot tell a crashed process from a slow one, so they wait. By the FLP theorem, no deterministic algorithm always reaches agreement if delays are unbounded and one process may crash.",
+    "其他进程无法区分一个进程是已经崩溃还是只是很慢，所以只能等待。根据 FLP 定理，只要延迟没有上界且可能有一个进程崩溃，就没有确定性算法能保证达成一致。"
+);
+
+impl Simulation<'_> {
+    pub fn title(&self, language: Language) -> String {
+        title_of(&self.start, language)
+    }
+
+    pub fn is_too_large(&self) -> bool {
+        self.guarantee.is_liveness && self.scenario.processes > MAX_PROCESSES
+    }
+
+    /// Says why no run within the assumptions can be simulated, if none can.
+    pub fn describe_obstacle(&self, language: Language) -> Option<String> {
+        let title = self.title(language);
+        if self.is_too_large() {
+            return Some(say!(
+                language,
+                "The search does not check {title} with more than {MAX_PROCESSES} processes.",
+                "进程超过 {MAX_PROCESSES} 个时，搜索不检查{title}。"
+            ));
+        }
+        let assumption = self.broken_by(&self.execute(&[]))?.describe(language);
+        Some(say!(
+            language,
+            "The search does not check {title}: this run breaks the assumption that {assumption}.",
+            "搜索不检查{title}：这次运行已不满足“{assumption}”这一假设。"
+        ))
+    }
+
+    /// Lists the kinds of fault in the sampled runs.
+    pub fn describe_faults(&self, language: Language) -> String {
+        let stops = self.max_stops();
+        let stops_text = match stops {
+            1 => say!(language, "one permanent crash", "一次永久崩溃"),
+            _ => say!(language, "up to {stops} permanent crashes", "至多 {stops} 次永久崩溃"),
+        };
+        let (verb, requests) = self.guarantee.requests.unwrap_or_default();
+        let kinds = [
+            (true, say!(language, "delays", "延迟")),
+            (self.guarantee.tolerates_loss, say!(language, "lost messages", "消息丢失")),
+            (self.scenario.ids().any(|p| self.may_restart(p)), say!(language, "restarts", "重启")),
+            (stops > 0, stops_text),
+            (self.may_lie(), say!(language, "a Byzantine process", "拜占庭故障")),
+            (
+                requests > 0 && !self.guarantee.is_liveness,
+                say!(
+                    language,
+                    "“{verb}” requests (at most {requests})",
+                    "至多 {requests} 次“{verb}”请求"
+                ),
+            ),
+        ];
+        list(language, kinds.into_iter().filter_map(|(occurs, text)| occurs.then_some(text)))
+    }
+
+    pub fn explain(&self, finding: &Finding, language: Language) -> Counterexample {
+        let Finding { run, ending, broken } = finding;
+        let last_step = run.step_count();
+        let (kind, loop_steps) = match *ending {
+            Ending::Violated => (FindingKind::Violation, 0),
+            Ending::Impossible => (FindingKind::Impossible, 0),
+            Ending::Stuck => (FindingKind::Stuck, 0),
+            Ending::Loop { steps } => (FindingKind::Loop, steps),
+            Ending::Stall { .. } => (FindingKind::Stall, 0),
+            Ending::ReplayedLoop { steps } => (FindingKind::ReplayedLoop, steps),
+        };
+        let is_rule_at_fault = match ending {
+            Ending::Violated => {
+                self.without_bug(run, last_step).is_some_and(|it| !self.is_violated(&it))
+            }
+            Ending::Stall { without_bug } => without_bug.is_some(),
+            _ => broken.is_none() && self.steps_without_bug(run).is_some(),
+        };
+        let broken_assumption = broken.map(|it| it.describe(language));
+        let assumption = broken_assumption
+            .as_ref()
+            .map(|it| say!(language, "The algorithm assumes that {it}.", "该算法假设{it}。"));
+        let verdict = (kind != FindingKind::ReplayedLoop)
+            .then(|| run.monitor().verdict(run.engine(), language).why);
+        let why = match kind {
+            FindingKind::Stall | FindingKind::ReplayedLoop => {
+                [describe_evidence(finding, language), assumption, verdict]
+            }
+            _ => [assumption, verdict, describe_evidence(finding, language)],
+        };
+        let why = why.into_iter().flatten().collect::<Vec<_>>().join(language.gap());
+        let background = match broken {
+            Some(Broken::Timing) => FLP_LIVELOCK.say(language),
+            Some(Broken::Survivor(_) | Broken::MaxFaulty(0)) if self.decides() => {
+                FLP_BLOCKING.say(language)
+            }
+            _ => "",
+        };
+        Counterexample {
+            told: self.open.with_names(self.headline(finding, language)),
+            why: self.open.with_names(why),
+            way: format_continuation(&run.interventions, last_step),
+            steps: last_step - self.scenario.at,
+            faults: if broken.is_some() {
+                Vec::new()
+            } else {
+                self.describe_interventions(run, language)
+            },
+            is_rule_at_fault,
+            is_liveness: self.guarantee.is_liveness,
+            last_step,
+            loop_steps,
+            property: self.guarantee.property.to_owned(),
+            kind,
+            broken_assumption,
+            background: background.to_owned(),
+            ..Counterexample::default()
+        }
+    }
+
+    /// True if the awaited event is a decision.
+    fn decides(&self) -> bool {
+        let mut monitors = self.open.tree().current_run().state().monitors().iter();
+        self.guarantee.property == TERMINATION
+            && !self.open.protocol().info().is_store
+            && monitors.any(|it| it.name() == AGREEMENT)
+    }
+
+    fn headline(&self, Finding { run, ending, broken }: &Finding, language: Language) -> String {
+        let title = self.title(language);
+        let stopped = run.processes(|it| it.status == ProcessStatus::Stopped);
+        match (ending, broken) {
+            (Ending::Violated, _) => {
+                let steps = run.step_count() - self.scenario.at;
+                let plural = if steps == 1 { "" } else { "s" };
+                say!(
+                    language,
+                    "Counterexample: {title} is violated in {steps} step{plural}.",
+                    "找到反例：再走 {steps} 步即违反{title}。"
+                )
+            }
+            (Ending::Stall { .. }, _) => {
+                let steps = group_digits(STALL_STEPS.into());
+                let awaited = match self.decides() {
+                    true => phrase!("decision", "做出决定"),
+                    false => phrase!("progress", "进展"),
+                };
+                let awaited = awaited.say(language);
+                say!(
+                    language,
+                    "No {awaited} in {steps} steps after the faults ended.",
+                    "故障结束后又过了 {steps} 步，仍没有{awaited}。"
+                )
+            }
+            (Ending::ReplayedLoop { .. }, _) => say!(
+                language,
+                "Livelock: early timeouts keep preventing termination.",
+                "活锁：超时总是来得太早，算法迟迟无法终止。"
+            ),
+            (_, Some(Broken::Survivor(survivor))) => {
+                let failure = survivor.failure.say(language);
+                say!(language, "Blocks if {failure}.", "如果{failure}，算法就会阻塞。")
+            }
+            (_, Some(Broken::MaxFaulty(_))) if !stopped.is_empty() => {
+                let who = list(language, stopped.iter());
+                let verb = if stopped.len() == 1 { "crashes" } else { "crash" };
+                say!(language, "Blocks if {who} {verb}.", "如果 {who} 崩溃，算法就会阻塞。")
+            }
+            (_, Some(_)) => say!(language, "Blocks in this run.", "算法在这次运行中阻塞。"),
+            (_, None) => {
+                say!(language, "Counterexample: {title} is violated.", "找到反例：违反了{title}。")
+            }
+        }
+    }
+
+    /// Describes the last faults and requests of a run.
+    fn describe_interventions(&self, run: &Run, language: Language) -> Vec<String> {
+        use Action::*;
+        let protocol = self.open.protocol();
+        let is_fault = |action: &Action| match action {
+            SetLink(_, quality) => quality.loss > 0,
+            _ => matches!(
+                action,
+                Crash(_)
+                    | Drop(_)
+                    | Cut(..)
+                    | Partition(_)
+                    | Mute(_)
+                    | Deafen(_)
+                    | SetBehaviour(..)
+                    | Input(..)
+            ),
+        };
+        let mut faults: Vec<_> =
+            run.interventions.iter().filter(|it| is_fault(&it.action)).collect();
+        faults.dedup_by(|a, b| matches!((&a.action, &b.action), (Drop(_), Drop(_))));
+        let earlier = faults.len().saturating_sub(MAX_DESCRIBED_FAULTS);
+        let described = faults[earlier..].iter().filter_map(|it| {
+            let action =
+                it.action.clone().try_map_input(|text| protocol.parse_input(&text)).ok()?;
+            let name = |id| bivalent_session::describe::message_text_from_id(id, language);
+            let (step, text) = (it.step, describe_action(protocol, &action, &name, language));
+            Some(self.open.with_names(say!(
+                language,
+                "Step {step}: {text}.",
+                "第 {step} 步：{text}。"
+            )))
+        });
+        let rest = say!(
+            language,
+            "Earlier faults and requests: {earlier}.",
+            "此前还有 {earlier} 次故障或请求。"
+        );
+        described.chain((earlier > 0).then_some(rest)).collect()
+    }
+}
+
+/// Returns the title of a run's property. It is quoted if it would read as part of the sentence.
+fn title_of(run: &Run, language: Language) -> String {
+    match run.monitor().title().say(language) {
+        title if title.starts_with("no ") || title.starts_with("every ") => quoted(title),
+        title => property_name(language, title),
+    }
+}
+
+fn describe_evidence(Finding { run, ending, .. }: &Finding, language: Language) -> Option<String> {
+    let title = title_of(run, language);
+    let last = run.step_count();
+    Some(match *ending {
+        Ending::Violated => return None,
+        Ending::Impossible => say!(
+            language,
+            "From step {last} on, no continuation satisfies {title}.",
+            "从第 {last} 步起，无论怎样继续都无法满足{title}。"
+        ),
+        Ending::Stuck => say!(
+            language,
+            "At step {last} no message or timer is pending, so {title} is never satisfied.",
+            "第 {last} 步时既没有在途消息，也没有待触发的定时器，所以{title}永远得不到满足。"
+        ),
+        Ending::Loop { steps } => {
+            let first = last - steps;
+            say!(
+                language,
+                "Step {last} returns to the state of step {first}. This loop delivers every message and can repeat forever, so {title} is never satisfied.",
+                "第 {last} 步回到了第 {first} 步的状态。这个循环送达每条消息，可以永远重复下去，而{title}始终得不到满足。"
+            )
+        }
+        Ending::Stall { without_bug: None } => say!(language, "Not a proof.", "这不是证明。"),
+        Ending::Stall { without_bug: Some(steps) } => {
+            let plural = if steps == 1 { "" } else { "s" };
+            say!(
+                language,
+                "Without the bug: {steps} step{plural}. Not a proof.",
+                "没有该缺陷时只需 {steps} 步。这不是证明。"
+            )
+        }
+        Ending::ReplayedLoop { steps } => say!(
+            language,
+            "These {steps} moves were repeated {LOOP_REPETITIONS} times without a decision. Every message arrived. Not a proof.",
+            "这 {steps} 步重复了 {LOOP_REPETITIONS} 次，始终没有做出决定，而每条消息都已送达。这不是证明。"
+        ),
+    })
+}

@@ -1,0 +1,94 @@
+//! The results of the searches that run on the simulator, such as the check of termination.
+
+use crate::words::{Language, group_digits};
+use crate::{Counterexample, say};
+use serde::{Deserialize, Serialize};
+
+/// The evidence that a counterexample gives.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+pub enum FindingKind {
+    /// A safety property is violated.
+    #[default]
+    Violation,
+    /// No continuation can satisfy the property.
+    Impossible,
+    /// The run ends without satisfying the property.
+    Stuck,
+    /// A fair loop returns to its first state.
+    Loop,
+    /// The property stayed unsatisfied for many steps after the faults ended.
+    Stall,
+    /// The same moves were repeated many times, while round numbers grew.
+    ReplayedLoop,
+}
+
+impl FindingKind {
+    pub fn is_proof(self) -> bool {
+        !matches!(self, Self::Stall | Self::ReplayedLoop)
+    }
+}
+
+impl Counterexample {
+    /// False for a stall that no injected bug explains. The algorithm may only be slow.
+    pub fn is_conclusive(&self) -> bool {
+        self.kind != FindingKind::Stall || self.is_rule_at_fault
+    }
+}
+
+/// The runs that were simulated without a conclusive counterexample.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SimulatedRuns {
+    /// The names of the properties.
+    pub properties: Vec<String>,
+    /// The properties, as a list for display.
+    pub titles: String,
+    pub is_liveness: bool,
+    pub runs: u32,
+    /// The faults in the runs, as a list for display.
+    pub faults: String,
+    /// The reason why no run was simulated, as a sentence.
+    pub skipped: Option<String>,
+    /// The claim of an exhaustive search of all fair runs, as a sentence.
+    pub proof: Option<String>,
+    /// A run that made no progress, for no known reason.
+    pub stall: Option<Counterexample>,
+}
+
+impl SimulatedRuns {
+    /// Adds the runs of another round.
+    pub fn merge(self, other: Self) -> Self {
+        let stalls = self.stall.into_iter().chain(other.stall);
+        Self {
+            runs: self.runs + other.runs,
+            proof: self.proof.or(other.proof),
+            stall: stalls.min_by_key(|it| (it.steps, it.way.clone())),
+            ..other
+        }
+    }
+
+    pub fn describe(&self, language: Language) -> String {
+        let (Self { titles, faults, .. }, runs) = (self, group_digits(self.runs.into()));
+        let sampled = match (&self.skipped, &self.stall) {
+            (_, Some(stall)) => {
+                let stall = stall.full_description(language);
+                return say!(language, "Warning: {stall}", "警告：{stall}");
+            }
+            (Some(why), _) => return why.clone(),
+            _ if self.runs == 0 => String::new(),
+            _ if self.is_liveness => say!(
+                language,
+                "All {runs} runs recovered from {faults}, and satisfied {titles}. Not a proof.",
+                "{runs} 次运行在经历{faults}之后全部恢复，满足了{titles}。这不是证明。"
+            ),
+            _ => say!(
+                language,
+                "None of {runs} runs with {faults} violated {titles}. Not a proof.",
+                "{runs} 次包含{faults}的运行都没有违反{titles}。这不是证明。"
+            ),
+        };
+        self.proof.clone().unwrap_or(sampled)
+    }
+}
