@@ -20,10 +20,10 @@ pub(super) const TIMEOUTS: u8 = 1;
 const WALKS: (u64, u64) = (24, 400);
 
 /// The number of states at which an exhaustive search gives up.
-const MAX_STATES: usize = 60_000;
+const MAX_STATES: usize = 250_000;
 
 /// The maximum number of calls of the protocol spent on merging equivalent states.
-const MAX_MERGING_CALLS: usize = 20_000;
+const MAX_MERGING_CALLS: usize = 200_000;
 
 /// The memory limit for the local states and messages of one search.
 const MAX_BYTES: u64 = 32 << 20;
