@@ -259,7 +259,9 @@ fn labels_are_short_in_both_languages() {
 #[test]
 fn stores_keep_their_history_and_figures_their_default_view() {
     for protocol in ["commit", "register", "primary-backup", "memory", "ben-or", "dls"] {
-        let view = open(&format!("#v1/{protocol}?at=30")).expect("it opens").view(English);
+        let mut run = open(&format!("#v1/{protocol}")).expect("it opens");
+        run.seek(30);
+        let view = run.view(English);
         assert_eq!(ViewKind::default_for(&view), ViewKind::Network, "{protocol}");
         let is_store = matches!(protocol, "register" | "primary-backup");
         assert_eq!((view.has_history, !view.operations.is_empty()), (is_store, is_store));

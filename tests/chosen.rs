@@ -23,13 +23,13 @@ fn two_chosen_values_are_a_violation_although_only_one_is_learned() {
     let at = |step| format!("{BY_HAND}&{QUIZ}&at={step}");
     assert_verdict(&at(12), "one-chosen", Holds, &["No value is chosen"]);
     assert_verdict(&at(21), "one-chosen", Holds, &["2 is chosen"]);
-    let evidence = ["(p1 and p2) accepted 2 in ballot 2.1", "(p0 and p1) accepted 1 in ballot 3.2"];
+    let evidence = ["(p1 and p2) accepted 2 in ballot 5", "(p0 and p1) accepted 1 in ballot 9"];
     assert_verdict(&at(22), "one-chosen", Violated, &evidence);
     assert_eq!(verdicts(&at(27), "one-chosen")[0].witness, [12, 13, 21, 22]);
     assert_verdict(&at(27), "agreement", Holds, &[]);
     let violation = open(&at(27)).expect("it opens").view(English).script.violation;
     let violation = violation.expect("the run has one");
-    assert_eq!(violation.cause.as_deref(), Some("p2 ignored the newest accepted value"));
+    assert_eq!(violation.cause.as_deref(), Some("p2 adopted 1 instead of 2"));
 }
 
 #[test]
@@ -86,10 +86,10 @@ fn multi_paxos_chooses_per_slot() {
     let found = std::iter::from_fn(&mut search).find(|it| it.told.is_some());
     run.act(&found.and_then(|it| it.way).expect("there is a counterexample")).expect("it replays");
     let link = run.link().text();
-    assert_verdict(&link, "one-chosen", Violated, &["Two values are chosen in slot 1"]);
+    assert_verdict(&link, "one-chosen", Violated, &["Both", "are chosen in slot 1"]);
     assert_verdict(&link, "one-value", Holds, &[]);
     let violation = run.view(English).script.violation.expect("the run has one");
-    assert!(violation.cause.is_some_and(|it| it.contains("forgot the value")), "{link}");
+    assert!(violation.cause.is_some_and(|it| it.contains("forgot its vote")), "{link}");
 }
 
 #[test]
@@ -106,5 +106,5 @@ fn search_says_only_of_a_chosen_value() {
     let chosen = result(format!("{BY_HAND}&{ONE_VOTE};next.0-6"), 1);
     assert!(chosen.starts_with("Only 1 can be decided now"), "{chosen}");
     let decided = result("#v1/paxos?n=1&proposers=1".to_owned(), 77);
-    assert!(decided.starts_with("p0 has already decided 1"), "{decided}");
+    assert!(decided.starts_with("p0 has already decided X"), "{decided}");
 }

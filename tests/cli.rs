@@ -535,7 +535,7 @@ fn explore_prints_a_counterexample_or_its_coverage() {
     let found: Value = serde_json::from_str(&out(&found)).expect("it is JSON");
     let link = found["link"].as_str().expect("a run was found");
     let judged = out(&bivalent(&["run", link]));
-    assert!(judged.contains("Two values are chosen"), "{judged}");
+    assert!(judged.contains(" are chosen: a majority"), "{judged}");
 
     let stale = "#v1/paxos?n=3&learn=off&bug=stale-replies";
     let shortest = out(&bivalent(&["explore", stale, "--timeouts", "1", "--shortest"]));

@@ -17,13 +17,13 @@ fn event(link: &str, step: u32, language: Language) -> EventView {
 fn reply_that_deposes_a_leader_is_not_ignored() {
     let link = "#v1/raft?n=3&do=30:split.2;130:join";
     let deposed = event(link, 136, English);
-    let effects = "steps down as leader; becomes a follower; raises its term from 2 to 8.";
-    assert!(deposed.text.ends_with(&format!("from p2: {effects}")), "{}", deposed.text);
+    let effects = "steps down as leader, becomes a follower and raises its term from 2 to 8.";
+    assert!(deposed.text.ends_with(&format!("from p2, {effects}")), "{}", deposed.text);
     assert_eq!(deposed.ignored, None);
     let chinese = event(link, 136, Chinese).text;
-    assert!(chinese.ends_with("：不再是领导者；成为跟随者；任期从 2 升到 8。"), "{chinese}");
+    assert!(chinese.ends_with("，不再是领导者，成为跟随者，任期从 2 升到 8。"), "{chinese}");
     let timeout = event(link, 140, English).text;
-    assert!(timeout.contains(": raises its term from 8 to 9; sends"), "{timeout}");
+    assert!(timeout.contains("so p2 raises its term from 8 to 9 and sends"), "{timeout}");
 
     let mut run = open(link).expect("it opens");
     run.seek(135);
@@ -34,13 +34,23 @@ fn reply_that_deposes_a_leader_is_not_ignored() {
 fn paxos_states_its_ballots() {
     let link = "#v1/paxos?n=3&proposers=0&bug=promise-amnesia&do=ask.0.propose.1;next.0-2;crash.1;recover.1";
     for (step, effects) in [
-        (1, ": becomes a proposer; starts ballot 1.0; proposes 1;"),
-        (2, ": promises ballot 1.0; sends promise."),
-        (4, ": forgets its promise for ballot 1.0."),
+        (1, "so it becomes a proposer, starts ballot 1, proposes 1"),
+        (2, "from p0, promises ballot 1 and replies with promise."),
+        (4, "restarts and forgets its promise for ballot 1."),
     ] {
         let text = event(link, step, English).text;
         assert!(text.contains(effects), "{text}");
     }
+}
+
+/// Returns the part of an English line that follows its cause, without a repeated subject.
+fn effects(line: &str) -> &str {
+    let is_outside = |at: usize| line[..at].matches('(').count() == line[..at].matches(')').count();
+    let ends = [", ", " and "].into_iter().flat_map(|it| line.match_indices(it));
+    let end = ends.filter(|(at, _)| is_outside(*at)).min();
+    let rest = end.map_or("", |(at, separator)| &line[at + separator.len()..]);
+    let rest = rest.trim_start_matches("and ");
+    rest.strip_prefix("so ").and_then(|it| it.split_once(' ')).map_or(rest, |it| it.1)
 }
 
 /// Compares the lines with the roles that the network drawing shows before and after each step.
@@ -61,13 +71,13 @@ fn every_change_of_a_displayed_role_or_term_comes_first() {
                 if old == new || event.turn.is_some() || event.kind == EventKind::Refused {
                     continue;
                 }
-                let is_first = OPENINGS.iter().any(|it| event.text.contains(&format!(": {it}")));
+                let effects = effects(&event.text);
+                let is_first = OPENINGS.iter().any(|it| effects.starts_with(it));
                 assert!(is_first && event.ignored.is_none(), "{link}: {}", event.text);
                 let term = new.and_then(|(_, term)| term);
                 if let Some((number, _)) =
                     term.filter(|it| old.is_some_and(|old| old.1.as_ref() != Some(it)))
                 {
-                    let effects = event.text.rsplit(": ").next().unwrap_or_default();
                     assert!(effects.contains(&format!(" {number}")), "{link}: {}", event.text);
                 }
                 changes += 1;

@@ -654,7 +654,8 @@ fn the_run_of_the_quorums_view_violates_agreement_exactly_up_to_3f() {
             let system = QuorumSystem::new(n, f);
             let link = system.attack_link(&template);
             let scenario = Link::read(&link).expect("the link is valid").scenario;
-            let machine = machine(&scenario, 5 * n * n);
+            // If neither request gets a quorum, a view change comes first.
+            let machine = machine(&scenario, if n > 3 * f { 10 * (f + 1) } else { 5 } * n * n);
             let primary = &machine.engine().configuration().state_of(ProcessId(0)).process;
             let config = primary.as_replica().expect("it is a replica").config;
             assert_eq!((config.replicas, config.faults, config.quorum), (n, f, system.quorum()));

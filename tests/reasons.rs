@@ -39,14 +39,14 @@ fn assert_reason(
 #[test]
 fn chosen_value_is_final_only_while_disks_survive() {
     let run = "#v1/paxos?n=3&crashes=amnesia.lost.kept.lost&proposers=1";
-    let (only, but) = ("later ballots can only choose 1", "As long as no disk is lost");
+    let (only, but) = ("later ballots can only choose X", "As long as no disk is lost");
     assert_reason(
         &format!("{run}&at=14"),
         "agreement",
         (but, "只要没有磁盘数据丢失"),
         &["remembers"],
     );
-    assert_reason(&format!("{run}&at=14"), "agreement", (only, "只能选定 1"), &[]);
+    assert_reason(&format!("{run}&at=14"), "agreement", (only, "只能选定 X"), &[]);
     // Even with stable storage, a user can recover a process without its disk.
     assert_reason(
         "#v1/paxos?n=3&proposers=1&at=14",
@@ -58,7 +58,7 @@ fn chosen_value_is_final_only_while_disks_survive() {
     assert_reason(
         "#v1/paxos?n=3&proposers=1&crashes=stop&at=14",
         "agreement",
-        (only, "只能选定 1"),
+        (only, "只能选定 X"),
         &[but],
     );
 }
@@ -160,7 +160,7 @@ fn operation_without_a_quorum_can_only_be_abandoned() {
 #[test]
 fn awaited_messages_can_still_arrive() {
     let run = "#v1/paxos?n=3&proposers=1&crashes=stop.lost.kept.lost&do=12:crash.0;crash.1";
-    let on_its_way = ("p2 waits for chosen 1 from p0", "p2 在等待 p0 的“已选定 1”");
+    let on_its_way = ("p2 waits for chosen X from p0", "p2 在等待 p0 的“已选定 X”");
     assert_reason(&format!("{run}&at=13"), "termination", on_its_way, &["retry"]);
     let [lost, _] = verdicts(&format!("{run};drop.0-10&at=14"), "termination");
     assert_eq!(lost.status, VerdictStatus::Impossible);

@@ -74,14 +74,14 @@ const CLAIMS: &[(&str, u32, &str)] = &[
 /// The steps whose descriptions support a caption: figure, step, parts of the description.
 const EVENTS: &[(&str, u32, &[&str])] = &[
     ("bit-flip", 5, &["74"]),
-    ("recovery", 21, &["accepted 1"]),
+    ("recovery", 21, &["voted 1"]),
     ("amnesia", 13, &["empty disk"]),
-    ("amnesia", 21, &["nothing accepted"]),
+    ("amnesia", 21, &["no vote yet"]),
     ("replicated-log", 8, &["has written 1"]),
-    ("flp", 27, &["2.0", "ignored", "3.1"]),
-    ("flp", 42, &["3.1", "ignored", "4.0"]),
-    ("three-replicas", 7, &["executes 1", "a += 2"]),
-    ("three-replicas", 10, &["executes 1", "a := 10"]),
+    ("flp", 27, &["ballot 4", "ignores", "ballot 8"]),
+    ("flp", 42, &["ballot 8", "ignores", "ballot 10"]),
+    ("three-replicas", 7, &["executes", "(a += 2) at 1"]),
+    ("three-replicas", 10, &["executes", "(a := 10) at 1"]),
     ("pastry", 4, &["finds key 2332 at 2331", "0210 → 2001 → 2302 → 2331"]),
 ];
 

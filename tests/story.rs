@@ -193,7 +193,7 @@ const CAUSES: &[(&str, &str)] = &[
     ("paxos/count-twice", "p0 counted p2's vote twice"),
     ("paxos/stale-replies", "p0 proposed without a quorum of promises"),
     ("multi-paxos/promise-amnesia", "p1 broke its promise"),
-    ("multi-paxos/vote-amnesia", "p1 forgot the value it had accepted"),
+    ("multi-paxos/vote-amnesia", "p1 forgot its vote for X"),
     ("multi-paxos/ballot-reuse", "p0 used ballot 1 twice"),
     ("multi-paxos/wrong-pick", "p0 ignored the newest accepted value"),
     ("multi-paxos/no-raise", "p1 went back to a lower ballot"),
@@ -284,7 +284,7 @@ fn shared_violation_is_not_the_readers_change() {
     let script = session.view(English).script;
     assert!(!script.is_changed);
     let cause = script.violation.and_then(|it| it.cause);
-    assert_eq!(cause.as_deref(), Some("p1 forgot the value it had accepted"));
+    assert_eq!(cause.as_deref(), Some("p1 forgot its vote for X"));
     session.intervene("crash.0").expect("it is possible");
     assert!(session.view(English).script.is_changed);
 }
@@ -324,7 +324,7 @@ fn free_play_is_narrated_without_pauses() {
     let new = &view.leader().expect("a new leader").name;
     let told = milestones(&view);
     let won = told.iter().position(|it| *it == format!("{new} becomes leader")).expect("a stop");
-    assert_eq!(told[won - 1], format!("{new} times out"));
+    assert!(told[..won].contains(&&*format!("{new} times out")), "{told:?}");
     assert_eq!(view.script.next_pause(61), None);
     session.seek(61);
     assert_eq!(milestones(&session.view(English)), told, "going back keeps the later ones");

@@ -34,7 +34,7 @@ fn persisted_decisions_and_proposals_count_even_if_unannounced() {
                ask.1.propose.2&at=4";
     assert_verdict(own, "agreement", VerdictStatus::Violated, &["p0 decided 1", "p1 decided 2"]);
     let paxos = "#v1/paxos?n=3&learn=off&proposers=1&do=11:crashduring.0.1;13:recover.0&at=14";
-    assert_verdict(paxos, "agreement", VerdictStatus::Holds, &["p0 decided 1"]);
+    assert_verdict(paxos, "agreement", VerdictStatus::Holds, &["p0 decided X"]);
     let asked = "#v1/attempts?n=3&proposers=0&do=crashduring.1.1;ask.1.propose.7;recover.1&at=6";
     assert_verdict(asked, "validity", VerdictStatus::Holds, &["Only 7 was proposed"]);
 }
@@ -42,12 +42,12 @@ fn persisted_decisions_and_proposals_count_even_if_unannounced() {
 #[test]
 fn agreement_is_final_if_a_majority_accepted_and_no_disk_was_lost() {
     let run = "#v1/paxos?n=3&proposers=1&learn=off";
-    let lasts = "a majority (p0 and p1) accepted it in ballot 1.0";
+    let lasts = "a majority (p0 and p1) accepted it in ballot 1";
     assert_verdict(
         &format!("{run}&at=14"),
         "agreement",
         VerdictStatus::Holds,
-        &["all decided 1", lasts],
+        &["all decided X", lasts],
     );
     let bug = format!("{run}&bug=vote-amnesia&at=14");
     let forgot = format!("{run}&do=15:crash.2;recover.2.nothing&at=16");
@@ -68,7 +68,7 @@ fn value_reported_as_chosen_is_later_decided() {
         "#v1/paxos?n=3&at=17",
         "agreement",
         VerdictStatus::Holds,
-        &["2 is chosen", "p1 and p2"],
+        &["Y is chosen", "p1 and p2"],
     );
     let mut checked = 0;
     for seed in 0..40 {
@@ -264,8 +264,8 @@ fn duelling_proposers_have_every_accept_rejected() {
 fn dropped_message_is_described_by_its_displayed_name() {
     let mut session = open("#v1/paxos?n=3&do=2:drop.0-3").expect("a good link");
     session.seek(2);
-    assert_eq!(session.view(English).happened, "p0's prepare 1.0 to p2 is dropped.");
-    assert_eq!(session.view(Chinese).happened, "丢弃 p0 发给 p2 的“准备 1.0”。");
+    assert_eq!(session.view(English).happened, "p0's prepare 1 to p2 is dropped.");
+    assert_eq!(session.view(Chinese).happened, "丢弃 p0 发给 p2 的“准备 1”。");
 }
 
 /// Found by `bivalent refute`: the process had persisted the value when it crashed mid-step.
