@@ -53,6 +53,7 @@ mod salvaged_links;
 mod sample_post;
 mod scenarios;
 mod search_claims;
+mod search_completeness;
 mod search_cross_check;
 mod snapshots;
 mod sources;

@@ -181,36 +181,36 @@ fn random_searches_find_seeded_pbft_bugs() {
     let two_clients = [("n", "6"), ("clients", "2")];
     let two_requests = [("requests", "2"), ("auth", "macs")];
     let two_short = [("n", "6"), ("clients", "2"), ("requests", "1")];
-    let lie = FaultCounts { byzantine: 1, ..FaultCounts::NONE };
-    let view_change = FaultCounts { timeouts: 12, ..FaultCounts::NONE };
-    for (bug, settings, budget, first) in [
-        ("first-reply", &[][..], lie, 1),
-        ("no-water-marks", &[], lie, 0),
-        ("quorum-off-by-one", &two_clients, lie, 9),
-        ("unchecked-digest", &two_clients, lie, 2),
-        ("commit-on-prepared", &two_clients, view_change, 2),
-        ("stay-in-view", &two_clients, view_change, 9),
-        // These are rare: it takes up to 500 searches to find one.
-        ("drop-prepared", &two_clients, view_change, 105),
-        (
-            "no-recompute",
-            &[("requests", "1")],
-            FaultCounts { byzantine: 2, timeouts: 8, ..lie },
-            476,
-        ),
-        ("believe-claims", &two_requests, FaultCounts { timeouts: 12, ..lie }, 53),
-        ("not-highest-view", &two_short, FaultCounts { timeouts: 16, ..view_change }, 366),
+    let lie = FaultBudget { lies: 1, ..FaultBudget::default() };
+    let view_change = FaultBudget { timeouts: 12, ..FaultBudget::default() };
+    for (bug, settings, faults) in [
+        ("first-reply", &[][..], lie),
+        ("no-water-marks", &[], lie),
+        ("quorum-off-by-one", &two_clients, lie),
+        ("unchecked-digest", &two_clients, lie),
+        ("commit-on-prepared", &two_clients, view_change),
+        ("stay-in-view", &two_clients, view_change),
+        ("drop-prepared", &two_clients, view_change),
+        ("no-recompute", &[("requests", "1")], FaultBudget { lies: 2, timeouts: 8, ..lie }),
+        ("believe-claims", &two_requests, FaultBudget { timeouts: 12, ..lie }),
+        ("not-highest-view", &two_short, FaultBudget { timeouts: 16, ..view_change }),
     ] {
         let scenario = scenario::<Pbft>(&[settings, &[("bug", bug)]].concat());
-        let machine = TimeMachine::new(Pbft, &scenario).expect("the scenario runs");
-        // Seed `first` finds the bug. If the protocol changes, a nearby seed is likely to.
-        let found = (first..first + 50).find_map(|seed| {
-            let mut search = ModelChecker::<Pbft>::randomized(machine.state(), budget, seed)?;
-            let trace = search.random_walk(5000).trace?;
-            Some(search.counterexample_from_steps(&trace).expect("an ordinary run does the same"))
-        });
-        assert_replays(scenario, found.unwrap_or_else(|| panic!("{bug} is not found")));
+        let mut run = open_at_start(Link { scenario, checks: Vec::new() }).expect("it opens");
+        let trace = first_random_finding(&run, faults, 200).and_then(|found| found.way);
+        run.act(&trace.unwrap_or_else(|| panic!("{bug} is not found"))).expect("it replays");
+        assert!(run.first(VerdictStatus::Violated).is_some(), "{bug}");
     }
+}
+
+/// Returns the first result of `explore --random` that has a counterexample.
+fn first_random_finding(
+    run: &Session,
+    faults: FaultBudget,
+    seeds: u64,
+) -> Option<ExplorationStatus> {
+    let search = |seed| run.wander(faults, seed, Language::English).expect("it is searched");
+    (0..seeds).map(search).find(|result| result.way.is_some())
 }
 
 /// The search starts just after a client is asked to write a value and read it back.
@@ -221,8 +221,7 @@ fn random_search_finds_a_byzantine_stale_read_in_pbft() {
         open(&format!("#v1/pbft?requests=0&reads=on&bug=cheap-reads&{asks}")).expect("it opens");
     run.seek(2);
     let faults = FaultBudget { lies: 1, ..FaultBudget::default() };
-    // One search in two hundred finds it.
-    let found = run.wander(faults, 48, Language::English).expect("it is searched");
+    let found = first_random_finding(&run, faults, 200).expect("it is found");
     assert!(
         found.told.is_some_and(
             |description| description.starts_with("Counterexample: replies is violated")
@@ -232,13 +231,8 @@ fn random_search_finds_a_byzantine_stale_read_in_pbft() {
 
 #[test]
 fn correct_pbft_tolerates_one_byzantine_replica() {
-    let machine = TimeMachine::new(Pbft, &Pbft.default_scenario()).expect("the scenario runs");
-    let lie = FaultCounts { byzantine: 1, timeouts: 1, ..FaultCounts::NONE };
-    for seed in 0..10 {
-        let search = ModelChecker::<Pbft>::randomized(machine.state(), lie, seed);
-        let wandered = search.expect("there is something to judge").random_walk(500);
-        assert_eq!((wandered.steps, wandered.trace), (500, None), "seed {seed}");
-    }
+    let faults = FaultBudget { lies: 1, timeouts: 1, ..FaultBudget::default() };
+    assert_eq!(first_random_finding(&open("#v1/pbft").expect("it opens"), faults, 10), None);
 }
 
 /// Runs a search to its end. Returns the depth of the violation, if any, and the number of
@@ -458,17 +452,6 @@ fn negative_result_states_its_coverage() {
     run.seek(24);
     let description = explored(&mut run).told.expect("it is over");
     assert!(description.contains("none of them reaches termination"), "{description}");
-
-    // Crashes that lose in-flight messages are not searched, so the result must not claim them.
-    let mut run = open("#v1/paxos?n=3&learn=off&crashes=stable.lost.lost.lost").expect("it opens");
-    let faults = FaultBudget { crashes: 1, ..FaultBudget::default() };
-    let mut go_on = || {
-        run.explore(SearchTarget::Violation, faults, 1_000_000, Language::English)
-            .expect("it is searched")
-    };
-    let description =
-        std::iter::repeat_with(&mut go_on).find_map(|it| it.told).expect("it is over");
-    assert!(description.contains("without crashes"), "{description}");
 }
 
 #[test]

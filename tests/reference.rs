@@ -53,6 +53,7 @@ const RUN_VERBS: &[Verb] = &[
     ("turn.GROUP.BEHAVIOUR", "turn.0-1.silent", "Makes the processes Byzantine, as accomplices with this [behaviour](parameters.md#pbft). With `honest` they follow the protocol again."),
     ("forge.MESSAGE.FIELD.N", "forge.2-4.view.3", "Sets a [field](#forgeable-fields) of a message in flight from a Byzantine process."),
     ("replay.MESSAGE.P", "replay.2-4.3", "Makes a Byzantine process resend to P one of the last 200 messages that it sent or received."),
+    ("send.P-Q.KIND.ARGUMENTS", "send.3-1.order.0", "Makes the Byzantine process P of a program send Q [a message of its own](assumptions.md#byzantine-processes)."),
 ];
 
 /// The interventions in an overlay.

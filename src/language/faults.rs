@@ -134,17 +134,19 @@ pub(crate) fn declaration_warnings(program: &Program) -> Vec<Diagnostic> {
     let may_be_byzantine = !matches!(declared.byzantine, None | Some(Count::Number(0)));
     let mut all = Vec::new();
     for ProgramProperty { name, operator, at, scope, .. } in &program.properties {
-        let attribute = match operator {
-            TemporalOperator::Eventually if may_stop && !scope.reads.crashed => "crashed",
-            TemporalOperator::Eventually if may_be_byzantine && !scope.reads.byzantine => {
-                "byzantine"
-            }
+        let attribute = match operator.is_liveness() {
+            true if may_stop && !scope.reads.crashed => "crashed",
+            true if may_be_byzantine && !scope.reads.byzantine => "byzantine",
             _ => continue,
+        };
+        let example = match operator {
+            TemporalOperator::LeadsTo => format!("(..., ... or p.{attribute})"),
+            _ => format!("... for p in processes if not p.{attribute}"),
         };
         all.push(diagnostic!(
             *at,
-            "`{name}` is not checked once a process that it reads has failed. To check such runs, exempt that process: `... for p in processes if not p.{attribute}`.",
-            "`{name}` 读取的进程一旦发生故障，就不再检查它。要检查这类运行，请排除故障进程：`... for p in processes if not p.{attribute}`。"
+            "`{name}` is not checked once a process that it reads has failed. To check such runs, exempt that process: `{example}`.",
+            "`{name}` 读取的进程一旦发生故障，就不再检查它。要检查这类运行，请排除故障进程：`{example}`。"
         ));
     }
     let unused = match declared.problem {

@@ -5,7 +5,7 @@
 //!
 //! A function's name gives its role. `on_start` runs when a process starts, `on_KIND(sender, ...)` handles messages from
 //! `send(to, "KIND", ...)`, and `on_NAME()` runs when `set_timer("NAME", ...)` expires. Any other `on_...` is an input:
-//! a button on the page. `never_...`, `always_...` and `eventually_...` are properties over all processes.
+//! a button on the page. A function with the prefix of a [`TemporalOperator`] is a property over all processes.
 //!
 //! ```
 //! use bivalent_language::{Effect, Process, Stimulus, compile};
@@ -73,7 +73,7 @@ pub use faults::{Faults, Scope};
 pub use interpreter::{Effect, MAX_MEMORY, MAX_OPERATIONS, TimerKeys, operation_count};
 pub use parse::{Storage, Variable};
 pub use process::{Message, Process, Quorum, Reaction, Stimulus};
-pub use program::{Handler, Program, ProgramProperty, TemporalOperator, compile};
+pub use program::{Handler, Program, ProgramProperty, TemporalOperator, TruthValues, compile};
 pub use value::{Items, Value};
 
 /// The language version, as written in URLs.

@@ -3,7 +3,7 @@
 use crate::ast::Function;
 use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
 use crate::interpreter::{Effect, EvalStop, Interpreter, TimerKeys};
-use crate::program::{Handler, Program};
+use crate::program::{Handler, Program, ProgramProperty, TemporalOperator, TruthValues};
 use crate::property_cache::{self, PropertyCall};
 use crate::value::Value;
 use bivalent_wire::words::Phrase;
@@ -211,12 +211,16 @@ impl Process {
         Reaction { effects, effect_lines, lines }
     }
 
-    /// Returns the truth value of a property function.
-    pub(crate) fn evaluate_property(
+    /// Calls a property function with the [`Self::view_with_faults`] of each process.
+    ///
+    /// # Errors
+    /// Returns the runtime error of the function, if any.
+    pub fn evaluate_property(
         &self,
-        function: usize,
-        processes: Value,
-    ) -> Result<bool, Diagnostic> {
+        property: &ProgramProperty,
+        views: Vec<Value>,
+    ) -> Result<TruthValues, Diagnostic> {
+        let (function, processes) = (property.function, Value::list(views));
         let call = PropertyCall { function, variables: self.variables.clone(), processes };
         let value = property_cache::get_or_evaluate(self.program(), call, |call| {
             let mut interpreter =
@@ -224,7 +228,12 @@ impl Process {
             let arguments = std::iter::once(call.processes.clone());
             let value = interpreter.call(&self.program().functions[function], arguments);
             interpreter.count_operations();
-            value.map(|value| value.is_true())
+            match property.operator {
+                TemporalOperator::LeadsTo => {
+                    Ok(read_pairs(&value?, self.process_count(), property)?)
+                }
+                _ => Ok(TruthValues { conditions: 0, goals: value?.is_true().into() }),
+            }
         });
         value.map_err(|stop| match stop {
             EvalStop::Error(diagnostic) => *diagnostic,
@@ -250,6 +259,33 @@ impl Process {
             })
             .collect()
     }
+}
+
+/// Reads the result of a `leads_to_` function: one pair, or one for each of the `n` processes.
+fn read_pairs(
+    result: &Value,
+    n: u32,
+    property: &ProgramProperty,
+) -> Result<TruthValues, Diagnostic> {
+    let pairs = match result {
+        Value::List(pairs) if pairs.len() == n as usize => &pairs[..],
+        one => std::slice::from_ref(one),
+    };
+    let mut all = TruthValues::default();
+    for (bit, pair) in (0..u128::BITS).zip(pairs) {
+        let items = if let Value::Tuple(items) = pair { &items[..] } else { &[] };
+        let [condition, goal] = items else {
+            let name = &property.name;
+            return Err(diagnostic!(
+                property.at,
+                "`{name}` must return a pair `(condition, goal)`, or a list with one pair for every process.",
+                "`{name}` 必须返回二元组 `(条件, 目标)`，或者返回列表，其中每个进程对应一个二元组。"
+            ));
+        };
+        all.conditions |= u128::from(condition.is_true()) << bit;
+        all.goals |= u128::from(goal.is_true()) << bit;
+    }
+    Ok(all)
 }
 
 /// Runs the top level of a program.

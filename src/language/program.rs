@@ -1,6 +1,6 @@
 //! A compiled program, with its messages, timers, inputs, settings and properties.
 
-use crate::ast::{Function, Initializer};
+use crate::ast::{ExpressionKind, Function, Initializer};
 use crate::check::check_program;
 use crate::declarations::Declarations;
 use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
@@ -41,8 +41,34 @@ pub enum TemporalOperator {
     Never,
     /// `always_...` is true in every state.
     Always,
-    /// `eventually_...` is true by the end of the run.
+    /// `eventually_...` is true when the run ends, or infinitely often.
     Eventually,
+    /// `eventually_always_...` is true from some step on.
+    EventuallyAlways,
+    /// `leads_to_...` returns a condition and a goal. Whenever the condition is true, the goal is
+    /// true then or later.
+    LeadsTo,
+    /// `reachable_...` is true at some step of some run.
+    Reachable,
+}
+
+impl TemporalOperator {
+    pub fn is_safety(self) -> bool {
+        matches!(self, Self::Never | Self::Always)
+    }
+
+    /// True for a property that only a run's end or an infinite run can violate.
+    pub fn is_liveness(self) -> bool {
+        !self.is_safety() && self != Self::Reachable
+    }
+}
+
+/// The truth values that a property function returns, as one bit for each of its pairs. A function
+/// that returns a single truth value has only a goal.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct TruthValues {
+    pub conditions: u128,
+    pub goals: u128,
 }
 
 /// A user-defined property: a predicate over all processes.
@@ -233,7 +259,7 @@ impl Program {
     /// Determines a function's role from its name.
     fn classify(&mut self, index: usize, uses: &ReferenceIndex) {
         let function = &self.functions[index];
-        if let Some(operator) = temporal_operator(&function.name) {
+        if let Some(operator) = property_operator(function, uses.called[index]) {
             let reads = self.read_by(index, uses);
             let name = function.name.as_str().into();
             let at = function.at;
@@ -295,6 +321,23 @@ impl Program {
         self.quorum_conditions = thresholds.into_iter().filter_map(condition).collect();
     }
 
+    /// Returns the string literals that the program compares a value with.
+    pub fn compared_strings(&self) -> Vec<Value> {
+        let mut all = Vec::new();
+        for function in self.all_code() {
+            function.walk(&mut |expression| {
+                if matches!(expression.kind, ExpressionKind::Comparisons(_)) {
+                    expression.walk(&mut |part| {
+                        if let ExpressionKind::Constant(text @ Value::Text(_)) = &part.kind {
+                            all.push(text.clone());
+                        }
+                    });
+                }
+            });
+        }
+        all
+    }
+
     pub fn source(&self) -> &str {
         &self.source
     }
@@ -345,16 +388,28 @@ impl Program {
         process: &Process,
         views: Vec<Value>,
     ) -> Result<bool, Diagnostic> {
-        let value = process.evaluate_property(property.function, Value::list(views))?;
+        let value = process.evaluate_property(property, views)?.goals != 0;
         Ok(value != (property.operator == TemporalOperator::Never))
     }
 }
 
-/// Returns the temporal operator if `name` is the name of a property.
+/// Returns the temporal operator if `function` is a property. The prefixes `leads_to_` and
+/// `reachable_` are not reserved, so helper functions may have them too.
+pub(crate) fn property_operator(function: &Function, is_called: bool) -> Option<TemporalOperator> {
+    temporal_operator(&function.name).or(match &function.name {
+        _ if is_called || function.parameters != ["processes"] => None,
+        name if name.starts_with("leads_to_") => Some(TemporalOperator::LeadsTo),
+        name if name.starts_with("reachable_") => Some(TemporalOperator::Reachable),
+        _ => None,
+    })
+}
+
+/// Returns the temporal operator if `name` is reserved for properties.
 pub(crate) fn temporal_operator(name: &str) -> Option<TemporalOperator> {
     let operators = [
         ("never_", TemporalOperator::Never),
         ("always_", TemporalOperator::Always),
+        ("eventually_always_", TemporalOperator::EventuallyAlways),
         ("eventually_", TemporalOperator::Eventually),
     ];
     operators.into_iter().find(|(prefix, _)| name.starts_with(prefix)).map(|(_, operator)| operator)

@@ -4,7 +4,7 @@
 //! A property is a pure function of its inputs, so the cache changes only the speed.
 
 use crate::interpreter::{add_operations, operation_count};
-use crate::program::Program;
+use crate::program::{Program, TruthValues};
 use crate::value::{Measure, Value, total_size};
 use std::cell::RefCell;
 use std::hash::{Hash, Hasher};
@@ -27,7 +27,7 @@ pub struct PropertyCall {
 
 struct Entry {
     call: PropertyCall,
-    value: bool,
+    value: TruthValues,
     operations: u64,
 }
 
@@ -41,13 +41,13 @@ thread_local! {
     static CACHE: RefCell<Cache> = RefCell::default();
 }
 
-/// Returns the truth value of a property from the cache, or else from `evaluate`. Both count the
+/// Returns the truth values of a property from the cache, or else from `evaluate`. Both count the
 /// same operations.
 pub fn get_or_evaluate<E>(
     program: &Arc<Program>,
     call: PropertyCall,
-    evaluate: impl FnOnce(&PropertyCall) -> Result<bool, E>,
-) -> Result<bool, E> {
+    evaluate: impl FnOnce(&PropertyCall) -> Result<TruthValues, E>,
+) -> Result<TruthValues, E> {
     if call.processes.size().values.saturating_add(total_size(&call.variables)) > MAX_SIZE {
         return evaluate(&call);
     }

@@ -6,13 +6,16 @@ use crate::differences::find_differences;
 use crate::faults::declaration_warnings;
 use crate::lexer::MAX_DIAGNOSTICS;
 use crate::parse::ReferenceKind;
-use crate::program::{Program, TemporalOperator, temporal_operator};
+use crate::program::{Program, TemporalOperator, property_operator};
 use crate::references::ReferenceIndex;
 use crate::value::Value;
 
 /// Returns the parser's warnings and all others, in source order.
 pub fn find_warnings(program: &Program, uses: &ReferenceIndex) -> Vec<Diagnostic> {
-    let warn = |(index, function): (usize, &Function)| match temporal_operator(&function.name) {
+    let warn = |(index, function): (usize, &Function)| match property_operator(
+        function,
+        uses.called[index],
+    ) {
         Some(operator) => missing_result(function, operator),
         None => uncalled_property(function, index, uses),
     };
@@ -50,7 +53,7 @@ fn missing_result(function: &Function, operator: TemporalOperator) -> Option<Dia
             "`{name}` returns nothing, so it holds in every run. Write `return` before its condition.",
             "`{name}` 没有返回值，所以在任何运行中都成立。请在条件前写上 `return`。"
         )),
-        TemporalOperator::Always | TemporalOperator::Eventually => Some(diagnostic!(
+        _ => Some(diagnostic!(
             at,
             "`{name}` returns nothing, so it is never true. Write `return` before its condition.",
             "`{name}` 没有返回值，所以永远不为真。请在条件前写上 `return`。"
@@ -67,7 +70,9 @@ fn uncalled_property(
     let name = &function.name;
     let lowercase = name.to_ascii_lowercase();
     let is_like_property = function.parameters == ["processes"]
-        || ["never", "always", "eventually"].iter().any(|word| lowercase.starts_with(word))
+        || ["never", "always", "eventually", "leads_to", "reachable"]
+            .iter()
+            .any(|word| lowercase.starts_with(word))
         || uses
             .in_function(index)
             .iter()
@@ -75,8 +80,8 @@ fn uncalled_property(
     (is_like_property && !name.starts_with("on_") && !uses.called[index]).then(|| {
         diagnostic!(
             at,
-            "`{name}` is never called, so it is not checked. The name of a property begins with `never_`, `always_` or `eventually_`.",
-            "`{name}` 从未被调用，所以不会被检查。性质函数的名字要以 `never_`、`always_` 或 `eventually_` 开头。"
+            "`{name}` is never called, so it is not checked. A property takes `processes`, and its name begins with `never_`, `always_`, `eventually_`, `leads_to_` or `reachable_`.",
+            "`{name}` 从未被调用，所以不会被检查。性质函数的参数是 `processes`，名字要以 `never_`、`always_`、`eventually_`、`leads_to_` 或 `reachable_` 开头。"
         )
     })
 }

@@ -430,7 +430,7 @@ impl Session {
         seed: u64,
         language: Language,
     ) -> Result<ExplorationStatus, Phrase> {
-        self.driver().run_random_walks(faults, seed, language)
+        self.driver().run_random_search(faults, seed, language)
     }
 
     /// Runs an exhaustive search to its end, on the threads of the current `rayon` pool and the

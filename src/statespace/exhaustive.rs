@@ -1,12 +1,10 @@
-//! Exhaustive search of the state space, breadth first or depth first.
+//! Exhaustive search of a state space, breadth first or depth first.
 
 use crate::frontier::Frontier;
 #[cfg(feature = "parallel")]
-use crate::parallel::{Cluster, ParallelSearch, TableEvaluator, TableSpace};
-use crate::state_vector::{EnabledMove, StateVector};
-use crate::tables::{Id, Model, TransitionTables};
+use crate::parallel::{Cluster, ParallelSearch};
+use crate::space::{Evaluator, Listing, StateSpace};
 use crate::visited::VisitedSet;
-use crate::{FaultCounts, InitialState};
 
 /// The typical length of a state vector, in words.
 const TYPICAL_STATE_WORDS: usize = 50;
@@ -22,69 +20,56 @@ pub enum SearchStatus {
     Violation(u32),
 }
 
-/// One step of an execution found by the search, with its message and transition given as ids.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct TraceStep {
-    /// The delivered message, if any.
-    pub message: Option<Id>,
-    /// True if the network duplicated the message, so that a copy stays in transit.
-    pub is_duplicate: bool,
-    /// The model's id of the transition.
-    pub transition: Id,
+/// The progress of an exhaustive search.
+#[derive(Clone, Copy, Debug)]
+pub struct Progress {
+    /// The number of visited states.
+    pub states: usize,
+    /// The depth of the states being expanded.
+    pub depth: u32,
+    /// The memory of the visited set, the frontier and the back pointers.
+    pub bytes: u64,
+    /// True if an expanded state was [marked](Listing::is_marked).
+    pub has_marked_state: bool,
+    /// True if the search cannot continue, because its evaluator has reached a resource limit.
+    pub is_halted: bool,
 }
 
-/// An exhaustive search, with its visited set and frontier. It can be paused and resumed.
-pub struct Explorer {
-    pub(crate) processes: usize,
-    own_first: bool,
+/// An exhaustive search with moves of type `M`. It can be paused and resumed.
+pub struct Search<M> {
     pub(crate) start: Vec<u32>,
     visited: VisitedSet,
-    /// For each visited state, the index of its predecessor. `moves` holds the transition taken
-    /// from there.
-    parents: Vec<u32>,
-    moves: Vec<u32>,
+    /// For each visited state, the index of its predecessor and of the move from there.
+    parents: Vec<(u32, u32)>,
     frontier: Frontier,
-    /// Buffers for the state being expanded and for a successor.
-    current: Vec<u32>,
-    next: Vec<u32>,
-    /// True if the search has skipped runs in which a process's messages to itself are delayed.
-    omits_runs: bool,
-    enabled: Vec<EnabledMove>,
+    listing: Listing<M>,
+    has_marked_state: bool,
+    is_halted: bool,
+    /// The arguments of [`Self::new`] that the parallel search needs.
+    #[cfg(feature = "parallel")]
+    fingerprint_and_head: (u64, usize),
     /// The search that runs in place of this one, after [`Self::parallelize`].
     #[cfg(feature = "parallel")]
-    parallel: Option<Box<ParallelSearch<EnabledMove>>>,
+    parallel: Option<Box<ParallelSearch<M>>>,
 }
 
-impl Explorer {
-    /// Creates a breadth-first search from an initial state.
-    ///
-    /// With `own_first`, a process receives the messages it sent to itself before any other. This
-    /// omits the runs in which those are delayed and lets the search go much deeper.
-    pub fn new(
-        tables: &TransitionTables,
-        (states, monitor_state, mut messages): InitialState,
-        budget: FaultCounts,
-        own_first: bool,
-    ) -> Self {
-        messages.retain(|message| !tables.is_dead(states[tables.receiver(*message).0], *message));
-        messages.sort_unstable();
-        let processes = states.len();
-        let start: Vec<u32> =
-            states.into_iter().chain([budget.pack(), monitor_state]).chain(messages).collect();
+impl<M: Send> Search<M> {
+    /// Creates a breadth-first search from a state with the given fingerprint. The words of every
+    /// state from the index `head` on must be sorted.
+    #[cfg_attr(not(feature = "parallel"), expect(unused_variables))]
+    pub fn new(start: Vec<u32>, fingerprint: u64, head: usize) -> Self {
         let mut visited = VisitedSet::default();
-        visited.insert(StateVector::from_words(&start, processes).canonical_fingerprint(tables));
+        visited.insert(fingerprint);
         Self {
-            processes,
-            own_first,
             frontier: Frontier::new(&start, false),
-            current: Vec::new(),
-            next: Vec::new(),
             start,
             visited,
-            parents: vec![0],
-            moves: vec![0],
-            omits_runs: false,
-            enabled: Vec::new(),
+            parents: vec![(0, 0)],
+            listing: Listing::default(),
+            has_marked_state: false,
+            is_halted: false,
+            #[cfg(feature = "parallel")]
+            fingerprint_and_head: (fingerprint, head),
             #[cfg(feature = "parallel")]
             parallel: None,
         }
@@ -99,110 +84,83 @@ impl Explorer {
     /// Moves a breadth-first search that has not begun to the threads of the current `rayon` pool
     /// and the processes of `cluster`. Does nothing to any other search.
     ///
-    /// From then on, all processes must make the same calls.
+    /// From then on, all processes must make the same calls. The search keeps its buffers to a
+    /// part of `max_bytes`.
     #[cfg(feature = "parallel")]
-    pub fn parallelize(&mut self, tables: &TransitionTables, cluster: &std::sync::Arc<Cluster>) {
+    pub fn parallelize(&mut self, cluster: &std::sync::Arc<Cluster>, max_bytes: u64) {
         if self.parallel.is_none() && self.visited.len() == 1 && !self.frontier.is_depth_first() {
-            let state = StateVector::from_words(&self.start, self.processes);
-            let head = self.start.len() - state.messages.len();
-            let fingerprint = state.canonical_fingerprint(tables);
-            let search = ParallelSearch::new(cluster.clone(), &self.start, fingerprint, head);
+            let search = ParallelSearch::new(
+                cluster.clone(),
+                &self.start,
+                self.fingerprint_and_head,
+                max_bytes,
+            );
             self.parallel = Some(Box::new(search));
         }
     }
 
-    /// The number of visited states.
-    pub fn visited_count(&self) -> usize {
+    /// Returns the progress so far.
+    pub fn progress(&self) -> Progress {
         #[cfg(feature = "parallel")]
         if let Some(search) = &self.parallel {
-            return search.visited_count as usize;
+            return search.progress();
         }
-        self.visited.len()
+        let words = self.frontier.capacity() + 2 * self.parents.capacity();
+        Progress {
+            states: self.visited.len(),
+            depth: self.frontier.depth(),
+            bytes: (self.visited.memory_bytes() + words * size_of::<u32>()) as u64,
+            has_marked_state: self.has_marked_state,
+            is_halted: self.is_halted,
+        }
     }
 
-    /// The depth of the states being expanded.
-    pub fn depth(&self) -> u32 {
-        #[cfg(feature = "parallel")]
-        if let Some(search) = &self.parallel {
-            return search.depth();
-        }
-        self.frontier.depth()
-    }
-
-    /// True if the search is incomplete because it has skipped runs in which a process's messages
-    /// to itself are delayed.
-    pub fn has_skipped_runs(&self) -> bool {
-        #[cfg(feature = "parallel")]
-        if let Some(search) = &self.parallel {
-            return search.has_marked_state;
-        }
-        self.omits_runs
-    }
-
-    /// The memory used by the visited set, the frontier and the back pointers, in bytes.
-    pub fn memory_bytes(&self) -> usize {
-        #[cfg(feature = "parallel")]
-        if let Some(search) = &self.parallel {
-            return search.memory_bytes as usize;
-        }
-        let rows = self.frontier.capacity() * size_of::<u32>();
-        self.visited.memory_bytes() + rows + (self.parents.capacity() + self.moves.capacity()) * 4
-    }
-
-    /// Visits about `more` further states; fewer if they are large or the model reaches its
-    /// resource limit.
-    pub fn advance(
-        &mut self,
-        model: &mut dyn Model,
-        tables: &mut TransitionTables,
-        more: usize,
-    ) -> SearchStatus {
+    /// Visits about `more` further states; fewer if they are large or a resource limit is reached.
+    pub fn advance(&mut self, evaluator: &mut impl Evaluator<M>, more: usize) -> SearchStatus {
         #[cfg(feature = "parallel")]
         if let Some(search) = &mut self.parallel {
-            let space = TableSpace { tables, processes: self.processes, own_first: self.own_first };
-            return search.advance(&mut TableEvaluator(model, space), more);
+            return search.advance(evaluator, more);
         }
-        let until = self.visited.len() + more;
+        let until = self.visited.len().saturating_add(more);
         let mut words_left = more.saturating_mul(TYPICAL_STATE_WORDS);
-        while self.visited.len() < until && words_left > 0 && !model.is_at_resource_limit() {
-            let Some(number) = self.frontier.pop(&mut self.current) else {
+        let mut state = Vec::new();
+        while self.visited.len() < until && words_left > 0 && !self.is_halted {
+            let Some(number) = self.frontier.pop(&mut state) else {
                 return SearchStatus::Exhausted;
             };
-            let row = StateVector::from_words(&self.current, self.processes);
-            self.omits_runs |= row.enabled_moves(model, tables, self.own_first, &mut self.enabled);
-            let last = self.enabled.len().saturating_sub(1);
-            if self.frontier.is_depth_first() {
-                // The last state pushed is expanded first, so reverse to try deliveries before
-                // faults.
-                self.enabled.reverse();
+            if !evaluator.expand(&state, &mut self.listing) {
+                self.is_halted = true;
+                break;
             }
-            let fingerprint = row.fingerprint(tables);
-            let ample = row.ample_process(tables, &self.enabled).filter(|_| !self.own_first);
-            let is_ample = |one: &EnabledMove| {
-                ample.is_none_or(|process| tables.outcome(one.outcome).process == process)
+            self.has_marked_state |= self.listing.is_marked;
+            let (space, Listing { moves, fingerprints, ample_process, .. }) =
+                (evaluator.space(), &self.listing);
+            let is_ample = |nth: &usize| {
+                ample_process.is_none_or(|process| space.process_of(&moves[*nth]) == process)
             };
-            let all = || self.enabled.iter().enumerate();
-            let first = all().filter(|(_, one)| is_ample(one));
+            // The last state pushed is expanded first, so reverse to try deliveries before faults.
+            let is_reversed = self.frontier.is_depth_first();
+            let all = || {
+                (0..moves.len()).map(|nth| if is_reversed { moves.len() - 1 - nth } else { nth })
+            };
             let mut found_new = false;
-            for (nth, one) in first.chain(all().filter(|(_, one)| !is_ample(one))) {
+            for nth in all().filter(is_ample).chain(all().filter(|nth| !is_ample(nth))) {
                 // Cycle proviso: if the ample set leads only to visited states, explore the other
                 // moves too, so that no cycle postpones them forever.
-                if found_new && !is_ample(one) {
+                if found_new && !is_ample(&nth) {
                     break;
                 }
-                let fingerprint =
-                    row.successor_fingerprint(fingerprint, one, tables, &mut self.next);
-                if !self.visited.insert(fingerprint) {
+                if !self.visited.insert(fingerprints[nth]) {
                     continue;
                 }
                 found_new = true;
-                let new = self.parents.len() as u32;
-                self.parents.push(number);
-                self.moves
-                    .push(if self.frontier.is_depth_first() { last - nth } else { nth } as u32);
-                let length = self.frontier.push(new, |to| row.write_successor(one, tables, to));
+                let (new, mut is_violation) = (self.parents.len() as u32, false);
+                self.parents.push((number, nth as u32));
+                let length = self
+                    .frontier
+                    .push(new, |to| is_violation = space.write_successor(&state, &moves[nth], to));
                 words_left = words_left.saturating_sub(length);
-                if tables.is_violation(one.monitor_state) {
+                if is_violation {
                     return SearchStatus::Violation(new);
                 }
             }
@@ -210,47 +168,32 @@ impl Explorer {
         SearchStatus::InProgress
     }
 
-    /// Returns the trace to the violation `to` that [`Self::advance`] has returned.
-    pub fn trace_to(
-        &self,
-        model: &mut dyn Model,
-        tables: &mut TransitionTables,
-        to: u32,
-    ) -> Vec<TraceStep> {
-        #[cfg(feature = "parallel")]
-        if let Some(search) = &self.parallel {
-            return self.replay_moves(model, tables, &search.path_to_last(), self.own_first);
-        }
-        let before = |&at: &u32| (at > 0).then(|| self.parents[at as usize]);
-        let mut moves: Vec<u32> = std::iter::successors(Some(to), before)
-            .filter(|at| *at > 0)
-            .map(|at| self.moves[at as usize])
-            .collect();
-        moves.reverse();
-        self.replay_moves(model, tables, &moves, self.own_first)
+    /// Returns the moves to the violation `to` that [`Self::advance`] has returned, each with the
+    /// state before it.
+    pub fn path_to(&self, space: &dyn StateSpace<M>, to: u32) -> Vec<(Vec<u32>, M)> {
+        let mut state = self.start.clone();
+        let follow = |nth: u32| {
+            let (mut listing, mut next) = (Listing::default(), Vec::new());
+            space.list_moves(&state, &mut listing);
+            let one = listing.moves.swap_remove(nth as usize);
+            space.write_successor(&state, &one, &mut next);
+            (std::mem::replace(&mut state, next.split_off(1)), one)
+        };
+        self.move_indices(to).into_iter().map(follow).collect()
     }
 
-    /// Replays a path from the initial state and returns its trace. Each entry of `moves` is an
-    /// index into the transitions enabled at that point.
-    pub fn replay_moves(
-        &self,
-        model: &mut dyn Model,
-        tables: &mut TransitionTables,
-        moves: &[u32],
-        own_first: bool,
-    ) -> Vec<TraceStep> {
-        let mut here = self.start.clone();
-        let mut enabled = Vec::new();
-        let step = |nth: &u32| {
-            let row = StateVector::from_words(&here, self.processes);
-            row.enabled_moves(model, tables, own_first, &mut enabled);
-            let one = &enabled[*nth as usize];
-            let step = row.trace_step(one, tables);
-            let mut next = Vec::new();
-            row.write_successor(one, tables, &mut next);
-            here = next.split_off(1);
-            step
-        };
-        moves.iter().map(step).collect()
+    fn move_indices(&self, mut to: u32) -> Vec<u32> {
+        #[cfg(feature = "parallel")]
+        if let Some(search) = &self.parallel {
+            return search.path_to_last();
+        }
+        let mut indices = Vec::new();
+        while to > 0 {
+            let (parent, nth) = self.parents[to as usize];
+            indices.push(nth);
+            to = parent;
+        }
+        indices.reverse();
+        indices
     }
 }

@@ -6,40 +6,42 @@
 //! and [`TransitionTables`] caches them. Seven million states of Paxos need a few thousand such calls; the
 //! rest is arithmetic.
 //!
+//! [`Search`] visits the states of these tables, or of any other [`StateSpace`].
+//!
 //! This is a separate crate because it is compiled for speed, while the rest of the page is
 //! compiled for size.
 #![warn(missing_docs)]
 
-mod beam;
 mod bisimulation;
 mod budget;
 mod closure;
 mod exhaustive;
+mod explorer;
 mod frontier;
-mod liveness;
 mod lookup;
+mod misses;
 #[cfg(feature = "parallel")]
 mod parallel;
 mod partial_order;
-mod random_walk;
+mod space;
 mod sparse_row;
 mod state_vector;
 mod symmetry;
+mod table_space;
 mod tables;
+mod varint;
 mod visited;
 #[cfg(feature = "parallel")]
 mod work_item;
 
-pub use beam::BeamConfig;
 pub use budget::FaultCounts;
 pub use closure::{InitialState, ReachableSet};
-pub use exhaustive::{Explorer, SearchStatus, TraceStep};
-pub use liveness::LivenessResult;
+pub use exhaustive::{Progress, Search, SearchStatus};
+pub use explorer::{Explorer, TraceStep};
+pub use misses::{Miss, Misses};
 #[cfg(feature = "parallel")]
-pub use parallel::{
-    Cluster, Evaluator, Listing, Miss, Misses, Network, ParallelSearch, StateSpace,
-};
-pub use random_walk::WalkResult;
+pub use parallel::{Cluster, Network};
+pub use space::{Evaluator, Listing, StateSpace};
 pub use tables::{Id, Model, StepOutcome, TransitionTables};
 pub use visited::VisitedSet;
 #[cfg(feature = "parallel")]

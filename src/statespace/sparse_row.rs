@@ -61,17 +61,16 @@ impl SparseRow {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::random_walk::SplitMixRng;
+    use crate::tables::splitmix64;
     use std::collections::BTreeMap;
 
     #[test]
     fn sparse_row_matches_a_map_and_stays_small() {
         for columns in [100, 5_000, 1_000_000] {
-            let mut rng = SplitMixRng::new(1);
             let mut row = SparseRow::default();
             let mut map = BTreeMap::new();
             for answer in 0..300 {
-                let column = rng.below(columns) as u32;
+                let column = (splitmix64(u64::from(answer)) % columns) as u32;
                 assert_eq!(row.get(column), map.insert(column, answer));
                 row.set(column, answer);
                 assert!(map.iter().all(|(column, answer)| row.get(*column) == Some(*answer)));

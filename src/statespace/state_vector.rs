@@ -42,14 +42,6 @@ impl<'a> StateVector<'a> {
         one.budget_left == self.budget_left && !one.drops
     }
 
-    /// True if some process has a pending timeout.
-    pub fn has_timer(&self, model: &mut dyn Model, tables: &mut TransitionTables) -> bool {
-        self.states.iter().any(|state| {
-            let mut own = tables.react(model, *state, None);
-            own.any(|outcome| FaultCounts::unpack(tables.outcome(outcome).cost).timeouts > 0)
-        })
-    }
-
     /// Fills `enabled` with the transitions enabled in this state. With `own_first`, lists only
     /// deliveries of a process's messages to itself if there are any, and then returns true.
     pub fn enabled_moves(
@@ -188,11 +180,11 @@ impl<'a> StateVector<'a> {
         });
     }
 
-    /// True if the step is not a Byzantine fault, or no other process is Byzantine.
+    /// True if the step is not a Byzantine fault, or makes no second process Byzantine.
     fn allows_byzantine(&self, tables: &TransitionTables, cached: &CachedOutcome) -> bool {
-        let mut others = self.states.iter().enumerate();
         FaultCounts::unpack(cached.cost).byzantine == 0
-            || !others.any(|(p, state)| p != cached.process as usize && tables.is_byzantine(*state))
+            || tables.is_byzantine(self.states[cached.process as usize])
+            || !self.states.iter().any(|state| tables.is_byzantine(*state))
     }
 
     /// Returns the sum of the hashes of the messages that can no longer affect their receivers

@@ -91,7 +91,6 @@ struct MessageEntry {
     from: u32,
     to: u32,
     nth: u32,
-    is_own: bool,
 }
 
 struct MonitorEntry {
@@ -130,7 +129,7 @@ impl TransitionTables {
     /// Adds a message. On FIFO links, `nth` is its sequence number from 1; otherwise it is 0.
     pub fn add_message(&mut self, hash: u64, (from, to): (u32, u32), nth: u32) -> Id {
         self.is_fifo |= nth > 0;
-        self.messages.push(MessageEntry { hash, from, to, nth, is_own: from == to });
+        self.messages.push(MessageEntry { hash, from, to, nth });
         self.messages.len() as Id - 1
     }
 
@@ -143,12 +142,6 @@ impl TransitionTables {
         self.is_lossy
     }
 
-    /// Treats a message as if its receiver had sent it to itself, so that it may be delivered
-    /// first.
-    pub fn mark_self_sent(&mut self, message: Id) {
-        self.messages[message as usize].is_own = true;
-    }
-
     /// Adds a monitor state, and whether a property is violated in it.
     pub fn add_monitor_state(&mut self, hash: u64, is_violation: bool) -> Id {
         self.monitor_states.push(MonitorEntry { hash, is_violation, after: SparseRow::default() });
@@ -157,7 +150,7 @@ impl TransitionTables {
 
     /// Returns the number of transitions that the model has computed so far. Each takes far longer
     /// than a cache hit.
-    pub fn evaluation_count(&self) -> u64 {
+    pub(crate) fn evaluation_count(&self) -> u64 {
         self.evaluations
     }
 
@@ -194,11 +187,11 @@ impl TransitionTables {
         self.messages[message as usize].hash
     }
 
-    /// The receiver of a message, and whether it counts as sent to itself.
+    /// The receiver of a message, and whether that is also its sender.
     #[inline]
     pub(crate) fn receiver(&self, message: Id) -> (usize, bool) {
-        let MessageEntry { to, is_own, .. } = self.messages[message as usize];
-        (to as usize, is_own)
+        let MessageEntry { from, to, .. } = self.messages[message as usize];
+        (to as usize, from == to)
     }
 
     /// The sender and the receiver of a message.

@@ -1,6 +1,6 @@
 //! Global states in a form that any worker can expand, for callers that schedule a search themselves.
 
-use crate::exhaustive::{Explorer, TraceStep};
+use crate::explorer::{Explorer, TraceStep};
 use crate::state_vector::{EnabledMove, StateVector};
 use crate::tables::{Model, TransitionTables};
 
@@ -13,7 +13,8 @@ pub type WorkItem = (u64, Vec<u32>, Vec<u32>);
 impl Explorer {
     /// Returns the initial state.
     pub fn initial_item(&self, tables: &TransitionTables) -> WorkItem {
-        let fingerprint = StateVector::from_words(&self.start, self.processes).fingerprint(tables);
+        let fingerprint =
+            StateVector::from_words(&self.search.start, self.processes).fingerprint(tables);
         (fingerprint, Vec::new(), Vec::new())
     }
 
@@ -43,7 +44,7 @@ impl Explorer {
         tables: &mut TransitionTables,
         path: &[u32],
     ) -> (Vec<TraceStep>, Vec<u32>) {
-        let (mut trace, mut words) = (Vec::new(), self.start.clone());
+        let (mut trace, mut words) = (Vec::new(), self.search.start.clone());
         for nth in path {
             let state = StateVector::from_words(&words, self.processes);
             let one = sorted_moves(&state, model, tables).swap_remove(*nth as usize);

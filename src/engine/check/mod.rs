@@ -34,5 +34,7 @@ pub use shared_register::{
 };
 pub use store::{KEY_COUNT, KeyValueOperation, KeyValueStore, StoreKey};
 pub use value::Value;
-pub use verdict::{Monitor, PropertyVerdict, VerdictClaim, verdict_with_lost_disks};
+pub use verdict::{
+    GoalKind, Monitor, PropertyVerdict, SearchTraits, VerdictClaim, verdict_with_lost_disks,
+};
 pub use waits::{MessageWait, can_hear_from, describe_pending, with_blocking_faults};

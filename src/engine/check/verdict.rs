@@ -96,6 +96,30 @@ pub(super) fn describe_storage_losses<P: Process>(
     Some((told, steps))
 }
 
+/// The condition that a property puts on its [goal](Monitor::is_goal_reached).
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum GoalKind {
+    /// Every fair run ends in the goal, or reaches it infinitely often.
+    #[default]
+    Recurring,
+    /// Every fair run stays in the goal from some step on.
+    Stable,
+    /// Some run reaches the goal.
+    Reachable,
+}
+
+/// The facts about a property that decide how it is searched, and what the result may claim.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct SearchTraits {
+    pub goal: GoalKind,
+    /// True if the property can be violated because a process is down.
+    pub reads_crashes: bool,
+    /// True if the property is not evaluated while a process is down.
+    pub is_suspended_by_crashes: bool,
+    /// True if the property is not evaluated once a process is Byzantine.
+    pub is_suspended_by_byzantine: bool,
+}
+
 /// A runtime monitor of one property.
 ///
 /// It keeps only the state that it needs, which is part of every snapshot. In the model checker,
@@ -167,6 +191,10 @@ pub trait Monitor<P: Process>: Send + Sync {
     /// counterexample.
     fn must_hold_eventually(&self) -> bool {
         false
+    }
+
+    fn search_traits(&self) -> SearchTraits {
+        SearchTraits::default()
     }
 
     /// Checks the protocol's assumptions against the states passed to [`Monitor::on_state`] and the

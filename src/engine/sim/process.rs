@@ -257,6 +257,17 @@ pub trait Process: Clone + Debug + PartialEq + Eq + Hash + Send + Sync + 'static
     ) {
     }
 
+    /// Parses a message that this process makes up while it is Byzantine.
+    fn parse_message(&self, _text: &str) -> Option<Self::Message> {
+        None
+    }
+
+    /// Returns the messages that a search lets a Byzantine process make up, in the syntax of
+    /// [`Process::parse_message`]. All processes of a run return the same.
+    fn invented_messages(&self) -> Vec<String> {
+        Vec::new()
+    }
+
     /// Returns the fields of a message from `sender` that can be forged.
     fn forgeable_fields(_sender: ProcessId, _message: &Self::Message) -> Vec<MessageField> {
         Vec::new()

@@ -17,6 +17,8 @@ pub struct PendingTimer<T> {
     pub nth: u32,
     /// The time at which the timer fires, if the run uses simulated time.
     pub due: Time,
+    /// The microseconds by which the timer's range reaches below and above the drawn duration.
+    pub slack: [u32; 2],
     pub(super) ticket: u64,
     /// The number of the `SetTimer` effect that set this timer.
     pub origin: u32,
@@ -115,7 +117,14 @@ impl<P: Process> ProcessState<P> {
             Effect::SetTimer { timer, .. } => {
                 let timer = *timer;
                 let due = Time(0);
-                self.insert_timer(PendingTimer { timer, nth: 0, due, ticket: 0, origin: 0 });
+                self.insert_timer(PendingTimer {
+                    timer,
+                    nth: 0,
+                    due,
+                    slack: [0; 2],
+                    ticket: 0,
+                    origin: 0,
+                });
             }
             Effect::CancelTimer(timer) => {
                 self.remove_timer(*timer);

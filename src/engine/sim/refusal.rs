@@ -73,6 +73,9 @@ pub enum InterventionRefusal {
     /// The forged field would get a value that the sender does not know.
     #[error("the sender knows no value with this number")]
     UnknownValue(MessageId),
+    /// The text of a `send` denotes no message of the protocol.
+    #[error("the protocol has no message of this kind with these arguments")]
+    InvalidMessage,
     /// No Byzantine process has recorded the message, so none can replay it.
     #[error("no Byzantine process has recorded the message")]
     NotRemembered(MessageId),

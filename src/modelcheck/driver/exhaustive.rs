@@ -156,8 +156,7 @@ impl ExhaustiveSearch {
     pub(super) fn advance(&mut self, driver: &Driver, more: usize) -> Result<Snapshot, Phrase> {
         #[cfg(feature = "cli")]
         if let Some(Resources { cluster, max_bytes }) = &self.resources {
-            self.current.parallelize(cluster);
-            self.current.limit_model_bytes(*max_bytes);
+            self.current.parallelize(cluster, *max_bytes);
         }
         let progress = self.current.advance(more);
         // Read before a restart resets them.
@@ -255,7 +254,8 @@ impl ExhaustiveSearch {
     fn is_out_of_memory(&self) -> bool {
         #[cfg(feature = "cli")]
         if let Some(resources) = &self.resources {
-            return self.current.process_bytes() > resources.max_bytes;
+            return self.current.progress().is_halted
+                || self.current.process_bytes() > resources.max_bytes;
         }
         match self.strategy {
             Strategy::Round { .. } => self.current.total_bytes() >= MAX_BOUNDED_SEARCH_BYTES,

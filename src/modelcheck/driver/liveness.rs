@@ -2,9 +2,9 @@
 
 use super::Driver;
 use super::query::Query;
-use crate::explore::{CounterexampleTrace, LivenessResult, ModelChecker, Reductions, SearchStatus};
+use crate::explore::{CounterexampleTrace, CounterexampleKind, FairRuns, ModelChecker, Reductions, SearchStatus};
 use bivalent_wire::widening::tuning::{
-    LIVENESS_CALLS_PER_STATE, MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_LIVENESS_BYTES,
+    LIVENESS_CALLS_PER_STATE, MAX_EXHAUSTIVE_BUTTON_PRESSES, liveness_bytes,
 };
 use bivalent_wire::words::Language;
 use bivalent_wire::{ExplorationStatus, SearchTarget};
@@ -19,8 +19,6 @@ pub(super) enum Liveness {
         trace: CounterexampleTrace,
         cycle_steps: usize,
     },
-    /// A deadlock or livelock was found, but the simulator does not reproduce it.
-    ReplayFailed,
     /// Every run that delivers all messages satisfies the liveness properties, with up to `crashes`
     /// permanent crashes.
     Holds {
@@ -97,25 +95,23 @@ impl Driver<'_> {
             return Liveness::Unknown;
         }
         // A counterexample without crashes is the stronger result, so look for one first.
-        let mut crashes = 0;
-        let mut end = ModelChecker::check_termination(self.start(), crashes, max_states);
+let check = |crashes| (crashes, ModelChecker::check_fair_runs(self.start(), crashes, max_states));
+        let mut end = check(0);
         if query.faults.crashes > 0
             && !self.system_model().is_declared()
-            && !matches!(end, Some((LivenessResult::Deadlock(_) | LivenessResult::Livelock(..), _)))
+            && !matches!(end.1, FairRuns::Found(_))
         {
-            crashes = query.faults.crashes;
-            end = ModelChecker::check_termination(self.start(), crashes, max_states);
+            end = check(query.faults.crashes);
         }
         match end {
-            Some((LivenessResult::Deadlock(_), Some(trace))) => Liveness::Deadlock(trace),
-            Some((LivenessResult::Livelock(_, cycle_steps), Some(trace))) => {
-                Liveness::Livelock { trace, cycle_steps }
-            }
-            Some((LivenessResult::Deadlock(_) | LivenessResult::Livelock(..), None)) => {
-                Liveness::ReplayFailed
-            }
-            Some((LivenessResult::Always, _)) => Liveness::Holds { crashes },
-            Some((LivenessResult::Unknown, _)) | None => Liveness::Unknown,
+            (_, FairRuns::Found(trace)) => match trace.kind {
+                CounterexampleKind::Loop { steps } => {
+                    Liveness::Livelock { trace, cycle_steps: steps }
+                }
+                _ => Liveness::Deadlock(trace),
+            },
+            (crashes, FairRuns::Hold) => Liveness::Holds { crashes },
+            (_, FairRuns::Unknown) => Liveness::Unknown,
         }
     }
 
@@ -129,7 +125,7 @@ impl Driver<'_> {
         };
         let search =
             self.apply_assumptions(search).with_button_presses(self.buttons(), max_presses);
-        let mut search = search.with_memory_limit(MAX_LIVENESS_BYTES);
+        let mut search = search.with_memory_limit(liveness_bytes(max_states));
         search.apply_reductions(Reductions::MERGING, max_states * LIVENESS_CALLS_PER_STATE);
         search.advance(max_states) == SearchStatus::Exhausted
     }

@@ -13,7 +13,7 @@
 //! | `suggestions` | the declarations that would rule out a counterexample to a program |
 //! | `exhaustive` | the resumable exhaustive search |
 //! | `parallel` | the exhaustive search on several threads and processes |
-//! | `random` | beam search, random walks and guided random runs |
+//! | `random` | guided random runs |
 //! | `liveness` | the check for deadlocks and livelocks after an exhaustive search |
 //! | `simulation` | the rounds that run on the simulator |
 //! | `report` | results as text |

@@ -4,20 +4,18 @@ use super::Driver;
 use super::errors::REPLAY_FAILED;
 use super::query::Query;
 use super::report::property_list;
-use crate::explore::{BeamConfig, EpisodeConfig, Guidance, ModelChecker, RandomSearchResult};
+use crate::explore::{EpisodeConfig, Guidance, ModelChecker, RandomSearchResult};
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::KeyedRng;
 use bivalent_protocols::{AnyProtocol, own};
 use bivalent_wire::widening::tuning::{
-    BEAM_FAULT_DISTRIBUTIONS, BEAM_WIDTHS, DECLARED_SAMPLE_WORK, EPISODE_FAULT_DISTRIBUTIONS,
-    FaultDistributions, GUIDED_EPISODE_STEPS, MAX_BEAM_CALLS, MAX_BEAM_DEPTH,
+    DECLARED_SAMPLE_WORK, EPISODE_FAULT_DISTRIBUTIONS, FaultDistributions, GUIDED_EPISODE_STEPS,
     MAX_BOUNDED_SEARCH_BYTES, MAX_COUNTEREXAMPLES_PER_BATCH, MAX_EPISODE_STEPS,
-    MAX_REQUESTS_PER_PROCESS, MAX_WALK_STEPS, OPERATIONS_PER_WORK, PROCESS_GROUPING_PER_MILLE,
-    WALK_FAULT_DISTRIBUTIONS, WORK_PER_SAMPLE,
+    MAX_REQUESTS_PER_PROCESS, OPERATIONS_PER_WORK, WORK_PER_SAMPLE,
 };
 use bivalent_wire::words::{Language, Phrase};
 #[cfg(feature = "cli")]
-use bivalent_wire::{ExplorationStatus, say, widening::tuning::MAX_STANDALONE_WALK_STEPS};
+use bivalent_wire::{ExplorationStatus, say};
 use bivalent_wire::{FaultBudget, RandomStrategy, RoundResult, SearchTarget};
 use std::collections::BTreeSet;
 
@@ -48,7 +46,8 @@ impl Driver<'_> {
         max_work: u32,
         language: Language,
     ) -> Result<RoundResult, Phrase> {
-        let mut searched = RoundResult::default();
+        let sampled = Some(self.possible_faults(&self.new_search(query, false)?, query));
+        let mut searched = RoundResult { sampled, ..RoundResult::default() };
         let mut handlers = BTreeSet::new();
         let mut counterexamples = Vec::new();
         let mut work = 0;
@@ -59,7 +58,6 @@ impl Driver<'_> {
             let program_work = (own::operation_count() - operations_before) / OPERATIONS_PER_WORK;
             work += WORK_PER_SAMPLE + sampled.work.max(program_work);
             handlers.extend(search.reached_handlers());
-            searched.sampled.get_or_insert_with(|| self.possible_faults(&search, query));
             searched.samples += 1;
             searched.configurations += sampled.steps;
             searched.properties = property_list(&search, language);
@@ -87,63 +85,30 @@ impl Driver<'_> {
             return Ok(result);
         }
         let rng = &mut KeyedRng::new(seed, 0);
-        let sampling = match method {
-            RandomStrategy::Beam => BEAM_FAULT_DISTRIBUTIONS,
-            RandomStrategy::Walks => WALK_FAULT_DISTRIBUTIONS,
-            RandomStrategy::Episodes => EPISODE_FAULT_DISTRIBUTIONS,
-        };
-        let is_byzantine = !self.start().engine().configuration().byzantine_behaviours().is_empty();
-        let query = self.query(query.sought, draw_faults(sampling, query.faults, rng));
-        let mut search = self.new_search(query, method == RandomStrategy::Beam)?.with_seed(seed);
-        if method != RandomStrategy::Episodes
-            && !is_byzantine
-            && rng.chance(PROCESS_GROUPING_PER_MILLE)
-        {
-            search.group_processes(seed);
-        }
-        let guidance = if method == RandomStrategy::Episodes {
-            *rng.pick(GUIDANCE_CHOICES)
-        } else {
-            Guidance::None
-        };
-        let has_requests =
-            guidance == Guidance::FeatureCoverage || rng.chance(sampling.requests_per_mille);
+        let query =
+            self.query(query.sought, draw_faults(EPISODE_FAULT_DISTRIBUTIONS, query.faults, rng));
+        let mut search = self.new_search(query, false)?;
+        let guidance = *rng.pick(GUIDANCE_CHOICES);
+        let has_requests = guidance == Guidance::FeatureCoverage
+            || rng.chance(EPISODE_FAULT_DISTRIBUTIONS.requests_per_mille);
         // Requests only slow the search down, unless a property checks the replies.
         if has_requests
             && query.sought == SearchTarget::Violation
             && self.run.protocol().info().is_store
         {
-            search = search.with_client_requests(guidance != Guidance::FeatureCoverage);
+            search = search
+                .with_client_requests((guidance != Guidance::FeatureCoverage).then_some(seed));
         }
         if has_requests && !self.buttons().is_empty() {
             search = search.with_button_presses(self.buttons(), MAX_REQUESTS_PER_PROCESS);
         }
-        let mut search = search.with_memory_limit(MAX_BOUNDED_SEARCH_BYTES);
-        let sampled = match method {
-            RandomStrategy::Beam => {
-                let width = *rng.pick(BEAM_WIDTHS);
-                let beam = BeamConfig {
-                    width,
-                    depth: MAX_BEAM_DEPTH,
-                    max_evaluations: MAX_BEAM_CALLS,
-                    seed,
-                };
-                let result = search.beam_search(beam);
-                search.finish_random_search(result)
-            }
-            RandomStrategy::Walks => {
-                let result = search.random_walk(MAX_WALK_STEPS);
-                search.finish_random_search(result)
-            }
-            RandomStrategy::Episodes => {
-                let steps = match guidance {
-                    Guidance::None => MAX_EPISODE_STEPS,
-                    _ => *rng.pick(GUIDED_EPISODE_STEPS),
-                };
-                let is_program = matches!(self.run.protocol(), AnyProtocol::Own);
-                search.search_episodes(EpisodeConfig { guidance, steps, is_program })
-            }
+        let search = search.with_memory_limit(MAX_BOUNDED_SEARCH_BYTES);
+        let steps = match guidance {
+            Guidance::None => MAX_EPISODE_STEPS,
+            _ => *rng.pick(GUIDED_EPISODE_STEPS),
         };
+        let is_program = self.program().is_some();
+        let sampled = search.search_episodes(EpisodeConfig { guidance, steps, is_program }, seed);
         Ok((search, sampled))
     }
 
@@ -155,7 +120,7 @@ impl Driver<'_> {
         method: RandomStrategy,
         seed: u64,
     ) -> Result<Option<(ModelChecker<AnyProtocol>, RandomSearchResult)>, Phrase> {
-        if !self.system_model().is_declared() {
+        if method == RandomStrategy::Episodes && !self.system_model().is_declared() {
             return Ok(None);
         }
         let search = self.new_search(query, false)?;
@@ -163,10 +128,9 @@ impl Driver<'_> {
             return Ok(None);
         }
         let search = search
-            .with_seed(seed)
             .with_button_presses(self.buttons(), MAX_REQUESTS_PER_PROCESS)
             .with_memory_limit(MAX_BOUNDED_SEARCH_BYTES);
-        Ok(search.search_declared_runs(DECLARED_SAMPLE_WORK).map(|result| (search, result)))
+        Ok(search.search_declared_runs(seed, DECLARED_SAMPLE_WORK).map(|result| (search, result)))
     }
 
     /// The query's fault budget, with `u8::MAX` for a kind of fault that cannot occur.
@@ -211,26 +175,20 @@ impl Driver<'_> {
         })
     }
 
-    /// Runs random walks with the whole fault budget. The seed determines the result.
+    /// Runs one short random search within a fault budget. The seed determines the result.
     ///
     /// # Errors
     /// Returns an error if no search can start from the current step, or if a counterexample does
     /// not replay.
     #[cfg(feature = "cli")]
-    pub fn run_random_walks(
+    pub fn run_random_search(
         &self,
         faults: FaultBudget,
         seed: u64,
         language: Language,
     ) -> Result<ExplorationStatus, Phrase> {
-        let budget = self.query(SearchTarget::Violation, faults).fault_counts();
-        let search = ModelChecker::randomized(self.searchable_start()?, budget, seed);
-        let search = self.apply_assumptions(search.ok_or(super::errors::NO_PROPERTY)?);
-        let mut search = search.with_button_presses(self.buttons(), MAX_REQUESTS_PER_PROCESS);
-        let result = search.search_declared_runs(DECLARED_SAMPLE_WORK).unwrap_or_else(|| {
-            let result = search.random_walk(MAX_STANDALONE_WALK_STEPS);
-            search.finish_random_search(result)
-        });
+        let query = self.query(SearchTarget::Violation, faults);
+        let (_, result) = self.random_search(query, RandomStrategy::Walks, seed)?;
         let mut explored =
             ExplorationStatus { configurations: result.steps, ..ExplorationStatus::default() };
         if let Some(replayed) = result.counterexample {

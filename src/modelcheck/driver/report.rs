@@ -2,7 +2,6 @@
 //! sequence of searches.
 
 use super::Driver;
-use super::errors::REPLAY_FAILED;
 use super::exhaustive::{ExhaustiveSearch, Outcome, Snapshot};
 use super::liveness::Liveness;
 use crate::explore::{CounterexampleKind, CounterexampleTrace, ModelChecker, Reductions};
@@ -54,8 +53,7 @@ impl Driver<'_> {
         let text = match &progress.outcome {
             Outcome::Running => return None,
             Outcome::Found { counterexample, min_steps, .. } => {
-                // One move of a declared model can take several steps.
-                let min_steps = min_steps.filter(|_| !search.current().has_global_moves());
+                let min_steps = min_steps.filter(|_| search.current().depth_counts_steps());
                 describe_counterexample(self.run, sought, counterexample, min_steps, language)
                     + &self.describe_context(counterexample, language)
             }
@@ -239,7 +237,6 @@ impl Driver<'_> {
                     "但运行可能陷入活锁：同样的 {length} 步不断重复，每条消息都会到达，性质{title}却始终得不到满足。",
                 )
             }
-            Liveness::ReplayFailed => format!(" {}", REPLAY_FAILED.say(language)),
             // A program's property can become false again, and the search stops where it is first true.
             Liveness::Holds { .. } if is_program => say!(
                 language,

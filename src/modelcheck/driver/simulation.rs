@@ -1,7 +1,7 @@
 //! The rounds that run on the simulator, and the properties that they check.
 
 use super::Driver;
-use crate::explore::{CounterexampleKind, CounterexampleTrace, LivenessResult, ModelChecker};
+use crate::explore::{FairRuns, ModelChecker};
 use crate::simulation::{Finding, Simulation};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Guarantee, Protocol, Scenario};
@@ -97,8 +97,8 @@ impl Driver<'_> {
 fn search_fair_runs(search: &Simulation, language: Language) -> (Option<String>, Option<Finding>) {
     let Some(start) = search.stable_start() else { return (None, None) };
     let crashes = search.max_stops() as u8;
-    match ModelChecker::check_termination(start, crashes, MAX_FAIR_STATES) {
-        Some((LivenessResult::Always, _)) if crashes == 0 => {
+    match ModelChecker::check_fair_runs(start, crashes, MAX_FAIR_STATES) {
+        FairRuns::Hold => {
             let claim = say!(
                 language,
                 "Every fair run within these bounds terminates (lost messages: 0, crashes: {crashes}, further requests: 0).",
@@ -106,14 +106,6 @@ fn search_fair_runs(search: &Simulation, language: Language) -> (Option<String>,
             );
             (Some(claim), None)
         }
-        Some((LivenessResult::Livelock(_, steps), Some(trace))) => (
-            None,
-            search.confirm(&CounterexampleTrace {
-                kind: CounterexampleKind::Loop { steps },
-                ..trace
-            }),
-        ),
-        Some((_, Some(trace))) => (None, search.confirm(&trace)),
-        _ => (None, None),
-    }
-}
+        FairRuns::Found(trace) => (None, search.confirm(&trace)),
+FairRuns::Unknown => (None, None),
+}}

@@ -8,7 +8,6 @@ use bivalent_engine::run::{Intervention, Protocol, RunState};
 use bivalent_engine::sim::{Action, LinkQuality, MessageId, Process, ProcessId, Schedule, TimerId};
 use bivalent_wire::words::Phrase;
 use std::collections::BTreeSet;
-use std::ops::Range;
 
 type MoveOf<P> = Move<<P as Protocol>::Process>;
 type Message<P> = <<P as Protocol>::Process as Process>::Message;
@@ -27,41 +26,12 @@ pub(super) fn replay<P: Protocol>(
     steps: &[MoveOf<P>],
 ) -> Option<CounterexampleTrace> {
     let mut found = replays(start, steps).find_map(|it| to_counterexample(start, target, &it))?;
-    // Delta debugging: removes halves first, then ever smaller parts.
-    let mut size = found.trace.len();
-    while size > 1 {
-        size = size.div_ceil(2);
-        let mut end = found.trace.len();
-        while end > 0 {
-            let part = end.saturating_sub(size)..end;
-            end = part.start;
-            let shorter = replay_without(start, target, &found, &part);
-            found = shorter.filter(|it| it.is_timely || !found.is_timely).unwrap_or(found);
-        }
+    // A move can take several actions, of which some may be needless.
+    for index in (0..found.trace.len()).rev() {
+        let shorter = replay_without(start, target, &found, index);
+        found = shorter.filter(|it| it.is_timely || !found.is_timely).unwrap_or(found);
     }
     Some(found)
-}
-
-/// Replays a trace that leads to a deadlock or into a livelock.
-pub(super) fn replay_nontermination<P: Protocol>(
-    start: &RunState<P>,
-    target: TargetKind,
-    steps: &[MoveOf<P>],
-    is_livelock: bool,
-) -> Option<CounterexampleTrace> {
-    let mut replay = replays(start, steps).next()?;
-    if !is_livelock {
-        replay.drain()?;
-    }
-    let mut monitors = replay.run.monitors().iter();
-    let awaits = monitors.find(|one| target.is_reached(one.as_ref()) == Some(false))?;
-    let property = (awaits.name(), awaits.title());
-    Some(CounterexampleTrace {
-        trace: replay.trace,
-        property,
-        is_timely: true,
-        kind: CounterexampleKind::Stuck,
-    })
 }
 
 /// Returns the run after these moves, or `None` if one of them is not enabled.
@@ -73,34 +43,27 @@ pub(super) fn run_after<P: Protocol>(
     replays(start, steps).next().map(|replay| replay.run)
 }
 
-/// Replays the moves. The search assumes that clocks stand still, but an asynchronous run advances
-/// them at every step. For such a run, a second replay first switches to the timed schedule.
+/// Returns the runs after these moves, for each of the [`Replay::attempts`] that allows them.
 fn replays<P: Protocol>(
     start: &RunState<P>,
     steps: &[MoveOf<P>],
 ) -> impl Iterator<Item = Replay<P>> {
-    let switches: &[bool] = if start.engine().is_timed() { &[false] } else { &[false, true] };
-    switches.iter().filter_map(move |&switches_schedule| {
-        let mut replay = Replay::new(start);
-        if switches_schedule {
-            replay.apply(Action::SetSchedule(Schedule::Timed))?;
-        }
-        replay.make_links_reliable()?;
+    Replay::attempts(start).filter_map(|mut replay| {
         steps.iter().try_for_each(|step| replay.apply_move(step))?;
         Some(replay)
     })
 }
 
-/// Replays the counterexample without the actions in `part`. Returns `None` unless it still reaches
+/// Replays the counterexample without the action at `index`. Returns `None` unless it still reaches
 /// the target.
 fn replay_without<P: Protocol>(
     start: &RunState<P>,
     target: TargetKind,
     found: &CounterexampleTrace,
-    part: &Range<usize>,
+    index: usize,
 ) -> Option<CounterexampleTrace> {
     let mut shorter = Replay::new(start);
-    let mut rest = found.trace.iter().enumerate().filter(|(nth, _)| !part.contains(nth));
+    let mut rest = found.trace.iter().enumerate().filter(|(nth, _)| *nth != index);
     rest.try_for_each(|(_, one)| shorter.apply(one.action.clone()))?;
     to_counterexample(start, target, &shorter)
 }
@@ -137,6 +100,20 @@ impl<P: Protocol> Replay<P> {
         Self { run: start.clone(), trace: Vec::new() }
     }
 
+    /// Returns the runs in which to try a trace. A search assumes that clocks stand still, but an
+    /// asynchronous run advances them, so a second attempt first switches to the timed schedule.
+    pub fn attempts(start: &RunState<P>) -> impl Iterator<Item = Self> {
+        let switches: &[bool] = if start.engine().is_timed() { &[false] } else { &[false, true] };
+        switches.iter().filter_map(|&switches_schedule| {
+            let mut replay = Self::new(start);
+            if switches_schedule {
+                replay.apply(Action::SetSchedule(Schedule::Timed))?;
+            }
+            replay.make_links_reliable()?;
+            Some(replay)
+        })
+    }
+
     /// Makes all links reliable, since the trace specifies its own losses.
     pub fn make_links_reliable(&mut self) -> Option<()> {
         let network = self.run.engine().network();
@@ -145,22 +122,6 @@ impl<P: Protocol> Replay<P> {
         let reliable = LinkQuality::default();
         let mut unreliable = all.into_iter().filter(|(_, quality)| *quality != reliable);
         unreliable.try_for_each(|(link, _)| self.apply(Action::SetLink(link, reliable)))
-    }
-
-    /// Delivers all messages still in transit. Returns `None` if the run is not quiescent
-    /// afterwards.
-    fn drain(&mut self) -> Option<()> {
-        while let Some(id) = self.first_in_transit() {
-            self.apply(Action::Deliver(id))?;
-        }
-        self.run.engine().is_quiescent().then_some(())
-    }
-
-    /// Returns a message to deliver next. FIFO links refuse all but their oldest.
-    fn first_in_transit(&self) -> Option<MessageId> {
-        let engine = self.run.engine();
-        let mut ids = engine.configuration().buffer.iter().map(|(_, one)| one.id);
-        if engine.network().fifo { ids.min() } else { ids.next() }
     }
 
     /// Applies one move to the run.
@@ -185,7 +146,6 @@ impl<P: Protocol> Replay<P> {
                 self.apply(Action::Crash(process))?;
                 Action::Recover(process, None)
             }
-            MoveKind::Stop => Action::Crash(process),
             MoveKind::Recover => Action::Recover(process, None),
             MoveKind::Resume => Action::Resume(process),
             MoveKind::ClientRequest(request) => Action::Input(process, request.0.clone()),
@@ -220,7 +180,8 @@ impl<P: Protocol> Replay<P> {
         if self.run.engine().configuration().state_of(byzantine).behaviour().is_none() {
             self.make_byzantine(byzantine, 0)?;
         }
-        forgery.to.iter().try_for_each(|to| {
+        let network = self.run.engine().network().clone();
+        forgery.to.iter().filter(|to| !network.is_cut(byzantine, **to)).try_for_each(|to| {
             let link = (byzantine, *to);
             let id = self.in_transit(link, &forgery.original).max()?;
             self.apply(Action::Forge(id, forgery.field.to_owned(), forgery.value))

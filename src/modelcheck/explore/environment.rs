@@ -19,8 +19,6 @@ pub(super) struct Environment {
     crashes: Vec<CrashSemantics>,
     /// The processes that the declared system model exempts from crashing.
     never_crash: ProcessSet,
-    /// The processes that may crash permanently in a search for deadlocks.
-    pub may_stop: ProcessSet,
     /// The processes that the search may make Byzantine.
     pub may_be_byzantine: ProcessSet,
     /// The number of Byzantine behaviours that the protocol defines.
@@ -62,15 +60,6 @@ impl Environment {
             contexts: configuration.process_ids().map(context).collect(),
             crashes: configuration.process_ids().map(|p| engine.crash_semantics_of(p)).collect(),
             never_crash,
-            may_stop: configuration
-                .process_ids()
-                .filter(|p| !never_crash.contains(*p))
-                .filter(|p| engine.failure_model_of(*p) != FailureModel::Correct)
-                .filter(|_| {
-                    target == TargetKind::Nontermination
-                        && engine.crash_semantics().outbound == CrashRetention::Kept
-                })
-                .collect(),
             may_be_byzantine: configuration
                 .process_ids()
                 .filter(|p| behaviour_count > 0 && engine.failure_model_of(*p) == FailureModel::Any)
@@ -78,7 +67,7 @@ impl Environment {
             behaviour_count,
             cuts: engine.network().cuts.clone(),
             fifo: engine.network().fifo,
-            is_lossy_fifo: engine.network().fifo && target != TargetKind::Nontermination,
+            is_lossy_fifo: engine.network().fifo,
             max_operations: u64::MAX,
             reached_handlers: Arc::default(),
         }
@@ -107,19 +96,13 @@ impl Environment {
     }
 
     /// True if the search may crash and recover this process. A permanent crash is equivalent to
-    /// delaying its messages forever. A crash that loses the process's outgoing messages cannot be
-    /// modelled.
+    /// delaying its messages forever. A crash that loses the process's outgoing messages is a
+    /// global move.
     pub fn can_reboot(&self, p: ProcessId) -> bool {
         let crashes = self.crashes[p.0 as usize];
-        self.target != TargetKind::Nontermination
-            && !self.never_crash.contains(p)
+        !self.never_crash.contains(p)
             && crashes.recovery != Recovery::Never
             && crashes.outbound == CrashRetention::Kept
-    }
-
-    /// True if no crash loses outgoing messages, so that the search models all crashes.
-    pub fn models_all_crashes(&self) -> bool {
-        self.crashes.iter().all(|crash| crash.outbound == CrashRetention::Kept)
     }
 
     /// Runs a process's handler for an event, applies the effects to its state and returns them.

@@ -8,7 +8,7 @@ const HUGE_VALUE: u32 = 1000;
 
 /// A change to one field of a message that a Byzantine process has sent.
 #[derive(Clone, Debug, Hash)]
-pub(super) struct Forgery<M> {
+pub struct Forgery<M> {
     /// The original message.
     pub original: M,
     /// The field that is forged.

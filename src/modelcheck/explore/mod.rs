@@ -20,18 +20,16 @@ mod model;
 mod moves;
 #[cfg(feature = "cli")]
 mod parallel;
-mod process_groups;
 mod requests;
 mod rollout;
+mod rollout_replayer;
 mod shape;
-mod shrinking;
+pub(crate) mod shrinking;
 
-pub use bivalent_statespace::{
-    BeamConfig, FaultCounts, LivenessResult, SearchStatus, TraceStep, WalkResult,
-};
+pub use bivalent_statespace::{FaultCounts, SearchStatus, TraceStep};
 #[cfg(feature = "cluster")]
 pub use bivalent_statespace::{VisitedSet, WorkItem};
-pub use declared::{checks_liveness, max_faults, system_model};
+pub use declared::{FairRuns, checks_liveness, max_faults, system_model};
 pub use episodes::{EpisodeConfig, Guidance};
 #[cfg(feature = "cluster")]
 pub use parallel::DistributedSearch;
@@ -40,18 +38,15 @@ use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{InputSpec, Intervention, Protocol, RunState, format_actions};
 use bivalent_engine::sim::{Action, Process, ProcessId};
 use bivalent_protocols::own;
-use bivalent_statespace::{Explorer, InitialState, TransitionTables};
+use bivalent_statespace::{Explorer, InitialState, Progress, TransitionTables};
 use bivalent_wire::property::ASSUMPTIONS;
 use bivalent_wire::say;
-use bivalent_wire::widening::tuning::{
-    BYTES_PER_WORK, MAX_PROGRAM_OPERATIONS, WORK_PER_CALL, WORK_PER_EPISODE_STEP,
-};
+use bivalent_wire::widening::tuning::{MAX_PROGRAM_OPERATIONS, WORK_PER_EPISODE_STEP};
 use bivalent_wire::words::{Language, Phrase, property_name};
-use declared::{BreadthFirstSearch, Rules};
+use declared::{GlobalSearch, Rules};
 use environment::Environment;
 use model::ProtocolModel;
 use moves::Move;
-use process_groups::ProcessGroups;
 use requests::ClientRequests;
 use rollout::Rollout;
 use std::collections::BTreeSet;
@@ -70,9 +65,7 @@ pub struct ModelChecker<P: Protocol> {
     /// `None` if the protocol declares no system model.
     rules: Option<Rules>,
     /// The exhaustive search of a model with global moves, once it has begun. It replaces `explorer`.
-    declared: Option<Box<BreadthFirstSearch<P>>>,
-    #[cfg(feature = "cli")]
-    uses_threads: bool,
+    declared: Option<Box<GlobalSearch<P>>>,
 }
 
 /// The state-space reductions to apply. None of them can hide a violation.
@@ -108,7 +101,7 @@ enum TargetKind {
     Violation,
     /// The event that satisfies a liveness property, such as a decision.
     LivenessGoal,
-    /// A deadlock or livelock while a liveness property is still unsatisfied.
+    /// A run that ends or loops without reaching the goal of a liveness property.
     Nontermination,
 }
 
@@ -118,7 +111,8 @@ impl TargetKind {
     fn is_reached<P: Process>(self, monitor: &dyn Monitor<P>) -> Option<bool> {
         match self {
             TargetKind::Violation => monitor.is_violated(),
-            TargetKind::LivenessGoal | TargetKind::Nontermination => monitor.is_goal_reached(),
+            TargetKind::LivenessGoal => monitor.is_goal_reached(),
+            TargetKind::Nontermination => monitor.is_goal_reached().map(|_| false),
         }
     }
 
@@ -149,7 +143,7 @@ pub enum CounterexampleKind {
     Safety { demonstration_steps: usize },
     /// The run makes no more progress, and a liveness property does not hold.
     Stuck,
-    /// The last `steps` actions can repeat forever, and a liveness property never holds in them.
+    /// The last `steps` actions can repeat forever, which violates a liveness property.
     Loop { steps: usize },
 }
 
@@ -204,8 +198,8 @@ impl CounterexampleTrace {
                 let (prefix, length) = (count(steps - length), count(length));
                 say!(
                     language,
-                    "Counterexample: after {prefix}, a loop of {length} can repeat forever, and {title} never holds in it.",
-                    "找到反例：再走 {prefix}，就进入一个长 {length}的循环。它可以永远重复，其间{title}始终不成立。"
+                    "Counterexample: after {prefix}, a loop of {length} can repeat forever, which violates {title}.",
+                    "找到反例：再走 {prefix}，就进入一个长 {length}的循环。它可以永远重复，因而违反{title}。"
                 )
             }
             (_, 1) => say!(
@@ -229,7 +223,7 @@ impl<P: Protocol> ModelChecker<P> {
     /// With `own_first`, a process receives the messages it sent to itself before any other. This
     /// omits the runs in which those are delayed and lets the search go much deeper.
     pub fn new(start: &RunState<P>, budget: FaultCounts, own_first: bool) -> Option<Self> {
-        Self::with_target(start, budget, TargetKind::Violation, own_first, None)
+        Self::with_target(start, budget, TargetKind::Violation, own_first)
     }
 
     /// Creates a reachability search from `start` for the event that a liveness property awaits. If
@@ -239,36 +233,7 @@ impl<P: Protocol> ModelChecker<P> {
         budget: FaultCounts,
         own_first: bool,
     ) -> Option<Self> {
-        Self::with_target(start, budget, TargetKind::LivenessGoal, own_first, None)
-    }
-
-    /// Creates a random search from `start`, for state spaces that are too large to explore
-    /// exhaustively.
-    pub fn randomized(start: &RunState<P>, budget: FaultCounts, seed: u64) -> Option<Self> {
-        Self::with_target(start, budget, TargetKind::Violation, false, Some(seed))
-    }
-
-    /// Sets the random seed, and restricts the search to a random sample of the possible message
-    /// forgeries. The full set would crowd out every other fault in a random search.
-    pub fn with_seed(mut self, seed: u64) -> Self {
-        self.model.seed = Some(seed);
-        self
-    }
-
-    /// Restarts the search with most processes grouped behind two others (see `ProcessGroups`). The
-    /// search is then incomplete: it can find violations but not rule them out.
-    pub fn group_processes(&mut self, seed: u64) {
-        let engine = self.start.engine();
-        let senders = engine.configuration().buffer.iter().map(|(_, one)| one.id.from).collect();
-        let mut model =
-            ProtocolModel::new(self.model.environment.clone(), self.budget, self.model.seed);
-        model.groups = ProcessGroups::random(engine.configuration().process_count(), senders, seed);
-        let mut tables = TransitionTables::default();
-        if let Some(initial_state) = model.initial_state(&mut tables, &self.start) {
-            self.explorer =
-                Explorer::new(&tables, initial_state.clone(), self.budget, self.own_first);
-            (self.model, self.tables, self.initial_state) = (model, tables, initial_state);
-        }
+        Self::with_target(start, budget, TargetKind::LivenessGoal, own_first)
     }
 
     /// Limits the search and its reductions to about `max_bytes` of states and messages, and a user's
@@ -312,43 +277,16 @@ impl<P: Protocol> ModelChecker<P> {
         candidates.iter().any(|p| tolerates_byzantine(start, p))
     }
 
-    /// Enables client requests at any time, which only random searches support. With `is_sample`,
-    /// only a sample of the request kinds is used; that works better for most searches.
-    pub fn with_client_requests(mut self, is_sample: bool) -> Self {
-        let protocol = self.start.protocol();
+    /// Lets episodes make client requests. With a seed, only a sample of the request kinds is used;
+    /// that works better for most searches.
+    pub fn with_client_requests(mut self, sample: Option<u64>) -> Self {
         let n = self.start.engine().configuration().process_count();
-        let all = ClientRequests::from_protocol(protocol, n);
-        let seed = self.model.seed.unwrap_or_default();
-        self.model.requests = if is_sample { all.sampled(seed) } else { all };
+        let all = ClientRequests::from_protocol(self.start.protocol(), n);
+        self.model.requests = match sample {
+            Some(seed) => all.sampled(seed),
+            None => all,
+        };
         self
-    }
-
-    /// Searches for deadlocks and livelocks among the runs from `start` in which every message is
-    /// delivered, visiting at most `max_states` states. Up to `crashes` processes may crash
-    /// permanently. Returns `None` if no liveness property is still unsatisfied.
-    pub fn check_termination(
-        start: &RunState<P>,
-        crashes: u8,
-        max_states: usize,
-    ) -> Option<(LivenessResult, Option<CounterexampleTrace>)> {
-        let budget = FaultCounts { crashes, ..FaultCounts::NONE };
-        let mut search = Self::with_target(start, budget, TargetKind::Nontermination, false, None)?;
-        let ending =
-            search.explorer.check_termination(&mut search.model, &mut search.tables, max_states);
-        let end = |steps, is_livelock| {
-            counterexample::replay_nontermination(
-                start,
-                TargetKind::Nontermination,
-                &search.model.trace_to_moves(steps),
-                is_livelock,
-            )
-        };
-        let found = match &ending {
-            LivenessResult::Deadlock(steps) => end(steps, false),
-            LivenessResult::Livelock(steps, _) => end(steps, true),
-            _ => None,
-        };
-        Some((ending, found))
     }
 
     fn with_target(
@@ -356,7 +294,6 @@ impl<P: Protocol> ModelChecker<P> {
         budget: FaultCounts,
         target: TargetKind,
         own_first: bool,
-        seed: Option<u64>,
     ) -> Option<Self> {
         let mut tables = TransitionTables::default();
         let mut environment = Environment::from_engine(start.engine(), target);
@@ -372,7 +309,7 @@ impl<P: Protocol> ModelChecker<P> {
                 .filter(|p| tolerates_byzantine(start, *p))
                 .collect();
         }
-        let mut model = ProtocolModel::new(environment, budget, seed);
+        let mut model = ProtocolModel::new(environment, budget);
         let initial_state = model.initial_state(&mut tables, start)?;
         let budget = model.effective_budget(budget);
         let explorer = Explorer::new(&tables, initial_state.clone(), budget, own_first);
@@ -388,8 +325,6 @@ impl<P: Protocol> ModelChecker<P> {
             explorer,
             rules,
             declared: None,
-            #[cfg(feature = "cli")]
-            uses_threads: false,
         })
     }
 
@@ -425,9 +360,7 @@ impl<P: Protocol> ModelChecker<P> {
 
     /// Restarts the search as a depth-first search.
     pub fn switch_to_depth_first(&mut self) {
-        if self.has_global_moves() {
-            return;
-        }
+        self.declared = None;
         let explorer =
             Explorer::new(&self.tables, self.initial_state.clone(), self.budget, self.own_first);
         (self.explorer, self.is_depth_first) = (explorer.into_depth_first(), true);
@@ -449,21 +382,20 @@ impl<P: Protocol> ModelChecker<P> {
 
     /// Resumes the search for up to `more` further states.
     pub fn advance(&mut self, more: usize) -> SearchStatus {
-        let declared = self.advance_declared(more);
-        declared.unwrap_or_else(|| self.explorer.advance(&mut self.model, &mut self.tables, more))
+        let max_bytes = self.model.max_bytes;
+        match self.global_search() {
+            Some(search) => search.advance(more, max_bytes),
+            None => self.explorer.advance(&mut self.model, &mut self.tables, more),
+        }
     }
 
-    /// Takes up to `steps` steps of random walks, stopping at a violation. Deterministic for the
-    /// seed of the search.
-    pub fn random_walk(&mut self, steps: u64) -> WalkResult {
-        let seed = self.model.seed.unwrap_or_default();
-        self.explorer.random_walk(&mut self.model, &mut self.tables, seed, steps)
+    pub(crate) fn progress(&self) -> Progress {
+        self.declared.as_ref().map_or_else(|| self.explorer.progress(), |search| search.progress())
     }
 
     /// Generates random runs, each made of a few episodes (an action and the messages it causes),
-    /// until one reaches the target or the step limit. Deterministic for the seed of the search.
-    pub fn search_episodes(&self, episodes: EpisodeConfig) -> RandomSearchResult {
-        let seed = self.model.seed.unwrap_or_default();
+    /// until one reaches the target or the step limit. Deterministic for a seed.
+    pub fn search_episodes(&self, episodes: EpisodeConfig, seed: u64) -> RandomSearchResult {
         let played = episodes.search(self.rollout(), &self.model.requests, seed);
         let counterexample = played.trace.map(|trace| self.shrink_and_replay(trace));
         RandomSearchResult {
@@ -473,24 +405,11 @@ impl<P: Protocol> ModelChecker<P> {
         }
     }
 
-    /// Converts the result of random walks or of a beam search: estimates its CPU cost and replays
-    /// its trace.
-    pub fn finish_random_search(
-        &self,
-        WalkResult { steps, trace }: WalkResult,
-    ) -> RandomSearchResult {
-        let work = (steps + WORK_PER_CALL * self.tables.evaluation_count())
-            .max(self.model.estimated_bytes() / BYTES_PER_WORK);
-        RandomSearchResult {
-            steps,
-            work,
-            counterexample: trace.map(|trace| self.counterexample_from_steps(&trace)),
-        }
-    }
-
-    /// Runs a beam search. Deterministic for its seed.
-    pub fn beam_search(&mut self, beam: BeamConfig) -> WalkResult {
-        self.explorer.beam_search(&mut self.model, &mut self.tables, beam)
+    /// Returns whether episodes reach the target within about `steps` steps, and the steps taken.
+    pub fn reaches_target_at_random(&self, steps: u64) -> (bool, u64) {
+        let episodes = EpisodeConfig { guidance: Guidance::None, steps, is_program: false };
+        let played = episodes.search(self.rollout(), &self.model.requests, 0);
+        (played.trace.is_some(), played.steps)
     }
 
     /// Returns the largest fault budget covered by an exhaustive search within `budget` that found
@@ -501,13 +420,13 @@ impl<P: Protocol> ModelChecker<P> {
 
     /// The number of visited states.
     pub fn visited_count(&self) -> usize {
-        self.declared.as_ref().map_or(self.explorer.visited_count(), |it| it.visited_count())
+        self.progress().states
     }
 
     /// True if the search has skipped possible runs, because it delivers self-addressed messages
-    /// first or groups processes. It then cannot prove a property.
+    /// first. It then cannot prove a property.
     pub fn has_skipped_runs(&self) -> bool {
-        self.explorer.has_skipped_runs() || self.model.groups.restricts_search()
+        self.explorer.progress().has_marked_state
     }
 
     /// True if the first counterexample found is guaranteed to be a shortest one.
@@ -515,9 +434,14 @@ impl<P: Protocol> ModelChecker<P> {
         !self.is_depth_first && !self.reductions.order && !self.has_skipped_runs()
     }
 
+    /// True if the depth of a state is a lower bound on the steps of a run that reaches it.
+    pub fn depth_counts_steps(&self) -> bool {
+        !self.has_global_moves() && self.model.unsent.iter().all(Vec::is_empty)
+    }
+
     /// The number of steps from the start to the states that the search is now expanding.
     pub fn depth(&self) -> u32 {
-        self.declared.as_ref().map_or(self.explorer.depth(), |it| it.depth)
+        self.progress().depth
     }
 
     /// The approximate total memory use in bytes, including interned local states and messages.
@@ -527,7 +451,7 @@ impl<P: Protocol> ModelChecker<P> {
 
     /// The memory used by the visited set and the frontier, in bytes.
     pub fn explorer_bytes(&self) -> usize {
-        self.declared.as_ref().map_or(self.explorer.memory_bytes(), |it| it.bytes() as usize)
+        self.progress().bytes as usize
     }
 
     /// The display names of the checked properties.
@@ -544,13 +468,13 @@ impl<P: Protocol> ModelChecker<P> {
         if self.has_global_moves() {
             return self.declared_counterexample();
         }
-        let steps = self.explorer.trace_to(&mut self.model, &mut self.tables, to);
+        let steps = self.explorer.trace_to(&mut self.tables, to);
         self.counterexample_from_steps(&steps)
     }
 
     /// Returns the counterexample for a trace of transitions. `None` if it does not replay in an
     /// ordinary run.
-    pub fn counterexample_from_steps(&self, steps: &[TraceStep]) -> Option<CounterexampleTrace> {
+    fn counterexample_from_steps(&self, steps: &[TraceStep]) -> Option<CounterexampleTrace> {
         self.shrink_and_replay(self.model.trace_to_moves(steps))
     }
 
@@ -560,7 +484,7 @@ impl<P: Protocol> ModelChecker<P> {
         // A counterexample drops messages only if it needs to.
         if environment.is_lossy_fifo {
             environment.is_lossy_fifo = false;
-            match shrinking::replay_without_loss(
+            match rollout_replayer::replay_without_loss(
                 Rollout::from_run(&self.start, &environment, self.budget),
                 &trace,
             ) {
@@ -568,8 +492,8 @@ impl<P: Protocol> ModelChecker<P> {
                 None => environment.is_lossy_fifo = true,
             }
         }
-        let trace =
-            shrinking::shrink(&Rollout::from_run(&self.start, &environment, self.budget), trace);
+        let start = Rollout::from_run(&self.start, &environment, self.budget);
+        let trace = shrinking::shrink(&mut start.clone(), start, trace);
         counterexample::replay(&self.start, self.model.environment.target, &trace)
     }
 

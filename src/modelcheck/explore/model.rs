@@ -6,12 +6,11 @@ use super::environment::{Environment, MidStepCrash};
 use super::forgery::{Forgery, forged_values, sent_messages};
 use super::interner::Interner;
 use super::moves::{LinkMessage, Move, MoveKind};
-use super::process_groups::ProcessGroups;
 use super::requests::ClientRequests;
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{Protocol, RunState};
 use bivalent_engine::sim::{
-    CrashRetention, Effect, LocalEvent, Process, ProcessId, ProcessState, ProcessStatus, digest_of,
+    Effect, LocalEvent, Process, ProcessId, ProcessState, ProcessStatus, digest_of,
 };
 use bivalent_statespace::{FaultCounts, Id, Model, StepOutcome, TraceStep, TransitionTables};
 use bivalent_wire::widening::tuning::MAX_REQUESTS_PER_PROCESS;
@@ -28,9 +27,9 @@ pub(super) struct ProtocolModel<P: Process> {
     budget: FaultCounts,
     /// True once a timer was seen whose firing counts as a fault.
     has_timers: bool,
-    /// The seed for sampling forgeries; `None` considers all of them.
-    pub seed: Option<u64>,
-    pub groups: ProcessGroups,
+    /// For each process that may forge messages, those that it has in transit at the start. Its first
+    /// transition sends them, and can forge them like any others.
+    pub unsent: Vec<Vec<Effect<P>>>,
     pub requests: ClientRequests<P>,
     /// The maximum number of client requests per process in a run.
     pub max_requests: u8,
@@ -46,10 +45,6 @@ pub(super) struct ProtocolModel<P: Process> {
     transitions: Interner<Transition<P>>,
 }
 
-/// Random searches consider one in this many forgeries. All variants of one forgery would crowd out
-/// the others.
-const FORGERY_SAMPLING_RATE: u64 = 8;
-
 /// The approximate size of a copy of a monitor, in bytes.
 const BYTES_PER_MONITOR: u64 = 500;
 
@@ -62,6 +57,8 @@ struct InternedState<P: Process> {
     sent: Vec<u32>,
     /// The number of client requests handled.
     request_count: u8,
+    /// True until the process has sent its messages of [`ProtocolModel::unsent`].
+    has_unsent: bool,
 }
 
 /// A local transition of one process, apart from the message that it receives.
@@ -83,8 +80,8 @@ enum TransitionKind<T> {
     Choose(u32),
     /// A crash followed by recovery.
     Reboot,
-    /// A permanent crash.
-    Stop,
+    /// The process sends the messages that it had in transit at the start of the search.
+    Release,
     /// The recovery of a process that was down at the start of the search.
     Recover,
     /// The resumption of a process that was paused at the start of the search.
@@ -107,13 +104,12 @@ impl<P: Process> Transition<P> {
 }
 
 impl<P: Process> ProtocolModel<P> {
-    pub fn new(environment: Environment, budget: FaultCounts, seed: Option<u64>) -> Self {
+    pub fn new(environment: Environment, budget: FaultCounts) -> Self {
         Self {
             environment,
             budget,
             has_timers: false,
-            seed,
-            groups: ProcessGroups::default(),
+            unsent: Vec::new(),
             requests: ClientRequests::default(),
             max_requests: MAX_REQUESTS_PER_PROCESS,
             max_bytes: u64::MAX,
@@ -141,36 +137,35 @@ impl<P: Process> ProtocolModel<P> {
         tables.set_lossy(self.environment.is_lossy_fifo);
         let memory = self.intern_monitors(tables, monitors);
         let mut sent: Vec<Vec<u32>> = vec![Vec::new(); configuration.process_count() as usize];
-        let messages = LinkMessage::in_transit(start.engine()).into_iter().filter_map(|envelope| {
-            let sent = &mut sent[envelope.from.0 as usize];
-            self.intern_message(tables, envelope, sent)
-        });
-        let messages: Vec<Id> = messages.collect();
+        self.unsent = vec![Vec::new(); sent.len()];
+        let mut messages = Vec::new();
+        for envelope in LinkMessage::in_transit(start.engine()) {
+            let from = envelope.from;
+            if self.may_lie(from) {
+                let LinkMessage { to, message, .. } = envelope;
+                self.unsent[from.0 as usize].push(Effect::Send { to, message, forged: false });
+            } else {
+                messages.extend(self.intern_message(tables, envelope, &mut sent[from.0 as usize]));
+            }
+        }
         let states = configuration.process_ids().zip(sent).map(|(process, sent)| {
+            let slot = configuration.state_of(process).clone();
+            let has_unsent = !self.unsent[process.0 as usize].is_empty();
             self.intern_state(
                 tables,
-                InternedState {
-                    process,
-                    slot: configuration.state_of(process).clone(),
-                    sent,
-                    request_count: 0,
-                },
+                InternedState { process, slot, sent, request_count: 0, has_unsent },
             )
         });
         self.initial_states = states.collect();
         Some((self.initial_states.clone(), memory, messages))
     }
 
-    fn can_reboot(&self, p: ProcessId) -> bool {
-        self.environment.can_reboot(p) && !self.groups.is_follower(p)
-    }
-
-    fn can_crash(&self, p: ProcessId) -> bool {
-        self.can_reboot(p) || self.environment.may_stop.contains(p)
+    fn may_lie(&self, p: ProcessId) -> bool {
+        self.budget.byzantine > 0 && self.environment.may_be_byzantine.contains(p)
     }
 
     fn can_any_crash(&self) -> bool {
-        self.environment.processes().iter().any(|p| self.can_crash(p))
+        self.environment.processes().iter().any(|p| self.environment.can_reboot(p))
     }
 
     /// Returns the budget without the faults that cannot occur in this model.
@@ -191,11 +186,7 @@ impl<P: Process> ProtocolModel<P> {
     pub fn covered_faults(&self, budget: FaultCounts) -> FaultCounts {
         FaultCounts {
             // A permanent crash is equivalent to delaying messages forever.
-            crashes: match (self.environment.models_all_crashes(), self.can_any_crash()) {
-                (false, _) => 0,
-                (true, true) => budget.crashes,
-                (true, false) => u8::MAX,
-            },
+            crashes: if self.can_any_crash() { budget.crashes } else { u8::MAX },
             timeouts: if self.has_timers { budget.timeouts } else { u8::MAX },
             byzantine: if self.environment.may_be_byzantine.is_empty() {
                 u8::MAX
@@ -239,6 +230,7 @@ impl<P: Process> ProtocolModel<P> {
         for &TraceStep { message, is_duplicate, transition } in steps {
             let Transition { process, kind, crashed_after, ref forgery, .. } =
                 *self.transition(transition);
+            let forge = forgery.clone().map(|it| Move::new(process, MoveKind::Forge(Rc::new(it))));
             let move_kind = match kind {
                 TransitionKind::Receive => {
                     let envelope = self.message(message.expect("something is received"));
@@ -247,7 +239,10 @@ impl<P: Process> ProtocolModel<P> {
                 TransitionKind::Fire(timer) => MoveKind::Fire(timer),
                 TransitionKind::Choose(option) => MoveKind::Choose(option),
                 TransitionKind::Reboot => MoveKind::Reboot,
-                TransitionKind::Stop => MoveKind::Stop,
+                TransitionKind::Release => {
+                    moves.extend(forge);
+                    continue;
+                }
                 TransitionKind::Recover => MoveKind::Recover,
                 TransitionKind::Resume => MoveKind::Resume,
                 TransitionKind::BecomeByzantine(behaviour) => MoveKind::BecomeByzantine(behaviour),
@@ -256,11 +251,7 @@ impl<P: Process> ProtocolModel<P> {
                 }
             };
             moves.push(Move { process, kind: move_kind, crashed_after });
-            moves.extend(
-                forgery
-                    .clone()
-                    .map(|forgery| Move::new(process, MoveKind::Forge(Rc::new(forgery)))),
-            );
+            moves.extend(forge);
         }
         moves
     }
@@ -269,7 +260,7 @@ impl<P: Process> ProtocolModel<P> {
     fn intern_state(&mut self, tables: &mut TransitionTables, mut state: InternedState<P>) -> Id {
         let mut timers = state.slot.timers.iter();
         self.has_timers |= timers.any(|pending| !P::is_routine_timer(pending.timer));
-        if self.budget.timeouts == 0 && self.environment.target != TargetKind::Nontermination {
+        if self.budget.timeouts == 0 {
             state.slot.timers.retain(|pending| P::is_routine_timer(pending.timer));
         }
         let process = state.process.0;
@@ -285,7 +276,7 @@ impl<P: Process> ProtocolModel<P> {
         sent: &mut Vec<u32>,
     ) -> Option<Id> {
         let LinkMessage { from, to, .. } = envelope;
-        if !self.environment.is_connected(from, to) || self.groups.blocks_link(from, to) {
+        if !self.environment.is_connected(from, to) {
             return None;
         }
         let nth = if self.environment.fifo {
@@ -296,11 +287,7 @@ impl<P: Process> ProtocolModel<P> {
             0
         };
         let add = |weight| tables.add_message(weight, (from.0, to.0), nth);
-        let id = self.messages.intern((envelope, nth), add);
-        if self.groups.is_same_group(from, to) {
-            tables.mark_self_sent(id);
-        }
-        Some(id)
+        Some(self.messages.intern((envelope, nth), add))
     }
 
     fn intern_monitors(
@@ -312,14 +299,7 @@ impl<P: Process> ProtocolModel<P> {
         let digest = digest_of(&("memory", memories));
         *self.monitor_state_ids.entry(digest).or_insert_with(|| {
             let target = self.environment.target;
-            let mut reached =
-                monitors.iter().map(|it| target.is_reached(it.as_ref()) == Some(true));
-            // A run can get stuck as long as any liveness property is pending.
-            let is_found = if target == TargetKind::Nontermination {
-                reached.all(|it| it)
-            } else {
-                reached.any(|it| it)
-            };
+            let is_found = monitors.iter().any(|it| target.is_reached(it.as_ref()) == Some(true));
             self.monitor_states.push(monitors);
             tables.add_monitor_state(digest as u64, is_found)
         })
@@ -338,7 +318,7 @@ impl<P: Process> ProtocolModel<P> {
         let effects = self.environment.step(state.process, &mut completed.slot, stimulus);
         if matches!(kind, TransitionKind::ClientRequest(..)) {
             // A button may change variables and do nothing else.
-            let is_changed = self.requests.are_buttons && completed.slot != state.slot;
+            let is_changed = completed.slot != state.slot;
             if !is_changed && effects.iter().all(|effect| matches!(effect, Effect::Ignored(_))) {
                 return Vec::new();
             }
@@ -352,16 +332,14 @@ impl<P: Process> ProtocolModel<P> {
             && normal.sent.is_empty()
             && self.transition(normal.transition).outputs.is_empty();
         let mut all: Vec<StepOutcome> = (!is_idle).then_some(normal).into_iter().collect();
-        if matches!(kind, TransitionKind::Receive | TransitionKind::Fire(_)) {
+        if !matches!(kind, TransitionKind::BecomeByzantine(_)) {
             let crashes = cost.crashes + 1;
-            if self.budget.crashes > 0 && self.can_reboot(state.process) {
+            if self.budget.crashes > 0 && self.environment.can_reboot(state.process) {
                 let torn = (state, &completed);
                 let cost = FaultCounts { crashes, ..cost };
                 all.extend(self.crash_outcomes(tables, torn, kind, &effects, cost));
             }
-            if self.budget.byzantine > 0
-                && self.environment.may_be_byzantine.contains(state.process)
-            {
+            if self.may_lie(state.process) {
                 all.extend(self.forgery_outcomes(
                     tables,
                     completed,
@@ -399,9 +377,6 @@ impl<P: Process> ProtocolModel<P> {
             for (field, value) in P::forgeable_fields(me, &original).iter().flat_map(forged_values)
             {
                 for to in &groups {
-                    if !self.is_sampled(&(me, field, value, to)) {
-                        continue;
-                    }
                     let forged = state.slot.process.forge(
                         self.environment.context(me),
                         &original,
@@ -409,17 +384,13 @@ impl<P: Process> ProtocolModel<P> {
                         value,
                     );
                     let Some(forged) = forged.ok().filter(|it| *it != original) else { continue };
-                    let said: Vec<Effect<P>> = effects
-                        .iter()
-                        .map(|effect| match effect {
-                            Effect::Send { to: p, message, .. }
-                                if *message == original && to.contains(p) =>
-                            {
-                                Effect::Send { to: *p, message: forged.clone(), forged: true }
-                            }
-                            other => other.clone(),
-                        })
-                        .collect();
+                    let mut said = effects.clone();
+                    for &to in to {
+                        let is_original = |effect: &&mut Effect<P>| matches!(effect, Effect::Send { to: p, message, .. } if *p == to && *message == original);
+                        if let Some(latest) = said.iter_mut().rfind(is_original) {
+                            *latest = Effect::Send { to, message: forged.clone(), forged: true };
+                        }
+                    }
                     let forgery =
                         Some(Forgery { original: original.clone(), field, value, to: to.clone() });
                     let transition = Transition { forgery, ..Transition::new(me, kind) };
@@ -430,12 +401,23 @@ impl<P: Process> ProtocolModel<P> {
         all
     }
 
-    /// True if the seed selects this Byzantine fault for the search. Without a seed, all are
-    /// selected.
-    fn is_sampled(&self, forgery: &impl Hash) -> bool {
-        self.seed.is_none_or(|seed| {
-            (digest_of(&(seed, forgery)) as u64).is_multiple_of(FORGERY_SAMPLING_RATE)
-        })
+    /// Returns the ways in which a process sends its messages of [`Self::unsent`].
+    fn release_outcomes(
+        &mut self,
+        tables: &mut TransitionTables,
+        state: &InternedState<P>,
+    ) -> Vec<StepOutcome> {
+        let (state, kind) =
+            (InternedState { has_unsent: false, ..state.clone() }, TransitionKind::Release);
+        let effects = self.unsent[state.process.0 as usize].clone();
+        let transition = Transition::new(state.process, kind);
+        let honest = self.outcome(tables, state.clone(), transition, &effects, FaultCounts::NONE);
+        self.initial_states.push(honest.after);
+        let cost = FaultCounts { byzantine: 1, ..FaultCounts::NONE };
+        [honest]
+            .into_iter()
+            .chain(self.forgery_outcomes(tables, state, kind, effects, cost))
+            .collect()
     }
 
     /// Returns the possible results of a crash in the middle of a step.
@@ -456,7 +438,7 @@ impl<P: Process> ProtocolModel<P> {
             };
             self.outcome(
                 tables,
-                InternedState { slot, ..state.clone() },
+                InternedState { slot, ..after.clone() },
                 transition,
                 &effects,
                 cost,
@@ -501,6 +483,13 @@ impl<P: Process> Model for ProtocolModel<P> {
         message: Option<Id>,
     ) -> Vec<StepOutcome> {
         let state = self.states.values[id as usize].clone();
+        if state.has_unsent {
+            return if message.is_none() {
+                self.release_outcomes(tables, &state)
+            } else {
+                Vec::new()
+            };
+        }
         let is_up = state.slot.status == ProcessStatus::Up;
         // A process makes its random choice before it receives anything.
         let options = state.slot.choices.first().copied().filter(|_| is_up);
@@ -522,10 +511,6 @@ impl<P: Process> Model for ProtocolModel<P> {
         }
         let mut next = (*state).clone();
         let (kind, effects, cost) = match state.slot.status {
-            ProcessStatus::Up if self.environment.target == TargetKind::Nontermination => {
-                next.slot.crash(ProcessStatus::Stopped, CrashRetention::Lost);
-                (TransitionKind::Stop, Vec::new(), FaultCounts { crashes: 1, ..FaultCounts::NONE })
-            }
             ProcessStatus::Up => (
                 TransitionKind::Reboot,
                 self.environment.reboot(state.process, &mut next.slot),
@@ -543,7 +528,7 @@ impl<P: Process> Model for ProtocolModel<P> {
             ProcessStatus::Stopped => return Vec::new(),
         };
         let mut all = Vec::new();
-        if !is_up || self.can_crash(state.process) {
+        if !is_up || self.environment.can_reboot(state.process) {
             let transition = Transition::new(state.process, kind);
             all.push(self.outcome(tables, next, transition, &effects, cost));
         }
@@ -554,40 +539,29 @@ impl<P: Process> Model for ProtocolModel<P> {
         if options.is_some() {
             return all;
         }
-        let may_lie =
-            self.budget.byzantine > 0 && self.environment.may_be_byzantine.contains(state.process);
-        if is_up && may_lie && self.initial_states.contains(&id) {
+
+        if is_up && self.may_lie(state.process) && self.initial_states.contains(&id) {
             // Becoming Byzantine later is the same as behaving correctly until then.
             let can_turn = |behaviour: &u8| state.slot.process.supports_behaviour(*behaviour);
             for behaviour in (1..self.environment.behaviour_count).filter(can_turn) {
-                if self.is_sampled(&(state.process, behaviour)) {
-                    let turns = (
-                        TransitionKind::BecomeByzantine(behaviour),
-                        &LocalEvent::BecomeByzantine(behaviour),
-                    );
-                    let forgery = FaultCounts { byzantine: 1, ..FaultCounts::NONE };
-                    all.extend(self.outcomes(tables, (id, &state), turns, forgery));
-                }
+                let turns = (
+                    TransitionKind::BecomeByzantine(behaviour),
+                    &LocalEvent::BecomeByzantine(behaviour),
+                );
+                let forgery = FaultCounts { byzantine: 1, ..FaultCounts::NONE };
+                all.extend(self.outcomes(tables, (id, &state), turns, forgery));
             }
         }
         for timer in state.slot.timers.iter().filter(|_| is_up).map(|pending| pending.timer) {
             let happens = (TransitionKind::Fire(timer), &LocalEvent::Fire(timer));
             let is_free = P::is_routine_timer(timer) || state.slot.process.needs_timeout(timer);
-            if !is_free && self.groups.is_passive(state.process) {
-                continue;
-            }
             let cost = FaultCounts { timeouts: u8::from(!is_free), ..FaultCounts::NONE };
             all.extend(self.outcomes(tables, (id, &state), happens, cost));
         }
-        let may_ask = is_up
-            && state.request_count < self.max_requests
-            && !self.groups.is_passive(state.process);
+        let may_ask = is_up && state.request_count < self.max_requests;
         let kinds = if may_ask { self.requests.for_process(state.process).len() } else { 0 };
         for kind in 0..kinds {
-            let count = self.requests.for_process(state.process)[kind].len();
-            let drawn = (digest_of(&(self.seed, kind, id)) as u64 % count as u64) as usize;
-            let is_exhaustive = self.seed.is_none() && self.requests.are_buttons;
-            for form in if is_exhaustive { 0..count } else { drawn..drawn + 1 } {
+            for form in 0..self.requests.for_process(state.process)[kind].len() {
                 let input = self.requests.for_process(state.process)[kind][form].1.clone();
                 let happens =
                     (TransitionKind::ClientRequest(kind, form), &LocalEvent::Request(input));

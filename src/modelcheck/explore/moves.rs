@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 /// A message with its sender and receiver.
 #[derive(Clone, PartialEq, Hash)]
-pub(super) struct LinkMessage<M> {
+pub struct LinkMessage<M> {
     pub from: ProcessId,
     pub to: ProcessId,
     pub message: M,
@@ -38,7 +38,7 @@ impl<M: Clone> LinkMessage<M> {
 
 /// One transition of a trace: a step of a process, or a fault that affects it.
 #[derive(Clone)]
-pub(super) struct Move<P: Process> {
+pub struct Move<P: Process> {
     pub process: ProcessId,
     pub kind: MoveKind<P>,
     /// `Some(n)` if the process crashed in the middle of this move, after `n` of its effects (such
@@ -47,7 +47,7 @@ pub(super) struct Move<P: Process> {
 }
 
 #[derive(Clone)]
-pub(super) enum MoveKind<P: Process> {
+pub enum MoveKind<P: Process> {
     Receive {
         envelope: Rc<LinkMessage<P::Message>>,
         /// True if the network duplicated the message, so that a copy stays in transit.
@@ -57,8 +57,6 @@ pub(super) enum MoveKind<P: Process> {
     Choose(u32),
     /// A crash followed by recovery.
     Reboot,
-    /// A permanent crash.
-    Stop,
     Recover,
     Resume,
     /// The process becomes Byzantine. The number is an index into the protocol's list of Byzantine

@@ -14,16 +14,15 @@ const BYTES_PER_TRANSITION: u64 = 48;
 
 impl<P: Protocol> ModelChecker<P> {
     /// Moves a breadth-first search that has not begun to the threads of the current `rayon` pool
-    /// and the processes of `cluster`. All processes must then make the same calls.
-    pub fn parallelize(&mut self, cluster: &Arc<Cluster>) {
-        self.uses_threads = true;
-        self.share_declared(cluster);
-        self.explorer.parallelize(&self.tables, cluster);
-    }
-
-    /// Stops the search when its local states, messages and monitor states need about `max_bytes`.
-    pub(crate) fn limit_model_bytes(&mut self, max_bytes: u64) {
-        self.model.max_bytes = max_bytes;
+    /// and the processes of `cluster`. All processes must then make the same calls. Each call
+    /// gives the model what the rest of the search has left of `max_bytes`.
+    pub fn parallelize(&mut self, cluster: &Arc<Cluster>, max_bytes: u64) {
+        match self.global_search() {
+            Some(search) => search.parallelize(cluster, max_bytes),
+            None => self.explorer.parallelize(cluster, max_bytes),
+        }
+        let others = self.explorer.progress().bytes + self.tables.memory_bytes() as u64;
+        self.model.max_bytes = max_bytes.saturating_sub(others);
     }
 
     /// Like [`Self::apply_reductions`], but gives up at about `max_bytes`. Returns true on success.
@@ -33,7 +32,7 @@ impl<P: Protocol> ModelChecker<P> {
         max_calls: usize,
         max_bytes: u64,
     ) -> bool {
-        self.limit_model_bytes(max_bytes / 2);
+        self.model.max_bytes = max_bytes / 2;
         let affordable = usize::try_from(max_bytes / 2 / BYTES_PER_TRANSITION);
         self.apply_reductions(reductions, max_calls.min(affordable.unwrap_or(usize::MAX)));
         self.reductions != Reductions::NONE

@@ -15,13 +15,11 @@ pub(super) type Request<P> = Arc<(String, <P as Process>::Input)>;
 pub(super) struct ClientRequests<P: Process> {
     /// The requests, indexed by process, kind of request and argument.
     kinds: Vec<Vec<Vec<Request<P>>>>,
-    /// True if the requests are the buttons that a user-written program declares.
-    pub are_buttons: bool,
 }
 
 impl<P: Process> Default for ClientRequests<P> {
     fn default() -> Self {
-        Self { kinds: Vec::new(), are_buttons: false }
+        Self { kinds: Vec::new() }
     }
 }
 
@@ -29,7 +27,7 @@ impl<P: Process> ClientRequests<P> {
     pub fn from_protocol<Q: Protocol<Process = P>>(protocol: &Q, n: u32) -> Self {
         let kinds =
             (0..n).map(|p| parse_requests(protocol, protocol.info().inputs, ProcessId(p), n));
-        Self { kinds: kinds.collect(), are_buttons: false }
+        Self { kinds: kinds.collect() }
     }
 
     /// Creates the requests for the buttons of a user's program. An argument may be a value or a
@@ -41,15 +39,12 @@ impl<P: Process> ClientRequests<P> {
     ) -> Self {
         let forms: Vec<_> =
             buttons.iter().map(|it| InputSpec { is_process: true, ..*it }).collect();
-        Self {
-            kinds: vec![parse_requests(protocol, &forms, ProcessId(0), n); n as usize],
-            are_buttons: true,
-        }
+        Self { kinds: vec![parse_requests(protocol, &forms, ProcessId(0), n); n as usize] }
     }
 
     /// Keeps only a random sample of the kinds of request, the same sample for each process.
     pub fn sampled(self, seed: u64) -> Self {
-        Self { kinds: self.kinds.into_iter().map(|kinds| sample(kinds, seed)).collect(), ..self }
+        Self { kinds: self.kinds.into_iter().map(|kinds| sample(kinds, seed)).collect() }
     }
 
     /// Returns the requests that can be sent to `p`, grouped by kind.

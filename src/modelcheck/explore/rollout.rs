@@ -80,13 +80,13 @@ impl<'a, P: Process> Rollout<'a, P> {
             && self.process_state(p).choices.is_empty()
     }
 
-    /// True if `p` may commit a Byzantine fault now. At most one process is Byzantine.
+    /// True if `p` may commit a Byzantine fault now. No second process becomes Byzantine.
     pub fn may_be_byzantine(&self, p: ProcessId) -> bool {
-        let is_other_byzantine = |q| q != p && self.process_state(q).byzantine.is_some();
+        let is_byzantine = |q| self.process_state(q).byzantine.is_some();
         self.remaining_budget.byzantine > 0
             && self.environment.may_be_byzantine.contains(p)
             && self.is_ready(p)
-            && !self.environment.processes().iter().any(is_other_byzantine)
+            && (is_byzantine(p) || !self.environment.processes().iter().any(is_byzantine))
     }
 
     pub fn accepts_requests(&self, p: ProcessId) -> bool {
@@ -227,9 +227,6 @@ impl<'a, P: Process> Rollout<'a, P> {
                 return Vec::new();
             }
             MoveKind::Forge(_) => return Vec::new(),
-            MoveKind::Stop => {
-                unreachable!("to a search for a violation it is the same as late messages")
-            }
         };
         self.environment.step(p, slot, &stimulus)
     }

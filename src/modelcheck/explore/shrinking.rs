@@ -1,163 +1,107 @@
-//! Shrinks a counterexample by removing moves (delta debugging).
-//!
-//! Removing one election lowers all later terms and so changes every later message. A move
-//! therefore delivers the message it names if that is in transit, and otherwise the latest message
-//! of the same shape on its link.
+//! Shrinks a counterexample by removing faults and moves (delta debugging).
 
-use super::forgery::Forgery;
-use super::moves::{Move, MoveKind};
-use super::rollout::{Rollout, SharedMessage, large_message_cost};
-use super::shape::ValueShape;
-use bivalent_engine::sim::{Process, ProcessId, ProcessSet, ProcessStatus};
+use bivalent_engine::sim::{ProcessId, ProcessSet};
 use bivalent_wire::widening::tuning::MAX_SHRINK_MOVES;
-use std::rc::Rc;
 
-/// Removes as many moves from `trace` as it can while the trace still reaches the search target.
-pub(super) fn shrink<P: Process>(start: &Rollout<'_, P>, trace: Vec<Move<P>>) -> Vec<Move<P>> {
-    let mut best = Shrinker { trace, tried: 0 };
-    let mut before = usize::MAX;
-    while best.trace.len() < before {
-        before = best.trace.len();
-        for p in start.environment.processes().iter() {
-            best.try_subset(start, |_, one| one.process != p);
-        }
-        let mut size = best.trace.len();
-        while size > 1 {
-            size = size * 2 / 3;
-            best.try_removing_chunks(start, size);
-        }
+/// A way to try out what remains of a counterexample.
+pub trait Replayer {
+    type Run: Clone;
+    type Move: Clone;
+
+    /// Applies the enabled move that is most similar to `one`, if there is one and the run is no
+    /// counterexample yet. Returns the cost in steps.
+    fn apply_similar(&mut self, run: &mut Self::Run, one: &Self::Move) -> u64;
+
+    /// Returns the moves of a run, if it is a counterexample.
+    fn finish(&mut self, run: Self::Run) -> Option<Vec<Self::Move>>;
+
+    /// True if the replayer has reached a resource limit of its own.
+    fn is_exhausted(&self) -> bool {
+        false
     }
-    best.trace
+
+    fn process(_one: &Self::Move) -> Option<ProcessId> {
+        None
+    }
+
+    fn fault_count(_one: &Self::Move) -> usize {
+        0
+    }
+
+    /// Returns a variant of the move with fewer faults, if it has one.
+    fn without_faults(_one: &Self::Move) -> Option<Self::Move> {
+        None
+    }
 }
 
-/// Replays a trace on lossless FIFO links, delivering the messages that it had dropped. Returns
-/// `None` if it then misses the search target.
-pub(super) fn replay_without_loss<P: Process>(
-    mut rollout: Rollout<'_, P>,
-    trace: &[Move<P>],
-) -> Option<Vec<Move<P>>> {
-    for one in trace {
-        if let MoveKind::Receive { envelope, .. } = &one.kind {
-            let envelope =
-                closest_message(&rollout, (envelope.from, envelope.to), &envelope.message);
-            for envelope in envelope.map(|it| rollout.messages_ahead_of(it)).unwrap_or_default() {
-                if !rollout.reached_target {
-                    let arrival = MoveKind::Receive { envelope, is_duplicate: false };
-                    apply_similar(&mut rollout, &Move::new(one.process, arrival));
-                }
+/// Returns a counterexample with as few faults as it can find, and then as few moves.
+pub fn shrink<R: Replayer>(replayer: &mut R, start: R::Run, moves: Vec<R::Move>) -> Vec<R::Move> {
+    let mut shrinker = Shrinker { replayer, best: moves, cost: 0 };
+    loop {
+        let before = size::<R>(&shrinker.best);
+        for target in (0..shrinker.best.len()).rev() {
+            if let Some(plain) = shrinker.best.get(target).and_then(R::without_faults) {
+                shrinker.try_edit(&start, &|nth, one| {
+                    Some(if nth == target { &plain } else { one }.clone())
+                });
             }
         }
-        if !rollout.reached_target {
-            apply_similar(&mut rollout, one);
+        for p in shrinker.best.iter().filter_map(R::process).collect::<ProcessSet>().iter() {
+            shrinker.try_edit(&start, &|_, one| (R::process(one) != Some(p)).then(|| one.clone()));
+        }
+        let mut chunk = shrinker.best.len().max(2);
+        while chunk > 1 {
+            chunk = chunk * 2 / 3;
+            shrinker.remove_chunks(start.clone(), chunk);
+        }
+        if size::<R>(&shrinker.best) == before {
+            return shrinker.best;
         }
     }
-    rollout.reached_target.then_some(rollout.trace)
 }
 
-struct Shrinker<P: Process> {
-    trace: Vec<Move<P>>,
-    tried: u64,
+fn size<R: Replayer>(moves: &[R::Move]) -> (usize, usize) {
+    (moves.iter().map(R::fault_count).sum(), moves.len())
 }
 
-impl<P: Process> Shrinker<P> {
-    /// Tries to remove `size` consecutive moves, at successive positions.
-    fn try_removing_chunks(&mut self, start: &Rollout<'_, P>, size: usize) {
-        let mut rollout = start.clone();
+/// A function that changes or removes the move at an index.
+type Edit<'a, M> = &'a dyn Fn(usize, &M) -> Option<M>;
+
+struct Shrinker<'a, R: Replayer> {
+    replayer: &'a mut R,
+    best: Vec<R::Move>,
+    cost: u64,
+}
+
+impl<R: Replayer> Shrinker<'_, R> {
+    fn is_exhausted(&self) -> bool {
+        self.cost >= MAX_SHRINK_MOVES || self.replayer.is_exhausted()
+    }
+
+    /// Tries to remove `chunk` consecutive moves, at successive positions.
+    fn remove_chunks(&mut self, mut run: R::Run, chunk: usize) {
         let mut from = 0;
-        while from + size < self.trace.len() && self.tried < MAX_SHRINK_MOVES {
-            if !self.try_subset(&rollout, |nth, _| nth >= from + size) {
-                let to = from + size.div_ceil(4);
-                self.trace[from..to].iter().for_each(|one| _ = apply_similar(&mut rollout, one));
+        while from + chunk <= self.best.len() && !self.is_exhausted() {
+            if !self.try_edit(&run, &|nth, one| (nth >= from + chunk).then(|| one.clone())) {
+                let to = from + chunk.div_ceil(4);
+                for one in &self.best[from..to] {
+                    self.replayer.apply_similar(&mut run, one);
+                }
                 from = to;
             }
         }
     }
 
-    /// Continues `rollout` with the moves that `is_kept` selects. Returns true if the result is the
-    /// new shortest trace.
-    fn try_subset(
-        &mut self,
-        rollout: &Rollout<'_, P>,
-        is_kept: impl Fn(usize, &Move<P>) -> bool,
-    ) -> bool {
-        let mut rollout = rollout.clone();
-        for (_, one) in self.trace.iter().enumerate().filter(|(nth, one)| is_kept(*nth, one)) {
-            if !rollout.reached_target && self.tried < MAX_SHRINK_MOVES {
-                self.tried += apply_similar(&mut rollout, one).unwrap_or(1);
+    /// Continues `run` with the edited moves. Returns true if that is the new best counterexample.
+    fn try_edit(&mut self, run: &R::Run, edit: Edit<'_, R::Move>) -> bool {
+        let mut run = run.clone();
+        for one in self.best.iter().enumerate().filter_map(|(nth, one)| edit(nth, one)) {
+            if self.is_exhausted() {
+                return false;
             }
+            self.cost += self.replayer.apply_similar(&mut run, &one);
         }
-        if rollout.environment.is_out_of_operations() {
-            self.tried = MAX_SHRINK_MOVES;
-        }
-        let is_better = rollout.reached_target && rollout.trace.len() < self.trace.len();
-        if is_better {
-            self.trace = rollout.trace;
-        }
-        is_better
+        let smaller = self.replayer.finish(run).filter(|it| size::<R>(it) < size::<R>(&self.best));
+        smaller.map(|moves| self.best = moves).is_some()
     }
-}
-
-/// Applies the enabled move that is most similar to `one`, if any. Returns its cost in search
-/// steps.
-fn apply_similar<P: Process>(rollout: &mut Rollout<'_, P>, one: &Move<P>) -> Option<u64> {
-    let p = one.process;
-    rollout.remaining_budget.checked_sub(rollout.fault_cost(p, &one.kind))?;
-    let slot = rollout.process_state(p);
-    let is_ready = rollout.is_ready(p);
-    let is_possible = match &one.kind {
-        MoveKind::Receive { .. } | MoveKind::ClientRequest(_) => is_ready,
-        MoveKind::Fire(timer) => is_ready && slot.timers.iter().any(|it| it.timer == *timer),
-        MoveKind::Choose(option) => {
-            slot.status == ProcessStatus::Up && slot.choices.first().is_some_and(|all| option < all)
-        }
-        MoveKind::Reboot => slot.status == ProcessStatus::Up,
-        MoveKind::Recover => slot.status == ProcessStatus::Crashed,
-        MoveKind::Resume => slot.status == ProcessStatus::Paused,
-        MoveKind::BecomeByzantine(_) | MoveKind::Forge(_) => rollout.may_be_byzantine(p),
-        MoveKind::Stop => false,
-    };
-    let move_kind = match is_possible.then_some(&one.kind)? {
-        MoveKind::Receive { envelope, is_duplicate } => {
-            let envelope = closest_message(rollout, (envelope.from, p), &envelope.message)?;
-            let envelope = if rollout.environment.is_lossy_fifo {
-                Rc::clone(envelope)
-            } else {
-                rollout.next_on_link(envelope)?
-            };
-            MoveKind::Receive { envelope, is_duplicate: *is_duplicate }
-        }
-        MoveKind::Forge(forgery) => MoveKind::Forge(Rc::new(forge(rollout, p, forgery)?)),
-        other => other.clone(),
-    };
-    Some(1 + large_message_cost(&rollout.apply(p, move_kind, one.crashed_after.is_some())))
-}
-
-/// Returns the message in transit on `link` that best matches `message`.
-fn closest_message<'a, P: Process>(
-    rollout: &'a Rollout<'_, P>,
-    link: (ProcessId, ProcessId),
-    message: &P::Message,
-) -> Option<&'a SharedMessage<P>> {
-    let all = || rollout.in_transit.iter().filter(|it| (it.from, it.to) == link);
-    all().find(|it| it.message == *message).or_else(|| {
-        let shape = ValueShape::from_value(message).shape;
-        all().rfind(|it| ValueShape::from_value(&it.message).shape == shape)
-    })
-}
-
-fn forge<P: Process>(
-    rollout: &mut Rollout<'_, P>,
-    byzantine: ProcessId,
-    forgery: &Forgery<P::Message>,
-) -> Option<Forgery<P::Message>> {
-    let original = &forgery
-        .to
-        .iter()
-        .find_map(|to| closest_message(rollout, (byzantine, *to), &forgery.original))?
-        .message;
-    let original = original.clone();
-    let to = ProcessSet::from_iter(forgery.to.iter().copied());
-    let forged = rollout.forged_message(byzantine, &original, (forgery.field, forgery.value))?;
-    let to = rollout.forge((byzantine, to), &original, &forged).iter().map(|it| it.to).collect();
-    Some(Forgery { original, to, ..*forgery })
 }

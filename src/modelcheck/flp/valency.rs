@@ -16,8 +16,8 @@ use std::collections::BTreeMap;
 /// The number of further timeouts that the searches allow.
 pub(super) const TIMEOUTS: u8 = 1;
 
-/// The number of seeds of random walks, and the steps for each seed.
-const WALKS: (u64, u64) = (24, 400);
+/// The number of steps of the random runs that precede an exhaustive search.
+const RANDOM_STEPS: u64 = 6_000;
 
 /// The number of states at which an exhaustive search gives up.
 const MAX_STATES: usize = 250_000;
@@ -43,7 +43,7 @@ type Question = (u128, Value);
 enum Reachability {
     Reachable,
     Unreachable,
-    /// The random walks found no run, and the exhaustive search has not finished.
+    /// The random runs found no run, and the exhaustive search has not finished.
     Open,
     /// The search reached one of its limits.
     Abandoned,
@@ -101,7 +101,7 @@ impl Valencies {
         values.iter().filter(reachable).count() >= 2
     }
 
-    /// Returns the result so far, after random walks if the question is new.
+    /// Returns the result so far, after random runs if the question is new.
     fn walk(&mut self, state: &State, value: Value) -> Reachability {
         let question = (fingerprint(state), value);
         if let Some(known) = self.results.get(&question) {
@@ -113,18 +113,10 @@ impl Valencies {
         }
         let result = if has_decided(state, value) {
             Reachability::Reachable
-        } else if let Some(mut checker) = new_search(state, value) {
-            let mut result = Reachability::Open;
-            for seed in 0..WALKS.0 {
-                checker = checker.with_seed(seed);
-                let walk = checker.random_walk(WALKS.1);
-                self.budget = self.budget.saturating_sub(walk.steps as usize);
-                if walk.trace.is_some() {
-                    result = Reachability::Reachable;
-                    break;
-                }
-            }
-            result
+        } else if let Some(checker) = new_search(state, value) {
+            let (is_reached, steps) = checker.reaches_target_at_random(RANDOM_STEPS);
+            self.budget = self.budget.saturating_sub(steps as usize);
+            if is_reached { Reachability::Reachable } else { Reachability::Open }
         } else {
             Reachability::Abandoned
         };

@@ -1,7 +1,7 @@
 //! Adapters that run a protocol's typed monitors on a type-erased run.
 
 use crate::{AnyInput, AnyMessage, AnyOutput, AnyProcess, AnyStable, AnyTimer};
-use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictClaim, VerdictStatus};
+use bivalent_engine::check::{Monitor, PropertyVerdict, SearchTraits, VerdictClaim, VerdictStatus};
 use bivalent_engine::run::{Step, Trace, Transfer, Trigger};
 use bivalent_engine::sim::{
     Envelope, GlobalState, LocalState, MessageId, Process, ProcessId, ProcessSet, SimEnvironment,
@@ -197,6 +197,10 @@ where
 
     fn violates_timing(&self) -> Option<bool> {
         self.0.violates_timing()
+    }
+
+    fn search_traits(&self) -> SearchTraits {
+        self.0.search_traits()
     }
 
     fn must_hold_eventually(&self) -> bool {

@@ -203,6 +203,16 @@ macro_rules! define_any_process {
                 match self { $(Self::$Protocol(it) => linked!($module, it).process.search_requests(),)* }
             }
 
+            fn parse_message(&self, text: &str) -> Option<AnyMessage> {
+                match self {
+                    $(Self::$Protocol(it) => Some(AnyMessage::$Protocol(linked!($module, it).process.parse_message(text)?.into())),)*
+                }
+            }
+
+            fn invented_messages(&self) -> Vec<String> {
+                match self { $(Self::$Protocol(it) => linked!($module, it).process.invented_messages(),)* }
+            }
+
             fn may_crash(&self) -> bool {
                 match self { $(Self::$Protocol(it) => linked!($module, it).process.may_crash(),)* }
             }

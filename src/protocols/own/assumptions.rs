@@ -5,7 +5,7 @@ use super::program::load_program;
 use super::{ABOUT, CODE};
 use bivalent_engine::run::{DeclaredDefaults, Scenario, ScenarioError};
 use bivalent_engine::sim::{CrashModel, Process, ProcessId, Recovery, SystemModel, Timing};
-use bivalent_language::{self as language, Count, Declarations, Program, TemporalOperator};
+use bivalent_language::{self as language, Count, Declarations, Program};
 use bivalent_wire::fragment::pack;
 use bivalent_wire::words::Language;
 use bivalent_wire::{DiagnosticView, say};
@@ -101,9 +101,7 @@ pub fn warnings(program: &Program, language: Language) -> Vec<DiagnosticView> {
         return Vec::new();
     }
     let properties = program.properties.iter().filter(|it| {
-        it.operator != TemporalOperator::Eventually
-            && it.scope.is_positional
-            && !it.scope.reads.byzantine
+        !it.operator.is_liveness() && it.scope.is_positional && !it.scope.reads.byzantine
     });
     let warning = |property: &language::ProgramProperty| {
         let name = &property.name;

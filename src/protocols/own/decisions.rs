@@ -4,7 +4,8 @@
 use super::messages::Output;
 use super::process::ScriptProcess;
 use bivalent_engine::check::{
-    Consensus, ConsensusEvent, Monitor, PropertyVerdict, Value, VerdictStatus, consensus_monitors,
+    Consensus, ConsensusEvent, Monitor, PropertyVerdict, Termination, Value, VerdictStatus,
+    consensus_monitors,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessStatus, digest_of};
 use bivalent_language::{Count, Problem, Program};
@@ -26,16 +27,22 @@ pub fn monitors(program: &Program) -> Vec<Box<dyn Monitor<ScriptProcess>>> {
         }
         _ => Rule::Unanimity,
     };
+    // A program with buttons may rightly wait for one.
+    let is_required = program.inputs.is_empty();
     let monitor = |rule| -> Box<dyn Monitor<ScriptProcess>> {
         Box::new(Decisions { rule, processes: Vec::new(), has_seen_all: false, violation: None })
     };
     if !matches!(declared.byzantine, None | Some(Count::Number(0))) {
-        return [Rule::Agreement, validity, Rule::Termination, Rule::Integrity].map(monitor).into();
+        return [Rule::Agreement, validity, Rule::Termination { is_required }, Rule::Integrity]
+            .map(monitor)
+            .into();
     }
     let mut all = consensus_monitors();
-    if validity != Rule::Unanimity {
-        for slot in all.iter_mut().filter(|it| it.name() == VALIDITY) {
-            *slot = monitor(validity);
+    for slot in &mut all {
+        match slot.name() {
+            VALIDITY if validity != Rule::Unanimity => *slot = monitor(validity),
+            TERMINATION if is_required => *slot = Box::new(Termination::required()),
+            _ => {}
         }
     }
     all
@@ -52,7 +59,7 @@ enum Rule {
     /// `may_always_abort`: a lost or late message is a reason to abort that no state shows.
     CommitValidity { may_always_abort: bool },
     /// Each decides, unless it crashes permanently.
-    Termination,
+    Termination { is_required: bool },
     /// None changes its decision.
     Integrity,
 }
@@ -141,7 +148,7 @@ impl Decisions {
                 let has_reason = may_always_abort || self.processes.iter().any(is_reason);
                 (!has_reason).then_some(Violation::NeedlessAbort(aborted))
             }
-            Rule::Termination => None,
+            Rule::Termination { .. } => None,
             Rule::Integrity => self
                 .loyal()
                 .find_map(|(p, it)| Some(Violation::Changed(p, [it.decision?, it.changed_to?]))),
@@ -165,10 +172,10 @@ impl Decisions {
             Rule::CommitValidity { .. } => {
                 say!(language, "No outcome contradicts the votes.", "没有与投票相矛盾的结果。")
             }
-            Rule::Termination if undecided.is_empty() => {
+            Rule::Termination { .. } if undecided.is_empty() => {
                 say!(language, "Every correct process has decided.", "所有正确进程都已做出决定。")
             }
-            Rule::Termination => {
+            Rule::Termination { .. } => {
                 say!(language, "Still to decide: {undecided}.", "尚未做出决定的进程：{undecided}。")
             }
             Rule::Integrity => say!(
@@ -231,7 +238,7 @@ impl Monitor<ScriptProcess> for Decisions {
         match self.rule {
             Rule::Agreement => AGREEMENT,
             Rule::Unanimity | Rule::CommitValidity { .. } => VALIDITY,
-            Rule::Termination => TERMINATION,
+            Rule::Termination { .. } => TERMINATION,
             Rule::Integrity => "integrity",
         }
     }
@@ -240,7 +247,7 @@ impl Monitor<ScriptProcess> for Decisions {
         match self.rule {
             Rule::Agreement => phrase!("agreement", "一致性"),
             Rule::Unanimity | Rule::CommitValidity { .. } => phrase!("validity", "有效性"),
-            Rule::Termination => phrase!("termination", "可终止性"),
+            Rule::Termination { .. } => phrase!("termination", "可终止性"),
             Rule::Integrity => phrase!("integrity", "完整性"),
         }
     }
@@ -281,11 +288,15 @@ impl Monitor<ScriptProcess> for Decisions {
     }
 
     fn is_violated(&self) -> Option<bool> {
-        (self.rule != Rule::Termination).then(|| self.violation.is_some())
+        (self.name() != TERMINATION).then(|| self.violation.is_some())
     }
 
     fn is_goal_reached(&self) -> Option<bool> {
-        (self.rule == Rule::Termination).then(|| self.undecided().next().is_none())
+        (self.name() == TERMINATION).then(|| self.undecided().next().is_none())
+    }
+
+    fn must_hold_eventually(&self) -> bool {
+        self.rule == Rule::Termination { is_required: true }
     }
 
     fn status(&self, _: &dyn GlobalState<ScriptProcess>) -> VerdictStatus {

@@ -80,10 +80,16 @@ fn letter(index: usize) -> char {
 
 /// Rebuilds a value with `change` applied to each integer and boolean, except the keys of dicts.
 fn map_numbers(value: &Value, change: &mut dyn FnMut(&Value) -> Value) -> Value {
-    let mut map_all =
-        |items: &[Value]| items.iter().map(|item| map_numbers(item, change)).collect();
+    map_leaves(value, &mut |leaf| match leaf {
+        Value::Int(_) | Value::Bool(_) => change(leaf),
+        _ => leaf.clone(),
+    })
+}
+
+/// Rebuilds a value with `change` applied to all but collections and the keys of dicts.
+pub fn map_leaves(value: &Value, change: &mut dyn FnMut(&Value) -> Value) -> Value {
+    let mut map_all = |items: &[Value]| items.iter().map(|item| map_leaves(item, change)).collect();
     match value {
-        Value::Int(_) | Value::Bool(_) => change(value),
         Value::Tuple(items) => Value::tuple(map_all(items)),
         Value::List(items) => Value::list(map_all(items)),
         Value::Set(items) => Value::set(map_all(items)),
@@ -91,10 +97,10 @@ fn map_numbers(value: &Value, change: &mut dyn FnMut(&Value) -> Value) -> Value 
             // A copy keeps the default of a `Counter` or a `defaultdict`.
             let mut entries = Arc::clone(entries);
             Arc::make_mut(&mut entries).modify_items(|all| {
-                all.iter_mut().for_each(|(_, value)| *value = map_numbers(value, change));
+                all.iter_mut().for_each(|(_, value)| *value = map_leaves(value, change));
             });
             Value::Dict(entries)
         }
-        _ => value.clone(),
+        _ => change(value),
     }
 }

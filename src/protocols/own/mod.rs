@@ -10,7 +10,7 @@
 //! * `deliver` delivers broadcast messages, which must be in the same order at all processes.
 //! * `respond` ends a client's read or write, and the history must be linearizable.
 //! * `problem: assume = ...` selects other properties for `decide` or `deliver`.
-//! * Functions named `never_...`, `always_...` and `eventually_...` are user-defined properties.
+//! * Functions with a prefix such as `never_` or `eventually_` are user-defined properties.
 //!
 //! A runtime error violates the property *no errors*, so the model checker can find a message order
 //! that makes a program fail. The failing process halts and keeps its variables for inspection.
@@ -19,6 +19,8 @@ mod assumptions;
 mod broadcast;
 mod decisions;
 mod forgery;
+mod invention;
+mod message_syntax;
 pub mod messages;
 pub mod process;
 mod program;

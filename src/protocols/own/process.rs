@@ -2,7 +2,7 @@
 
 use super::messages::{Message, Output, Reason, ScriptInput, Timer};
 use super::program::LoadedProgram;
-use super::{assumptions, forgery};
+use super::{assumptions, forgery, invention, message_syntax};
 use bivalent_engine::check::{
     Ballot, ClockEventKind, Consensus, ConsensusEvent, DecisionProspect, LogicalClock,
     ProgressObstacle, ReadWriteEvent, RegisterEvent, RegisterProtocol, StampedEvent, StoreKey,
@@ -345,6 +345,14 @@ impl Process for ScriptProcess {
 
     fn supports_behaviour(&self, _: u8) -> bool {
         self.may_fail()
+    }
+
+    fn parse_message(&self, text: &str) -> Option<Message> {
+        message_syntax::parse(self.program(), text)
+    }
+
+    fn invented_messages(&self) -> Vec<String> {
+        invention::messages(&self.inner)
     }
 
     fn forgeable_fields(_: ProcessId, message: &Message) -> Vec<MessageField> {

@@ -3,10 +3,10 @@
 use super::messages::{InternedName, Output};
 use super::process::ScriptProcess;
 use super::program::identifier_title;
-use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
+use bivalent_engine::check::{GoalKind, Monitor, PropertyVerdict, SearchTraits, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_language::{
-    Diagnostic, Faults, Process, Program, ProgramProperty, TemporalOperator, Value,
+    Diagnostic, Faults, Process, Program, ProgramProperty, TemporalOperator, TruthValues, Value,
 };
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{phrase, say};
@@ -32,7 +32,12 @@ pub struct UserProperty {
     /// Any one of the processes. The property reads the protocol settings from it.
     any_process: Option<Arc<Process>>,
     /// The result for `seen` and `unhandled`. Most steps change neither.
-    result: OnceLock<Result<bool, Diagnostic>>,
+    result: OnceLock<Result<TruthValues, Diagnostic>>,
+    /// The goals that are still owed, as bits: those of a leads-to property whose condition was
+    /// true, or that of a reachability property.
+    owed: u128,
+    /// The last step after which the property was true.
+    last_true: Option<u32>,
     violation: Option<(u32, Option<Diagnostic>)>,
 }
 
@@ -40,6 +45,8 @@ impl UserProperty {
     pub fn new(program: Arc<Program>, property: ProgramProperty) -> Self {
         Self {
             program,
+            owed: (property.operator == TemporalOperator::Reachable).into(),
+            last_true: None,
             property: Arc::new(property),
             seen: Vec::new(),
             unhandled: ProcessSet::default(),
@@ -51,16 +58,58 @@ impl UserProperty {
 
     /// Returns the value of the property in the current state.
     fn holds(&self) -> Result<bool, Diagnostic> {
+        if self.is_suspended() && self.property.operator != TemporalOperator::Reachable {
+            return Ok(true);
+        }
+        let is_true = self.truth_values()?.goals != 0;
+        Ok(match self.property.operator {
+            TemporalOperator::LeadsTo | TemporalOperator::Reachable => self.owed == 0,
+            TemporalOperator::Never => !is_true,
+            _ => is_true || self.any_process.is_none(),
+        })
+    }
+
+    fn truth_values(&self) -> Result<TruthValues, Diagnostic> {
         self.result.get_or_init(|| self.evaluate()).clone()
     }
 
-    fn evaluate(&self) -> Result<bool, Diagnostic> {
+    fn evaluate(&self) -> Result<TruthValues, Diagnostic> {
         let Some(one) = self.any_process.as_ref().filter(|_| !self.is_suspended()) else {
-            return Ok(true);
+            return Ok(TruthValues::default());
         };
         let views = (0..).zip(&self.seen).filter(|(p, _)| !self.unhandled.contains(ProcessId(*p)));
-        let views = views.map(|(_, view)| view.clone()).collect();
-        self.program.property_holds(&self.property, one, views)
+        one.evaluate_property(&self.property, views.map(|(_, view)| view.clone()).collect())
+    }
+
+    /// Explains the status of a property that has a goal.
+    fn describe_goal(&self, is_reached: bool, is_quiescent: bool, language: Language) -> String {
+        match (self.property.operator, self.last_true) {
+            (TemporalOperator::Reachable, _) if is_reached => {
+                say!(language, "This run has reached it.", "这次运行已经达到过。")
+            }
+            (TemporalOperator::Reachable, _) => say!(
+                language,
+                "This run has not reached it. Another run may.",
+                "这次运行还没有达到，其他运行也许可以。"
+            ),
+            _ if is_reached => say!(language, "It holds now.", "现在成立。"),
+            (TemporalOperator::LeadsTo, _) => say!(
+                language,
+                "Its condition was true, and its goal has not followed yet.",
+                "条件已经成立过，但目标还没有随之成立。"
+            ),
+            (_, Some(step)) => say!(
+                language,
+                "It was true at step {step}, and must become true again.",
+                "它在第 {step} 步成立过，但还需要再次成立。"
+            ),
+            _ if is_quiescent => say!(
+                language,
+                "Not yet, and no more events are scheduled.",
+                "尚未成立，而且已没有待发生的事件。"
+            ),
+            _ => say!(language, "Not yet.", "尚未成立。"),
+        }
     }
 
     /// True if the property is not checked because of a faulty process. Leaving that process out of
@@ -81,7 +130,11 @@ impl UserProperty {
     }
 
     fn is_eventual(&self) -> bool {
-        self.property.operator == TemporalOperator::Eventually
+        self.property.operator.is_liveness()
+    }
+
+    fn is_safety(&self) -> bool {
+        self.property.operator.is_safety()
     }
 }
 
@@ -112,15 +165,25 @@ impl Monitor<ScriptProcess> for UserProperty {
         }
         self.result.take();
         self.any_process.get_or_insert_with(|| Arc::new(process.clone()));
+        // All processes start in one step, and the function must not see only the first few.
+        if matches!(self.property.operator, TemporalOperator::LeadsTo | TemporalOperator::Reachable)
+            && self.seen.len() == process.process_count() as usize
+            && let Ok(TruthValues { conditions, goals }) = self.truth_values()
+        {
+            self.owed = (self.owed | conditions) & !goals;
+        }
     }
 
     fn on_step_end(&mut self, engine: &dyn GlobalState<ScriptProcess>) {
         if self.violation.is_some() {
             return;
         }
+        if self.holds() == Ok(true) && !self.is_suspended() {
+            self.last_true = Some(engine.step_count());
+        }
         self.violation = match self.holds() {
             Err(diagnostic) => Some((engine.step_count(), Some(diagnostic))),
-            Ok(false) if !self.is_eventual() => Some((engine.step_count(), None)),
+            Ok(false) if self.is_safety() => Some((engine.step_count(), None)),
             Ok(_) => None,
         };
     }
@@ -137,14 +200,40 @@ impl Monitor<ScriptProcess> for UserProperty {
 
     fn is_violated(&self) -> Option<bool> {
         let breaks = || match self.holds() {
-            Ok(is_kept) => !is_kept && !self.is_eventual(),
+            Ok(is_kept) => !is_kept && self.is_safety(),
             Err(_) => true,
         };
         Some(self.violation.is_some() || breaks())
     }
 
     fn is_goal_reached(&self) -> Option<bool> {
-        self.is_eventual().then(|| self.holds() == Ok(true))
+        (!self.is_safety()).then(|| self.holds() == Ok(true))
+    }
+
+    fn waiting_processes(&self) -> ProcessSet {
+        let is_waiting = self.is_eventual() && !self.is_suspended();
+        (0..self.seen.len() as u32)
+            .filter(|p| is_waiting && self.owed >> p & 1 == 1)
+            .map(ProcessId)
+            .collect()
+    }
+
+    fn search_traits(&self) -> SearchTraits {
+        let (scope, correct) = (&self.property.scope, &self.program.declarations.correct);
+        let reaches_faulty =
+            (0..self.seen.len() as u32).any(|p| scope.covers(p) && !correct.contains(&p));
+        SearchTraits {
+            goal: match self.property.operator {
+                TemporalOperator::EventuallyAlways => GoalKind::Stable,
+                TemporalOperator::Reachable => GoalKind::Reachable,
+                _ => GoalKind::Recurring,
+            },
+            reads_crashes: scope.reads.crashed && !self.is_eventual(),
+            is_suspended_by_crashes: reaches_faulty && !scope.reads.crashed && self.is_eventual(),
+            is_suspended_by_byzantine: reaches_faulty
+                && !scope.reads.byzantine
+                && (self.is_eventual() || scope.is_positional),
+        }
     }
 
     fn must_hold_eventually(&self) -> bool {
@@ -152,7 +241,7 @@ impl Monitor<ScriptProcess> for UserProperty {
     }
 
     fn status(&self, _: &dyn GlobalState<ScriptProcess>) -> VerdictStatus {
-        match (&self.violation, self.is_eventual()) {
+        match (&self.violation, !self.is_safety()) {
             (Some(_), _) => VerdictStatus::Violated,
             _ if self.is_suspended() => VerdictStatus::Unknown,
             (None, true) if self.holds() != Ok(true) => VerdictStatus::Pending,
@@ -184,13 +273,9 @@ impl Monitor<ScriptProcess> for UserProperty {
                     "没有检查，因为它读取了发生故障的进程（{faulty}）。要检查它，请用 `p.crashed` 或 `p.byzantine` 排除这类进程。"
                 )
             }
-            (None, VerdictStatus::Pending) if engine.is_quiescent() => say!(
-                language,
-                "Not yet, and no more events are scheduled.",
-                "尚未成立，而且已没有待发生的事件。"
-            ),
-            (None, VerdictStatus::Pending) => say!(language, "Not yet.", "尚未成立。"),
-            (None, _) if self.is_eventual() => say!(language, "It holds now.", "现在成立。"),
+            (None, _) if !self.is_safety() => {
+                self.describe_goal(status == VerdictStatus::Holds, engine.is_quiescent(), language)
+            }
             (None, _) => say!(language, "It has held at every step.", "到目前为止，每一步都成立。"),
         };
         PropertyVerdict {
@@ -202,10 +287,10 @@ impl Monitor<ScriptProcess> for UserProperty {
 
     fn fingerprint(&self) -> u128 {
         let state = (&self.seen, self.violation.is_some());
-        if self.unhandled.is_empty() {
+        if self.unhandled.is_empty() && self.owed == 0 {
             digest_of(&state)
         } else {
-            digest_of(&(state, self.unhandled))
+            digest_of(&(state, self.unhandled, self.owed))
         }
     }
 

@@ -25,7 +25,9 @@ fn fault_kind(action: &Action) -> Option<FaultKind> {
             FaultKind::Repair
         }
         Action::SetBehaviour(_, behaviour) if behaviour == HONEST_BEHAVIOUR => FaultKind::Repair,
-        Action::SetBehaviour(..) | Action::Forge(..) | Action::Replay(..) => FaultKind::Byzantine,
+        Action::SetBehaviour(..) | Action::Forge(..) | Action::Replay(..) | Action::Send(..) => {
+            FaultKind::Byzantine
+        }
         Action::Cut(..)
         | Action::Partition(_)
         | Action::Mute(_)

@@ -1,6 +1,6 @@
 //! The processes that share a search, and the collective operations among them.
 
-use super::varint;
+use crate::varint;
 use std::collections::VecDeque;
 use std::sync::atomic::{AtomicU64, Ordering};
 

@@ -1,9 +1,9 @@
 //! The work of one thread on one chunk: listing the moves, and writing the new successors.
 
-use super::frontier::{self, BLOCK_STATES, Block, Chunk};
+use super::frontier::{self, Block, Chunk};
 use super::parents::write_pointer;
-use super::space::{Listing, StateSpace};
 use super::visited::{Key, Query, key};
+use crate::space::{Listing, StateSpace};
 use std::ops::Range;
 
 const RECENT_KEYS: usize = 4096;
@@ -29,6 +29,7 @@ struct Edge {
 pub(super) struct Expansion<M> {
     /// The number of words of a state vector before its sorted part.
     head: usize,
+    block_states: usize,
     /// The number of the chunk's first state.
     pub first: u64,
     /// The chunk's states, until they are decoded into `words`.
@@ -59,9 +60,10 @@ pub(super) struct Expansion<M> {
 }
 
 impl<M> Expansion<M> {
-    pub fn new(head: usize) -> Self {
+    pub fn new(head: usize, block_states: usize) -> Self {
         Self {
             head,
+            block_states,
             first: 0,
             input: Vec::new(),
             words: Vec::new(),
@@ -203,7 +205,7 @@ impl<M> Expansion<M> {
             if self.ends_in_violation {
                 break;
             }
-            if count % BLOCK_STATES == 0 || count == self.accepted.len() {
+            if count % self.block_states == 0 || count == self.accepted.len() {
                 self.output.push(block.clone());
                 block.clear();
             }

@@ -1,13 +1,10 @@
 //! The frontier: the states to expand, compressed and dealt out to the processes in chunks.
 
-use super::varint;
+use crate::varint;
 use std::collections::VecDeque;
 
 /// The maximum number of states in a block.
-pub(super) const BLOCK_STATES: usize = 256;
-
-/// The number of states at which a chunk is full.
-const CHUNK_STATES: usize = 512;
+pub(super) const MAX_BLOCK_STATES: u64 = 256;
 
 /// Consecutive states, each written by [`encode`].
 pub(super) type Block = Vec<u8>;
@@ -52,6 +49,8 @@ pub(super) struct Chunk {
 /// The chunks of the current and the next depth. Every process knows the size of every chunk.
 #[derive(Default)]
 pub(super) struct Frontier {
+    /// The number of states in a full block. A chunk is full at twice as many.
+    pub block_states: usize,
     level: VecDeque<Chunk>,
     next: VecDeque<Chunk>,
     /// The depth of `level`; `None` before the first.
@@ -61,6 +60,10 @@ pub(super) struct Frontier {
 }
 
 impl Frontier {
+    pub fn new(block_states: usize) -> Self {
+        Self { block_states, ..Self::default() }
+    }
+
     /// The depth of the states that were taken last.
     pub fn depth(&self) -> u32 {
         self.depth.unwrap_or_default()
@@ -73,7 +76,7 @@ impl Frontier {
     /// Makes room at the next depth for a block of `len` states, numbered from `first`. Returns the
     /// index of its chunk and the process that has to [`Self::store`] it.
     pub fn reserve(&mut self, first: u64, len: usize, processes: usize) -> (usize, usize) {
-        if self.next.back().is_none_or(|chunk| chunk.len >= CHUNK_STATES) {
+        if self.next.back().is_none_or(|chunk| chunk.len >= 2 * self.block_states) {
             let owner = self.chunk_count % processes;
             self.chunk_count += 1;
             self.next.push_back(Chunk { first, len: 0, owner, blocks: Vec::new() });

@@ -21,26 +21,21 @@
 mod cluster;
 mod expansion;
 mod frontier;
-mod misses;
 mod parents;
-mod space;
-mod table_space;
 #[cfg(test)]
 mod tests;
 mod threads;
-mod varint;
 mod visited;
 
 pub use cluster::{Cluster, Network};
-pub use misses::{Miss, Misses};
-pub use space::{Evaluator, Listing, StateSpace};
-pub(crate) use table_space::{TableEvaluator, TableSpace};
 
-use crate::exhaustive::SearchStatus;
+use crate::exhaustive::{Progress, SearchStatus};
+use crate::space::Evaluator;
 use crate::tables::splitmix64;
+use crate::{misses, varint};
 use cluster::interleave;
 use expansion::Expansion;
-use frontier::{BLOCK_STATES, Block, Frontier};
+use frontier::{Block, Frontier, MAX_BLOCK_STATES};
 use parents::Parents;
 use std::sync::Arc;
 use visited::{PartitionedSet, key};
@@ -52,11 +47,19 @@ const MIN_SUPERSTEP_MOVES: u64 = 1 << 18;
 /// keep many workers busy, while their buffers stay a small part of the memory.
 const STATES_PER_SUPERSTEP_MOVE: u64 = 64;
 
+/// The approximate size of a move in the buffers of a superstep, without its successor, in bytes.
+const BYTES_PER_MOVE: u64 = 100;
+
+/// The ratio of the memory limit to the memory that one superstep may add.
+const SUPERSTEPS_PER_LIMIT: u64 = 8;
+
 /// This process's part of a parallel search with moves of type `M`. All processes must make the
 /// same calls.
 pub struct ParallelSearch<M> {
     cluster: Arc<Cluster>,
     head: usize,
+    /// The number of moves in a superstep that the memory limit allows.
+    max_moves: u64,
     visited: PartitionedSet,
     frontier: Frontier,
     parents: Parents,
@@ -69,18 +72,26 @@ pub struct ParallelSearch<M> {
     /// The result, once the search cannot continue.
     end: Option<SearchStatus>,
     /// The number of states that all processes together have visited.
-    pub visited_count: u64,
+    visited_count: u64,
     /// The memory use of the process that uses most, in bytes.
-    pub memory_bytes: u64,
-    /// True if an expanded state was [marked](Listing::is_marked).
-    pub has_marked_state: bool,
+    memory_bytes: u64,
+    /// True if an expanded state was [marked](crate::Listing::is_marked).
+    has_marked_state: bool,
 }
 
 impl<M: Send> ParallelSearch<M> {
-    /// Creates a search from a state with the given fingerprint. The words of every state from the
-    /// index `head` on must be sorted.
-    pub fn new(cluster: Arc<Cluster>, start: &[u32], fingerprint: u64, head: usize) -> Self {
-        let mut frontier = Frontier::default();
+    /// See [`Search::new`](crate::Search::new).
+    pub fn new(
+        cluster: Arc<Cluster>,
+        start: &[u32],
+        (fingerprint, head): (u64, usize),
+        max_bytes: u64,
+    ) -> Self {
+        // A state has about as many moves as words, and a word is stored in about two bytes.
+        let words = start.len() as u64;
+        let max_moves = max_bytes / SUPERSTEPS_PER_LIMIT / (BYTES_PER_MOVE + 2 * words);
+        let mut frontier =
+            Frontier::new((max_moves / words / 2).clamp(1, MAX_BLOCK_STATES) as usize);
         let (chunk, owner) = frontier.reserve(0, 1, cluster.process_count());
         if owner == cluster.process() {
             let mut block = Block::new();
@@ -91,6 +102,7 @@ impl<M: Send> ParallelSearch<M> {
             visited: PartitionedSet::new(&cluster, key(fingerprint)),
             cluster,
             head,
+            max_moves,
             frontier,
             parents: Parents::default(),
             expansions: Vec::new(),
@@ -104,9 +116,14 @@ impl<M: Send> ParallelSearch<M> {
         }
     }
 
-    /// The depth of the states being expanded.
-    pub fn depth(&self) -> u32 {
-        self.frontier.depth()
+    pub fn progress(&self) -> Progress {
+        Progress {
+            states: self.visited_count as usize,
+            depth: self.frontier.depth(),
+            bytes: self.memory_bytes,
+            has_marked_state: self.has_marked_state,
+            is_halted: self.end == Some(SearchStatus::InProgress),
+        }
     }
 
     /// Returns the path to the state visited last, which is the violation if there is one. Each
@@ -115,9 +132,9 @@ impl<M: Send> ParallelSearch<M> {
         self.parents.path_to(&self.cluster, self.visited_count - 1)
     }
 
-    /// Runs supersteps until at least `more` further states are visited.
+    /// Runs supersteps until `more` further states are visited, or a part of the memory is filled.
     pub fn advance(&mut self, evaluator: &mut dyn Evaluator<M>, more: usize) -> SearchStatus {
-        let until = self.visited_count.saturating_add(more as u64);
+        let until = self.visited_count.saturating_add(self.max_moves.clamp(1, more.max(1) as u64));
         while self.end.is_none() && self.visited_count < until {
             self.end = self.superstep(evaluator);
         }
@@ -129,7 +146,7 @@ impl<M: Send> ParallelSearch<M> {
     fn superstep(&mut self, evaluator: &mut dyn Evaluator<M>) -> Option<SearchStatus> {
         let moves = MIN_SUPERSTEP_MOVES.max(self.visited_count / STATES_PER_SUPERSTEP_MOVE);
         let moves_per_state = self.move_count / self.expanded_count.max(1) + 1;
-        let chunks = self.frontier.take((moves / moves_per_state) as usize);
+        let chunks = self.frontier.take((moves.min(self.max_moves) / moves_per_state) as usize);
         if chunks.is_empty() {
             return Some(SearchStatus::Exhausted);
         }
@@ -138,7 +155,7 @@ impl<M: Send> ParallelSearch<M> {
         let mut count = 0;
         for chunk in chunks.into_iter().filter(|chunk| chunk.owner == self.cluster.process()) {
             if count == self.expansions.len() {
-                self.expansions.push(Expansion::new(self.head));
+                self.expansions.push(Expansion::new(self.head, self.frontier.block_states));
             }
             self.expansions[count].load(chunk);
             count += 1;
@@ -227,8 +244,8 @@ impl<M: Send> ParallelSearch<M> {
             if violation == 1 {
                 return Some(SearchStatus::Violation((states.end - 1) as u32));
             }
-            for first in states.clone().step_by(BLOCK_STATES) {
-                let len = BLOCK_STATES.min((states.end - first) as usize);
+            for first in states.clone().step_by(self.frontier.block_states) {
+                let len = self.frontier.block_states.min((states.end - first) as usize);
                 let (chunk, receiver) = self.frontier.reserve(first, len, processes);
                 outgoing[receiver].extend(blocks.next());
                 if receiver == me {

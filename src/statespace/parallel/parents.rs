@@ -1,7 +1,7 @@
 //! Parent pointers, from which the path to a state is rebuilt.
 
 use super::cluster::Cluster;
-use super::varint;
+use crate::varint;
 use std::ops::Range;
 
 /// The parent pointers of the new successors of one chunk.

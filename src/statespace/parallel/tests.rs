@@ -106,14 +106,14 @@ fn search(limit: u32, forbidden_sum: u32, cluster: Option<Cluster>) -> Outcome {
     let start = (states, model.intern(&mut tables, 2, (0, 0)), Vec::new());
     let mut explorer = Explorer::new(&tables, start, FaultCounts::NONE, false);
     if let Some(cluster) = cluster {
-        explorer.parallelize(&tables, &Arc::new(cluster));
+        explorer.parallelize(&Arc::new(cluster), u64::MAX);
     }
     let status = explorer.advance(&mut model, &mut tables, usize::MAX / 2);
     let trace = match status {
-        SearchStatus::Violation(state) => explorer.trace_to(&mut model, &mut tables, state),
+        SearchStatus::Violation(state) => explorer.trace_to(&mut tables, state),
         _ => Vec::new(),
     };
-    (status, explorer.visited_count(), explorer.depth(), trace)
+    (status, explorer.progress().states, explorer.progress().depth, trace)
 }
 
 /// Runs `work` for each of `processes` connected clusters, each on a pool of `threads` threads.

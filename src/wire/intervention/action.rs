@@ -76,6 +76,9 @@ pub enum Action<I = String> {
     Choose(ProcessId, u32),
     /// Sets the failure model of the process.
     SetFailures(ProcessId, FailureModel),
+    /// Makes a Byzantine process send a message of its own: sender, receiver, and the message in
+    /// the protocol's syntax.
+    Send(ProcessId, ProcessId, String),
     // New variants come last: their indexes are part of digests.
 }
 
@@ -114,6 +117,7 @@ impl<I> Action<I> {
             Action::SetBehaviour(group, behaviour) => Action::SetBehaviour(group, behaviour),
             Action::Forge(id, field, value) => Action::Forge(id, field, value),
             Action::Replay(id, to) => Action::Replay(id, to),
+            Action::Send(from, to, message) => Action::Send(from, to, message),
             Action::Mute(p) => Action::Mute(p),
             Action::Deafen(p) => Action::Deafen(p),
             Action::SetFailures(p, model) => Action::SetFailures(p, model),

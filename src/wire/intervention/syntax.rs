@@ -60,7 +60,7 @@ impl LocalizedError for InterventionError {
 
 /// All kinds of user action: (letter in compressed URLs, verb, syntax of the arguments). Entries
 /// can be added but not changed.
-const VERBS: [(char, &str, &str); 31] = [
+const VERBS: [(char, &str, &str); 32] = [
     ('c', "crash", "a process, as in crash.0"),
     ('d', "crashduring", "a process and a number of effects, as in crashduring.0.1"),
     ('r', "recover", "a process, and optionally stable or nothing, as in recover.0.nothing"),
@@ -102,6 +102,7 @@ const VERBS: [(char, &str, &str); 31] = [
     ('M', "mute", "a process, as in mute.0"),
     ('D', "deafen", "a process, as in deafen.0"),
     ('R', "replay", "a message and a receiver, as in replay.2-4.3"),
+    ('S', "send", "a link, a kind of message and its arguments, as in send.3-1.order.0"),
     ('C', "choose", "a process and an option, as in choose.0.1"),
     (
         'F',
@@ -204,6 +205,7 @@ impl fmt::Display for Action {
                 write!(f, "turn.{}.{behaviour}", show_group(group))
             }
             Action::Forge(id, field, value) => write!(f, "forge.{id}.{field}.{value}"),
+            Action::Send(from, to, message) => write!(f, "send.{}-{}.{message}", from.0, to.0),
             Action::Replay(id, to) => write!(f, "replay.{id}.{}", to.0),
             Action::Mute(p) => write!(f, "mute.{}", p.0),
             Action::Deafen(p) => write!(f, "deafen.{}", p.0),
@@ -334,6 +336,13 @@ fn parse_arguments(verb: &str, rest: &str) -> Option<Action<String>> {
         },
         "mute" => Action::Mute(process(only()?)?),
         "deafen" => Action::Deafen(process(only()?)?),
+        "send" => {
+            let (link, message) = rest.split_once('.')?;
+            let (from, to) = pair(link)?;
+            let plain = |c: char| c.is_ascii_alphanumeric() || ".-_".contains(c);
+            let fits = (1..=400).contains(&message.len()) && message.chars().all(plain);
+            Action::Send(from, ProcessId(to), fits.then(|| message.to_owned())?)
+        }
         "replay" => {
             let (id, to) = rest.rsplit_once('.')?;
             Action::Replay(MessageId::parse(id)?, process(to)?)

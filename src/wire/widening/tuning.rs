@@ -18,9 +18,9 @@ pub const EXHAUSTIVE_SEARCH_LIMITS: [(u8, u32); 4] =
     [(1, 20_000), (2, 100_000), (1, 1_000_000), (3, 1_000_000)];
 
 /// The strategies that the randomized searches cycle through. `Episodes` finds the most bugs.
-pub const RANDOM_STRATEGY_CYCLE: [RandomStrategy; 8] = {
-    use RandomStrategy::{Beam, Episodes, Walks};
-    [Episodes, Beam, Episodes, Episodes, Episodes, Walks, Episodes, Episodes]
+pub const RANDOM_STRATEGY_CYCLE: [RandomStrategy; 4] = {
+    use RandomStrategy::{Episodes, Walks};
+    [Episodes, Walks, Episodes, Episodes]
 };
 
 /// Sets the mix of searches: before an exhaustive search, one randomized search runs for every this
@@ -89,6 +89,9 @@ pub const MAX_OVERLAY_NODES: u32 = 16;
 /// program.
 pub const MAX_EXHAUSTIVE_BUTTON_PRESSES: u8 = 1;
 
+/// The maximum number of messages that Byzantine processes make up in a run of an exhaustive search.
+pub const MAX_INVENTED_MESSAGES: u8 = 2;
+
 // State-space reductions. Their cost is counted in calls of the protocol.
 
 /// The maximum number of calls of the protocol's handlers spent on computing the bisimulation
@@ -126,6 +129,9 @@ pub const LIVENESS_CALLS_PER_STATE: usize = 10;
 /// The memory limit, in bytes, for deciding whether progress is reachable at all.
 pub const MAX_LIVENESS_BYTES: u64 = 50_000_000;
 
+/// Returns the memory limit of a liveness check of at most `max_states` states, in bytes.
+pub fn liveness_bytes(max_states: usize) -> u64 { (1_000 * max_states as u64).min(MAX_LIVENESS_BYTES) }
+
 // Random search. A sample is one short search. It draws one entry of each list, so repeats are weights.
 
 /// A batch of randomized searches ends after this many counterexamples, and returns the shortest.
@@ -133,22 +139,6 @@ pub const MAX_COUNTEREXAMPLES_PER_BATCH: usize = 3;
 
 /// The maximum number of client requests or button presses per process in a randomized search.
 pub const MAX_REQUESTS_PER_PROCESS: u8 = 3;
-
-/// The maximum depth of a beam search, in steps.
-pub const MAX_BEAM_DEPTH: usize = 80;
-
-/// The maximum number of calls of the protocol's handlers in a beam search.
-pub const MAX_BEAM_CALLS: u64 = 20_000;
-
-/// The numbers of states that a beam search may keep at each depth. Each search draws one entry at
-/// random.
-pub const BEAM_WIDTHS: &[usize] = &[20, 20, 60, 150];
-
-/// The maximum total number of steps in one short random-walk search.
-pub const MAX_WALK_STEPS: u64 = 1_500;
-
-/// The maximum number of random-walk steps per seed of `explore --random`.
-pub const MAX_STANDALONE_WALK_STEPS: u64 = 5_000;
 
 /// The maximum number of steps in one [`RandomStrategy::Episodes`] search without coverage
 /// guidance.
@@ -161,12 +151,9 @@ pub const GUIDED_EPISODE_STEPS: &[u64] = &[8_000, 16_000, 32_000];
 /// The work of one random search of a declared system model.
 pub const DECLARED_SAMPLE_WORK: u64 = 100_000;
 
-/// The ratio of the periodic rounds in a random run to those in an exhaustive search.
+/// The ratio of the periodic rounds and made-up messages in a random run to those in an exhaustive
+/// search.
 pub const RANDOM_ROUNDS_FACTOR: u8 = 3;
-
-/// The probability, in thousandths, that a beam search or random walk divides the processes into
-/// groups.
-pub const PROCESS_GROUPING_PER_MILLE: u16 = 600;
 
 /// The distributions from which a randomized search draws its fault budget and its workload.
 #[derive(Clone, Copy, Debug)]
@@ -179,22 +166,8 @@ pub struct FaultDistributions {
     pub requests_per_mille: u16,
 }
 
-/// The fault distributions for beam search. They favour few faults, because unneeded ones make a
-/// violation harder to find.
-pub const BEAM_FAULT_DISTRIBUTIONS: FaultDistributions = FaultDistributions {
-    crashes: &[0, 0, 1, 2],
-    timeouts: &[0, 1, 1, 2, 2, 3, 4],
-    duplicates: &[0, 0, 1],
-    lies: &[0, 0, 1, 2],
-    requests_per_mille: 400,
-};
-
-/// The fault distributions for random walks.
-pub const WALK_FAULT_DISTRIBUTIONS: FaultDistributions =
-    FaultDistributions { timeouts: &[0, 1, 2, 4, 12, 12], ..BEAM_FAULT_DISTRIBUTIONS };
-
 /// The fault distributions for [`RandomStrategy::Episodes`], which injects a fault only where it
-/// has an effect and so can afford more.
+/// has an effect and so can afford many.
 pub const EPISODE_FAULT_DISTRIBUTIONS: FaultDistributions = FaultDistributions {
     crashes: &[0, 0, 1, 2],
     timeouts: &[u8::MAX],
@@ -216,9 +189,6 @@ pub const WORK_PER_EPISODE_STEP: u64 = 3;
 
 /// The cost of one step in a random run of a declared system model, in units of one cached step.
 pub const WORK_PER_DECLARED_STEP: u64 = 2;
-
-/// The number of stored bytes that cost as much as one cached step. Large states are slow.
-pub const BYTES_PER_WORK: u64 = 1_000;
 
 /// The number of operations of a user's program that cost as much as one cached step. Matters only
 /// for slow programs.

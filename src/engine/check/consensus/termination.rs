@@ -28,9 +28,15 @@ pub struct Termination {
     stopped: BTreeMap<ProcessId, u32>,
     /// The step of each process's last vote.
     voted: BTreeMap<ProcessId, u32>,
+    is_required: bool,
 }
 
 impl Termination {
+    /// Creates a monitor whose property [must hold eventually](Monitor::must_hold_eventually).
+    pub fn required() -> Self {
+        Self { is_required: true, ..Self::default() }
+    }
+
     /// The processes that have to decide and have not.
     fn must_still_decide<'a, P: Consensus>(
         &'a self,
@@ -334,6 +340,10 @@ impl<P: Consensus> Monitor<P> for Termination {
 
     fn input_digest(&self, _: &[P::Output], state: LocalState<'_, P>) -> Option<u128> {
         Some(digest_of(&(P::decision(state).is_some(), state.status == ProcessStatus::Stopped)))
+    }
+
+    fn must_hold_eventually(&self) -> bool {
+        self.is_required
     }
 
     fn is_goal_reached(&self) -> Option<bool> {

@@ -129,6 +129,10 @@ impl<P: Process> Engine<P> {
             Action::HealAll | Action::SetSchedule(_) | Action::SetCrashSemantics(_) => Ok(()),
             Action::SetBehaviour(group, behaviour) => self.check_behaviour(group, behaviour),
             Action::Forge(id, field, value) => self.forge_message(*id, field, *value).map(|_| ()),
+            Action::Send(from, to, text) => {
+                self.status(*to)?;
+                self.compose_message(*from, text).map(|_| ())
+            }
             Action::Replay(id, to) => {
                 self.status(*to)?;
                 let (by, _) = self
@@ -215,6 +219,11 @@ impl<P: Process> Engine<P> {
                 self.set_behaviour(&group, &behaviour, observer)
             }
             Action::Forge(id, field, value) => self.replace(id, &field, value, observer),
+            Action::Send(from, to, text) => {
+                if let Ok(message) = self.compose_message(from, &text) {
+                    self.send(from, to, (message, true), observer);
+                }
+            }
             Action::Replay(id, to) => {
                 let recalled = self.configuration.find_replayable(id);
                 if let Some((by, message)) = recalled.map(|(by, m)| (by, m.clone())) {
@@ -276,6 +285,18 @@ impl<P: Process> Engine<P> {
             ForgeError::SignedBy(signer) => InterventionRefusal::Unforgeable { id, signer },
             ForgeError::Unknown => InterventionRefusal::UnknownValue(id),
         })
+    }
+
+    /// Returns the message that `text` denotes, if `from` may send messages of its own.
+    fn compose_message(
+        &self,
+        from: ProcessId,
+        text: &str,
+    ) -> Result<P::Message, InterventionRefusal> {
+        self.check_up(from)?;
+        let sender = self.configuration.state_of(from);
+        sender.behaviour().ok_or(InterventionRefusal::NotByzantine(from))?;
+        sender.process.parse_message(text).ok_or(InterventionRefusal::InvalidMessage)
     }
 
     fn status(&self, process: ProcessId) -> Result<ProcessStatus, InterventionRefusal> {

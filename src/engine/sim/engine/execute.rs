@@ -282,7 +282,9 @@ impl<P: Process> Engine<P> {
             + if self.env.clocks.is_empty() { span } else { self.clock(p).to_virtual(span) };
         let origin = observer.effect(ObservedEffect::TimerSet { id, timer, due });
         let ticket = self.enqueue(due, PendingEvent::Timer(p.0));
-        let pending = PendingTimer { timer, nth: id.nth, due, ticket, origin };
+        let slack =
+            [span.since(from), to.since(span)].map(|it| it.0.try_into().unwrap_or(u32::MAX));
+        let pending = PendingTimer { timer, nth: id.nth, due, slack, ticket, origin };
         self.configuration.state_mut(p).insert_timer(pending);
     }
 }

@@ -3,17 +3,18 @@
 //! A lookup only reads, and reports a [`Miss`]. Computing a miss also only reads, so threads can
 //! share both. Ids depend only on the order in which results are inserted.
 
+use super::fairness::Goal;
 use super::id_map::IdMap;
 use super::rules::Rules;
-use crate::explore::environment::Environment;
+use crate::explore::environment::{Environment, MidStepCrash};
 use crate::explore::forgery::forged_values;
 use crate::explore::interner::Interner;
 use crate::explore::moves::LinkMessage;
-use bivalent_engine::check::Monitor;
+use bivalent_engine::check::{GoalKind, Monitor};
 use bivalent_engine::run::{Protocol, RunState};
 use bivalent_engine::sim::{
-    Effect, LocalEvent, Process, ProcessId, ProcessState, ProcessStatus, Recovery, TimerRole,
-    Timing, digest_of,
+    Action, CrashRetention, Effect, LocalEvent, Process, ProcessId, ProcessState, ProcessStatus,
+    Recovery, TimerRole, Timing, digest_of,
 };
 use bivalent_statespace::Id;
 
@@ -49,37 +50,59 @@ pub enum Miss {
 }
 
 impl Miss {
-    fn key(self) -> u64 {
-        let (row, column) = match self {
-            Self::Monitors { monitors, step } => (monitors, step),
-            Self::Step { local, event } => {
-                let column = match event {
-                    Event::Receive(id) => id << 3,
-                    Event::Fire(id) => id << 3 | 1,
-                    Event::Choose(option) => option << 3 | 2,
-                    Event::Request(id) => id << 3 | 3,
-                    Event::Crash => 4,
-                    Event::Recover => 5,
-                    Event::Resume => 6,
-                    Event::BecomeByzantine => 7,
-                };
-                (local, column)
-            }
+    /// Returns the miss as a row and a column of 32 bits each.
+    pub fn to_numbers(self) -> [u64; 2] {
+        let (row, kind, column) = match self {
+            Self::Step { local, event } => match event {
+                Event::Receive(message) => (local, 0, message),
+                Event::Fire(timer) => (local, 1, timer),
+                Event::Choose(option) => (local, 2, option),
+                Event::Request(request) => (local, 3, request),
+                Event::Crash => (local, 4, 0),
+                Event::Recover => (local, 5, 0),
+                Event::Resume => (local, 6, 0),
+                Event::BecomeByzantine => (local, 7, 0),
+            },
+            Self::Monitors { monitors, step } => (monitors, 8, step),
         };
-        u64::from(row) << 32 | u64::from(column)
+        [row.into(), u64::from(column) << 4 | kind]
+    }
+
+    pub fn from_numbers([row, column]: [u64; 2]) -> Self {
+        let (row, kind, column) = (row as u32, column & 15, (column >> 4) as u32);
+        let event = match kind {
+            0 => Event::Receive(column),
+            1 => Event::Fire(column),
+            2 => Event::Choose(column),
+            3 => Event::Request(column),
+            4 => Event::Crash,
+            5 => Event::Recover,
+            6 => Event::Resume,
+            7 => Event::BecomeByzantine,
+            _ => return Self::Monitors { monitors: row, step: column },
+        };
+        Self::Step { local: row, event }
+    }
+
+    fn key(self) -> u64 {
+        let [row, column] = self.to_numbers();
+        row << 32 | column
     }
 }
 
 /// The result for a [`Miss`], before it is interned.
 pub enum Computed<P: Protocol> {
-    Step {
-        state: ProcessState<P::Process>,
-        effects: Vec<Effect<P::Process>>,
-        /// A hash of everything that the monitors can observe of the step.
-        observation: u64,
-    },
+    /// A step, and its variants with a restart after some number of effects.
+    Step(StepResult<P>, Vec<(u32, StepResult<P>)>),
     KnownMonitors(Id),
     NewMonitors(u64, MonitorSet<P>),
+}
+
+pub struct StepResult<P: Protocol> {
+    state: ProcessState<P::Process>,
+    effects: Vec<Effect<P::Process>>,
+    /// A hash of everything that the monitors can observe of the step.
+    observation: u64,
 }
 
 /// The facts about a local state that decide which moves are enabled.
@@ -128,7 +151,9 @@ pub struct Step<P: Protocol> {
     /// The timers that the step sets, each with its minimum and maximum duration.
     pub timers_set: Vec<(Id, u64, u64)>,
     outputs: Vec<<P::Process as Process>::Output>,
-    becomes_byzantine: bool,
+    pub event: Event,
+    /// The steps that result from a restart before a disk write, each with its number of effects.
+    pub restarts: Vec<(u32, Id)>,
     /// The first step that looked the same to the monitors.
     representative: Id,
     /// True if the step changes nothing.
@@ -139,8 +164,8 @@ pub struct Step<P: Protocol> {
 pub struct MonitorSet<P: Protocol> {
     pub monitors: Monitors<P>,
     pub is_target: bool,
-    /// The properties that must hold eventually and do not hold now, as bits by monitor index.
-    pub unmet: u64,
+    /// The goals that must be reached eventually and are not reached now.
+    pub unmet: Vec<Goal>,
 }
 
 pub struct Cache<P: Protocol> {
@@ -166,6 +191,8 @@ pub struct Cache<P: Protocol> {
     pub assumptions: Vec<usize>,
     /// The number of results that were computed.
     pub evaluations: u64,
+    /// The messages that Byzantine processes can make up, each with its text.
+    invented: Vec<(String, MessageOf<P>)>,
 }
 
 fn intern<T: std::hash::Hash>(interner: &mut Interner<T>, value: T) -> Id {
@@ -190,7 +217,7 @@ impl<P: Protocol> Cache<P> {
             if is_assumed {
                 assumptions.push(monitors.len());
             }
-            if is_open || is_assumed || rules.checks_liveness && monitor.must_hold_eventually() {
+            if is_open || is_assumed || rules.requires_goal(monitor.as_ref()) {
                 monitors.push(monitor.clone());
                 is_searched.push(is_open);
             }
@@ -215,6 +242,7 @@ impl<P: Protocol> Cache<P> {
             is_searched,
             assumptions,
             evaluations: 0,
+            invented: Vec::new(),
         };
         cache.monitor_ids.get_or_insert(fingerprint::<P>(&monitors), 0);
         cache.monitor_sets.push(cache.evaluate_monitors(monitors));
@@ -284,7 +312,8 @@ impl<P: Protocol> Cache<P> {
     }
 
     fn compute_step(&self, local: Id, event: Event) -> Computed<P> {
-        let (p, mut state) = (*self.locals.values[local as usize]).clone();
+        let (p, ref before) = *self.locals.values[local as usize];
+        let mut state = before.clone();
         let environment = &self.environment;
         let is_down = state.status.is_down();
         let mut handle = |event| environment.step(p, &mut state, &event);
@@ -307,6 +336,9 @@ impl<P: Protocol> Cache<P> {
             Event::Crash => {
                 let semantics = self.rules.crash_semantics[p.0 as usize];
                 let status = match semantics.recovery {
+                    _ if self.rules.checks_liveness && !self.rules.recovers() => {
+                        ProcessStatus::Stopped
+                    }
                     Recovery::Never => ProcessStatus::Stopped,
                     Recovery::Stable | Recovery::Amnesia => ProcessStatus::Crashed,
                 };
@@ -314,13 +346,41 @@ impl<P: Protocol> Cache<P> {
                 Vec::new()
             }
         };
+        let may_restart = self.rules.budget.crashes > 0
+            && self.rules.recovers()
+            && self.rules.may_recover.contains(p)
+            && self.local(local).may_crash
+            && !is_down;
+        let restarts = if may_restart {
+            environment.mid_step_crashes(p, (before, &state), &effects)
+        } else {
+            Vec::new()
+        };
+        let restart = |MidStepCrash { effects_done, state, mut effects }| {
+            if self.rules.crash_semantics[p.0 as usize].outbound == CrashRetention::Lost {
+                effects
+                    .extract_if(..effects_done as usize, |it| matches!(it, Effect::Send { .. }))
+                    .for_each(drop);
+            }
+            (effects_done, self.step_result((p, event), state, effects))
+        };
+        let restarts = restarts.into_iter().take(u8::MAX.into()).map(restart).collect();
+        Computed::Step(self.step_result((p, event), state, effects), restarts)
+    }
+
+    fn step_result(
+        &self,
+        (p, event): (ProcessId, Event),
+        state: ProcessState<P::Process>,
+        effects: Vec<Effect<P::Process>>,
+    ) -> StepResult<P> {
         let outputs = outputs(&effects);
         let monitors = self.monitor_set(0).monitors.iter();
         let inputs: Vec<_> =
             monitors.map(|it| it.input_digest(&outputs, state.local_state())).collect();
         let faults = (state.status, state.byzantine.is_some(), event == Event::BecomeByzantine);
         let observation = digest_of(&(p, faults, inputs)) as u64;
-        Computed::Step { state, effects, observation }
+        StepResult { state, effects, observation }
     }
 
     fn compute_monitors(&self, monitors: Id, step: &Step<P>) -> Computed<P> {
@@ -328,7 +388,7 @@ impl<P: Protocol> Cache<P> {
         let state = self.locals.values[step.after as usize].1.local_state();
         for monitor in &mut monitors {
             step.outputs.iter().for_each(|output| monitor.on_output(0, step.process, output));
-            if step.becomes_byzantine {
+            if step.event == Event::BecomeByzantine {
                 monitor.on_byzantine(0, step.process);
             }
             monitor.on_state(0, step.process, state);
@@ -341,15 +401,17 @@ impl<P: Protocol> Cache<P> {
     }
 
     fn evaluate_monitors(&self, monitors: Monitors<P>) -> MonitorSet<P> {
-        let (mut is_target, mut unmet) = (false, 0);
+        let (mut is_target, mut unmet) = (false, Vec::new());
         for (index, monitor) in monitors.iter().enumerate() {
             is_target |= self.is_searched[index]
                 && self.environment.target.is_reached(monitor.as_ref()) == Some(true);
-            if self.rules.checks_liveness
-                && monitor.must_hold_eventually()
+            if self.rules.requires_goal(monitor.as_ref())
                 && monitor.is_goal_reached() == Some(false)
             {
-                unmet |= 1u64.checked_shl(index as u32).unwrap_or_default();
+                let is_stable = monitor.search_traits().goal == GoalKind::Stable;
+                let waiting = monitor.waiting_processes();
+                let parts = waiting.iter().map(Some).chain(waiting.is_empty().then_some(None));
+                unmet.extend(parts.map(|process| Goal { monitor: index, process, is_stable }));
             }
         }
         MonitorSet { monitors, is_target, unmet }
@@ -358,11 +420,12 @@ impl<P: Protocol> Cache<P> {
     pub fn insert(&mut self, miss: Miss, computed: Computed<P>) {
         self.evaluations += 1;
         match (miss, computed) {
-            (Miss::Step { local, event }, Computed::Step { state, effects, observation }) => {
-                let id = self.steps.len() as Id;
-                let representative = self.observations.get_or_insert(observation, id);
-                let step = self.intern_step((local, event), state, effects, representative);
-                self.steps.push(step);
+            (Miss::Step { local, event }, Computed::Step(result, restarts)) => {
+                let id = self.intern_step((local, event), result);
+                for (effects_done, result) in restarts {
+                    let restart = self.intern_step((local, event), result);
+                    self.steps[id as usize].restarts.push((effects_done, restart));
+                }
                 self.step_ids.get_or_insert(miss.key(), id);
             }
             (_, Computed::KnownMonitors(id)) => {
@@ -376,7 +439,7 @@ impl<P: Protocol> Cache<P> {
                 }
                 self.monitor_steps.get_or_insert(miss.key(), id);
             }
-            (Miss::Monitors { .. }, Computed::Step { .. }) => {
+            (Miss::Monitors { .. }, Computed::Step(..)) => {
                 unreachable!("a result belongs to its miss")
             }
         }
@@ -385,10 +448,10 @@ impl<P: Protocol> Cache<P> {
     fn intern_step(
         &mut self,
         (before, event): (Id, Event),
-        state: ProcessState<P::Process>,
-        effects: Vec<Effect<P::Process>>,
-        representative: Id,
-    ) -> Step<P> {
+        StepResult { state, effects, observation }: StepResult<P>,
+    ) -> Id {
+        let id = self.steps.len() as Id;
+        let representative = self.observations.get_or_insert(observation, id);
         let process = self.locals.values[before as usize].0;
         let outputs = outputs(&effects);
         let (mut sent, mut timers_set) = (Vec::new(), Vec::new());
@@ -411,18 +474,19 @@ impl<P: Protocol> Cache<P> {
         };
         let is_idle =
             after == before && sent.is_empty() && timers_set.is_empty() && outputs.is_empty();
-        let becomes_byzantine = event == Event::BecomeByzantine;
-        Step {
+        self.steps.push(Step {
             process,
             after,
             next,
             sent,
             timers_set,
             outputs,
-            becomes_byzantine,
+            event,
+            restarts: Vec::new(),
             representative,
             is_idle,
-        }
+        });
+        id
     }
 
     pub fn intern_timer(&mut self, timer: <P::Process as Process>::Timer) -> Id {
@@ -464,7 +528,7 @@ impl<P: Protocol> Cache<P> {
             requests: requests.collect(),
             status: state.status,
             is_stopped,
-            is_byzantine: state.behaviour().is_some(),
+            is_byzantine: state.behaviour().is_some() && model.byzantine > 0,
             may_crash: self.rules.may_crash.contains(p)
                 && process.may_crash()
                 && state.byzantine.is_none(),
@@ -504,6 +568,37 @@ impl<P: Protocol> Cache<P> {
             self.message_infos[id as usize].forgeries = Some(forgeries.collect());
         }
         Some(id)
+    }
+
+    /// Interns the messages that each process can make up once it is Byzantine.
+    pub fn intern_inventions(&mut self, run: &RunState<P>) -> Vec<Vec<Id>> {
+        let configuration = run.engine().configuration();
+        let Some(first) = configuration.get(ProcessId(0)).filter(|_| self.rules.inventions > 0)
+        else {
+            return Vec::new();
+        };
+        let fits_in_link = |text: &String| format!("send.0-0.{text}").parse::<Action>().is_ok();
+        let texts = first.process.invented_messages().into_iter().filter(fits_in_link);
+        let invented: Vec<_> = texts
+            .filter_map(|text| first.process.parse_message(&text).map(|it| (text, it)))
+            .collect();
+        let mut all = vec![Vec::new(); configuration.process_count() as usize];
+        for from in self.rules.may_be_byzantine.iter() {
+            for to in configuration.process_ids().filter(|to| *to != from) {
+                for (_, message) in &invented {
+                    let envelope = LinkMessage { from, to, message: message.clone() };
+                    all[from.0 as usize].extend(self.intern_sent(envelope, first, false));
+                }
+            }
+        }
+        self.invented = invented;
+        all
+    }
+
+    /// Returns the action that sends a message of [`Self::intern_inventions`].
+    pub fn invention_action(&self, id: Id) -> Option<Action> {
+        let (text, _) = self.invented.iter().find(|(_, it)| it == self.content(id))?;
+        Some(Action::Send(self.message(id).from, self.message(id).to, text.clone()))
     }
 
     /// Returns up to [`MAX_FORGERIES`] variants of a message, those with fewer changes first.

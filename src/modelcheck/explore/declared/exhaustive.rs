@@ -1,292 +1,217 @@
-//! Breadth-first search of a declared model.
-//!
-//! Moves are applied in batches. Threads share the work of a batch, but its results are recorded in
-//! order, so that nothing depends on the number of threads.
+//! Presents a [`System`] to the exhaustive [`Search`], and looks for fair loops among its states.
 
 use super::cache::Miss;
-use super::cycles::{Edge, Graph};
-use super::id_map::IdMap;
-#[cfg(feature = "cli")]
-use super::shared::{self, SharedSearch};
-use super::system::{Ending, Move, State, System, Trace};
-use crate::explore::SearchStatus;
-use crate::explore::environment::Environment;
+use super::fairness::Trace;
+use super::graph::{Edge, Graph};
+use super::state::{Move, State};
+use super::system::System;
+use crate::explore::TargetKind;
 use bivalent_engine::run::Protocol;
-use bivalent_statespace::Id;
-use std::collections::{BTreeSet, VecDeque};
+use bivalent_engine::sim::digest_of;
+use bivalent_statespace::{Evaluator, Listing, Progress, Search, SearchStatus, StateSpace};
+use bivalent_wire::property::TERMINATION;
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
-/// The number of moves, and the total size of their states in bytes, at which a batch is full.
-const BATCH_MOVES: usize = 4096;
-const BATCH_BYTES: u64 = 4 << 20;
-
-/// The number of cache misses that are computed between two checks of the resource limits.
+/// The number of cache misses that are computed between two checks of the memory limit.
 const MISSES_PER_CHECK: usize = 256;
 
-/// The number of expanded states at which cycles are first looked for. It doubles each time.
-const FIRST_CYCLE_CHECK: usize = 1024;
+/// The number of visited states at which loops are first looked for. It doubles each time.
+const FIRST_LOOP_CHECK: usize = 1024;
 
-/// The approximate sizes of a parent pointer and of an edge, in bytes.
-const BYTES_PER_PARENT: u64 = 32;
-const BYTES_PER_EDGE: u64 = 40;
-
-enum Outcome {
-    Pending(Option<Miss>),
-    Disabled,
-    /// A successor with its fingerprint and step. The state is omitted if it was visited before.
-    Reached {
-        fingerprint: u64,
-        step: Id,
-        may_repeat: bool,
-        state: Option<State>,
-    },
-}
-
-/// A move of one of the states at the front of the queue.
-struct Job {
-    position: usize,
-    one: Move,
-    outcome: Outcome,
-}
-
-pub struct BreadthFirstSearch<P: Protocol> {
+/// The states of a system. It marks those with a move that counts as a timeout.
+pub struct Space<P: Protocol> {
     pub system: System<P>,
-    /// The index of each visited state, by fingerprint.
-    visited: IdMap,
-    /// For each visited state but the first, its predecessor and the move from there.
-    parents: Vec<(u32, Move)>,
-    /// The states that are not expanded yet, each with its depth.
-    queue: VecDeque<(State, u32)>,
-    expanded: usize,
-    /// The expanded states and their edges; empty unless liveness is checked.
-    graph: Graph,
-    next_cycle_check: usize,
-    /// The number of states that the calls of `advance` have asked for.
-    requested: usize,
-    state_bytes: u64,
-    pub depth: u32,
-    /// True once a move was seen that counts as a timeout.
-    pub has_timeouts: bool,
-    pub found: Option<Trace>,
-    /// The search that runs in place of this one, if several workers share it.
+    /// The expanded states; empty unless liveness is checked.
+    graph: Mutex<Graph>,
+    /// True if nothing can be violated once all goals are reached.
+    ends_at_goal: bool,
+    max_bytes: u64,
     #[cfg(feature = "cli")]
-    pub shared: Option<SharedSearch>,
+    uses_threads: bool,
 }
 
-impl<P: Protocol> BreadthFirstSearch<P> {
-    pub fn new(system: System<P>) -> Self {
-        let mut visited = IdMap::default();
-        visited.get_or_insert(system.start.fingerprint(), 0);
-        Self {
-            visited,
-            parents: Vec::new(),
-            queue: VecDeque::from([(system.start.clone(), 0)]),
-            expanded: 0,
-            graph: Graph::default(),
-            next_cycle_check: FIRST_CYCLE_CHECK,
-            requested: 1,
-            state_bytes: system.start.bytes(),
-            depth: 0,
-            has_timeouts: false,
-            found: system.ending(&system.start).map(|ending| Trace { moves: Vec::new(), ending }),
-            system,
-            #[cfg(feature = "cli")]
-            shared: None,
-        }
-    }
-
-    pub fn visited_count(&self) -> usize {
-        #[cfg(feature = "cli")]
-        if let Some(search) = &self.shared {
-            return search.visited_count as usize;
-        }
-        self.parents.len() + 1
+impl<P: Protocol> Space<P> {
+    fn graph(&self) -> MutexGuard<'_, Graph> {
+        self.graph.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// The approximate memory use in bytes, identical on every platform.
-    pub fn bytes(&self) -> u64 {
+    fn bytes(&self) -> u64 {
+        self.system.cache.bytes() + self.graph().bytes
+    }
+
+    fn map<T: Send>(
+        &self,
+        misses: &[[u64; 2]],
+        work: impl Fn(&[u64; 2]) -> T + Send + Sync,
+    ) -> Vec<T> {
         #[cfg(feature = "cli")]
-        if let Some(search) = &self.shared {
-            return self.system.cache.bytes() + search.memory_bytes;
+        if self.uses_threads {
+            use rayon::prelude::*;
+            return misses.par_iter().with_min_len(8).map(work).collect();
         }
-        self.system.cache.bytes()
-            + self.visited.bytes()
-            + self.state_bytes
-            + self.parents.len() as u64 * BYTES_PER_PARENT
-            + self.graph.edge_count() as u64 * BYTES_PER_EDGE
+        misses.iter().map(work).collect()
+    }
+}
+
+impl<P: Protocol> StateSpace<Move> for Space<P> {
+    fn list_moves(&self, words: &[u32], listing: &mut Listing<Move>) {
+        let (system, state) = (&self.system, State::read(words));
+        let (mut moves, mut edges) = (Vec::new(), system.rules().checks_liveness.then(Vec::new));
+        let is_over = self.ends_at_goal && system.unmet(&state).is_empty();
+        listing.is_marked = !is_over && system.list_moves(&state, &mut moves);
+        for one in moves {
+            system.variants(&state, one, |one| match system.try_apply(&state, one) {
+                Ok(Some(next)) => {
+                    let to = next.state.loop_fingerprint();
+                    listing.moves.push(one);
+                    listing.fingerprints.push(to.wrapping_add(next.state.timeouts_hash()));
+                    if let Some(edges) = &mut edges {
+                        edges.push(Edge { to, one, step: next.step, repetition: next.repetition });
+                    }
+                }
+                Ok(None) => {}
+                Err(miss) => {
+                    listing.misses.record(miss.to_numbers());
+                    edges = None;
+                }
+            });
+        }
+        if let Some(edges) = edges {
+            let is_cut_off = listing.is_marked
+                && state.usage.timeouts >= system.rules().budget.timeouts
+                && system.is_quiet(&state);
+            self.graph().insert(&state, words, edges, is_cut_off);
+        }
+    }
+
+    fn write_successor(&self, state: &[u32], one: &Move, to: &mut Vec<u32>) -> bool {
+        let next = self.system.try_apply(&State::read(state), *one).ok().flatten();
+        let next = next.expect("a listed move is cached and enabled").state;
+        let start = to.len();
+        to.push(0);
+        next.write(to);
+        to[start] = (to.len() - start - 1) as u32;
+        self.system.ending(&next).is_some()
+    }
+}
+
+impl<P: Protocol> Evaluator<Move> for Space<P> {
+    fn space(&self) -> &dyn StateSpace<Move> {
+        self
+    }
+
+    fn evaluate(&mut self, misses: &[[u64; 2]]) -> Option<u64> {
+        let mut misses = misses.to_vec();
+        misses.sort_unstable();
+        misses.dedup();
+        for batch in misses.chunks(MISSES_PER_CHECK) {
+            let cache = &self.system.cache;
+            let results = self.map(batch, |numbers| {
+                let miss = Miss::from_numbers(*numbers);
+                (!cache.environment.is_out_of_operations()).then(|| (miss, cache.compute(miss)))
+            });
+            for result in results {
+                let (miss, computed) = result?;
+                self.system.cache.insert(miss, computed);
+            }
+            if self.bytes() > self.max_bytes {
+                return None;
+            }
+        }
+        // The size counts the interned values and their words, so it reveals different results.
+        Some(digest_of(&self.system.cache.bytes()) as u64)
+    }
+}
+
+pub struct GlobalSearch<P: Protocol> {
+    pub space: Space<P>,
+    search: Search<Move>,
+    next_loop_check: usize,
+    pub found: Option<Trace>,
+}
+
+impl<P: Protocol> GlobalSearch<P> {
+    pub fn new(system: System<P>, is_depth_first: bool) -> Self {
+        let mut start = Vec::new();
+        system.start.write(&mut start);
+        let search = Search::new(start, system.start.fingerprint(), usize::MAX);
+        Self {
+            search: if is_depth_first { search.into_depth_first() } else { search },
+            next_loop_check: if system.rules().checks_liveness {
+                FIRST_LOOP_CHECK
+            } else {
+                usize::MAX
+            },
+            found: system.ending(&system.start).map(|ending| Trace { moves: Vec::new(), ending }),
+            space: Space {
+                ends_at_goal: system.cache.environment.target == TargetKind::Nontermination
+                    && system
+                        .cache
+                        .monitor_set(0)
+                        .monitors
+                        .iter()
+                        .all(|it| it.name() == TERMINATION),
+                system,
+                graph: Mutex::default(),
+                max_bytes: u64::MAX,
+                #[cfg(feature = "cli")]
+                uses_threads: false,
+            },
+        }
+    }
+
+    /// See [`Search::parallelize`]. Loops need the whole graph, so each process searches for them alone.
+    #[cfg(feature = "cli")]
+    pub fn parallelize(&mut self, cluster: &std::sync::Arc<crate::Cluster>, max_bytes: u64) {
+        self.space.uses_threads = true;
+        match self.space.system.rules().checks_liveness {
+            true => self.search.parallelize(&Default::default(), max_bytes),
+            false => self.search.parallelize(cluster, max_bytes),
+        }
+    }
+
+    pub fn progress(&self) -> Progress {
+        let progress = self.search.progress();
+        Progress { bytes: progress.bytes + self.space.bytes(), ..progress }
     }
 
     /// Visits about `more` further states; fewer if a resource limit is reached.
-    pub fn advance(&mut self, more: usize, limits: Limits<'_>) -> SearchStatus {
-        #[cfg(feature = "cli")]
-        if let (Some(search), None) = (&mut self.shared, &self.found) {
-            let (status, found) = shared::advance(search, &mut self.system, more, limits.max_bytes);
-            (self.depth, self.has_timeouts) = (search.depth(), search.has_marked_state);
-            self.found = found;
-            return status;
-        }
-        self.requested = self.requested.saturating_add(more);
-        while self.found.is_none()
-            && !self.queue.is_empty()
-            && self.visited_count() < self.requested
-            && self.expand_batch(limits)
-        {
-            let is_due = self.queue.is_empty() || self.expanded >= self.next_cycle_check;
-            if is_due && self.found.is_none() && self.system.rules().checks_liveness {
-                self.next_cycle_check = 2 * self.expanded;
-                self.found = self.find_loop();
+    pub fn advance(&mut self, more: usize, max_bytes: u64) -> SearchStatus {
+        self.space.max_bytes = max_bytes;
+        let until = self.search.progress().states.saturating_add(more);
+        while self.found.is_none() {
+            let more =
+                until.min(self.next_loop_check).saturating_sub(self.search.progress().states);
+            let status = self.search.advance(&mut self.space, more);
+            let states = self.search.progress().states;
+            let is_due = states >= self.next_loop_check;
+            if let SearchStatus::Violation(index) = status {
+                self.found = self.trace_to(index);
+            } else if is_due || status == SearchStatus::Exhausted {
+                self.next_loop_check = 2 * states;
+                self.found = self.space.graph().find_fair_loop(&self.space.system);
+            }
+            if self.found.is_none() && (status != SearchStatus::InProgress || !is_due) {
+                return status;
             }
         }
-        match self.found {
-            Some(_) => SearchStatus::Violation(0),
-            None if self.queue.is_empty() => SearchStatus::Exhausted,
-            None => SearchStatus::InProgress,
-        }
+        SearchStatus::Violation(0)
     }
 
-    /// Expands the states at the front of the queue. Returns false, and leaves them there, if a
-    /// resource limit is reached.
-    fn expand_batch(&mut self, limits: Limits<'_>) -> bool {
-        let (mut jobs, mut moves, mut bytes, mut count) = (Vec::new(), Vec::new(), 0, 0);
-        while count < self.queue.len() && jobs.len() < BATCH_MOVES && bytes < BATCH_BYTES {
-            let (state, before) = (&self.queue[count].0, jobs.len());
-            self.has_timeouts |= self.system.list_moves(state, &mut moves);
-            for &one in &moves {
-                self.system.variants(state, one, |one| {
-                    jobs.push(Job { position: count, one, outcome: Outcome::Pending(None) });
-                });
-            }
-            bytes += state.bytes() * (jobs.len() - before) as u64;
-            count += 1;
-        }
-        if !self.run_jobs(&mut jobs, limits) {
-            return false;
-        }
-        let mut jobs = jobs.into_iter().peekable();
-        for position in 0..count {
-            let Some((state, depth)) = self.queue.pop_front() else { break };
-            self.depth = depth;
-            while let Some(job) = jobs.next_if(|job| job.position == position) {
-                self.record(&state, job);
-                if self.found.is_some() {
-                    return true;
-                }
-            }
-            self.expanded += 1;
-            match self.system.rules().checks_liveness {
-                true => self.graph.add_state(state),
-                false => self.state_bytes -= state.bytes(),
-            }
-        }
-        true
+    fn trace_to(&self, index: u32) -> Option<Trace> {
+        let (system, path) = (&self.space.system, self.search.path_to(&self.space, index));
+        let (before, last) = path.last()?;
+        let end = system.try_apply(&State::read(before), *last).ok()??.state;
+        Some(Trace {
+            moves: path.iter().map(|(_, one)| *one).collect(),
+            ending: system.ending(&end)?,
+        })
     }
 
-    /// Computes the outcomes of all jobs. Returns false if a resource limit is reached first.
-    fn run_jobs(&mut self, jobs: &mut [Job], limits: Limits<'_>) -> bool {
-        while !limits.is_reached(self.bytes()) {
-            limits.for_each(jobs, |job| self.try_job(job));
-            let mut seen = BTreeSet::new();
-            let misses = jobs.iter().filter_map(|job| match job.outcome {
-                Outcome::Pending(miss) => miss.filter(|miss| seen.insert(*miss)),
-                _ => None,
-            });
-            let mut results: Vec<_> = misses.map(|miss| (miss, None)).collect();
-            if results.is_empty() {
-                return true;
-            }
-            for chunk in results.chunks_mut(MISSES_PER_CHECK) {
-                let cache = &self.system.cache;
-                limits.for_each(chunk, |(miss, result)| {
-                    *result =
-                        (!limits.environment.is_out_of_operations()).then(|| cache.compute(*miss));
-                });
-                for (miss, result) in chunk {
-                    result.take().into_iter().for_each(|it| self.system.cache.insert(*miss, it));
-                }
-                if limits.is_reached(self.bytes()) {
-                    break;
-                }
-            }
-        }
-        false
-    }
-
-    fn try_job(&self, job: &mut Job) {
-        if !matches!(job.outcome, Outcome::Pending(_)) {
-            return;
-        }
-        job.outcome = match self.system.try_apply(&self.queue[job.position].0, job.one) {
-            Err(miss) => Outcome::Pending(Some(miss)),
-            Ok(None) => Outcome::Disabled,
-            Ok(Some(next)) => {
-                let fingerprint = next.state.fingerprint();
-                let state = self.visited.get(fingerprint).is_none().then_some(next.state);
-                Outcome::Reached {
-                    fingerprint,
-                    step: next.step,
-                    may_repeat: next.may_repeat,
-                    state,
-                }
-            }
-        };
-    }
-
-    /// Records a move of the state that is being expanded.
-    fn record(&mut self, from: &State, Job { one, outcome, .. }: Job) {
-        let Outcome::Reached { fingerprint, step, may_repeat, state } = outcome else { return };
-        let next = self.visited_count() as Id;
-        let to = self.visited.get_or_insert(fingerprint, next);
-        if may_repeat && self.system.unmet(from) != 0 {
-            self.graph.add_edge(Edge { to, one, step });
-        }
-        if let Some(state) = state.filter(|_| to == next) {
-            self.parents.push((self.expanded as u32, one));
-            self.found =
-                self.system.ending(&state).map(|ending| Trace { moves: self.path_to(to), ending });
-            self.state_bytes += state.bytes();
-            self.queue.push_back((state, self.depth + 1));
-        }
-    }
-
-    fn path_to(&self, mut index: u32) -> Vec<Move> {
-        let mut moves = Vec::new();
-        while index > 0 {
-            let (parent, one) = self.parents[index as usize - 1];
-            moves.push(one);
-            index = parent;
-        }
-        moves.reverse();
-        moves
-    }
-
-    fn find_loop(&self) -> Option<Trace> {
-        let (monitor, entry, cycle) = self.graph.find_fair_cycle(&self.system)?;
-        let ending = Ending::Loop { monitor, length: cycle.len() };
-        Some(Trace { moves: [self.path_to(entry), cycle].concat(), ending })
-    }
-}
-
-/// The resources of a search.
-#[derive(Clone, Copy)]
-pub struct Limits<'a> {
-    pub max_bytes: u64,
-    /// Holds the limit on the operations of a user's program.
-    pub environment: &'a Environment,
-    /// True if the search may use the threads of the current `rayon` pool.
-    #[cfg(feature = "cli")]
-    pub is_parallel: bool,
-}
-
-impl Limits<'_> {
-    pub fn is_reached(self, bytes: u64) -> bool {
-        bytes > self.max_bytes || self.environment.is_out_of_operations()
-    }
-
-    fn for_each<T: Send>(self, items: &mut [T], work: impl Fn(&mut T) + Send + Sync) {
-        #[cfg(feature = "cli")]
-        if self.is_parallel {
-            use rayon::prelude::*;
-            return items.par_iter_mut().with_min_len(16).for_each(work);
-        }
-        items.iter_mut().for_each(work);
+    /// True if a search that ended without a counterexample has followed every fair run to its end
+    /// or around its loop.
+    pub fn proves_liveness(&self) -> bool {
+        self.space.graph().is_conclusive(&self.space.system)
     }
 }

@@ -1,56 +1,72 @@
-//! Searches that keep to a declared [system model](bivalent_engine::sim::SystemModel).
+//! The transition system whose moves can depend on the global state.
 //!
-//! Some assumptions only shrink the fault budget, and the other searches handle them. The rest make
-//! a move depend on the whole system: a timer that waits for all messages, a timeout that needs its
-//! peer to be down, a run that must be fair. The searches of this module handle those.
+//! The transition tables express steps that depend on one process. This system also expresses a
+//! timer that waits for all messages, a timeout that needs its peer to be down, a crash that loses
+//! messages, and a run that must be fair. Most of these come from a declared
+//! [system model](bivalent_engine::sim::SystemModel).
 //!
 //! | file | contents |
 //! |---|---|
 //! | `rules` | the model, combined with the run's settings and the fault budget |
 //! | `cache` | interned local states and messages, and the steps of processes and monitors |
-//! | `system` | global states, their moves, and fairness |
-//! | `exhaustive`, `cycles` | breadth-first search, and fair cycles among its states |
-//! | `shared` | the same search on several threads and processes, without cycles |
+//! | `state`, `zone`, `system` | global states, the deadlines of their timers, and their successors |
+//! | `exhaustive` | the system as a state space for the exhaustive search |
+//! | `fairness`, `graph`, `cycles` | runs that end or loop without reaching a goal |
 //! | `path`, `walks`, `archive` | single runs, and random search |
-//! | `shrinking`, `replay` | from a trace to the actions of an ordinary run |
+//! | `replayer`, `replay` | from a trace to a shorter one, and to the actions of an ordinary run |
 
 mod archive;
 mod cache;
 mod cycles;
 mod exhaustive;
+mod fairness;
+mod graph;
 mod id_map;
 mod path;
 mod replay;
+mod replayer;
 mod rules;
-#[cfg(feature = "cli")]
-mod shared;
-mod shrinking;
+mod state;
 mod system;
 #[cfg(test)]
 mod tests;
 mod walks;
+mod zone;
 
-pub(super) use exhaustive::BreadthFirstSearch;
+pub(super) use exhaustive::GlobalSearch;
 pub(super) use rules::Rules;
 pub use rules::{checks_liveness, max_faults, system_model};
 
-use super::{CounterexampleTrace, FaultCounts, ModelChecker, RandomSearchResult, SearchStatus};
+use super::{
+    CounterexampleTrace, FaultCounts, ModelChecker, RandomSearchResult, SearchStatus, TargetKind,
+};
 use bivalent_engine::run::{Protocol, RunState};
 use bivalent_protocols::own;
-use bivalent_wire::widening::tuning::{MAX_PROGRAM_OPERATIONS, RANDOM_ROUNDS_FACTOR};
-use exhaustive::Limits;
-use rules::UNLIMITED;
-use system::{Ending, System, Trace};
+use bivalent_statespace::Progress;
+use bivalent_wire::widening::tuning::{
+    MAX_PROGRAM_OPERATIONS, RANDOM_ROUNDS_FACTOR, liveness_bytes,
+};
+use fairness::{Ending, Trace};
+use rules::{UNLIMITED, needs_down_states};
+use system::System;
 use walks::Walker;
+
+/// The result of [`ModelChecker::check_fair_runs`].
+pub enum FairRuns {
+/// Every fair run reaches every goal.
+Hold,
+    Found(CounterexampleTrace),
+    Unknown,
+}
 
 impl<P: Protocol> ModelChecker<P> {
     /// True if the declared system model has moves that depend on more than one process. Such a
-    /// search has no reductions, and is always breadth first.
+    /// search has no reductions.
     pub fn has_global_moves(&self) -> bool {
         self.rules.as_ref().is_some_and(|rules| rules.has_global_moves)
     }
 
-    /// True if beam search, random walks and episodes keep to the system model.
+    /// True if episodes keep to the system model.
     pub fn allows_asynchronous_runs(&self) -> bool {
         self.rules.as_ref().is_none_or(|rules| rules.allows_asynchronous_runs)
     }
@@ -67,37 +83,38 @@ impl<P: Protocol> ModelChecker<P> {
         System::new(&self.start, self.model.environment.clone(), rules, requests)
     }
 
-    fn limits(&self) -> Limits<'_> {
-        Limits {
-            max_bytes: self.model.max_bytes,
-            environment: &self.model.environment,
-            #[cfg(feature = "cli")]
-            is_parallel: self.uses_threads,
+    /// Returns the exhaustive search; `None` if the model has no global moves.
+    pub(super) fn global_search(&mut self) -> Option<&mut GlobalSearch<P>> {
+        if self.declared.is_none() && self.has_global_moves() {
+            let system = self.system(self.rules.clone()?);
+            self.declared = Some(Box::new(GlobalSearch::new(system, self.is_depth_first)));
         }
+        self.declared.as_deref_mut()
     }
 
-    /// Divides an exhaustive search that has not begun among the processes of `cluster`, unless it
-    /// checks liveness or the model has no global moves.
-    #[cfg(feature = "cli")]
-    pub(super) fn share_declared(&mut self, cluster: &std::sync::Arc<crate::Cluster>) {
-        let rules = self.rules.as_ref().filter(|it| it.has_global_moves && !it.checks_liveness);
-        if let (Some(rules), None) = (rules, &self.declared) {
-            let mut search = BreadthFirstSearch::new(self.system(rules.clone()));
-            search.shared = Some(shared::new(&search.system, cluster));
-            self.declared = Some(Box::new(search));
-        }
+    /// True if an exhausted search has also proved the liveness properties that it checks.
+    pub fn proves_liveness(&self) -> bool {
+        self.declared.as_ref().is_some_and(|search| search.proves_liveness())
     }
 
-    /// Resumes the exhaustive search; `None` if the model has no global moves.
-    pub(super) fn advance_declared(&mut self, more: usize) -> Option<SearchStatus> {
-        let rules = self.rules.clone().filter(|rules| rules.has_global_moves)?;
-        let paused = self.declared.take();
-        let mut search =
-            paused.unwrap_or_else(|| Box::new(BreadthFirstSearch::new(self.system(rules))));
-        let status = search.advance(more, self.limits());
-        self.declared = Some(search);
-        Some(status)
-    }
+/// Searches the runs with reliable links and up to `crashes` permanent crashes for one that ends,
+/// or loops fairly, without reaching the goal of a monitor. Gives up if a timeout can fire.
+pub fn check_fair_runs(start: &RunState<P>, crashes: u8, max_states: usize) -> FairRuns {
+let (budget, max_bytes) = (FaultCounts { crashes, ..FaultCounts::NONE }, liveness_bytes(max_states));
+let Some(search) = Self::with_target(start, budget, TargetKind::Nontermination, false) else { return FairRuns::Unknown };
+let mut search = search.with_memory_limit(max_bytes);
+loop {
+let status = search.advance(max_states.div_ceil(20));
+let Progress { states, bytes, marks, is_halted, .. } = search.progress();
+return match status {
+SearchStatus::Violation(_) => search.declared_counterexample().map_or(FairRuns::Unknown, FairRuns::Found),
+_ if marks & HAS_TIMEOUT != 0 || is_halted => FairRuns::Unknown,
+SearchStatus::InProgress if states < max_states && bytes < max_bytes => continue,
+SearchStatus::Exhausted if search.proves_liveness() => FairRuns::Hold,
+_ => FairRuns::Unknown,
+};
+}
+}
 
     /// Returns the counterexample that the exhaustive search has found.
     pub(super) fn declared_counterexample(&mut self) -> Option<CounterexampleTrace> {
@@ -105,9 +122,9 @@ impl<P: Protocol> ModelChecker<P> {
         let trace = search.found.clone()?;
         // Such a loop is short already, and may hold random choices, which shrinking cannot judge.
         if matches!(trace.ending, Ending::Loop { .. }) {
-            return replay::replay(&self.start, &mut search.system, &trace);
+            return replay::replay(&self.start, &mut search.space.system, &trace);
         }
-        Self::finish(&self.start, &mut search.system, trace)
+        Self::finish(&self.start, &mut search.space.system, trace)
     }
 
     fn finish(
@@ -116,18 +133,19 @@ impl<P: Protocol> ModelChecker<P> {
         trace: Trace,
     ) -> Option<CounterexampleTrace> {
         system.cache.environment.max_operations = own::operation_count() + MAX_PROGRAM_OPERATIONS;
-        let trace = shrinking::shrink(system, trace);
+        let trace = replayer::shrink(system, trace);
         replay::replay(start, system, &trace)
     }
 
     /// Generates random runs of the declared model until one reaches the target or `max_work` is
-    /// spent. Deterministic for the seed of the search. `None` if the model has no global moves.
-    pub fn search_declared_runs(&self, max_work: u64) -> Option<RandomSearchResult> {
-        let mut rules = self.rules.clone().filter(|rules| rules.has_global_moves)?;
+    /// spent. Deterministic for a seed. `None` if there are no rules to keep to.
+    pub fn search_declared_runs(&self, seed: u64, max_work: u64) -> Option<RandomSearchResult> {
+        let mut rules = self.rules.clone()?;
+        rules.inventions *= RANDOM_ROUNDS_FACTOR;
         rules.model.rounds = rules.model.rounds.saturating_mul(RANDOM_ROUNDS_FACTOR);
         let mut system = self.system(rules);
-        let mut walker = Walker::new(&mut system, self.model.seed.unwrap_or_default());
-        let trace = walker.search(max_work, self.limits());
+        let mut walker = Walker::new(&mut system, seed);
+        let trace = walker.search(max_work, self.model.max_bytes);
         let (steps, work) = (walker.steps, walker.work());
         let counterexample = trace.map(|trace| Self::finish(&self.start, &mut system, trace));
         Some(RandomSearchResult { steps, work, counterexample })
@@ -135,14 +153,20 @@ impl<P: Protocol> ModelChecker<P> {
 
     /// Returns the faults that a search covers under the declared model, given those that it covers
     /// according to the transition tables.
-    pub(super) fn covered_declared_faults(&self, covered: FaultCounts) -> FaultCounts {
+    pub(super) fn covered_declared_faults(&self, mut covered: FaultCounts) -> FaultCounts {
+        if needs_down_states(&self.start) {
+            covered.crashes = 0;
+        }
         let Some(rules) = &self.rules else { return covered };
         let (budget, max) = (rules.budget, rules.max_faults);
         let limit = |count: u8, is_possible: bool| if is_possible { count } else { UNLIMITED };
         let (crashes, timeouts) = match rules.has_global_moves {
             true => (
                 limit(budget.crashes, !rules.may_crash.is_empty()),
-                limit(budget.timeouts, self.declared.as_ref().is_none_or(|it| it.has_timeouts)),
+                limit(
+                    budget.timeouts,
+                    self.declared.as_ref().is_none_or(|it| it.progress().has_marked_state),
+                ),
             ),
             false if rules.model.crashes.is_some() => (budget.crashes, covered.timeouts),
             false => (covered.crashes, covered.timeouts),
@@ -153,7 +177,8 @@ impl<P: Protocol> ModelChecker<P> {
             duplicates: limit(budget.duplicates, max.duplicates > 0),
             byzantine: limit(
                 budget.byzantine,
-                max.byzantine > 0 && !rules.may_be_byzantine.is_empty(),
+                (max.byzantine > 0 || !rules.model.is_declared())
+                    && !rules.may_be_byzantine.is_empty(),
             ),
         }
     }

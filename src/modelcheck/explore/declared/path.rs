@@ -1,6 +1,8 @@
 //! A single run of a declared model, which notices when it has become a counterexample.
 
-use super::system::{Ending, Move, MoveKind, State, System, Trace};
+use super::fairness::{Ending, Repetition, Trace};
+use super::state::{Move, State};
+use super::system::System;
 use bivalent_engine::run::Protocol;
 use bivalent_statespace::Id;
 use std::rc::Rc;
@@ -48,8 +50,8 @@ impl Path {
     ) -> Option<Rc<Self>> {
         let next = system.apply(&self.state, one)?;
         // One run cannot show that every option of a random choice stays in a loop.
-        let may_repeat = next.may_repeat && !matches!(one.kind, MoveKind::Choose(_));
-        let is_unmet = system.unmet(&next.state) != 0;
+        let may_repeat = next.repetition == Repetition::Forever;
+        let is_unmet = !system.unmet(&next.state).is_empty();
         let mut path = Self {
             len: self.len + 1,
             ending: system.ending(&next.state),
@@ -69,14 +71,14 @@ impl Path {
         paths.filter_map(|path| Some((path, path.last.as_ref()?)))
     }
 
-    /// Returns the shortest fair loop at the end of the run in which a property never holds.
+    /// Returns the shortest fair loop at the end of the run that violates a property.
     fn find_loop<P: Protocol>(&self, system: &System<P>) -> Option<Ending> {
-        let mut unmet = system.unmet(&self.state);
+        let mut unmet = system.unmet(&self.state).to_vec();
         let mut open = None;
         let mut checked = 0;
         for (length, (_, last)) in (1..).zip(self.backwards()) {
-            unmet &= system.unmet(&last.before.state);
-            if unmet == 0 || !last.may_repeat {
+            unmet.retain(|goal| goal.is_stable || system.unmet(&last.before.state).contains(goal));
+            if unmet.is_empty() || !last.may_repeat {
                 return None;
             }
             if last.before.fingerprint == self.fingerprint {
@@ -87,7 +89,7 @@ impl Path {
                 }
                 checked = length;
                 if open.is_empty() {
-                    return Some(Ending::Loop { monitor: unmet.trailing_zeros() as usize, length });
+                    return Some(Ending::Loop { monitor: unmet[0].monitor, length });
                 }
             }
         }

@@ -1,6 +1,8 @@
 //! Converts a counterexample of a declared model into actions, and checks it in an ordinary run.
 
-use super::system::{Ending, Move, MoveKind, State, System, Trace};
+use super::fairness::{Ending, Trace};
+use super::state::{Interruption, Move, MoveKind, State};
+use super::system::System;
 use crate::explore::counterexample::{Replay, to_counterexample};
 use crate::explore::{CounterexampleKind, CounterexampleTrace};
 use bivalent_engine::run::{Protocol, RunState};
@@ -17,8 +19,15 @@ pub fn replay<P: Protocol>(
     system: &mut System<P>,
     trace: &Trace,
 ) -> Option<CounterexampleTrace> {
-    let mut replay = Replay::new(start);
-    replay.make_links_reliable()?;
+    Replay::attempts(start).find_map(|replay| follow_trace(start, replay, system, trace))
+}
+
+fn follow_trace<P: Protocol>(
+    start: &RunState<P>,
+    mut replay: Replay<P>,
+    system: &mut System<P>,
+    trace: &Trace,
+) -> Option<CounterexampleTrace> {
     let mut state = system.start.clone();
     let loop_start = match trace.ending {
         Ending::Loop { length, .. } => trace.moves.len() - length,
@@ -28,7 +37,7 @@ pub fn replay<P: Protocol>(
     for (index, &one) in trace.moves.iter().enumerate() {
         let is_on_time = system.rules().is_on_time() && matches!(one.kind, MoveKind::Fire { .. });
         if is_on_time || index == loop_start {
-            deliver_to_stopped(&mut replay, system)?;
+            deliver_to_stopped(&mut replay, system, &state)?;
         }
         if index == loop_start {
             prefix_steps = replay.trace.len();
@@ -47,11 +56,11 @@ pub fn replay<P: Protocol>(
         }
         Ending::Stuck { monitor } => {
             state.messages.iter().try_for_each(|it| drop_message(&mut replay, system, it.id))?;
-            deliver_to_stopped(&mut replay, system)?;
+            deliver_to_stopped(&mut replay, system, &state)?;
             (replay.run.engine().is_quiescent().then_some(monitor)?, CounterexampleKind::Stuck)
         }
         Ending::Loop { monitor, .. } => {
-            deliver_to_stopped(&mut replay, system)?;
+            deliver_to_stopped(&mut replay, system, &state)?;
             (monitor, CounterexampleKind::Loop { steps: replay.trace.len() - prefix_steps })
         }
     };
@@ -85,6 +94,10 @@ fn follow<P: Protocol>(
 ) -> Option<State> {
     let next = system.apply(state, one)?;
     next.lost.iter().try_for_each(|id| drop_message(replay, system, *id))?;
+    if let Some(Interruption::BeforeWrite(nth)) = one.crash {
+        let (effects, _) = system.cache.step(next.step).restarts[usize::from(nth)];
+        replay.apply(Action::CrashDuring(one.process, effects))?;
+    }
     apply_move(replay, system, one)?;
     Some(next.state)
 }
@@ -100,11 +113,13 @@ fn drop_message<P: Protocol>(replay: &mut Replay<P>, system: &System<P>, id: Id)
 }
 
 /// Lets the messages to stopped processes arrive, which the model has discarded.
-fn deliver_to_stopped<P: Protocol>(replay: &mut Replay<P>, system: &System<P>) -> Option<()> {
+fn deliver_to_stopped<P: Protocol>(
+    replay: &mut Replay<P>,
+    system: &System<P>,
+    state: &State,
+) -> Option<()> {
     let configuration = replay.run.engine().configuration();
-    let is_stopped =
-        |p| configuration.state_of(p).status.is_down() && !system.rules().may_recover.contains(p);
-    let all = configuration.buffer.iter().filter(|(_, it)| is_stopped(it.to));
+    let all = configuration.buffer.iter().filter(|(_, it)| system.local(state, it.to).is_stopped);
     let ids: BTreeSet<_> = all.map(|(_, it)| it.id).collect();
     ids.into_iter().try_for_each(|id| replay.apply(Action::Deliver(id)))
 }
@@ -123,6 +138,12 @@ fn apply_move<P: Protocol>(replay: &mut Replay<P>, system: &System<P>, one: Move
             }
             replay.apply(Action::Deliver(id))
         }
+        MoveKind::Invent(message) => {
+            replay.apply(cache.invention_action(message)?)?;
+            let link = (cache.message(message).from, process);
+            let id = replay.in_transit(link, cache.content(message)).max()?;
+            replay.apply(Action::Deliver(id))
+        }
         MoveKind::Fire { timer, .. } => {
             let timers = &replay.run.engine().configuration().state_of(process).timers;
             let nth = timers.iter().find(|it| it.timer == cache.timer(timer))?.nth;
@@ -137,7 +158,11 @@ fn apply_move<P: Protocol>(replay: &mut Replay<P>, system: &System<P>, one: Move
         MoveKind::Resume => replay.apply(Action::Resume(process)),
         MoveKind::BecomeByzantine => replay.make_byzantine(process, 0),
     }?;
-    if one.is_interrupted { replay.apply(Action::Crash(process)) } else { Some(()) }
+    match one.crash {
+        None => Some(()),
+        Some(Interruption::WhileSending) => replay.apply(Action::Crash(process)),
+        Some(Interruption::BeforeWrite(_)) => replay.apply(Action::Recover(process, None)),
+    }
 }
 
 /// Moves the loss of each message from a crashed process to just after the crash, which explains it.

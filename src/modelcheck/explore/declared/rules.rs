@@ -2,11 +2,13 @@
 //! fault budget.
 
 use crate::explore::{FaultCounts, TargetKind};
+use bivalent_engine::check::{GoalKind, Monitor};
 use bivalent_engine::run::{Protocol, RunState};
 use bivalent_engine::sim::{
-    CrashSemantics, FailureModel, Process, ProcessId, ProcessSet, ProcessStatus, Recovery,
-    SystemModel, Timing,
+    CrashModel, CrashRetention, CrashSemantics, FailureModel, Process, ProcessId, ProcessSet,
+    ProcessStatus, Recovery, SystemModel, Timing,
 };
+use bivalent_wire::widening::tuning::MAX_INVENTED_MESSAGES;
 
 /// The count of a kind of fault that is not limited.
 pub const UNLIMITED: u8 = u8::MAX;
@@ -22,6 +24,10 @@ pub struct Rules {
     pub is_lossy: bool,
     /// True if runs that end or cycle are checked for properties that must hold eventually.
     pub checks_liveness: bool,
+    /// True if that applies to every property with a goal.
+    requires_all_goals: bool,
+        /// The number of messages that Byzantine processes may make up in a run.
+    pub inventions: u8,
     /// True if clients can make requests, whether or not this search makes any.
     pub has_buttons: bool,
     pub crash_semantics: Vec<CrashSemantics>,
@@ -68,14 +74,31 @@ pub fn checks_liveness<P: Protocol>(run: &RunState<P>) -> bool {
         && run.monitors().iter().any(|it| it.must_hold_eventually())
 }
 
+/// True if a crash can do more than delay a process's messages and restart it, which is all that
+/// the transition tables express.
+pub fn needs_down_states<P: Protocol>(run: &RunState<P>) -> bool {
+    let engine = run.engine();
+    let mut crashes = engine.configuration().process_ids().map(|p| engine.crash_semantics_of(p));
+    crashes.any(|it| it.outbound == CrashRetention::Lost && it.recovery != Recovery::Never)
+        || run.monitors().iter().any(|it| it.search_traits().reads_crashes)
+}
+
 impl Rules {
-    /// Returns `None` if the run declares no system model.
+    /// Returns `None` if the run declares no system model, and the transition tables suffice.
     pub fn new<P: Protocol>(
         start: &RunState<P>,
         budget: FaultCounts,
         target: TargetKind,
     ) -> Option<Self> {
-        let model = Some(system_model(start)).filter(SystemModel::is_declared)?;
+        let mut model = system_model(start);
+        let requires_all_goals = target == TargetKind::Nontermination;
+        if requires_all_goals {
+            model.loss = Some(false);
+            model.crashes = Some(CrashModel { max: budget.crashes, recovers: false });
+        }
+        if !model.is_declared() && (budget.crashes == 0 || !needs_down_states(start)) {
+            return None;
+        }
         let (engine, configuration) = (start.engine(), start.engine().configuration());
         let all = || configuration.process_ids();
         let max_faults = max_faults(start);
@@ -85,23 +108,30 @@ impl Rules {
             duplicates: budget.duplicates.min(max_faults.duplicates),
             byzantine: budget.byzantine.min(max_faults.byzantine),
         };
-        let recovers = model.crashes.is_none_or(|it| it.recovers);
+        let recovers = system_model(start).crashes.is_none_or(|it| it.recovers);
         let has_behaviours = !configuration.byzantine_behaviours().is_empty();
         let has_crashed = all().any(|p| configuration.state_of(p).status == ProcessStatus::Crashed);
         let has_byzantine = all().any(|p| configuration.state_of(p).byzantine.is_some());
-        let checks_liveness = target == TargetKind::Violation && checks_liveness(start);
+        let checks_liveness =
+            requires_all_goals || target == TargetKind::Violation && checks_liveness(start);
         let allows_asynchronous_runs = model.timing == Timing::Undeclared
             && model.rounds == 0
             && (engine.network().fifo || !model.fifo)
             && (recovers || !has_crashed)
             && start.monitors().iter().all(|it| it.assumptions_hold(&[]).is_none());
+        let fifo = model.fifo || engine.network().fifo;
+        // Only a reliable FIFO link tells the messages that a restart loses from delayed ones.
+        let loses_at_restarts = recovers && fifo && model.loss == Some(false);
+        let may_invent = model.byzantine > 0 && (budget.byzantine > 0 || has_byzantine);
         Some(Self {
             model,
             budget,
             max_faults,
-            fifo: model.fifo || engine.network().fifo,
+            fifo,
             is_lossy: model.loss != Some(false),
             checks_liveness,
+            requires_all_goals,
+                        inventions: if may_invent { MAX_INVENTED_MESSAGES } else { 0 },
             has_buttons: false,
             crash_semantics: all().map(|p| engine.crash_semantics_of(p)).collect(),
             may_crash: all()
@@ -119,8 +149,24 @@ impl Rules {
                 || checks_liveness
                 || budget.byzantine > 0
                 || has_byzantine
-                || budget.crashes > 0 && model.crashes.is_some(),
+                || budget.crashes > 0 && (loses_at_restarts || needs_down_states(start)),
         })
+    }
+
+    /// True if a fair run that misses the goal of this monitor is a counterexample.
+    pub fn requires_goal<P: Process>(&self, monitor: &dyn Monitor<P>) -> bool {
+        match self.requires_all_goals {
+            true => {
+                monitor.is_goal_reached().is_some()
+                    && monitor.search_traits().goal != GoalKind::Reachable
+            }
+            false => self.checks_liveness && monitor.must_hold_eventually(),
+        }
+    }
+
+    /// False if the crashes that the search injects are permanent.
+    pub fn recovers(&self) -> bool {
+        self.model.crashes.is_none_or(|it| it.recovers)
     }
 
     pub fn is_on_time(&self) -> bool {
@@ -134,7 +180,9 @@ impl Rules {
 
     /// Returns the budget for the searches of undeclared models, whose crashes all end in recovery.
     pub fn asynchronous_budget(&self) -> FaultCounts {
-        let recovers = self.model.crashes.is_none_or(|it| it.recovers);
-        FaultCounts { crashes: if recovers { self.budget.crashes } else { 0 }, ..self.budget }
+        FaultCounts {
+            crashes: if self.recovers() { self.budget.crashes } else { 0 },
+            ..self.budget
+        }
     }
 }

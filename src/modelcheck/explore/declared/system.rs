@@ -1,146 +1,25 @@
 //! The transition system of a declared model: global states, enabled moves and successors.
 
 use super::cache::{Cache, Event, LocalInfo, Miss, TimerInfo};
+use super::fairness::Repetition;
 use super::rules::Rules;
+use super::state::{Cost, InTransit, Interruption, Move, MoveKind, State};
+use super::zone::{Chance, Deadline, Key};
 use crate::explore::environment::Environment;
 use crate::explore::moves::LinkMessage;
 use crate::explore::requests::ClientRequests;
 use bivalent_engine::run::{Protocol, RunState};
 use bivalent_engine::sim::{
-    CrashRetention, ProcessId, ProcessStatus, TimerRole, Timing, digest_of,
+    CrashRetention, ProcessId, ProcessSet, ProcessStatus, TimerRole, Timing,
 };
 use bivalent_statespace::Id;
-
-/// A message in transit.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct InTransit {
-    pub id: Id,
-    /// True if the sender crashed in the step that sent it, so that it may never have left.
-    pub is_interrupted: bool,
-}
-
-/// The time until a timer fires, in microseconds, if timers are on time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Deadline {
-    pub process: ProcessId,
-    pub timer: Id,
-    pub earliest: u64,
-    pub latest: u64,
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum Phase {
-    /// Only crashes and Byzantine onsets have happened since the start of the search.
-    Start,
-    /// A timer has just fired, and another one may fire at the same time.
-    Expiry,
-    #[default]
-    Running,
-}
-
-/// The faults and rounds of a run so far.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Usage {
-    pub crashes: u8,
-    pub timeouts: u8,
-    pub duplicates: u8,
-    pub byzantine: u8,
-    pub rounds: u8,
-}
-
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct State {
-    pub locals: Vec<Id>,
-    /// Sorted by id, or on FIFO links by link and then by age.
-    pub messages: Vec<InTransit>,
-    /// Sorted by process and timer.
-    pub deadlines: Vec<Deadline>,
-    /// The button presses at each process; empty if the search presses none.
-    pub presses: Vec<u8>,
-    pub monitors: Id,
-    pub usage: Usage,
-    pub phase: Phase,
-}
-
-impl State {
-    pub fn fingerprint(&self) -> u64 {
-        self.fingerprint_with(self.usage)
-    }
-
-    /// A fingerprint that is equal for states that differ only in their number of timeouts.
-    pub fn loop_fingerprint(&self) -> u64 {
-        self.fingerprint_with(Usage { timeouts: 0, ..self.usage })
-    }
-
-    fn fingerprint_with(&self, usage: Usage) -> u64 {
-        let Self { locals, messages, deadlines, presses, monitors, phase, .. } = self;
-        digest_of(&(locals, messages, deadlines, presses, monitors, usage, phase)) as u64
-    }
-
-    /// The approximate memory use in bytes, identical on every platform.
-    pub fn bytes(&self) -> u64 {
-        let heap = 4 * self.locals.len() + 8 * self.messages.len() + 24 * self.deadlines.len();
-        160 + (heap + self.presses.len()) as u64
-    }
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MoveKind {
-    Deliver {
-        message: InTransit,
-        /// The index of the forged variant that arrives in its place.
-        forgery: Option<u8>,
-        /// True if a copy stays in transit.
-        is_duplicate: bool,
-    },
-    Fire {
-        timer: Id,
-        /// True if a timer with a range of durations fires as late as possible, not as early.
-        is_late: bool,
-    },
-    Choose(u32),
-    Request(Id),
-    Crash,
-    Recover,
-    Resume,
-    BecomeByzantine,
-}
-
-/// The limit that a move counts toward, besides those of crashes, duplicates and Byzantine processes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Cost {
-    Free,
-    Timeout,
-    Round,
-    Press,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Move {
-    pub process: ProcessId,
-    pub kind: MoveKind,
-    pub cost: Cost,
-    /// True if the process crashes while it sends the messages of this step.
-    pub is_interrupted: bool,
-}
 
 pub struct Successor {
     pub state: State,
     pub step: Id,
     /// The messages that were lost before the step.
     pub lost: Vec<Id>,
-    /// False if a run cannot be expected to repeat the move forever, like a timeout that comes too
-    /// early or a tie between random timers.
-    pub may_repeat: bool,
-}
-
-/// An event that a fair run cannot postpone forever.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Obligation {
-    Deliver(Id),
-    Fire(ProcessId, Id),
-    /// A recovery, a resumption or a random choice.
-    Continue(ProcessId),
+    pub repetition: Repetition,
 }
 
 pub struct System<P: Protocol> {
@@ -151,6 +30,8 @@ pub struct System<P: Protocol> {
     /// The buttons of each process, with each of their arguments.
     buttons: Vec<Vec<Id>>,
     max_presses: u8,
+    /// The messages that each process can make up once it is Byzantine.
+    inventions: Vec<Vec<Id>>,
 }
 
 impl<P: Protocol> System<P> {
@@ -162,14 +43,21 @@ impl<P: Protocol> System<P> {
     ) -> Self {
         let (engine, configuration) = (run.engine(), run.engine().configuration());
         let mut cache = Cache::new(run, environment, rules);
-        let mut start = State { phase: Phase::Start, ..State::default() };
+        let mut start = State::default();
         let mut buttons: Vec<Vec<Id>> = Vec::new();
         let mut pending = Vec::new();
         for p in configuration.process_ids() {
             let state = configuration.state_of(p);
             start.locals.push(cache.intern_local(p, state.clone()));
             for timer in &state.timers {
-                pending.push((p, cache.intern_timer(timer.timer), timer.due.since(engine.now()).0));
+                // The run has drawn a duration, but nothing has depended on it unless it is over.
+                let left = timer.due.since(engine.now()).0;
+                let [below, above] = timer.slack.map(|it| if left > 0 { it.into() } else { 0 });
+                pending.push((
+                    (p, cache.intern_timer(timer.timer)),
+                    left.saturating_sub(below),
+                    left + above,
+                ));
             }
             let texts = requests.for_process(p).iter().flatten();
             buttons.push(texts.filter_map(|it| cache.intern_request(&it.0)).collect());
@@ -177,13 +65,17 @@ impl<P: Protocol> System<P> {
         if buttons.iter().any(|it| !it.is_empty()) {
             start.presses = vec![0; buttons.len()];
         }
-        let mut system =
-            Self { cache, start: State::default(), just_sent: Vec::new(), buttons, max_presses };
-        for (process, timer, left) in pending {
-            system.set_deadline(
-                &mut start,
-                Deadline { process, timer, earliest: left, latest: left },
-            );
+        let inventions = cache.intern_inventions(run);
+        let mut system = Self {
+            cache,
+            start: State::default(),
+            just_sent: Vec::new(),
+            buttons,
+            max_presses,
+            inventions,
+        };
+        for (timer, earliest, latest) in pending {
+            system.set_deadline(&mut start, timer, earliest, latest);
         }
         for (key, envelope) in LinkMessage::in_transit_with_keys(engine) {
             let sender = configuration.state_of(envelope.from);
@@ -206,7 +98,10 @@ impl<P: Protocol> System<P> {
         self.cache.local(state.locals[p.0 as usize])
     }
 
-    fn locals<'a>(&'a self, state: &'a State) -> impl Iterator<Item = (ProcessId, &'a LocalInfo)> {
+    pub fn locals<'a>(
+        &'a self,
+        state: &'a State,
+    ) -> impl Iterator<Item = (ProcessId, &'a LocalInfo)> {
         (0..).map(ProcessId).zip(state.locals.iter().map(|id| self.cache.local(*id)))
     }
 
@@ -220,7 +115,7 @@ impl<P: Protocol> System<P> {
     }
 
     /// True if a message may fail to arrive even over a reliable link, because its sender is faulty.
-    fn is_optional(&self, state: &State, message: InTransit) -> bool {
+    pub fn is_optional(&self, state: &State, message: InTransit) -> bool {
         message.is_interrupted || self.is_forgeable(state, message)
     }
 
@@ -229,19 +124,10 @@ impl<P: Protocol> System<P> {
         state.messages.iter().all(|it| self.is_optional(state, *it))
     }
 
-    /// Returns the time by which some timer must have fired.
-    fn horizon(&self, state: &State) -> u64 {
-        let is_up = |it: &&Deadline| self.local(state, it.process).status == ProcessStatus::Up;
-        state.deadlines.iter().filter(is_up).map(|it| it.latest).min().unwrap_or(u64::MAX)
-    }
-
-    fn deadline(state: &State, p: ProcessId, timer: Id) -> Option<Deadline> {
-        state.deadlines.iter().find(|it| (it.process, it.timer) == (p, timer)).copied()
-    }
-
-    /// True if a timer can fire without time passing, even while messages are in transit.
-    fn is_due(state: &State, deadline: Deadline) -> bool {
-        deadline.latest == 0 || deadline.earliest == 0 && state.phase == Phase::Expiry
+    /// Returns the processes whose timers hold time back.
+    fn timed_processes(&self, state: &State) -> ProcessSet {
+        let all = self.locals(state).take_while(|_| self.rules().is_on_time());
+        all.filter(|(_, it)| it.status == ProcessStatus::Up).map(|(p, _)| p).collect()
     }
 
     /// Fills `moves` with the enabled moves, without their faulty [variants](Self::variants).
@@ -259,7 +145,7 @@ impl<P: Protocol> System<P> {
                 Cost::Press => state.presses[process.0 as usize] < self.max_presses,
             };
             if is_affordable {
-                moves.push(Move { process, kind, cost, is_interrupted: false });
+                moves.push(Move { process, kind, cost, crash: None });
             }
         };
         // The simulator resolves random choices before any other event.
@@ -271,16 +157,16 @@ impl<P: Protocol> System<P> {
                 (0..options).for_each(|it| add(p, MoveKind::Choose(it), Cost::Free))
             }
             None => {
-                let horizon = self.horizon(state);
-                if horizon > 0 {
+                if !state.deadlines.has_due_timer(self.timed_processes(state)) {
                     self.list_deliveries(state, &mut add);
+                    self.list_inventions(state, &mut add);
                 }
                 for (p, local) in self.locals(state).filter(|(_, it)| !it.is_stopped) {
-                    self.list_local_moves(state, (p, local), horizon, &mut add);
+                    self.list_local_moves(state, (p, local), &mut add);
                 }
             }
         }
-        let is_start = state.phase == Phase::Start;
+        let is_start = !state.has_begun;
         for (p, local) in self.locals(state).filter(|(_, it)| is_up(it)) {
             if local.may_crash
                 && usage.crashes < rules.budget.crashes
@@ -326,11 +212,26 @@ impl<P: Protocol> System<P> {
         }
     }
 
+    fn list_inventions(&self, state: &State, add: &mut impl FnMut(ProcessId, MoveKind, Cost)) {
+        if state.usage.inventions >= self.rules().inventions {
+            return;
+        }
+        let senders = self.locals(state).zip(&self.inventions);
+        let senders =
+            senders.filter(|((_, it), _)| it.is_byzantine && it.status == ProcessStatus::Up);
+        for &id in senders.flat_map(|(_, messages)| messages) {
+            let to = self.cache.message(id).to;
+            let receiver = self.local(state, to);
+            if receiver.status == ProcessStatus::Up && !receiver.is_byzantine {
+                add(to, MoveKind::Invent(id), Cost::Free);
+            }
+        }
+    }
+
     fn list_local_moves(
         &self,
         state: &State,
         (p, local): (ProcessId, &LocalInfo),
-        horizon: u64,
         add: &mut impl FnMut(ProcessId, MoveKind, Cost),
     ) {
         match local.status {
@@ -339,27 +240,13 @@ impl<P: Protocol> System<P> {
             _ => return add(p, MoveKind::Recover, Cost::Free),
         }
         for info in &local.timers {
-            let fire = |is_late| MoveKind::Fire { timer: info.id, is_late };
-            match Self::deadline(state, p, info.id) {
-                None => self
-                    .timeout_cost(state, p, info)
-                    .into_iter()
-                    .for_each(|cost| add(p, fire(false), cost)),
-                Some(deadline) if Self::is_due(state, deadline) && horizon == 0 => {
-                    add(p, fire(false), Cost::Free);
-                }
-                Some(deadline) if deadline.earliest <= horizon && horizon > 0 => {
-                    let passing = match self.is_quiet(state) {
-                        true => Some(Cost::Free),
-                        false => self.rules().is_lossy.then_some(Cost::Timeout),
-                    };
-                    let early =
-                        if Self::is_due(state, deadline) { Some(Cost::Free) } else { passing };
-                    early.into_iter().for_each(|cost| add(p, fire(false), cost));
-                    let late = passing.filter(|_| deadline.earliest < horizon);
-                    late.into_iter().for_each(|cost| add(p, fire(true), cost));
-                }
-                Some(_) => {}
+            let costs = match state.deadlines.get((p, info.id)) {
+                None => [self.timeout_cost(state, p, info), None],
+                Some(deadline) => self.deadline_costs(state, deadline),
+            };
+            for (cost, waits) in costs.into_iter().zip([false, true]) {
+                cost.into_iter()
+                    .for_each(|cost| add(p, MoveKind::Fire { timer: info.id, waits }, cost));
             }
         }
         for &(request, is_round) in &local.requests {
@@ -368,6 +255,23 @@ impl<P: Protocol> System<P> {
         for &button in &self.buttons[p.0 as usize] {
             add(p, MoveKind::Request(button), Cost::Press);
         }
+    }
+
+    /// Returns the costs of firing a timer on time, at once and after waiting; `None` if it cannot.
+    fn deadline_costs(&self, state: &State, deadline: Deadline) -> [Option<Cost>; 2] {
+        let up = self.timed_processes(state);
+        let can_wait = !state.deadlines.has_due_timer(up)
+            && state.deadlines.chance_to_be_next(deadline, up) != Chance::Impossible;
+        let waiting = match self.is_quiet(state) {
+            true => Some(Cost::Free),
+            false => self.rules().is_lossy.then_some(Cost::Timeout),
+        };
+        // Waiting includes waiting for no time, but it loses the messages in transit.
+        let is_included = can_wait && state.messages.is_empty();
+        [
+            (deadline.may_be_due() && !is_included).then_some(Cost::Free),
+            waiting.filter(|_| can_wait),
+        ]
     }
 
     /// Returns the cost of firing a timer in an asynchronous model; `None` if it cannot fire.
@@ -381,7 +285,9 @@ impl<P: Protocol> System<P> {
         match timer.role {
             TimerRole::Round => Some(Cost::Round),
             TimerRole::Awaits(q) if is_unreachable(q) => Some(Cost::Free),
-            TimerRole::Timeout if timer.is_routine => Some(Cost::Free),
+            TimerRole::Timeout if timer.is_routine  => {
+                Some(Cost::Free)
+            }
             _ => (self.rules().model.timing != Timing::AccurateTimeouts).then_some(Cost::Timeout),
         }
     }
@@ -392,11 +298,20 @@ impl<P: Protocol> System<P> {
 
     /// True if a crash may interrupt a move. Elsewhere a crash after the move has the same effect.
     pub fn may_interrupt(&self, state: &State, one: Move) -> bool {
-        use MoveKind::{Choose, Deliver, Fire, Recover, Request};
         state.usage.crashes < self.rules().budget.crashes
             && self.rules().distinguishes_loss()
             && self.rules().may_crash.contains(one.process)
-            && matches!(one.kind, Deliver { .. } | Fire { .. } | Choose(_) | Request(_) | Recover)
+            && !matches!(one.kind, MoveKind::Crash | MoveKind::Resume | MoveKind::BecomeByzantine)
+    }
+
+    /// Returns the number of disk writes before which a restart may interrupt a move; 0 until its
+    /// step is cached.
+    pub fn restart_count(&self, state: &State, one: Move) -> u8 {
+        if state.usage.crashes >= self.rules().budget.crashes {
+            return 0;
+        }
+        let step = self.cache.step_id(state.locals[one.process.0 as usize], self.event(one.kind));
+        step.map_or(0, |id| self.cache.step(id).restarts.len() as u8)
     }
 
     /// Passes a listed move to `emit`, and its variants with a forgery, a duplicate or a crash.
@@ -404,7 +319,10 @@ impl<P: Protocol> System<P> {
         let mut emit = |kind| {
             emit(Move { kind, ..one });
             if self.may_interrupt(state, one) {
-                emit(Move { kind, is_interrupted: true, ..one });
+                emit(Move { kind, crash: Some(Interruption::WhileSending), ..one });
+            }
+            for nth in 0..self.restart_count(state, Move { kind, ..one }) {
+                emit(Move { kind, crash: Some(Interruption::BeforeWrite(nth)), ..one });
             }
         };
         let MoveKind::Deliver { message, .. } = one.kind else { return emit(one.kind) };
@@ -426,6 +344,7 @@ impl<P: Protocol> System<P> {
             MoveKind::Deliver { message, forgery: Some(index), .. } => {
                 Event::Receive(self.cache.forgeries(message.id)[usize::from(index)].message)
             }
+            MoveKind::Invent(message) => Event::Receive(message),
             MoveKind::Fire { timer, .. } => Event::Fire(timer),
             MoveKind::Choose(option) => Event::Choose(option),
             MoveKind::Request(request) => Event::Request(request),
@@ -452,52 +371,52 @@ impl<P: Protocol> System<P> {
     /// Applies an enabled move. Returns `None` if it is redundant or breaks an assumption.
     pub fn try_apply(&self, state: &State, one: Move) -> Result<Option<Successor>, Miss> {
         let (cache, p) = (&self.cache, one.process);
-        let step_id = cache.step_id(state.locals[p.0 as usize], self.event(one.kind))?;
+        let local = state.locals[p.0 as usize];
+        let step_id = cache.step_id(local, self.event(one.kind))?;
         let step = cache.step(step_id);
         if step.is_idle && self.is_redundant_if_idle(one.kind) {
             return Ok(None);
         }
-        let mut monitors = cache.observe(state.monitors, step_id)?;
-        let mut crash = None;
-        if one.is_interrupted {
-            let is_sending = step.sent.iter().any(|id| cache.message(*id).to != p);
-            if !is_sending
-                || !cache.local(step.next).may_crash
-                || cache.monitor_set(monitors).is_target
-            {
+        let (first, second) = match one.crash {
+            None => (step_id, None),
+            Some(_) if state.usage.crashes >= self.rules().budget.crashes => return Ok(None),
+            Some(Interruption::WhileSending) => {
+                let is_sending = step.sent.iter().any(|id| cache.message(*id).to != p);
+                if !is_sending || !cache.local(step.next).may_crash {
+                    return Ok(None);
+                }
+                (step_id, Some(cache.step_id(step.next, Event::Crash)?))
+            }
+            Some(Interruption::BeforeWrite(nth)) => match step.restarts.get(usize::from(nth)) {
+                Some(&(_, restart)) => (cache.step_id(local, Event::Crash)?, Some(restart)),
+                None => return Ok(None),
+            },
+        };
+        let mut monitors = cache.observe(state.monitors, first)?;
+        if let Some(second) = second {
+            if cache.monitor_set(monitors).is_target {
                 return Ok(None);
             }
-            let id = cache.step_id(step.next, Event::Crash)?;
-            (monitors, crash) = (cache.observe(monitors, id)?, Some(id));
+            monitors = cache.observe(monitors, second)?;
         }
 
         let mut next = State { monitors, ..state.clone() };
-        let (lost, may_repeat) = self.begin_move(&mut next, one);
-        self.perform(&mut next, p, step_id, one.is_interrupted);
-        if let Some(crash) = crash {
-            self.perform(&mut next, p, crash, false);
-        }
-        let is_crash = one.is_interrupted || one.kind == MoveKind::Crash;
-        if is_crash {
-            self.finish_crash(&mut next, p, !one.is_interrupted && state.phase == Phase::Start);
-        }
-        next.phase = match (one.kind, state.phase) {
-            (MoveKind::Crash | MoveKind::BecomeByzantine, phase) => phase,
-            (MoveKind::Fire { .. }, _) | (MoveKind::Choose(_), Phase::Expiry)
-                if next.deadlines.iter().any(|it| it.earliest == 0 && it.latest > 0) =>
-            {
-                Phase::Expiry
-            }
-            _ => Phase::Running,
-        };
-        let successor = Successor { state: next, step: step_id, lost, may_repeat };
+        next.has_begun |= !matches!(one.kind, MoveKind::Crash | MoveKind::BecomeByzantine);
+        let (lost, repetition) = self.begin_move(&mut next, one);
+        self.perform(&mut next, p, first, one.crash == Some(Interruption::WhileSending));
+        second.into_iter().for_each(|step| self.perform(&mut next, p, step, false));
+        let is_crash = next.usage.crashes > state.usage.crashes;
+        let repetition = if is_crash { Repetition::Never } else { repetition };
+        let successor = Successor { state: next, step: step_id, lost, repetition };
         Ok(self.keeps_assumptions(&successor.state, is_crash).then_some(successor))
     }
 
     /// True if nothing is lost by omitting a move that its process ignores.
     fn is_redundant_if_idle(&self, kind: MoveKind) -> bool {
         match kind {
-            MoveKind::Request(_) | MoveKind::Deliver { is_duplicate: true, .. } => true,
+            MoveKind::Request(_)
+            | MoveKind::Invent(_)
+            | MoveKind::Deliver { is_duplicate: true, .. } => true,
             MoveKind::Deliver { .. } => {
                 !self.rules().distinguishes_loss() && self.cache.assumptions.is_empty()
             }
@@ -506,16 +425,18 @@ impl<P: Protocol> System<P> {
     }
 
     /// Charges a move, takes its message from the network and lets time pass. Returns the lost
-    /// messages, and [`Successor::may_repeat`].
-    fn begin_move(&self, state: &mut State, one: Move) -> (Vec<Id>, bool) {
+    /// messages, and how the move can repeat.
+    fn begin_move(&self, state: &mut State, one: Move) -> (Vec<Id>, Repetition) {
         match one.cost {
             Cost::Free => {}
-            Cost::Timeout => state.usage.timeouts += 1,
+            Cost::Timeout => state.usage.timeouts = state.usage.timeouts.saturating_add(1),
             Cost::Round => state.usage.rounds += 1,
             Cost::Press => state.presses[one.process.0 as usize] += 1,
         }
+        let up = self.timed_processes(state);
         match one.kind {
             MoveKind::Deliver { message, is_duplicate, .. } => {
+                state.deadlines.assume_none_due(up);
                 let index = state.messages.iter().position(|it| *it == message);
                 let index = index.expect("a listed delivery has its message in transit");
                 match is_duplicate {
@@ -525,27 +446,45 @@ impl<P: Protocol> System<P> {
                 let is_ahead =
                     |it: &&InTransit| self.rules().fifo && self.link(**it) == self.link(message);
                 let ahead = state.messages[..index].iter().rev().take_while(is_ahead).count();
-                (state.messages.drain(index - ahead..index).map(|it| it.id).collect(), true)
+                (
+                    state.messages.drain(index - ahead..index).map(|it| it.id).collect(),
+                    Repetition::Forever,
+                )
             }
-            MoveKind::Fire { timer, is_late } => match Self::deadline(state, one.process, timer) {
-                None => (Vec::new(), one.cost != Cost::Timeout || self.is_quiet(state)),
-                Some(deadline) if !is_late && Self::is_due(state, deadline) => {
-                    (Vec::new(), deadline.latest == 0 || self.is_quiet(state))
+            MoveKind::Invent(id) => {
+                state.deadlines.assume_none_due(up);
+                state.usage.inventions += 1;
+                let link = self.link(InTransit { id, is_interrupted: false });
+                let ahead =
+                    state.messages.extract_if(.., |it| self.rules().fifo && self.link(*it) == link);
+                (ahead.map(|it| it.id).collect(), Repetition::Never)
+            }
+            MoveKind::Fire { timer, waits } => match state.deadlines.get((one.process, timer)) {
+                None if one.cost == Cost::Timeout && !self.is_quiet(state) => {
+                    (Vec::new(), Repetition::Never)
                 }
+                None => (Vec::new(), Repetition::Forever),
+                Some(deadline) if waits => {
+                    let repetition = match state.deadlines.chance_to_be_next(deadline, up) {
+                        Chance::Certain => Repetition::Forever,
+                        Chance::Possible => Repetition::ByChance,
+                        Chance::Negligible | Chance::Impossible => Repetition::Never,
+                    };
+                    state.deadlines.wait_for(deadline, up);
+                    (state.messages.drain(..).map(|it| it.id).collect(), repetition)
+                }
+                Some(deadline) if deadline.is_due() => (Vec::new(), Repetition::Forever),
                 Some(deadline) => {
-                    let elapsed = if is_late { self.horizon(state) } else { deadline.earliest };
-                    for other in &mut state.deadlines {
-                        other.earliest = other.earliest.saturating_sub(elapsed);
-                        other.latest = other.latest.saturating_sub(elapsed);
-                    }
-                    (state.messages.drain(..).map(|it| it.id).collect(), !is_late)
+                    state.deadlines.assume_due(deadline, up);
+                    (Vec::new(), Repetition::Never)
                 }
             },
+            MoveKind::Choose(_) => (Vec::new(), Repetition::ByChance),
             MoveKind::BecomeByzantine => {
                 state.usage.byzantine += 1;
-                (Vec::new(), true)
+                (Vec::new(), Repetition::Never)
             }
-            _ => (Vec::new(), true),
+            _ => (Vec::new(), Repetition::Forever),
         }
     }
 
@@ -555,11 +494,13 @@ impl<P: Protocol> System<P> {
         state.locals[p.0 as usize] = step.next;
         step.sent.iter().for_each(|&id| self.send(state, InTransit { id, is_interrupted }));
         let pending = &self.cache.local(step.next).timers;
-        state.deadlines.retain(|it| it.process != p || pending.iter().any(|t| t.id == it.timer));
+        state.deadlines.retain(|(q, timer)| q != p || pending.iter().any(|it| it.id == timer));
         for &(timer, from, to) in &step.timers_set {
             // Even the shortest timer waits for the messages in transit.
-            let (earliest, latest) = (from.max(1), to.max(from).max(1));
-            self.set_deadline(state, Deadline { process: p, timer, earliest, latest });
+            self.set_deadline(state, (p, timer), from.max(1), to.max(from).max(1));
+        }
+        if step.event == Event::Crash {
+            self.finish_crash(state, p);
         }
     }
 
@@ -575,24 +516,20 @@ impl<P: Protocol> System<P> {
     }
 
     /// Records the deadline of a timer, if timers are on time and this one is still pending.
-    fn set_deadline(&self, state: &mut State, deadline: Deadline) {
-        let pending = &self.local(state, deadline.process).timers;
-        if self.rules().is_on_time() && pending.iter().any(|it| it.id == deadline.timer) {
-            let key = |it: &Deadline| (it.process, it.timer);
-            match state.deadlines.binary_search_by_key(&key(&deadline), key) {
-                Ok(index) => state.deadlines[index] = deadline,
-                Err(index) => state.deadlines.insert(index, deadline),
-            }
+    fn set_deadline(&self, state: &mut State, (p, timer): Key, earliest: u64, latest: u64) {
+        if self.rules().is_on_time() && self.local(state, p).timers.iter().any(|it| it.id == timer)
+        {
+            state.deadlines.set((p, timer), earliest, latest);
         }
     }
 
-    /// Updates the network after a crash. With `is_at_start`, the crash interrupts the step that
+    /// Updates the network after a crash. At the start, the crash interrupts the step that
     /// preceded the search.
-    fn finish_crash(&self, state: &mut State, p: ProcessId, is_at_start: bool) {
+    fn finish_crash(&self, state: &mut State, p: ProcessId) {
         state.usage.crashes += 1;
         let loses_outbound =
             self.rules().crash_semantics[p.0 as usize].outbound == CrashRetention::Lost;
-        let interrupts = is_at_start && self.rules().distinguishes_loss();
+        let interrupts = !state.has_begun && self.rules().distinguishes_loss();
         for mut message in std::mem::take(&mut state.messages) {
             let is_own = self.link(message).0 == p;
             message.is_interrupted |= is_own && interrupts && self.just_sent.contains(&message.id);
@@ -611,63 +548,4 @@ impl<P: Protocol> System<P> {
             monitor.assumptions_hold(&live.collect::<Vec<_>>()) != Some(false)
         })
     }
-
-    /// Returns the events that are pending in a state.
-    pub fn obligations<'a>(&'a self, state: &'a State) -> impl Iterator<Item = Obligation> {
-        let messages = state.messages.iter().filter(|it| !self.is_optional(state, **it));
-        let local = self.locals(state).filter(|(_, it)| !it.is_stopped).flat_map(|(p, local)| {
-            let is_waiting = local.status != ProcessStatus::Up || local.choice.is_some();
-            let timers = local.timers.iter().map(move |it| Obligation::Fire(p, it.id));
-            timers.chain(is_waiting.then_some(Obligation::Continue(p)))
-        });
-        messages.map(|it| Obligation::Deliver(it.id)).chain(local)
-    }
-
-    /// True if an obligation is met or gone after a move. Setting a timer again counts as meeting it.
-    pub fn discharges(&self, (one, step): (Move, Id), after: &State, due: Obligation) -> bool {
-        let is_met = match (due, one.kind) {
-            (Obligation::Deliver(id), MoveKind::Deliver { message, .. }) => message.id == id,
-            (Obligation::Continue(p), MoveKind::Choose(_)) => p == one.process,
-            (Obligation::Fire(p, timer), _) => {
-                p == one.process && self.cache.step(step).timers_set.iter().any(|it| it.0 == timer)
-            }
-            _ => false,
-        };
-        is_met || !self.obligations(after).any(|it| it == due)
-    }
-
-    /// Returns the properties that must hold eventually and do not hold in a state, as bits.
-    pub fn unmet(&self, state: &State) -> u64 {
-        self.cache.monitor_set(state.monitors).unmet
-    }
-
-    /// Returns the way in which a run that ends in this state is a counterexample, if it is one.
-    pub fn ending(&self, state: &State) -> Option<Ending> {
-        if self.cache.monitor_set(state.monitors).is_target {
-            return Some(Ending::Target);
-        }
-        // A program that only waits for its first request has not begun.
-        let has_begun = state.phase != Phase::Start || !self.rules().has_buttons;
-        let unmet = self.unmet(state);
-        (unmet != 0 && has_begun && self.obligations(state).next().is_none())
-            .then(|| Ending::Stuck { monitor: unmet.trailing_zeros() as usize })
-    }
-}
-
-/// The way in which a run is a counterexample.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ending {
-    /// The last state is the target of the search, usually a violation.
-    Target,
-    /// Nothing is pending, and the property of this monitor does not hold.
-    Stuck { monitor: usize },
-    /// The last `length` moves form a fair cycle in which the property of this monitor never holds.
-    Loop { monitor: usize, length: usize },
-}
-
-/// A counterexample, as moves from the start of the search.
-#[derive(Clone, Debug)]
-pub struct Trace {
-    pub moves: Vec<Move>,
-    pub ending: Ending,
 }

@@ -250,7 +250,8 @@ def on_start():
     if me == 0:
         send(others, 'order', 1)
 def on_order(sender, v):
-    value = v
+    if sender == 0:
+        value = v
 def never_disagreement(processes):
     return len({p.value for p in processes if p.value is not None}) > 1
 ";
@@ -259,6 +260,133 @@ def never_disagreement(processes):
     let link = program(&[RELIABLE, NO_CRASH, byzantine, trusting]);
     assert!(refute(&link).way.starts_with("turn.0."));
     assert!(random(&link, RandomStrategy::Walks).is_some());
+}
+
+#[test]
+fn byzantine_process_makes_up_and_repeats_messages() {
+    let counting = "
+byzantine: assume = 1
+correct: assume = 0
+votes = []
+def on_start():
+    if me == 1:
+        send(0, 'vote', 'yes')
+def on_vote(sender, vote):
+    if vote == 'no':
+        votes.append(sender)
+def never_outvoted(processes):
+    return len(processes[0].votes) > 1
+";
+    let link = program(&[RELIABLE, NO_CRASH, counting]);
+    assert_eq!(refute(&link).way.matches("-0.vote.s-no").count(), 2);
+    assert!(random(&link, RandomStrategy::Walks).is_some());
+    let senders = counting.replace("'no':", "'no' and sender not in votes:");
+    assert_cleared(&program(&[RELIABLE, NO_CRASH, &senders]));
+}
+
+#[test]
+fn timer_fires_anywhere_in_its_range_but_keeps_its_distance_to_later_ones() {
+    let chain = "
+seen = ''
+def on_start():
+    if me == 0:
+        set_timer('a', 100, 300)
+        set_timer('x', 200)
+        set_timer('y', 400)
+        set_timer('z', 500)
+def on_a():
+    seen += 'a'
+    set_timer('b', 250)
+def on_b():
+    seen += 'b'
+def on_x():
+    seen += 'x'
+def on_y():
+    seen += 'y'
+def on_z():
+    seen += 'z'
+def never_in_this_order(processes):
+    return processes[0].seen == ";
+    let with = |order| program(&[RELIABLE, ON_TIME, NO_CRASH, chain, order]);
+    for order in ["'axbyz'", "'axybz'", "'xaybz'", "'xayzb'"] {
+        refute(&with(order));
+    }
+    for order in ["'axyzb'", "'xabyz'"] {
+        assert_cleared(&with(order));
+    }
+}
+
+#[test]
+fn restart_interrupts_a_step_between_two_disk_writes() {
+    let torn = "
+d: disk = 0
+def on_start():
+    if me == 0:
+        send(1, 'go')
+def on_go(sender):
+    if me == 1:
+        d = 1
+        send(0, 'go')
+        d = 2
+def never_halfway(processes):
+    return processes[1].d == 1
+";
+    for links in [RELIABLE, "links: assume = 'fifo', 'reliable'\n"] {
+        let found = refute(&program(&[links, "crashes: assume = 1, 'recover'", torn]));
+        assert!(found.way.starts_with("crashduring.1"), "{}", found.way);
+    }
+}
+
+/// p0 and p1 hold a token in turn, forever. p2 never gets it.
+const PASSING: &str = "
+inside = False
+def on_start():
+    if me == 0:
+        send(1, 'token')
+def on_token(sender):
+    inside = True
+    send(me, 'leave')
+def on_leave(sender):
+    inside = False
+    send(1 - me, 'token')
+";
+
+#[test]
+fn temporal_operators_differ_on_an_endless_run() {
+    for (name, result, holds) in [
+        ("eventually_in", "processes[0].inside", true),
+        ("eventually_always_in", "processes[0].inside", false),
+        ("eventually_always_out", "not processes[2].inside", true),
+        ("leads_to_in", "(processes[0].inside, processes[1].inside)", true),
+        ("leads_to_in", "(processes[0].inside, processes[2].inside)", false),
+        ("leads_to_in", "(processes[2].inside, False)", true),
+        // Some process waits at every step, but none waits forever.
+        ("leads_to_in", "[(p.me < 2, p.inside) for p in processes]", true),
+        ("leads_to_in", "[(True, p.inside) for p in processes]", false),
+    ] {
+        let property = format!("def {name}(processes):\n    return {result}\n");
+        let link = program(&[RELIABLE, NO_CRASH, PASSING, &property]);
+        for found in [exhaustive(&link).finding, random(&link, RandomStrategy::Walks)] {
+            assert_eq!(found.map(|it| it.loop_steps), (!holds).then_some(4), "{property}");
+        }
+    }
+}
+
+#[test]
+fn termination_is_required_on_reliable_links() {
+    let waiting = "
+seen = set()
+def on_start():
+    propose(me)
+    send(everyone, 'value')
+def on_value(sender):
+    seen.add(sender)
+    if len(seen) == n:
+        decide(0)
+";
+    assert_cleared(&program(&[RELIABLE, NO_CRASH, waiting]));
+    assert_cleared(&program(&[ONE_STOP, waiting]));
+    assert!(refute(&program(&[RELIABLE, ONE_STOP, waiting])).told.contains("termination"));
 }
 
 #[test]
@@ -308,6 +436,7 @@ def eventually_done(processes):
     return False
 ";
     assert_eq!(refute(&program(&[RELIABLE, ON_TIME, NO_CRASH, retry])).loop_steps, 1);
+    assert_eq!(refute(&program(&[RELIABLE, NO_CRASH, retry])).loop_steps, 1);
     let found = random(&program(&[RELIABLE, NO_CRASH, retry]), RandomStrategy::Walks);
     assert_eq!(found.map(|it| it.loop_steps), Some(1));
 }

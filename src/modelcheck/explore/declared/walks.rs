@@ -4,9 +4,10 @@
 //! did something rare, and some begin by crashing the processes that took part in it.
 
 use super::archive::{Archive, Feature};
-use super::exhaustive::Limits;
+use super::fairness::Trace;
 use super::path::Path;
-use super::system::{Cost, InTransit, Move, MoveKind, State, System, Trace};
+use super::state::{Cost, InTransit, Interruption, Move, MoveKind, State};
+use super::system::System;
 use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::{KeyedRng, ProcessId, ProcessSet, digest_of};
 use bivalent_wire::widening::tuning::{WORK_PER_CALL, WORK_PER_DECLARED_STEP};
@@ -32,6 +33,7 @@ enum Class {
     Timeout,
     Crash,
     Recovery,
+    Invention,
     Byzantine,
 }
 
@@ -83,6 +85,7 @@ impl Swarm {
                 *rng.pick(&[0, 20, 200]),
                 crash,
                 *rng.pick(&[30, 1000]),
+                if system.rules().inventions > 0 { *rng.pick(&[0, 50, 400]) } else { 0 },
                 *rng.pick(&[0, 10_000, 10_000, 10_000]),
             ],
             moves: match victims.is_empty() {
@@ -115,6 +118,7 @@ impl Swarm {
             MoveKind::Choose(_) => Class::Delivery,
             MoveKind::Recover | MoveKind::Resume => Class::Recovery,
             MoveKind::BecomeByzantine => Class::Byzantine,
+            MoveKind::Invent(_) => Class::Invention,
             MoveKind::Crash => Class::Crash,
             MoveKind::Fire { .. } if one.cost == Cost::Free => Class::Action,
             _ if one.cost == Cost::Timeout && !system.is_quiet(state) => Class::Timeout,
@@ -146,7 +150,12 @@ impl Swarm {
         mut one: Move,
         rng: &mut KeyedRng,
     ) -> Move {
-        one.is_interrupted = system.may_interrupt(state, one) && rng.chance(self.interruption);
+        let restarts = system.restart_count(state, one);
+        if system.may_interrupt(state, one) && rng.chance(self.interruption) {
+            one.crash = Some(Interruption::WhileSending);
+        } else if restarts > 0 && rng.chance(self.interruption) {
+            one.crash = Some(Interruption::BeforeWrite(rng.below(restarts.into()) as u8));
+        }
         if let MoveKind::Deliver { message, forgery, is_duplicate } = &mut one.kind {
             *is_duplicate = system.may_duplicate(state) && rng.chance(self.duplicate);
             if system.is_forgeable(state, *message) {
@@ -202,13 +211,14 @@ impl<'a, P: Protocol> Walker<'a, P> {
     }
 
     /// Generates runs until one is a counterexample, or `max_work` is spent.
-    pub fn search(&mut self, max_work: u64, limits: Limits<'_>) -> Option<Trace> {
+    pub fn search(&mut self, max_work: u64, max_bytes: u64) -> Option<Trace> {
         let start = Path::start(self.system);
         let mut path = Rc::clone(&start);
         let mut swarm = None::<Swarm>;
         while path.ending.is_none()
             && self.work() < max_work
-            && !limits.is_reached(self.system.cache.bytes())
+            && self.system.cache.bytes() <= max_bytes
+            && !self.system.cache.environment.is_out_of_operations()
         {
             let running = swarm.as_mut().filter(|it| it.moves > 0 && path.len < MAX_MOVES);
             path = match running.and_then(|swarm| self.step(&path, swarm)) {
@@ -247,7 +257,7 @@ impl<'a, P: Protocol> Walker<'a, P> {
         while !self.system.cache.environment.is_out_of_operations() {
             let plain = swarm.take(&mut classes, &mut self.rng)?;
             let faulty = swarm.add_faults(self.system, state, plain, &mut self.rng);
-            let mut tries = vec![faulty, Move { is_interrupted: false, ..faulty }, plain];
+            let mut tries = vec![faulty, Move { crash: None, ..faulty }, plain];
             tries.dedup();
             if let Some(next) = tries.into_iter().find_map(|one| self.extend(path, one)) {
                 return Some(next);

@@ -21,7 +21,7 @@ fn replay_rollouts(link: &str) -> BTreeSet<&'static str> {
         TimeMachine::new(*protocol.expect("it is known"), &scenario).expect("it runs");
     machine.seek(scenario.at);
     let search = ModelChecker::new(machine.state(), BUDGET, false).expect("it can be judged");
-    let search = search.with_client_requests(false);
+    let search = search.with_client_requests(None);
     let mut kinds = BTreeSet::new();
     for guidance in [Guidance::None, Guidance::FieldDifferences, Guidance::FeatureCoverage] {
         let mut generator = EpisodeGenerator::new(
@@ -48,7 +48,7 @@ fn replay_rollouts(link: &str) -> BTreeSet<&'static str> {
                 MoveKind::Receive { .. } => "receive",
                 MoveKind::Fire(_) => "fire",
                 MoveKind::Choose(_) => "choose",
-                MoveKind::Reboot | MoveKind::Stop => "crash",
+                MoveKind::Reboot => "crash",
                 MoveKind::Recover => "recover",
                 MoveKind::Resume => "resume",
                 MoveKind::BecomeByzantine(_) => "turn",

@@ -1,8 +1,8 @@
-//! Presents the transition tables and their model to the parallel search.
+//! Presents the transition tables and their model to a search.
 
-use super::misses::{Miss, Misses};
-use super::space::{Evaluator, Listing, StateSpace};
 use crate::lookup::Lookup;
+use crate::misses::{Miss, Misses};
+use crate::space::{Evaluator, Listing, StateSpace};
 use crate::state_vector::{EnabledMove, StateVector};
 use crate::tables::{Id, Model, TransitionTables, splitmix64};
 use std::ops::Range;
@@ -18,18 +18,26 @@ pub(crate) struct TableSpace<'a> {
     pub own_first: bool,
 }
 
-impl StateSpace<EnabledMove> for TableSpace<'_> {
-    fn list_moves(&self, state: &[u32], listing: &mut Listing<EnabledMove>) {
-        let Listing { moves, fingerprints, misses, scratch, .. } = listing;
-        let (tables, state) = (&*self.tables, StateVector::from_words(state, self.processes));
-        listing.is_marked = state.list_moves(&mut Recording(tables, misses), self.own_first, moves);
-        if misses.has_missed {
-            return;
-        }
-        listing.ample_process = state.ample_process(tables, moves).filter(|_| !self.own_first);
+impl TableSpace<'_> {
+    /// Adds the ample set and the fingerprints to a listing that has its moves.
+    #[inline]
+    fn complete(&self, state: &StateVector, listing: &mut Listing<EnabledMove>) {
+        let (Listing { moves, fingerprints, scratch, .. }, tables) = (&mut *listing, &*self.tables);
         let fingerprint = state.fingerprint(tables);
         let successor = |one| state.successor_fingerprint(fingerprint, one, tables, scratch);
         fingerprints.extend(moves.iter().map(successor));
+        listing.ample_process = state.ample_process(tables, moves).filter(|_| !self.own_first);
+    }
+}
+
+impl StateSpace<EnabledMove> for TableSpace<'_> {
+    fn list_moves(&self, state: &[u32], listing: &mut Listing<EnabledMove>) {
+        let state = StateVector::from_words(state, self.processes);
+        let lookup = &mut Recording(self.tables, &mut listing.misses);
+        listing.is_marked = state.list_moves(lookup, self.own_first, &mut listing.moves);
+        if !listing.misses.has_missed {
+            self.complete(&state, listing);
+        }
     }
 
     fn write_successor(&self, state: &[u32], one: &EnabledMove, to: &mut Vec<u32>) -> bool {
@@ -52,6 +60,19 @@ pub(crate) struct TableEvaluator<'a>(pub &'a mut dyn Model, pub TableSpace<'a>);
 impl Evaluator<EnabledMove> for TableEvaluator<'_> {
     fn space(&self) -> &dyn StateSpace<EnabledMove> {
         &self.1
+    }
+
+    fn expand(&mut self, state: &[u32], listing: &mut Listing<EnabledMove>) -> bool {
+        let Self(model, space) = self;
+        if model.is_at_resource_limit() {
+            return false;
+        }
+        let state = StateVector::from_words(state, space.processes);
+        listing.is_marked =
+            state.enabled_moves(*model, space.tables, space.own_first, &mut listing.moves);
+        listing.fingerprints.clear();
+        space.complete(&state, listing);
+        true
     }
 
     fn evaluate(&mut self, misses: &[Miss]) -> Option<u64> {

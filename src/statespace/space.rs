@@ -1,6 +1,6 @@
-//! The interface between the parallel search and the system that it searches.
+//! The interface between a search and the system that it searches.
 
-use super::misses::{Miss, Misses};
+use crate::misses::{self, Miss, Misses};
 
 /// The global states of a system, as vectors of ids, and their moves of type `M`.
 ///
@@ -33,6 +33,23 @@ pub trait Evaluator<M> {
     /// depend only on the sequence of these calls. Returns a hash of the results, or `None` if a
     /// resource limit is reached.
     fn evaluate(&mut self, misses: &[Miss]) -> Option<u64>;
+
+    /// Lists the moves of a state, and fills the cache as needed. Returns false if a resource limit
+    /// is reached.
+    fn expand(&mut self, state: &[u32], listing: &mut Listing<M>) -> bool {
+        loop {
+            listing.moves.clear();
+            listing.fingerprints.clear();
+            self.space().list_moves(state, listing);
+            if !std::mem::take(&mut listing.misses.has_missed) {
+                return true;
+            }
+            let misses = misses::decode(&[std::mem::take(&mut listing.misses.encoded)]);
+            if self.evaluate(&misses).is_none() {
+                return false;
+            }
+        }
+    }
 }
 
 /// The moves of one state. Its lists are empty when [`StateSpace::list_moves`] begins.

@@ -1,7 +1,7 @@
 //! Variable-length integers (LEB128), for compact states and for messages between processes.
 
 #[inline]
-pub(super) fn write(bytes: &mut Vec<u8>, mut number: u64) {
+pub(crate) fn write(bytes: &mut Vec<u8>, mut number: u64) {
     while number >= 0x80 {
         bytes.push(number as u8 | 0x80);
         number >>= 7;
@@ -11,7 +11,7 @@ pub(super) fn write(bytes: &mut Vec<u8>, mut number: u64) {
 
 /// Removes one number from the front of `bytes`. Returns 0 if `bytes` is empty.
 #[inline]
-pub(super) fn read(bytes: &mut &[u8]) -> u64 {
+pub(crate) fn read(bytes: &mut &[u8]) -> u64 {
     let (mut number, mut shift) = (0, 0);
     while let [byte, rest @ ..] = *bytes {
         *bytes = rest;
@@ -24,12 +24,14 @@ pub(super) fn read(bytes: &mut &[u8]) -> u64 {
     number
 }
 
-pub(super) fn encode(numbers: &[u64]) -> Vec<u8> {
+#[cfg(feature = "parallel")]
+pub(crate) fn encode(numbers: &[u64]) -> Vec<u8> {
     let mut bytes = Vec::new();
     numbers.iter().for_each(|number| write(&mut bytes, *number));
     bytes
 }
 
-pub(super) fn decode<const N: usize>(mut bytes: &[u8]) -> [u64; N] {
+#[cfg(feature = "parallel")]
+pub(crate) fn decode<const N: usize>(mut bytes: &[u8]) -> [u64; N] {
     std::array::from_fn(|_| read(&mut bytes))
 }

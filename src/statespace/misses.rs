@@ -1,7 +1,7 @@
 //! Cache misses: threads record them, and every process evaluates them afterwards.
 
-use super::varint;
 use crate::tables::splitmix64;
+use crate::varint;
 
 const RECENT_MISSES: usize = 256;
 
@@ -11,9 +11,9 @@ pub type Miss = [u64; 2];
 /// The misses of one chunk, in the order in which they occurred.
 #[derive(Default)]
 pub struct Misses {
-    pub(super) encoded: Vec<u8>,
+    pub(crate) encoded: Vec<u8>,
     /// True if the state being listed had a miss.
-    pub(super) has_missed: bool,
+    pub(crate) has_missed: bool,
     /// A direct-mapped cache of the recorded misses, which keeps out most repetitions.
     recent: Vec<Option<Miss>>,
 }
@@ -33,7 +33,7 @@ impl Misses {
 }
 
 /// Decodes the misses of several chunks.
-pub(super) fn decode(chunks: &[Vec<u8>]) -> Vec<Miss> {
+pub(crate) fn decode(chunks: &[Vec<u8>]) -> Vec<Miss> {
     let mut misses = Vec::new();
     for mut bytes in chunks.iter().map(Vec::as_slice) {
         while !bytes.is_empty() {

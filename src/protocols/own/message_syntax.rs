@@ -1,0 +1,106 @@
+//! A program's message as text in a link: its kind and its arguments, separated by dots.
+//!
+//! `vote.3.tuple-2.s-yes.none` is the message `vote` with the arguments `3` and `("yes", None)`.
+
+use super::messages::Message;
+use bivalent_language::{self as language, Program, Value};
+use std::str::Split;
+use std::sync::Arc;
+
+/// The maximum nesting of collections.
+const MAX_DEPTH: u32 = 8;
+
+fn is_plain(text: &str) -> bool {
+    text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')
+}
+
+/// Formats a message whose kind has this index in the program's list.
+pub fn format(program: &Program, kind: usize, fields: &[Value]) -> String {
+    let name = &program.messages[kind].name;
+    let mut words = vec![if is_plain(name) { name.to_string() } else { format!("kind-{kind}") }];
+    fields.iter().for_each(|field| write_value(field, &mut words));
+    words.join(".")
+}
+
+fn write_value(value: &Value, words: &mut Vec<String>) {
+    words.push(match value {
+        Value::None | Value::Function(_) => "none".to_owned(),
+        Value::Bool(is_true) => is_true.to_string(),
+        Value::Int(number) => number.to_string(),
+        Value::Text(text) if is_plain(text) => format!("s-{text}"),
+        Value::Text(text) => {
+            text.chars().fold("u".to_owned(), |all, c| all + &format!("-{:x}", u32::from(c)))
+        }
+        Value::Tuple(items) => format!("tuple-{}", items.len()),
+        Value::List(items) => format!("list-{}", items.len()),
+        Value::Set(items) => format!("set-{}", items.len()),
+        Value::Dict(entries) => format!("dict-{}", entries.len()),
+    });
+    match value {
+        Value::Tuple(items) | Value::List(items) | Value::Set(items) => {
+            items.iter().for_each(|item| write_value(item, words))
+        }
+        Value::Dict(entries) => entries
+            .iter()
+            .flat_map(|(key, value)| [key, value])
+            .for_each(|it| write_value(it, words)),
+        _ => {}
+    }
+}
+
+/// Parses a message. Returns `None` unless it has one argument for each parameter of its handler.
+pub fn parse(program: &Program, text: &str) -> Option<Message> {
+    let mut words = text.split('.');
+    let name = words.next()?;
+    let named = program.messages.iter().position(|it| *it.name == *name);
+    let kind = named.or_else(|| name.strip_prefix("kind-")?.parse().ok())?;
+    let handler = program.messages.get(kind)?;
+    let fields = read_values(&mut words, handler.fields.len(), MAX_DEPTH)?;
+    let inner = language::Message { kind: handler.name.clone(), fields: Arc::new(fields) };
+    words.next().is_none().then(|| Message { inner, kind, fields: handler.fields.clone() })
+}
+
+fn read_values(words: &mut Split<'_, char>, count: usize, depth: u32) -> Option<Vec<Value>> {
+    (0..count).map(|_| read_value(words, depth)).collect()
+}
+
+fn read_value(words: &mut Split<'_, char>, depth: u32) -> Option<Value> {
+    let word = words.next()?;
+    let (tag, rest) = word.split_once('-').unwrap_or((word, ""));
+    let mut items = |each: usize| {
+        read_values(words, each * usize::from(rest.parse::<u8>().ok()?), depth.checked_sub(1)?)
+    };
+    let character = |digits| char::from_u32(u32::from_str_radix(digits, 16).ok()?);
+    Some(match tag {
+        "none" => Value::None,
+        "true" | "false" => Value::Bool(tag == "true"),
+        "s" => Value::text(rest),
+        "u" => Value::text(&rest.split('-').map(character).collect::<Option<String>>()?),
+        "tuple" => Value::tuple(items(1)?),
+        "list" => Value::list(items(1)?),
+        "set" => Value::set(items(1)?),
+        "dict" => {
+            Value::dict(items(2)?.chunks(2).map(|it| (it[0].clone(), it[1].clone())).collect())
+        }
+        _ => Value::Int(word.parse().ok()?),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn messages_round_trip_and_malformed_ones_are_refused() {
+        let program =
+            language::compile("def on_m(sender, a, b):\n    pass\n").expect("it compiles");
+        for text in ["m.-3.tuple-2.s-yes.none", "m.dict-1.u-8fdb-20.set-0.list-2.true.s-"] {
+            let message = parse(&program, text).expect(text);
+            assert_eq!(format(&program, message.kind, &message.inner.fields), text);
+        }
+        let deep = format!("m.0.{}0", "list-1.".repeat(20));
+        for text in ["m.1", "m.1.2.3", "n.1.2", "m.1.list-3.0", "m.1.u-d800", &deep] {
+            assert_eq!(parse(&program, text), None, "{text}");
+        }
+    }
+}
