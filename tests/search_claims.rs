@@ -246,3 +246,62 @@ fn task_is_not_solved_by_an_initially_violating_program() {
     let why = attempt(&link, &link, "no-errors is holds", FaultBudget::default()).refused;
     assert!(why.is_some_and(|why| why.contains("already violated")));
 }
+
+/// Returns the exit code of `explore`, and its table's result for a property.
+fn result_for(link: &str, options: &[&str], property: &str) -> (Option<i32>, String) {
+    let (code, out, err) = explore(link, &[options, &["--json"]].concat());
+    let json: Value = serde_json::from_str(&out).expect(&err);
+    let mut rows = json["table"]["properties"].as_array().expect(&out).iter();
+    let row = rows.find(|row| row["name"] == property).expect(&out);
+    (code, row["result"].as_str().unwrap_or_default().to_owned())
+}
+
+#[test]
+fn table_gives_a_tick_only_to_what_was_proved() {
+    let reliable = "links: assume = 'fifo', 'reliable'\n";
+    let counter = "ticks = 0\ndef on_tick():\n    ticks += 1\n    set_timer('tick', 10)\n";
+    let ticking = GAP.replace("got.append(k)", "set_timer('tick', 10)") + counter;
+    for (crashes, source, name, condition, code, expected) in [
+        (0, GAP, "eventually_both", "[1, 2]", 0, "holds"),
+        (1, GAP, "eventually_both", "processes[1].got", 0, "not_checked"),
+        (0, &ticking, "eventually_both", "[1, 2]", 0, "not_proved"),
+        (0, GAP, "reachable_one", "[1]", 0, "reached"),
+        (0, GAP, "reachable_gap", "[2]", 1, "refuted"),
+        (0, GAP, "never_one", "[1]", 1, "refuted"),
+    ] {
+        let source = source.replace("never_a_gap", name).replace("[2]", condition);
+        let link = link(&format!("{reliable}crashes: assume = {crashes}\n{source}"), "");
+        for options in [&["--seconds", "600"][..], &["--crashes", "1", "--timeouts", "2"]] {
+            assert_eq!(
+                result_for(&link, options, name),
+                (Some(code), expected.to_owned()),
+                "{source}"
+            );
+        }
+    }
+}
+
+#[test]
+fn result_states_every_bound_and_omission() {
+    let (_, out, _) = explore("#v1/raft?n=3&do=cut.0-1&at=1", &["--timeouts", "1"]);
+    let words = out.split_whitespace().collect::<Vec<_>>().join(" ");
+    for part in ["crashes with recovery 0 timeouts ≤ 1", "stay cut", "Not searched: healing"] {
+        assert!(words.contains(part), "{part}: {out}");
+    }
+    let (_, out, _) = explore("#v1/raft?n=3&at=0", &["--workers", "2"]);
+    assert!(out.starts_with("No fault was injected"), "{out}");
+    let (code, _, err) = explore("#v1/register?n=2&operations=1&at=0", &["--other-than", "5"]);
+    assert!(code == Some(2) && err.contains("decides no value"), "{err}");
+}
+
+#[test]
+fn program_with_declared_crashes_is_searched_with_reductions() {
+    let source = include_str!("../src/language/programs/two_phase_commit.py");
+    let link = link(&format!("crashes: assume = 1, 'recover'\n{source}"), "");
+    let [all, merged] = ["none", "merging"].map(|reductions| {
+        let (code, out, _) = explore(&link, &["--crashes", "1", "--reduce", reductions, "--json"]);
+        assert_eq!(code, Some(0), "{out}");
+        serde_json::from_str::<Value>(&out).expect("it is JSON")["distinct_states"].as_u64()
+    });
+    assert!(merged < all, "{merged:?} of {all:?}");
+}

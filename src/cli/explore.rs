@@ -3,13 +3,15 @@
 use super::portfolio::{DEFAULT_TIME_LIMIT_SECONDS, run_portfolio_search};
 use super::seeds::{SeedRange, Shard, ShardResult, interrupt_flag};
 use super::start::SearchStart;
-use super::{CommandResult, OutputFormat, Report, VIOLATED, exhaustive, print_notice, text};
+use super::{
+    CommandResult, OutputFormat, Report, VIOLATED, exhaustive, print_notice, result_table, text,
+};
 use bivalent_playground::{EarlyStop, Link, ParallelOptions, Reductions, SearchStrategy, Session};
 use bivalent_wire::say;
 use bivalent_wire::widening::tuning::MIN_SIMULATED_ROUNDS;
 use bivalent_wire::widening::{NO_BYZANTINE_PROCESS_WARNING, SearchPortfolio};
 use bivalent_wire::words::{Language, Phrase, group_digits, one_of};
-use bivalent_wire::{DiagnosticView, ExplorationStatus, FaultBudget, SearchTarget};
+use bivalent_wire::{DiagnosticView, ExplorationStatus, FaultBudget, PropertyResult, SearchTarget};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::error::Error;
@@ -212,7 +214,13 @@ fn explore_exhaustively(
     #[cfg(not(feature = "cluster"))]
     let cluster = bivalent_playground::Cluster::default();
     let threads = arguments.workers.map(usize::from);
-    let result = exhaustive::search(start, options, threads, cluster, language)?;
+    let mut result = exhaustive::search(start, options, threads, cluster, language)?;
+    if let ExplorationStatus { told: Some(told), table: Some(table), way: None, .. } =
+        &mut result.status
+        && let Some(opening) = result_table::describe_missing_faults(table, language)
+    {
+        told.insert_str(0, &(opening + language.gap()));
+    }
     let details = json!({
         "distinct_states": result.distinct_states,
         "reductions": exhaustive::reduction_names(result.reductions),
@@ -290,6 +298,7 @@ fn report(
         is_stuck,
         finding,
         simulated,
+        table,
         ..
     } = explored;
     let description = description.unwrap_or_default();
@@ -299,6 +308,10 @@ fn report(
         Some(trace) => Some(counterexample_link(run, &trace)?),
         None => was_violated.then(|| run.link().text()),
     };
+    let rows = table
+        .as_ref()
+        .map(|it| result_table::format(it, &description, language))
+        .unwrap_or_default();
     let text = match (&link, format.json) {
         (_, true) => {
             details["configurations"] = json!(configurations);
@@ -315,15 +328,17 @@ fn report(
             details["broken_assumption"] = json!(finding.as_ref().map(|it| &it.broken_assumption));
             details["loop_steps"] = json!(finding.as_ref().map(|it| it.loop_steps));
             details["simulated_runs"] = json!(simulated.map_or(0, |it| it.runs));
+            details["table"] = json!(table);
             details["already_violated"] = json!(was_violated);
             text::format_json(&details)?
         }
-        (Some(link), _) => format!("{}\n{link}\n", text::replace_controls(&description)),
-        (None, _) => format!("{}\n", text::replace_controls(&description)),
+        (Some(link), _) => format!("{}\n{rows}{link}\n", text::replace_controls(&description)),
+        (None, _) => format!("{}\n{rows}", text::replace_controls(&description)),
     };
     let is_conclusive = finding.map_or(!is_stuck, |it| it.is_conclusive());
     let is_violated = link.is_some() && sought == SearchTarget::Violation && is_conclusive;
-    let code = if is_violated || was_violated { VIOLATED } else { 0 };
+    let is_refuted = link.is_none() && table.is_some_and(|it| it.has(PropertyResult::Refuted));
+    let code = if is_violated || is_refuted || was_violated { VIOLATED } else { 0 };
     Ok(Report { text, notices: Vec::new(), code })
 }
 
@@ -363,6 +378,7 @@ fn explore_automatically(
         finding: finding.or(stall).cloned().map(Box::new),
         simulated: search.simulated().cloned().map(Box::new),
         way: trace,
+        table: search.table(language).map(Box::new),
         goes_on: false,
     };
     // The keys of a search within fixed bounds, which scripts that pass `--other-than` may read.

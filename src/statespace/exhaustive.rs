@@ -29,8 +29,8 @@ pub struct Progress {
     pub depth: u32,
     /// The memory of the visited set, the frontier and the back pointers.
     pub bytes: u64,
-    /// True if an expanded state was [marked](Listing::is_marked).
-    pub has_marked_state: bool,
+    /// The union of the [marks](Listing::marks) of the expanded states.
+    pub marks: u8,
     /// True if the search cannot continue, because its evaluator has reached a resource limit.
     pub is_halted: bool,
 }
@@ -43,7 +43,7 @@ pub struct Search<M> {
     parents: Vec<(u32, u32)>,
     frontier: Frontier,
     listing: Listing<M>,
-    has_marked_state: bool,
+    marks: u8,
     is_halted: bool,
     /// The arguments of [`Self::new`] that the parallel search needs.
     #[cfg(feature = "parallel")]
@@ -66,7 +66,7 @@ impl<M: Send> Search<M> {
             visited,
             parents: vec![(0, 0)],
             listing: Listing::default(),
-            has_marked_state: false,
+            marks: 0,
             is_halted: false,
             #[cfg(feature = "parallel")]
             fingerprint_and_head: (fingerprint, head),
@@ -110,7 +110,7 @@ impl<M: Send> Search<M> {
             states: self.visited.len(),
             depth: self.frontier.depth(),
             bytes: (self.visited.memory_bytes() + words * size_of::<u32>()) as u64,
-            has_marked_state: self.has_marked_state,
+            marks: self.marks,
             is_halted: self.is_halted,
         }
     }
@@ -132,7 +132,7 @@ impl<M: Send> Search<M> {
                 self.is_halted = true;
                 break;
             }
-            self.has_marked_state |= self.listing.is_marked;
+            self.marks |= self.listing.marks;
             let (space, Listing { moves, fingerprints, ample_process, .. }) =
                 (evaluator.space(), &self.listing);
             let is_ample = |nth: &usize| {

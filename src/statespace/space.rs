@@ -62,8 +62,8 @@ pub struct Listing<M> {
     pub misses: Misses,
     /// The process whose moves form an ample set, for partial-order reduction.
     pub ample_process: Option<u32>,
-    /// A fact about the state. The search reports whether it held for any state.
-    pub is_marked: bool,
+    /// Facts about the state, as bits. The search reports which held for any state.
+    pub marks: u8,
     /// A buffer that the state space may use.
     pub scratch: Vec<u32>,
 }
@@ -75,7 +75,7 @@ impl<M> Default for Listing<M> {
             fingerprints: Vec::new(),
             misses: Misses::default(),
             ample_process: None,
-            is_marked: false,
+            marks: 0,
             scratch: Vec::new(),
         }
     }

@@ -34,7 +34,7 @@ impl StateSpace<EnabledMove> for TableSpace<'_> {
     fn list_moves(&self, state: &[u32], listing: &mut Listing<EnabledMove>) {
         let state = StateVector::from_words(state, self.processes);
         let lookup = &mut Recording(self.tables, &mut listing.misses);
-        listing.is_marked = state.list_moves(lookup, self.own_first, &mut listing.moves);
+        listing.marks = state.list_moves(lookup, self.own_first, &mut listing.moves).into();
         if !listing.misses.has_missed {
             self.complete(&state, listing);
         }
@@ -68,8 +68,8 @@ impl Evaluator<EnabledMove> for TableEvaluator<'_> {
             return false;
         }
         let state = StateVector::from_words(state, space.processes);
-        listing.is_marked =
-            state.enabled_moves(*model, space.tables, space.own_first, &mut listing.moves);
+        listing.marks =
+            state.enabled_moves(*model, space.tables, space.own_first, &mut listing.moves).into();
         listing.fingerprints.clear();
         space.complete(&state, listing);
         true

@@ -1,6 +1,6 @@
 //! Parameters and results of the model checker's search for a counterexample.
 
-use crate::{FindingKind, SimulatedRuns};
+use crate::{FindingKind, LossBound, PropertyRow, ResultTable, SimulatedRuns};
 use serde::{Deserialize, Serialize};
 
 /// The kind of state that the model checker searches for.
@@ -83,6 +83,20 @@ pub struct SearchScope {
     /// The names of proposed values, by number. A value past the end has none.
     #[serde(default)]
     pub values: Vec<String>,
+    /// The result for each property before any search.
+    #[serde(default)]
+    pub properties: Vec<PropertyRow>,
+    #[serde(default)]
+    pub loss: LossBound,
+    /// The kind of crashes, for display.
+    #[serde(default)]
+    pub crash_title: String,
+    /// What the simulator can do and every search leaves out, as noun phrases.
+    #[serde(default)]
+    pub omissions: Vec<String>,
+    /// True if the run depends on requests, which only randomized searches make.
+    #[serde(default)]
+    pub needs_requests: bool,
 }
 
 /// The progress of a search, or its result.
@@ -101,6 +115,9 @@ pub struct ExplorationStatus {
     pub is_stuck: bool,
     /// True if the search can continue, to look for a shorter trace.
     pub goes_on: bool,
+    /// The result of a search for a violation, once it has one.
+    #[serde(default)]
+    pub table: Option<Box<ResultTable>>,
     /// The explanation of `way`, if there is one.
     #[serde(default)]
     pub finding: Option<Box<Counterexample>>,
@@ -171,6 +188,9 @@ pub struct RoundResult {
     /// The handlers of a user's program that did not run.
     #[serde(default)]
     pub unreached: Vec<String>,
+    /// The result of this search for each property, apart from its counterexample.
+    #[serde(default)]
+    pub outcomes: Vec<PropertyRow>,
     /// For a simulated round: its runs, unless the protocol has no property for it.
     #[serde(default)]
     pub simulated: Option<SimulatedRuns>,
@@ -224,7 +244,8 @@ pub struct Counterexample {
     pub assumptions: String,
 }
 
-/// A declaration that would rule out a counterexample to a user's program.
+/// A declaration that rules out a counterexample to a user's program. A short search with it and
+/// the other suggestions has found no other.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SuggestedAssumption {

@@ -35,6 +35,7 @@ pub mod property;
 mod question;
 mod quorums;
 mod replicated_log;
+mod result_table;
 mod role;
 mod script;
 mod settings;
@@ -100,6 +101,7 @@ pub use replicated_log::{
     LogEntryView, LogRowView, QuorumProgress, ReplicaView, ReplicatedLogView, SceneView,
     SideBySideRun, SummaryLineView, SummarySectionView, SummaryView,
 };
+pub use result_table::{Coverage, FaultRow, LossBound, PropertyResult, PropertyRow, ResultTable};
 pub use role::{MessageLabel, RoleKind, RoleView};
 pub use script::{FaultKind, ScriptView, ScriptedFault, Stop, StopKind, ViolationView};
 pub use settings::{DiagnosticView, InputView, ParameterGroup, ParameterView, ProgramView};

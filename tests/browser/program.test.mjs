@@ -211,7 +211,7 @@ test("a search that is stopped gets no tick, and a property that returns nothing
   await tried.getByRole("button", { name: "Check the program" }).click();
   await tried.getByText(/[1-9][\d,]* states/).waitFor();
   await tried.getByRole("button", { name: "Stop" }).click();
-  await tried.locator("li", { hasText: "this is not a proof" }).locator(".verdict-unknown").waitFor();
+  await tried.locator("li", { hasText: "this is not a proof" }).locator("> .verdict-unknown").waitFor();
 });
 
 test("a program that lacks an idea is set as a task, written, and marked", async (t) => {

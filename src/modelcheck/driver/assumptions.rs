@@ -1,9 +1,10 @@
-//! The declared system model: the fault budget that it allows, and its description.
+//! The system model of a search: the fault budget that it allows, and the runs that it leaves out.
 
 use super::Driver;
 use crate::explore::{FaultCounts, max_faults, system_model};
-use bivalent_engine::sim::{CrashModel, SystemModel, Timing};
-use bivalent_wire::widening::tuning::RANDOM_ROUNDS_FACTOR;
+use bivalent_engine::run::ProtocolText;
+use bivalent_engine::sim::{CrashModel, Recovery, SystemModel, Timing};
+use bivalent_wire::widening::tuning::{MAX_INVENTED_MESSAGES, RANDOM_ROUNDS_FACTOR};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{FaultBudget, phrase, say};
 
@@ -21,6 +22,24 @@ const FORGERIES: Phrase = phrase!(
     "A Byzantine process withholds messages, or changes numbers in them to 0, 1, an adjacent number or 1000.",
     "拜占庭进程会扣下消息，或把其中的数改成 0、1、相邻的数或 1000。"
 );
+
+const HEALING: Phrase = phrase!("healing of cut links", "恢复被切断的链路");
+const DISK_LOSS: Phrase = phrase!("lost disks", "磁盘丢失");
+const PARTIAL_STEPS: Phrase = phrase!(
+    "crashes inside a step, other than between its sends or before a disk write",
+    "一步之内的崩溃（发送消息之间和写盘之前的除外）"
+);
+const FORBIDDEN_CRASHES: Phrase =
+    phrase!("crashes that break the protocol's assumptions", "违反协议假设的崩溃");
+const OTHER_MESSAGES: Phrase = phrase!(
+    "made-up messages beyond a sample of the program's own, each with at most one value changed",
+    "样本之外的伪造消息（样本取自程序发出的消息，每条最多改一个值）"
+);
+const OTHER_LIES: Phrase = phrase!(
+    "replays, collusion, two forgeries in one step, and forged values other than 0, 1, 1000 and adjacent ones",
+    "重放、合谋、一步之内的两次篡改，以及 0、1、1000 和相邻值之外的篡改值"
+);
+const CLOCKS: Phrase = phrase!("changing clock readings", "时钟读数的变化");
 
 impl Driver<'_> {
     pub(super) fn system_model(&self) -> SystemModel {
@@ -67,7 +86,7 @@ impl Driver<'_> {
         say!(language, "Assumed: {all}.", "假设：{all}。")
     }
 
-    /// Describes the runs of the declared model that every search leaves out.
+    /// Describes the runs that every search leaves out.
     pub(super) fn describe_model_bounds(&self, language: Language) -> String {
         let SystemModel { rounds, byzantine, .. } = self.system_model();
         let random = rounds.saturating_mul(RANDOM_ROUNDS_FACTOR);
@@ -78,8 +97,71 @@ impl Driver<'_> {
                 "每次运行中所有节点的周期性维护次数：穷举搜索最多 {rounds} 次，随机搜索最多 {random} 次。"
             )
         });
-        let forgeries = (byzantine > 0).then(|| FORGERIES.say(language).to_owned());
-        rounds.into_iter().chain(forgeries).collect::<Vec<_>>().join(language.gap())
+        let forgeries = (byzantine > 0).then(|| {
+            let (changes, few, many) = (FORGERIES.say(language), MAX_INVENTED_MESSAGES, MAX_INVENTED_MESSAGES * RANDOM_ROUNDS_FACTOR);
+            say!(
+                language,
+                "{changes} Messages made up per run: at most {few} in exhaustive searches and {many} in random ones.",
+                "{changes}每次运行中凭空伪造的消息：穷举搜索最多 {few} 条，随机搜索最多 {many} 条。"
+            )
+});
+        let cuts = (!self.start().engine().network().cuts.is_empty()).then(|| {
+            say!(
+                language,
+                "This holds only while the cut links stay cut.",
+                "结论只在被切断的链路保持切断时成立。"
+            )
+        });
+        let all = [rounds, forgeries, cuts].into_iter().flatten();
+        all.chain(self.dormant_bug_warnings(language)).collect::<Vec<_>>().join(language.gap())
+    }
+
+    /// Returns the warnings that an injected bug has no effect with the run's settings.
+    pub(super) fn dormant_bug_warnings(&self, language: Language) -> Vec<String> {
+        let scenario = self.run.scenario();
+        let warnings =
+            |settings| self.run.protocol().warnings(settings, scenario.processes, language);
+        let mut correct = scenario.settings.clone();
+        for bug in scenario.settings.seeded_bugs(language) {
+            _ = correct.set(&bug.parameter, &bug.restored);
+        }
+        let unrelated = warnings(&correct);
+        warnings(&scenario.settings).into_iter().filter(|it| !unrelated.contains(it)).collect()
+    }
+
+    fn recovery(&self) -> Recovery {
+        match self.system_model().crashes {
+            Some(CrashModel { recovers: false, .. }) => Recovery::Never,
+            _ => self.start().engine().crash_semantics().recovery,
+        }
+    }
+
+    pub(super) fn crash_title(&self) -> Phrase {
+        match self.recovery() {
+            Recovery::Never => phrase!("permanent crashes", "永久崩溃"),
+            Recovery::Stable => phrase!("crashes with recovery", "崩溃后恢复"),
+            Recovery::Amnesia => phrase!("crashes with disk loss", "崩溃并丢失磁盘"),
+        }
+    }
+
+    /// Names what the simulator can do within the fault budget and the assumptions, but no search does.
+    pub(super) fn omissions(&self) -> impl Iterator<Item = Phrase> {
+        let (engine, model, is_program) =
+            (self.start().engine(), self.system_model(), self.program().is_some());
+        let may_crash = model.crashes.is_none_or(|it| it.max > 0);
+        let may_lie = !engine.configuration().byzantine_behaviours().is_empty();
+        let has_assumptions =
+            self.start().monitors().iter().any(|it| it.assumptions_hold(&[]).is_some());
+        let all = [
+            (!engine.network().cuts.is_empty(), HEALING),
+            (may_crash && self.recovery() == Recovery::Stable, DISK_LOSS),
+            (may_crash && is_program, PARTIAL_STEPS),
+            (may_crash && has_assumptions, FORBIDDEN_CRASHES),
+            (may_lie && is_program, OTHER_MESSAGES),
+            (may_lie && !is_program, OTHER_LIES),
+            (!is_program && !model.is_declared(), CLOCKS),
+        ];
+        all.into_iter().filter_map(|(is_omitted, what)| is_omitted.then_some(what))
     }
 }
 

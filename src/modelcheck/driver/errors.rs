@@ -11,6 +11,10 @@ pub(super) const NO_PROPERTY: Phrase = phrase!(
     "There is no property here that the search can check.",
     "这里没有可以通过搜索来检查的性质。",
 );
+pub(super) const NO_DECISIONS: Phrase = phrase!(
+    "This algorithm decides no value, so there is no other decision to search for.",
+    "这个算法不决定任何值，所以无法搜索其他决定。"
+);
 pub(super) const REPLAY_FAILED: Phrase = phrase!(
     "The search found a counterexample that a normal run does not reproduce. This is a bug in Bivalent: please report it, with this run's link.",
     "搜索发现的反例在普通运行中无法重现。这是 Bivalent 的缺陷：请连同此运行的链接一起报告。",

@@ -251,6 +251,15 @@ impl ExhaustiveSearch {
             && self.current.visited_count() >= self.earlier_states.max(MIN_DEPTH_FIRST_STATES)
     }
 
+    /// The memory that another search may use while this one exists, in bytes.
+    pub(super) fn spare_bytes(&self) -> u64 {
+        #[cfg(feature = "cli")]
+        if let Some(resources) = &self.resources {
+            return resources.max_bytes.saturating_sub(self.current.process_bytes());
+        }
+        u64::MAX
+    }
+
     fn is_out_of_memory(&self) -> bool {
         #[cfg(feature = "cli")]
         if let Some(resources) = &self.resources {

@@ -2,7 +2,9 @@
 
 use super::Driver;
 use super::query::Query;
-use crate::explore::{CounterexampleTrace, CounterexampleKind, FairRuns, ModelChecker, Reductions, SearchStatus};
+use crate::explore::{
+    CounterexampleKind, CounterexampleTrace, FairRuns, ModelChecker, Reductions, SearchStatus,
+};
 use bivalent_wire::widening::tuning::{
     LIVENESS_CALLS_PER_STATE, MAX_EXHAUSTIVE_BUTTON_PRESSES, liveness_bytes,
 };
@@ -37,7 +39,14 @@ impl Liveness {
 }
 
 /// Adds the result of [`Driver::liveness_status`] to that of the search for a safety violation.
-pub(super) fn append(status: &mut ExplorationStatus, liveness: ExplorationStatus) {
+pub(super) fn append(
+    status: &mut ExplorationStatus,
+    liveness: ExplorationStatus,
+    language: Language,
+) {
+    if let Some(table) = &mut status.table {
+        table.record(liveness.simulated.as_deref(), liveness.finding.as_deref(), language);
+    }
     *status.told.get_or_insert_default() += &liveness.told.unwrap_or_default();
     status.is_stuck = liveness.way.is_some();
     (status.way, status.finding, status.simulated) =
@@ -95,7 +104,8 @@ impl Driver<'_> {
             return Liveness::Unknown;
         }
         // A counterexample without crashes is the stronger result, so look for one first.
-let check = |crashes| (crashes, ModelChecker::check_fair_runs(self.start(), crashes, max_states));
+        let check =
+            |crashes| (crashes, ModelChecker::check_fair_runs(self.start(), crashes, max_states));
         let mut end = check(0);
         if query.faults.crashes > 0
             && !self.system_model().is_declared()

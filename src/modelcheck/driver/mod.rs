@@ -9,13 +9,14 @@
 //! |---|---|
 //! | `query` | the start, target and fault budget of a search |
 //! | `scope` | the assumptions of a search, and what it leaves out |
-//! | `assumptions` | the declared system model as text |
+//! | `assumptions` | the system model as text, and the runs that it leaves out |
 //! | `suggestions` | the declarations that would rule out a counterexample to a program |
 //! | `exhaustive` | the resumable exhaustive search |
 //! | `parallel` | the exhaustive search on several threads and processes |
 //! | `random` | guided random runs |
 //! | `liveness` | the check for deadlocks and livelocks after an exhaustive search |
 //! | `simulation` | the rounds that run on the simulator |
+//! | `properties` | the result for each property, and the result table |
 //! | `report` | results as text |
 //! | `errors` | why a search cannot start or continue |
 
@@ -25,6 +26,7 @@ mod exhaustive;
 mod liveness;
 #[cfg(feature = "cli")]
 mod parallel;
+mod properties;
 mod query;
 mod random;
 mod report;
@@ -50,6 +52,7 @@ use bivalent_wire::{
     ExplorationStatus, FaultBudget, RoundResult, SearchAssumptions, SearchRound, SearchTarget,
 };
 use exhaustive::{Outcome, Strategy};
+use properties::Evidence;
 use query::Query;
 
 /// Runs model-checking searches from the current step of an open run, under the given assumptions.
@@ -101,10 +104,12 @@ impl<'a> Driver<'a> {
             None => ExhaustiveSearch::new(self, query, Strategy::Adaptive)?,
         };
         let progress = search.advance(self, more as usize)?;
+        let table = self.result_table(&search, &progress.outcome, language);
         let mut explored = ExplorationStatus {
             configurations: progress.states,
             steps: progress.depth,
-            told: self.describe_progress(&search, &progress, language),
+            told: self.describe_progress(&search, &progress, table.as_deref(), language),
+            table,
             ..ExplorationStatus::default()
         };
         match progress.outcome {
@@ -116,7 +121,7 @@ impl<'a> Driver<'a> {
             }
             Outcome::Exhausted | Outcome::OutOfMemory => {
                 let liveness = self.liveness_status(query, MAX_LIVENESS_STATES, language);
-                liveness::append(&mut explored, liveness);
+                liveness::append(&mut explored, liveness, language);
             }
         }
         Ok(explored)
@@ -180,6 +185,7 @@ impl<'a> Driver<'a> {
             Outcome::OutOfMemory => searched.is_full = true,
             Outcome::Exhausted => {
                 searched.excluded = Some(search.covered_faults());
+                searched.outcomes = self.property_rows(Evidence::Exhausted(&search, 0), language);
                 searched.omits_requests = !self.inputs().is_empty();
                 // The liveness check needs the memory.
                 drop(search);

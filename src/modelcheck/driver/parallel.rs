@@ -144,7 +144,10 @@ impl Driver<'_> {
         let covering = breadth_first.filter(|_| early_stop.is_some()).unwrap_or(snapshot.pass);
         let completed_depth = covering.completed_depth.filter(|_| early_stop.is_some());
         snapshot.depth = completed_depth.unwrap_or(snapshot.depth);
-        let mut text = self.describe_progress(&search, &snapshot, language).unwrap_or_default();
+        let table = self.result_table(&search, &snapshot.outcome, language);
+        let mut text = self
+            .describe_progress(&search, &snapshot, table.as_deref(), language)
+            .unwrap_or_default();
         if let Some(depth) = completed_depth {
             text += &describe_depth(depth, covering, language);
         }
@@ -152,6 +155,7 @@ impl Driver<'_> {
             status: ExplorationStatus {
                 configurations: snapshot.states,
                 steps: snapshot.depth,
+                table,
                 ..ExplorationStatus::default()
             },
             distinct_states: snapshot.pass.states,
@@ -171,7 +175,7 @@ impl Driver<'_> {
             let liveness = liveness
                 .and_then(|report| report.recv().ok())
                 .unwrap_or_else(|| self.liveness_report(options, language));
-            super::liveness::append(&mut result.status, liveness);
+            super::liveness::append(&mut result.status, liveness, language);
         }
         Ok(result)
     }

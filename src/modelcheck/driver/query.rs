@@ -1,12 +1,13 @@
 //! The start, target and fault budget of a search.
 
 use super::Driver;
-use super::errors::{NO_PROPERTY, TOO_MANY_MESSAGES, TOO_MANY_NODES};
+use super::errors::{NO_DECISIONS, NO_PROPERTY, TOO_MANY_MESSAGES, TOO_MANY_NODES};
 use crate::explore::{FaultCounts, ModelChecker};
 use bivalent_engine::check::{Monitor, PropertyVerdict};
 use bivalent_engine::run::{ProtocolText, RunState};
 use bivalent_engine::sim::{GlobalState, Process, ProcessId, Timing};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
+use bivalent_wire::property::{AGREEMENT, TERMINATION};
 use bivalent_wire::widening::tuning::{MAX_MESSAGES_IN_FLIGHT, MAX_OVERLAY_NODES};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{FaultBudget, SearchTarget, VerdictStatus, phrase};
@@ -18,6 +19,8 @@ pub(super) struct Query {
     step: u32,
     pub sought: SearchTarget,
     pub faults: FaultBudget,
+    /// The name of a property whose goal is the target, in place of `sought`.
+    pub goal: Option<&'static str>,
 }
 
 impl Query {
@@ -32,7 +35,13 @@ impl Driver<'_> {
     pub(super) fn query(&self, sought: SearchTarget, faults: FaultBudget) -> Query {
         let tree = self.run.tree();
         let faults = self.max_faults().map_or(faults, |max| faults.within_model(max));
-        Query { branch: tree.current_branch().id, step: tree.current_run().step(), sought, faults }
+        Query {
+            branch: tree.current_branch().id,
+            step: tree.current_run().step(),
+            sought,
+            faults,
+            goal: None,
+        }
     }
 
     /// Returns the start state, unless it is too large.
@@ -54,7 +63,18 @@ impl Driver<'_> {
         own_first: bool,
     ) -> Result<ModelChecker<AnyProtocol>, Phrase> {
         let start = self.searchable_start()?;
+        let named = |name| start.monitors().iter().find(|it| it.name() == name);
         let search = match query.sought {
+            _ if let Some(monitor) = query.goal.and_then(named) => ModelChecker::for_liveness_goal(
+                &start.with_only_monitor(monitor.clone()),
+                query.fault_counts(),
+                own_first,
+            ),
+            SearchTarget::DecisionOtherThan(_)
+                if named(AGREEMENT).or(named(TERMINATION)).is_none() =>
+            {
+                return Err(NO_DECISIONS);
+            }
             SearchTarget::Violation => ModelChecker::new(start, query.fault_counts(), own_first),
             SearchTarget::DecisionOtherThan(value) => {
                 let monitor =

@@ -2,6 +2,7 @@
 
 use super::Driver;
 use super::errors::REPLAY_FAILED;
+use super::properties::Evidence;
 use super::query::Query;
 use super::report::property_list;
 use crate::explore::{EpisodeConfig, Guidance, ModelChecker, RandomSearchResult};
@@ -70,12 +71,14 @@ impl Driver<'_> {
         }
         let shortest = counterexamples.iter().min_by_key(|found| found.trace.len());
         searched.finding = shortest.map(|found| self.explain(query.sought, found, language));
+        searched.outcomes =
+            self.property_rows(Evidence::Sampled(query, method, first_seed), language);
         searched.unreached = self.unreached_handlers(&handlers);
         Ok(searched)
     }
 
     /// Runs one short random search with a random part of the query's fault budget.
-    fn random_search(
+    pub(super) fn random_search(
         &self,
         query: Query,
         method: RandomStrategy,
@@ -85,19 +88,20 @@ impl Driver<'_> {
             return Ok(result);
         }
         let rng = &mut KeyedRng::new(seed, 0);
-        let query =
-            self.query(query.sought, draw_faults(EPISODE_FAULT_DISTRIBUTIONS, query.faults, rng));
+        let faults = draw_faults(EPISODE_FAULT_DISTRIBUTIONS, query.faults, rng);
+        let query = Query { goal: query.goal, ..self.query(query.sought, faults) };
         let mut search = self.new_search(query, false)?;
         let guidance = *rng.pick(GUIDANCE_CHOICES);
         let has_requests = guidance == Guidance::FeatureCoverage
             || rng.chance(EPISODE_FAULT_DISTRIBUTIONS.requests_per_mille);
-        // Requests only slow the search down, unless a property checks the replies.
-        if has_requests
-            && query.sought == SearchTarget::Violation
-            && self.run.protocol().info().is_store
-        {
-            search = search
-                .with_client_requests((guidance != Guidance::FeatureCoverage).then_some(seed));
+        // Needless requests only slow the search down, unless a property checks the replies.
+        let info = self.run.protocol().info();
+        let inputs = if info.is_store { info.inputs.to_vec() } else { self.needed_requests() };
+        if has_requests && query.sought == SearchTarget::Violation && !inputs.is_empty() {
+            search = search.with_client_requests(
+                &inputs,
+                (guidance != Guidance::FeatureCoverage).then_some(seed),
+            );
         }
         if has_requests && !self.buttons().is_empty() {
             search = search.with_button_presses(self.buttons(), MAX_REQUESTS_PER_PROCESS);
@@ -134,7 +138,11 @@ impl Driver<'_> {
     }
 
     /// The query's fault budget, with `u8::MAX` for a kind of fault that cannot occur.
-    fn possible_faults(&self, search: &ModelChecker<AnyProtocol>, query: Query) -> FaultBudget {
+    pub(super) fn possible_faults(
+        &self,
+        search: &ModelChecker<AnyProtocol>,
+        query: Query,
+    ) -> FaultBudget {
         if let Some(max) = self.max_faults() {
             let possible = |count, max| if max == 0 { u8::MAX } else { count };
             return FaultBudget {

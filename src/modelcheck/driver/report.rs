@@ -5,7 +5,9 @@ use super::Driver;
 use super::exhaustive::{ExhaustiveSearch, Outcome, Snapshot};
 use super::liveness::Liveness;
 use crate::explore::{CounterexampleKind, CounterexampleTrace, ModelChecker, Reductions};
-use bivalent_engine::check::{Value, VerdictClaim, VerdictStatus, verdict_with_lost_disks};
+use bivalent_engine::check::{
+    GoalKind, Value, VerdictClaim, VerdictStatus, verdict_with_lost_disks,
+};
 use bivalent_engine::run::ProtocolText;
 use bivalent_engine::sim::{Action, Event, FailureModel, Process, Recovery};
 use bivalent_protocols::{AnyProcess, AnyProtocol};
@@ -15,7 +17,10 @@ use bivalent_wire::widening::{
     describe_omitted_runs, describe_unchecked_properties, describe_unreached_handlers,
 };
 use bivalent_wire::words::{Language, group_digits, property_name, property_names, quoted};
-use bivalent_wire::{Counterexample, FindingKind, SearchTarget, phrase, say};
+use bivalent_wire::{
+    Counterexample, FindingKind, PropertyResult, PropertyRow, ResultTable, SearchTarget, phrase,
+    say,
+};
 
 /// The maximum number of a counterexample's faults that are described individually.
 const MAX_DESCRIBED_FAULTS: usize = 3;
@@ -47,6 +52,7 @@ impl Driver<'_> {
         &self,
         search: &ExhaustiveSearch,
         progress: &Snapshot,
+        table: Option<&ResultTable>,
         language: Language,
     ) -> Option<String> {
         let sought = search.query().sought;
@@ -57,7 +63,7 @@ impl Driver<'_> {
                 describe_counterexample(self.run, sought, counterexample, min_steps, language)
                     + &self.describe_context(counterexample, language)
             }
-            Outcome::Exhausted => self.describe_exhausted(search, language),
+            Outcome::Exhausted => self.describe_exhausted(search, table, language),
             Outcome::OutOfMemory => self.describe_out_of_memory(search, progress, language),
         };
         Some(match self.describe_start(sought, language) {
@@ -93,7 +99,12 @@ impl Driver<'_> {
             && !engine.configuration().process_ids().any(forgets)
     }
 
-    fn describe_exhausted(&self, search: &ExhaustiveSearch, language: Language) -> String {
+    fn describe_exhausted(
+        &self,
+        search: &ExhaustiveSearch,
+        table: Option<&ResultTable>,
+        language: Language,
+    ) -> String {
         // The states before a restart are among these, so they are not added.
         let configurations = group_digits(search.current().visited_count() as u64);
         let loss = if self.is_lossless() {
@@ -103,7 +114,11 @@ impl Driver<'_> {
         };
         let result = match search.query().sought {
             SearchTarget::Violation => {
-                let titles = property_list(search.current(), language);
+                let proved = table
+                    .map(|it| PropertyRow::titles(&it.properties, PropertyResult::Holds, language));
+                let titles = proved
+                    .filter(|it| !it.is_empty())
+                    .unwrap_or_else(|| property_list(search.current(), language));
                 say!(language, "No run violates {titles}.", "没有运行违反{titles}。")
             }
             SearchTarget::DecisionOtherThan(value) if self.is_final(value) => {
@@ -204,12 +219,14 @@ impl Driver<'_> {
 
     /// Describes a liveness verdict, as a sentence to append to the safety verdict.
     pub(super) fn describe_liveness(&self, liveness: &Liveness, language: Language) -> String {
-        let pending =
-            self.start().monitors().iter().filter(|it| it.is_goal_reached() == Some(false));
+        let pending = self.start().monitors().iter().filter(|it| {
+            it.is_goal_reached() == Some(false) && it.search_traits().goal != GoalKind::Reachable
+        });
         let titles = property_names(language, pending.map(|it| it.title()));
         let is_program = self.program().is_some();
         match liveness {
             Liveness::Unknown => String::new(),
+            Liveness::Unreachable | Liveness::Holds { .. } if titles.is_empty() => String::new(),
             Liveness::Unreachable if is_program => say!(
                 language,
                 " No run that was searched exhaustively reaches {titles}.",
@@ -237,7 +254,6 @@ impl Driver<'_> {
                     "但运行可能陷入活锁：同样的 {length} 步不断重复，每条消息都会到达，性质{title}却始终得不到满足。",
                 )
             }
-            // A program's property can become false again, and the search stops where it is first true.
             Liveness::Holds { .. } if is_program => say!(
                 language,
                 " If every message arrives and nothing fails, every run reaches {titles} at some step.",
@@ -350,6 +366,13 @@ impl Driver<'_> {
                     language,
                     "The request at step {first} then shows the effect.",
                     "随后，第 {first} 步的请求展示了它的后果。"
+                )
+            }
+            CounterexampleKind::Stuck if counterexample.property.0.starts_with("eventually_") => {
+                say!(
+                    language,
+                    "At step {last} no message is in transit and no timer is pending, so nothing more happens. An `eventually_` property must be true then, even if it was true before. To require an event once, record it in a variable.",
+                    "第 {last} 步时既没有在途消息，也没有待触发的定时器，所以不会再发生任何事。`eventually_` 性质即使先前成立过，此时也必须成立。如果只要求某件事发生一次，请用变量把它记下来。"
                 )
             }
             CounterexampleKind::Stuck => say!(

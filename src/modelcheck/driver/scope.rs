@@ -1,11 +1,13 @@
 //! The scope of a search from the current step: its assumptions, and what it leaves out.
 
 use super::Driver;
-use crate::explore::{ModelChecker, checks_liveness};
+use super::properties::Evidence;
+use crate::explore::ModelChecker;
 use bivalent_engine::run::{InputSpec, Protocol};
+use bivalent_engine::sim::{Action, Timing};
 use bivalent_protocols::{AnyProtocol, own};
-use bivalent_wire::words::{Language, property_names};
-use bivalent_wire::{DiagnosticView, SearchScope};
+use bivalent_wire::words::Language;
+use bivalent_wire::{DiagnosticView, LossBound, PropertyResult, PropertyRow, SearchScope};
 use std::collections::BTreeSet;
 
 impl Driver<'_> {
@@ -36,6 +38,19 @@ impl Driver<'_> {
         if self.program().is_some() { self.inputs() } else { &[] }
     }
 
+    /// The requests without which little may happen: the proposals of a run that gets them from its
+    /// script, or that is idle from its start.
+    pub(super) fn needed_requests(&self) -> Vec<InputSpec> {
+        let proposals = self.run.protocol().info().inputs.iter().filter(|it| it.name == "propose");
+        let is_idle = self.run.current_step() == 0 && self.start().engine().is_quiescent();
+        let is_scripted = |input: &InputSpec| {
+            self.run.scenario().interventions.iter().any(
+                |it| matches!(&it.action, Action::Input(_, text) if text.starts_with(input.name)),
+            )
+        };
+        proposals.filter(|it| is_idle || is_scripted(it)).copied().collect()
+    }
+
     pub(super) fn is_lossless(&self) -> bool {
         let network = self.run.tree().current_run().engine().network();
         let mut qualities = network.links.values().chain([&network.quality]);
@@ -56,17 +71,24 @@ impl Driver<'_> {
 
     pub(super) fn scope(&self, language: Language) -> SearchScope {
         let is_program = self.program().is_some();
-        let monitors = self.start().monitors().iter().filter(|_| is_program);
-        let checks_liveness = checks_liveness(self.start());
-        let unchecked = monitors
-            .filter(|it| it.is_violated().is_none() || it.is_goal_reached().is_some())
-            .filter(|it| !(checks_liveness && it.must_hold_eventually()));
+        let (model, properties) =
+            (self.system_model(), self.property_rows(Evidence::None, language));
+        let listed = if is_program { &properties[..] } else { &[] };
         SearchScope {
             values: self.run.value_names(language),
             is_program,
             has_buttons: !self.buttons().is_empty(),
             is_lossless: self.is_lossless(),
-            unchecked: property_names(language, unchecked.map(|it| it.title())),
+            unchecked: PropertyRow::titles(listed, PropertyResult::NotChecked, language),
+            properties,
+            loss: match model.timing {
+                _ if model.loss == Some(false) || self.is_lossless() => LossBound::None,
+                Timing::OnTime => LossBound::Timeouts,
+                _ => LossBound::Any,
+            },
+            crash_title: self.crash_title().say(language).to_owned(),
+            omissions: self.omissions().map(|it| it.say(language).to_owned()).collect(),
+            needs_requests: !self.needed_requests().is_empty(),
             assumptions: self.describe_assumptions(language),
             max_faults: self.max_faults(),
             model_bounds: self.describe_model_bounds(language),

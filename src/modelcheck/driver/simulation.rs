@@ -107,5 +107,6 @@ fn search_fair_runs(search: &Simulation, language: Language) -> (Option<String>,
             (Some(claim), None)
         }
         FairRuns::Found(trace) => (None, search.confirm(&trace)),
-FairRuns::Unknown => (None, None),
-}}
+        FairRuns::Unknown => (None, None),
+    }
+}

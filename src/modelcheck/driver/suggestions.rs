@@ -1,14 +1,25 @@
 //! The declarations that would rule out a counterexample to a user's program.
 
 use super::Driver;
-use crate::explore::CounterexampleTrace;
+use crate::explore::{CounterexampleTrace, SearchStatus};
 use bivalent_engine::check::VerdictStatus;
 use bivalent_engine::run::{Protocol, RunState};
 use bivalent_engine::sim::{Action, Engine, MessageId, ProcessId, ProcessSet};
 use bivalent_protocols::{AnyProcess, AnyProtocol, own};
+use bivalent_wire::fragment::{pack, unpack};
+use bivalent_wire::widening::tuning::{
+    DEFAULT_FAULT_BUDGET, MAX_PROGRAM_OPERATIONS, MAX_REDUCTION_BYTES, RANDOM_STRATEGY_CYCLE,
+};
 use bivalent_wire::words::{Language, Phrase, list};
-use bivalent_wire::{SuggestedAssumption, phrase, say};
+use bivalent_wire::{SearchAssumptions, SearchTarget, SuggestedAssumption, phrase, say};
 use std::collections::BTreeSet;
+
+/// The limits of a search with the suggested lines: exhaustive states, and random searches.
+const MAX_STATES: usize = 5_000;
+const MAX_SAMPLES: u64 = 16;
+
+/// The maximum number of such searches. Each may show a fault that needs another line.
+const MAX_ATTEMPTS: usize = 4;
 
 const REORDERING: Phrase =
     phrase!("a message overtakes an earlier one", "有消息超过了先发出的消息");
@@ -50,9 +61,81 @@ impl Faults {
 }
 
 impl Driver<'_> {
+    /// Returns the declarations with which a short search no longer refutes the property; none if
+    /// the program is wrong even without its undeclared faults.
+    pub(super) fn suggest_assumptions(
+        &self,
+        counterexample: &CounterexampleTrace,
+        language: Language,
+    ) -> Vec<SuggestedAssumption> {
+        let mut all =
+            self.sufficient_assumptions(counterexample, MAX_ATTEMPTS, language).unwrap_or_default();
+        if let Some(first) = all.first_mut() {
+            let told = &first.told;
+            first.told = say!(
+                language,
+                "A short search with the declarations below found no counterexample. They assume faults away, and do not repair the algorithm. {told}",
+                "加上下面的声明后，简短的搜索没有发现反例。声明只是假设故障不会发生，并不能修复算法。{told}"
+            );
+        }
+        all
+    }
+
+    fn sufficient_assumptions(
+        &self,
+        counterexample: &CounterexampleTrace,
+        attempts: usize,
+        language: Language,
+    ) -> Option<Vec<SuggestedAssumption>> {
+        let mut lines = self.excluding_declarations(counterexample, language);
+        if lines.is_empty() || attempts == 0 {
+            return None;
+        }
+        let source =
+            lines.iter().fold(unpack(self.program()?).ok()?, |source, it| it.add_to(&source));
+        let mut link = self.run.scenario_link();
+        link.checks.clear();
+        link.scenario.set(own::CODE.name, &pack(&source)).ok()?;
+        let run = bivalent_session::open_at_link_step(link).ok()?;
+        let mut monitors = run.tree().current_run().state().monitors().iter();
+        let index = monitors.position(|it| {
+            it.name() == counterexample.property.0 && it.is_violated() != Some(true)
+        })?;
+        let driver =
+            Driver::new(&run, SearchAssumptions { property: Some(index as u32), ..self.assumed });
+        if let Some(next) = driver.search_briefly()? {
+            let later = driver.sufficient_assumptions(&next, attempts - 1, language)?;
+            let subject = |it: &SuggestedAssumption| it.line.split(':').next().map(str::to_owned);
+            lines.retain(|line| later.iter().all(|it| subject(it) != subject(line)));
+            lines.extend(later);
+        }
+        Some(lines)
+    }
+
+    /// Returns the result of a short search, or `None` if it fails.
+    fn search_briefly(&self) -> Option<Option<CounterexampleTrace>> {
+        let query = self.query(SearchTarget::Violation, DEFAULT_FAULT_BUDGET);
+        let mut search = self.new_search(query, false).ok()?.with_memory_limit(MAX_REDUCTION_BYTES);
+        match search.advance(MAX_STATES) {
+            SearchStatus::Violation(state) => return search.counterexample_to(state).map(Some),
+            SearchStatus::Exhausted if self.buttons().is_empty() => return Some(None),
+            _ => drop(search),
+        }
+        let limit = own::operation_count() + MAX_PROGRAM_OPERATIONS;
+        for (seed, method) in (0..MAX_SAMPLES).zip(RANDOM_STRATEGY_CYCLE.into_iter().cycle()) {
+            if own::operation_count() > limit {
+                return None;
+            }
+            if let Some(found) = self.random_search(query, method, seed).ok()?.1.counterexample {
+                return found.map(Some);
+            }
+        }
+        Some(None)
+    }
+
     /// Returns a declaration for each subject on which a user's program is silent, and of which the
     /// counterexample has a fault.
-    pub(super) fn suggest_assumptions(
+    fn excluding_declarations(
         &self,
         counterexample: &CounterexampleTrace,
         language: Language,
@@ -64,8 +147,8 @@ impl Driver<'_> {
             let faults = list(language, faults.iter().map(|it| it.say(language)));
             let told = say!(
                 language,
-                "In this run {faults}, which the program does not mention. If the algorithm assumes that this never happens, declare:",
-                "这次运行中{faults}，而程序没有对此作出假设。如果算法假设这不会发生，请声明："
+                "In a counterexample {faults}, which the program does not mention. Only if your system rules this out, declare:",
+                "反例中{faults}，而程序没有对此作出假设。只有系统确实排除了这种情况，才应声明："
             );
             SuggestedAssumption { told, line }
         };

@@ -279,9 +279,9 @@ impl<P: Protocol> ModelChecker<P> {
 
     /// Lets episodes make client requests. With a seed, only a sample of the request kinds is used;
     /// that works better for most searches.
-    pub fn with_client_requests(mut self, sample: Option<u64>) -> Self {
+    pub fn with_client_requests(mut self, inputs: &[InputSpec], sample: Option<u64>) -> Self {
         let n = self.start.engine().configuration().process_count();
-        let all = ClientRequests::from_protocol(self.start.protocol(), n);
+        let all = ClientRequests::from_protocol(self.start.protocol(), inputs, n);
         self.model.requests = match sample {
             Some(seed) => all.sampled(seed),
             None => all,
@@ -426,7 +426,7 @@ impl<P: Protocol> ModelChecker<P> {
     /// True if the search has skipped possible runs, because it delivers self-addressed messages
     /// first. It then cannot prove a property.
     pub fn has_skipped_runs(&self) -> bool {
-        self.explorer.progress().has_marked_state
+        self.explorer.progress().marks != 0
     }
 
     /// True if the first counterexample found is guaranteed to be a shortest one.

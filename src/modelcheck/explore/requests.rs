@@ -24,9 +24,12 @@ impl<P: Process> Default for ClientRequests<P> {
 }
 
 impl<P: Process> ClientRequests<P> {
-    pub fn from_protocol<Q: Protocol<Process = P>>(protocol: &Q, n: u32) -> Self {
-        let kinds =
-            (0..n).map(|p| parse_requests(protocol, protocol.info().inputs, ProcessId(p), n));
+    pub fn from_protocol<Q: Protocol<Process = P>>(
+        protocol: &Q,
+        inputs: &[InputSpec],
+        n: u32,
+    ) -> Self {
+        let kinds = (0..n).map(|p| parse_requests(protocol, inputs, ProcessId(p), n));
         Self { kinds: kinds.collect() }
     }
 

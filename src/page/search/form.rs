@@ -4,6 +4,7 @@ use super::nontermination::NonterminationSearch;
 use super::play::button;
 use super::pool::{SearchProgress, SearchRequest, WorkerPool};
 use super::search_after;
+use super::table::{fault_bounds, property_results};
 use crate::components::icons;
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::counterexample::{bug_scenario_hint, find_bug_scenario};
@@ -186,6 +187,7 @@ pub fn SearchForm(props: &SearchFormProps) -> Html {
         (None, None) if is_violation => String::new(),
         (None, None) => SEARCHING_OTHER_DECISION.say(language).to_owned(),
     };
+    let table = progress.as_ref().and_then(|it| it.search.table(language));
     let close = |session: &SessionHandle| session.dispatch(PageAction::Search(None));
     let toggle = is_changing.clone();
     let toggle = Callback::from(move |_: MouseEvent| toggle.set(!*toggle));
@@ -203,6 +205,7 @@ pub fn SearchForm(props: &SearchFormProps) -> Html {
                 if offers_nontermination {
                     <NonterminationSearch view={props.view.clone()} limits={*limits} {onstart} />
                 }
+                { for table.iter().map(|it| property_results(it, language)) }
                 { for progress.as_ref().filter(|_| !is_running).map(|it| result(page, props, it)) }
                 { suggestions(page, props, is_running) }
                 { for progress.as_ref().and_then(|it| prepared_counterexample(page, props, it)) }
@@ -216,7 +219,11 @@ pub fn SearchForm(props: &SearchFormProps) -> Html {
             if *is_changing {
                 <FaultLimits limits={*limits} onset={Callback::from(move |chosen| limits.set(Some(chosen)))} />
             }
-            { for progress.as_ref().map(|it| bounds(it, is_violation, language)) }
+            if let Some(table) = table.filter(|_| !is_running && !props.is_shown) {
+                { fault_bounds(&table, language) }
+            } else {
+                { for progress.as_ref().map(|it| bounds(it, is_violation, language)) }
+            }
         </section>
     }
 }

@@ -5,6 +5,7 @@ mod nontermination;
 pub mod notes;
 mod play;
 pub mod pool;
+pub mod table;
 
 pub use play::PlayTab;
 

@@ -56,7 +56,7 @@ pub(super) struct Expansion<M> {
     pub pointers: Vec<u8>,
     /// True if the last new state violates a property.
     pub ends_in_violation: bool,
-    pub has_marked_state: bool,
+    pub marks: u8,
 }
 
 impl<M> Expansion<M> {
@@ -79,7 +79,7 @@ impl<M> Expansion<M> {
             output: Vec::new(),
             pointers: Vec::new(),
             ends_in_violation: false,
-            has_marked_state: false,
+            marks: 0,
         }
     }
 
@@ -144,7 +144,7 @@ impl<M> Expansion<M> {
                 listing.fingerprints.clear();
                 return true;
             }
-            self.has_marked_state |= listing.is_marked;
+            self.marks |= listing.marks;
             parent.ample = listing.ample_process;
             parent.moves = self.moves.len()..self.moves.len() + listing.moves.len();
             self.keys.extend(listing.fingerprints.drain(..).map(key));

@@ -75,8 +75,8 @@ pub struct ParallelSearch<M> {
     visited_count: u64,
     /// The memory use of the process that uses most, in bytes.
     memory_bytes: u64,
-    /// True if an expanded state was [marked](crate::Listing::is_marked).
-    has_marked_state: bool,
+    /// The union of the [marks](crate::Listing::marks) of the expanded states.
+    marks: u8,
 }
 
 impl<M: Send> ParallelSearch<M> {
@@ -112,7 +112,7 @@ impl<M: Send> ParallelSearch<M> {
             end: None,
             visited_count: 1,
             memory_bytes: 0,
-            has_marked_state: false,
+            marks: 0,
         }
     }
 
@@ -121,7 +121,7 @@ impl<M: Send> ParallelSearch<M> {
             states: self.visited_count as usize,
             depth: self.frontier.depth(),
             bytes: self.memory_bytes,
-            has_marked_state: self.has_marked_state,
+            marks: self.marks,
             is_halted: self.end == Some(SearchStatus::InProgress),
         }
     }
@@ -216,7 +216,7 @@ impl<M: Send> ParallelSearch<M> {
     fn enqueue(&mut self, owners: &[usize], count: usize) -> Option<SearchStatus> {
         let (me, processes) = (self.cluster.process(), self.cluster.process_count());
         let summary = |it: &Expansion<M>| {
-            let (violation, marked) = (it.ends_in_violation.into(), it.has_marked_state.into());
+            let (violation, marked) = (it.ends_in_violation.into(), it.marks.into());
             varint::encode(&[it.new_count() as u64, it.move_count() as u64, violation, marked])
         };
         let mut own = vec![varint::encode(&[self.local_bytes() as u64])];
@@ -233,7 +233,7 @@ impl<M: Send> ParallelSearch<M> {
             let states = self.visited_count..self.visited_count + new;
             self.visited_count = states.end;
             self.move_count += moves;
-            self.has_marked_state |= marked == 1;
+            self.marks |= marked as u8;
             let mut blocks = Vec::new().into_iter();
             if owner == me
                 && let Some(expansion) = expansions.next()

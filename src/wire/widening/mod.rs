@@ -8,6 +8,7 @@
 
 mod report;
 mod simulated;
+mod table;
 pub mod tuning;
 
 pub use report::{
@@ -18,7 +19,10 @@ pub use tuning::{SEARCHES_PER_PROGRAM_CHECK, SEARCHES_PER_TASK_CHECK};
 
 use crate::compact::CompactSort;
 use crate::words::{Language, Phrase, concat_spaced, list};
-use crate::{Counterexample, FaultBudget, RoundResult, SearchRound, SearchScope, SearchTarget};
+use crate::{
+    Counterexample, FaultBudget, PropertyResult, PropertyRow, RoundResult, SearchRound,
+    SearchScope, SearchTarget,
+};
 use crate::{FindingKind, SimulatedRuns, SuggestedAssumption, phrase, say};
 use simulated::Simulating;
 use std::cmp::Ordering;
@@ -57,6 +61,10 @@ pub struct SearchPortfolio {
     verified: Vec<FaultBudget>,
     /// Each fault budget that was verified before a larger one, with its number of states.
     covered: Vec<(FaultBudget, u64)>,
+    /// The results of the exhaustive searches of `verified`.
+    outcomes: Vec<(FaultBudget, PropertyRow)>,
+    /// The reachability properties that some search has reached.
+    reached: Vec<PropertyRow>,
     /// True if `verified` covers only runs without further client requests.
     omits_requests: bool,
     /// True once an exhaustive search has run out of memory.
@@ -291,7 +299,7 @@ impl SearchPortfolio {
 
     /// True if randomized searches take moves that exhaustive ones leave out.
     fn has_deeper_runs(&self) -> bool {
-        self.scope.has_buttons || self.scope.has_rounds
+        self.scope.has_buttons || self.scope.has_rounds || self.scope.needs_requests
     }
 
     /// True if it is proven that there is no violation within this budget.
@@ -377,6 +385,11 @@ impl SearchPortfolio {
             self.verified.retain(|known| !known.is_within(faults));
             self.verified.push(faults);
             self.covered.push((faults, result.configurations));
+            self.outcomes.retain(|(known, _)| !known.is_within(faults));
+            self.outcomes.extend(result.outcomes.iter().map(|row| (faults, row.clone())));
+        }
+        for row in result.outcomes.into_iter().filter(|row| row.result == PropertyResult::Reached) {
+            self.reached.extend((!self.reached.contains(&row)).then_some(row));
         }
         self.omits_requests |= result.omits_requests;
         self.scope = result.scope;

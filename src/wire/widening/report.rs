@@ -1,13 +1,9 @@
 //! Describes the result and bounds of a search that found no counterexample.
 
 use super::{SearchPortfolio, UNLIMITED};
-use crate::compact::CompactSort;
 use crate::words::{Language, Phrase, group_digits, list, one_of};
-use crate::{SearchBounds, SearchScope, SearchTarget};
+use crate::{PropertyResult, PropertyRow, SearchBounds, SearchScope, SearchTarget};
 use crate::{phrase, say};
-
-/// The maximum number of fault budgets listed as exhaustively searched.
-const MAX_LISTED: usize = 3;
 
 const NO_FURTHER_REQUESTS: Phrase =
     phrase!(", as long as no further request is made", "只要不再有新的请求，");
@@ -147,6 +143,8 @@ impl SearchPortfolio {
         };
         let notes = describe_omitted_runs(&self.scope, language);
         let others = describe_unchecked_properties(&self.scope, language);
+        let is_complete =
+            is_complete && self.table(language).is_none_or(|it| !it.has(PropertyResult::NotProved));
         SearchBounds { told: join(&[&result, &notes, &others], language), is_complete }
     }
 
@@ -181,11 +179,15 @@ impl SearchPortfolio {
         if self.verified.is_empty() {
             return String::new();
         }
-        let properties = &self.properties;
-        let mut excluded = self.verified.clone();
-        excluded.compact_sort_by_key(|faults| std::cmp::Reverse(faults.sum()));
-        let all =
-            excluded.iter().take(MAX_LISTED).map(|it| it.describe_limits_in(&self.scope, language));
+        let proved = self
+            .table(language)
+            .map(|it| PropertyRow::titles(&it.properties, PropertyResult::Holds, language));
+        let properties =
+            proved.filter(|it| !it.is_empty()).unwrap_or_else(|| self.properties.clone());
+        let all = self
+            .listed_budgets()
+            .into_iter()
+            .map(|it| it.describe_limits_in(&self.scope, language));
         let all = one_of(language, all.filter(|description| !description.is_empty()));
         let all = match (all.is_empty(), language) {
             (true, _) => all,

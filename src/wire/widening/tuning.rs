@@ -130,7 +130,9 @@ pub const LIVENESS_CALLS_PER_STATE: usize = 10;
 pub const MAX_LIVENESS_BYTES: u64 = 50_000_000;
 
 /// Returns the memory limit of a liveness check of at most `max_states` states, in bytes.
-pub fn liveness_bytes(max_states: usize) -> u64 { (1_000 * max_states as u64).min(MAX_LIVENESS_BYTES) }
+pub fn liveness_bytes(max_states: usize) -> u64 {
+    (1_000 * max_states as u64).min(MAX_LIVENESS_BYTES)
+}
 
 // Random search. A sample is one short search. It draws one entry of each list, so repeats are weights.
 

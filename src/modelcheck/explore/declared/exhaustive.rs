@@ -18,7 +18,11 @@ const MISSES_PER_CHECK: usize = 256;
 /// The number of visited states at which loops are first looked for. It doubles each time.
 const FIRST_LOOP_CHECK: usize = 1024;
 
-/// The states of a system. It marks those with a move that counts as a timeout.
+/// The marks of a state with a move that counts as a timeout, and of one with a crash.
+pub const HAS_TIMEOUT: u8 = 1;
+pub const HAS_CRASH: u8 = 2;
+
+/// The states of a system.
 pub struct Space<P: Protocol> {
     pub system: System<P>,
     /// The expanded states; empty unless liveness is checked.
@@ -59,7 +63,9 @@ impl<P: Protocol> StateSpace<Move> for Space<P> {
         let (system, state) = (&self.system, State::read(words));
         let (mut moves, mut edges) = (Vec::new(), system.rules().checks_liveness.then(Vec::new));
         let is_over = self.ends_at_goal && system.unmet(&state).is_empty();
-        listing.is_marked = !is_over && system.list_moves(&state, &mut moves);
+        let has_timeout = !is_over && system.list_moves(&state, &mut moves);
+        listing.marks =
+            (u8::from(has_timeout) * HAS_TIMEOUT) | (u8::from(state.usage.crashes > 0) * HAS_CRASH);
         for one in moves {
             system.variants(&state, one, |one| match system.try_apply(&state, one) {
                 Ok(Some(next)) => {
@@ -78,7 +84,7 @@ impl<P: Protocol> StateSpace<Move> for Space<P> {
             });
         }
         if let Some(edges) = edges {
-            let is_cut_off = listing.is_marked
+            let is_cut_off = has_timeout
                 && state.usage.timeouts >= system.rules().budget.timeouts
                 && system.is_quiet(&state);
             self.graph().insert(&state, words, edges, is_cut_off);
@@ -129,6 +135,7 @@ pub struct GlobalSearch<P: Protocol> {
     search: Search<Move>,
     next_loop_check: usize,
     pub found: Option<Trace>,
+    pub is_exhausted: bool,
 }
 
 impl<P: Protocol> GlobalSearch<P> {
@@ -144,6 +151,7 @@ impl<P: Protocol> GlobalSearch<P> {
                 usize::MAX
             },
             found: system.ending(&system.start).map(|ending| Trace { moves: Vec::new(), ending }),
+            is_exhausted: false,
             space: Space {
                 ends_at_goal: system.cache.environment.target == TargetKind::Nontermination
                     && system
@@ -185,6 +193,7 @@ impl<P: Protocol> GlobalSearch<P> {
                 until.min(self.next_loop_check).saturating_sub(self.search.progress().states);
             let status = self.search.advance(&mut self.space, more);
             let states = self.search.progress().states;
+            self.is_exhausted = status == SearchStatus::Exhausted;
             let is_due = states >= self.next_loop_check;
             if let SearchStatus::Violation(index) = status {
                 self.found = self.trace_to(index);

@@ -46,6 +46,7 @@ use bivalent_statespace::Progress;
 use bivalent_wire::widening::tuning::{
     MAX_PROGRAM_OPERATIONS, RANDOM_ROUNDS_FACTOR, liveness_bytes,
 };
+use exhaustive::{HAS_CRASH, HAS_TIMEOUT};
 use fairness::{Ending, Trace};
 use rules::{UNLIMITED, needs_down_states};
 use system::System;
@@ -53,8 +54,8 @@ use walks::Walker;
 
 /// The result of [`ModelChecker::check_fair_runs`].
 pub enum FairRuns {
-/// Every fair run reaches every goal.
-Hold,
+    /// Every fair run reaches every goal.
+    Hold,
     Found(CounterexampleTrace),
     Unknown,
 }
@@ -97,24 +98,30 @@ impl<P: Protocol> ModelChecker<P> {
         self.declared.as_ref().is_some_and(|search| search.proves_liveness())
     }
 
-/// Searches the runs with reliable links and up to `crashes` permanent crashes for one that ends,
-/// or loops fairly, without reaching the goal of a monitor. Gives up if a timeout can fire.
-pub fn check_fair_runs(start: &RunState<P>, crashes: u8, max_states: usize) -> FairRuns {
-let (budget, max_bytes) = (FaultCounts { crashes, ..FaultCounts::NONE }, liveness_bytes(max_states));
-let Some(search) = Self::with_target(start, budget, TargetKind::Nontermination, false) else { return FairRuns::Unknown };
-let mut search = search.with_memory_limit(max_bytes);
-loop {
-let status = search.advance(max_states.div_ceil(20));
-let Progress { states, bytes, marks, is_halted, .. } = search.progress();
-return match status {
-SearchStatus::Violation(_) => search.declared_counterexample().map_or(FairRuns::Unknown, FairRuns::Found),
-_ if marks & HAS_TIMEOUT != 0 || is_halted => FairRuns::Unknown,
-SearchStatus::InProgress if states < max_states && bytes < max_bytes => continue,
-SearchStatus::Exhausted if search.proves_liveness() => FairRuns::Hold,
-_ => FairRuns::Unknown,
-};
-}
-}
+    /// Searches the runs with reliable links and up to `crashes` permanent crashes for one that ends,
+    /// or loops fairly, without reaching the goal of a monitor. Gives up if a timeout can fire.
+    pub fn check_fair_runs(start: &RunState<P>, crashes: u8, max_states: usize) -> FairRuns {
+        let (budget, max_bytes) =
+            (FaultCounts { crashes, ..FaultCounts::NONE }, liveness_bytes(max_states));
+        let Some(search) = Self::with_target(start, budget, TargetKind::Nontermination, false)
+        else {
+            return FairRuns::Unknown;
+        };
+        let mut search = search.with_memory_limit(max_bytes);
+        loop {
+            let status = search.advance(max_states.div_ceil(20));
+            let Progress { states, bytes, marks, is_halted, .. } = search.progress();
+            return match status {
+                SearchStatus::Violation(_) => {
+                    search.declared_counterexample().map_or(FairRuns::Unknown, FairRuns::Found)
+                }
+                _ if marks & HAS_TIMEOUT != 0 || is_halted => FairRuns::Unknown,
+                SearchStatus::InProgress if states < max_states && bytes < max_bytes => continue,
+                SearchStatus::Exhausted if search.proves_liveness() => FairRuns::Hold,
+                _ => FairRuns::Unknown,
+            };
+        }
+    }
 
     /// Returns the counterexample that the exhaustive search has found.
     pub(super) fn declared_counterexample(&mut self) -> Option<CounterexampleTrace> {
@@ -160,13 +167,15 @@ _ => FairRuns::Unknown,
         let Some(rules) = &self.rules else { return covered };
         let (budget, max) = (rules.budget, rules.max_faults);
         let limit = |count: u8, is_possible: bool| if is_possible { count } else { UNLIMITED };
+        let exhausted = self.declared.as_ref().filter(|it| it.is_exhausted);
+        let has = |mark| exhausted.is_none_or(|it| it.progress().marks & mark != 0);
         let (crashes, timeouts) = match rules.has_global_moves {
             true => (
-                limit(budget.crashes, !rules.may_crash.is_empty()),
                 limit(
-                    budget.timeouts,
-                    self.declared.as_ref().is_none_or(|it| it.progress().has_marked_state),
+                    budget.crashes,
+                    !rules.may_crash.is_empty() && (budget.crashes == 0 || has(HAS_CRASH)),
                 ),
+                limit(budget.timeouts, has(HAS_TIMEOUT)),
             ),
             false if rules.model.crashes.is_some() => (budget.crashes, covered.timeouts),
             false => (covered.crashes, covered.timeouts),

@@ -26,7 +26,7 @@ pub struct Rules {
     pub checks_liveness: bool,
     /// True if that applies to every property with a goal.
     requires_all_goals: bool,
-        /// The number of messages that Byzantine processes may make up in a run.
+    /// The number of messages that Byzantine processes may make up in a run.
     pub inventions: u8,
     /// True if clients can make requests, whether or not this search makes any.
     pub has_buttons: bool,
@@ -131,7 +131,7 @@ impl Rules {
             is_lossy: model.loss != Some(false),
             checks_liveness,
             requires_all_goals,
-                        inventions: if may_invent { MAX_INVENTED_MESSAGES } else { 0 },
+            inventions: if may_invent { MAX_INVENTED_MESSAGES } else { 0 },
             has_buttons: false,
             crash_semantics: all().map(|p| engine.crash_semantics_of(p)).collect(),
             may_crash: all()

@@ -285,9 +285,7 @@ impl<P: Protocol> System<P> {
         match timer.role {
             TimerRole::Round => Some(Cost::Round),
             TimerRole::Awaits(q) if is_unreachable(q) => Some(Cost::Free),
-            TimerRole::Timeout if timer.is_routine  => {
-                Some(Cost::Free)
-            }
+            TimerRole::Timeout if timer.is_routine => Some(Cost::Free),
             _ => (self.rules().model.timing != Timing::AccurateTimeouts).then_some(Cost::Timeout),
         }
     }

@@ -154,8 +154,14 @@ fn following_the_suggestions_clears_a_correct_program() {
         lines.push(suggestion.line.clone());
         source = suggestion.add_to(&source);
     }
-    assert_eq!(lines, ["links: assume = \"fifo\"", "links: assume = \"fifo\", \"reliable\""]);
+    assert_eq!(lines, ["links: assume = \"fifo\", \"reliable\""]);
     assert_cleared(&program(&[&source]));
+}
+
+#[test]
+fn no_line_is_suggested_if_the_program_is_wrong_with_it_too() {
+    let found = refute(&program(&[NO_CRASH, &SEQUENCE.replace(", [1, 2])", ")")]));
+    assert_eq!((&*found.way, suggested(&found).len()), ("next.0-2", 0));
 }
 
 #[test]

@@ -21,7 +21,7 @@ fn replay_rollouts(link: &str) -> BTreeSet<&'static str> {
         TimeMachine::new(*protocol.expect("it is known"), &scenario).expect("it runs");
     machine.seek(scenario.at);
     let search = ModelChecker::new(machine.state(), BUDGET, false).expect("it can be judged");
-    let search = search.with_client_requests(None);
+    let search = search.with_client_requests(machine.state().protocol().info().inputs, None);
     let mut kinds = BTreeSet::new();
     for guidance in [Guidance::None, Guidance::FieldDifferences, Guidance::FeatureCoverage] {
         let mut generator = EpisodeGenerator::new(

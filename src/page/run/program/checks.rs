@@ -8,6 +8,7 @@ use crate::platform::client::WorkerConnection;
 use crate::search::form;
 use crate::search::notes::assumption_notes;
 use crate::search::pool::{SearchProgress, SearchRequest, WorkerPool};
+use crate::search::table::{fault_bounds, property_results};
 use crate::state::{CourseAction, PageState};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::widening::{
@@ -15,8 +16,8 @@ use bivalent_wire::widening::{
 };
 use bivalent_wire::words::{Language, Phrase, group_digits};
 use bivalent_wire::{
-    Answer, Command, Counterexample, FaultBudget, QuestionKind, RunView, SearchAssumptions,
-    SearchBounds, SearchTarget, TaskAttempt, VerdictStatus,
+    Answer, Command, Counterexample, FaultBudget, PropertyResult, QuestionKind, ResultTable,
+    RunView, SearchAssumptions, SearchBounds, SearchTarget, TaskAttempt, VerdictStatus,
 };
 use bivalent_wire::{phrase, say};
 use std::cell::{Cell, RefCell};
@@ -59,6 +60,7 @@ struct CheckResult {
     text: String,
     /// A trace that shows the problem, with the step at which it starts.
     run: Option<(u32, Replay)>,
+    table: Option<ResultTable>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -70,7 +72,7 @@ enum Replay {
 
 impl CheckResult {
     fn new(title: Phrase, status: VerdictStatus, text: String) -> Self {
-        Self { title, status, text, run: None }
+        Self { title, status, text, run: None, table: None }
     }
 }
 
@@ -234,6 +236,7 @@ fn result_row(page: &PageContext, row: &CheckResult) -> Html {
             <span>
                 <b>{ row.title.say(language) }</b>{ say!(language, ": ", "：") }{ &row.text }{ " " }{ for watch }
                 if let Some((_, Replay::Counterexample(finding))) = &row.run { { assumption_notes(page, finding) } }
+                if let Some(table) = &row.table { { property_results(table, language) }{ fault_bounds(table, language) } }
             </span>
         </li>
     }
@@ -413,11 +416,20 @@ fn search_results(search: &SearchPortfolio, from: u32, language: Language) -> Ve
             ..row
         }];
     }
-    let safety = CheckResult::new(
-        SEARCH,
-        search_status(search.is_exhausted()),
-        search.describe_safety_result(language),
-    );
+    let table = search.table(language);
+    let status = match &table {
+        Some(table) if table.has(PropertyResult::Refuted) => VerdictStatus::Violated,
+        Some(table)
+            if table.has(PropertyResult::NotProved) || table.has(PropertyResult::NotChecked) =>
+        {
+            VerdictStatus::Unknown
+        }
+        _ => search_status(search.is_exhausted()),
+    };
+    let safety = CheckResult {
+        table,
+        ..CheckResult::new(SEARCH, status, search.describe_safety_result(language))
+    };
     let run = search.stuck_trace().map(|trace| (from, Replay::Stuck(trace.to_owned())));
     let others = CheckResult {
         run,

@@ -159,8 +159,22 @@ const SECTIONS: [Section; 7] = [
             (
                 "def always_...\ndef eventually_...",
                 phrase!(
-                    "Must return True after every step, or in the end.",
-                    "每一步之后都要返回 True，或者最终要返回 True。"
+                    "Must return True after every step; or in the end, or infinitely often.",
+                    "每一步之后都要返回 True；或者在运行结束时（或无穷多次）返回 True。"
+                ),
+            ),
+            (
+                "def eventually_always_...\ndef reachable_...",
+                phrase!(
+                    "Must return True from some step on; or in some run.",
+                    "从某一步起始终返回 True；或者在某次运行中返回 True。"
+                ),
+            ),
+            (
+                "def leads_to_...",
+                phrase!(
+                    "Returns (condition, goal). The goal must follow the condition.",
+                    "返回 (条件, 目标)。条件成立后，目标最终必须成立。"
                 ),
             ),
             (

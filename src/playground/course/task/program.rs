@@ -8,7 +8,10 @@ use bivalent_engine::run::Parameter;
 use bivalent_protocols::own;
 use bivalent_wire::widening::{SEARCHES_PER_TASK_CHECK, SearchPortfolio};
 use bivalent_wire::words::{Language, LocalizedError, Phrase, list};
-use bivalent_wire::{FaultBudget, SearchAssumptions, SearchBounds, SearchTarget, TaskAttempt};
+use bivalent_wire::{
+    FaultBudget, PropertyResult, PropertyRow, SearchAssumptions, SearchBounds, SearchTarget,
+    TaskAttempt,
+};
 use bivalent_wire::{phrase, say};
 
 /// The number of steps in which a submitted program must reach the goal, counted from the task's
@@ -137,6 +140,12 @@ fn search(run: &mut Session, faults: FaultBudget, language: Language) -> Result<
         if let Some(finding) = search.counterexample() {
             return Ok(Err([&*finding.told, &finding.why].join(language.gap())));
         }
+    }
+    let mut rows = search.table(language).into_iter().flat_map(|it| it.properties);
+    if let Some(PropertyRow { title, note, .. }) =
+        rows.find(|it| it.result == PropertyResult::Refuted)
+    {
+        return Ok(Err(say!(language, "{title}: {note}", "{title}：{note}")));
     }
     Ok(Ok(search.summarize_bounds(language)))
 }

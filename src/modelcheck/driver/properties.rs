@@ -1,0 +1,196 @@
+//! The result of a search for each property.
+
+use super::Driver;
+use super::exhaustive::{ExhaustiveSearch, Outcome};
+use super::query::Query;
+use crate::explore::{SearchStatus, checks_liveness};
+use bivalent_engine::check::{GoalKind, Monitor, VerdictStatus};
+use bivalent_engine::sim::Recovery;
+use bivalent_protocols::AnyProcess;
+use bivalent_wire::PropertyResult::{self, Holds, NotChecked, NotProved, Reached, Refuted};
+use bivalent_wire::property::is_assumption;
+use bivalent_wire::widening::tuning::{
+    MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_LIVENESS_BYTES, STATES_PER_MEMORY_CHECK,
+};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Coverage, PropertyRow, RandomStrategy, ResultTable, SearchTarget, phrase};
+
+const ALREADY: Phrase = phrase!("It was violated before the search.", "搜索开始前就已被违反。");
+const UNSUPPORTED: Phrase = phrase!("This search does not check it.", "这项搜索不检查它。");
+const NEEDS_RELIABLE_LINKS: Phrase = phrase!(
+    "It is checked only if the program assumes reliable links, and none is cut.",
+    "只有程序假设链路可靠、且没有链路被切断时才检查。"
+);
+const AWAITS_BUTTONS: Phrase =
+    phrase!("A program with buttons may rightly wait for one.", "带按钮的程序可能只是在等待按钮。");
+const SUSPENDED_BY_CRASHES: Phrase = phrase!(
+    "It is not evaluated after a crash, because it does not read `p.crashed`.",
+    "它没有读取 `p.crashed`，所以发生崩溃后不再求值。"
+);
+const SUSPENDED_BY_BYZANTINE: Phrase = phrase!(
+    "It is not evaluated with a Byzantine process, because it does not read `p.byzantine`.",
+    "它没有读取 `p.byzantine`，所以有拜占庭进程时不再求值。"
+);
+const FAIR: Phrase = phrase!(
+    "In fair runs with finitely many early timeouts.",
+    "前提是运行公平，且过早的超时只发生有限次。"
+);
+const CUT_OFF: Phrase = phrase!(
+    "Some runs need more timeouts or requests than the bounds allow.",
+    "有些运行需要的超时或请求超出了搜索范围。"
+);
+const UNREACHED: Phrase =
+    phrase!("No run within the bounds reaches it.", "范围内没有任何运行能达到它。");
+const DORMANT_BUG: Phrase =
+    phrase!("The injected bug needs other settings.", "注入的缺陷需要其他设置才会显现。");
+
+/// A result, with its reason or condition.
+type Conclusion = (PropertyResult, Option<Phrase>);
+
+/// The searches whose results are entered.
+#[derive(Clone, Copy)]
+pub(super) enum Evidence<'a> {
+    None,
+    /// A search that has visited every state, with this many button presses per process.
+    Exhausted(&'a ExhaustiveSearch, u8),
+    /// A random search with this seed.
+    Sampled(Query, RandomStrategy, u64),
+}
+
+impl Driver<'_> {
+    /// Returns a row for each property of the run. Searches for the goals of reachability properties.
+    pub(super) fn property_rows(&self, evidence: Evidence, language: Language) -> Vec<PropertyRow> {
+        let monitors = self.run.tree().current_run().state().monitors().iter();
+        let is_dormant = !self.dormant_bug_warnings(language).is_empty();
+        let row = |monitor: &dyn Monitor<AnyProcess>| {
+            let (result, note) = match self
+                .foregone_conclusion(monitor)
+                .unwrap_or_else(|| self.conclude(monitor, evidence))
+            {
+                (Holds, _) if is_dormant => (NotProved, Some(DORMANT_BUG)),
+                other => other,
+            };
+            PropertyRow {
+                name: monitor.name().to_owned(),
+                title: monitor.title().say(language).to_owned(),
+                result,
+                note: note.map_or("", |it| it.say(language)).to_owned(),
+            }
+        };
+        monitors.filter(|it| !is_assumption(it.name())).map(|it| row(it.as_ref())).collect()
+    }
+
+    /// Returns the result of a property about which an exhaustive search can prove nothing.
+    fn foregone_conclusion(&self, monitor: &dyn Monitor<AnyProcess>) -> Option<Conclusion> {
+        let (engine, model, traits) =
+            (self.start().engine(), self.system_model(), monitor.search_traits());
+        let is_permanent = |p| engine.crash_semantics_of(p).recovery == Recovery::Never;
+        let may_stop = model.crashes.is_none_or(|it| it.max > 0)
+            && (model.crashes.is_some_and(|it| !it.recovers)
+                || engine.configuration().process_ids().any(is_permanent));
+        let is_down = engine
+            .configuration()
+            .process_ids()
+            .any(|p| engine.configuration().state_of(p).status.is_down());
+        let is_liveness = monitor.is_goal_reached().is_some() && traits.goal != GoalKind::Reachable;
+        let reason = if monitor.status(engine) == VerdictStatus::Violated {
+            return Some((Refuted, Some(ALREADY)));
+        } else if self.start().monitors().iter().all(|it| it.name() != monitor.name()) {
+            return Some((NotChecked, None));
+        } else if is_liveness && !monitor.must_hold_eventually() {
+            if self.buttons().is_empty() { UNSUPPORTED } else { AWAITS_BUTTONS }
+        } else if is_liveness && !checks_liveness(self.start()) {
+            NEEDS_RELIABLE_LINKS
+        } else if !is_liveness && monitor.is_violated() != Some(false) {
+            UNSUPPORTED
+        } else if traits.is_suspended_by_crashes && (may_stop || is_down) {
+            SUSPENDED_BY_CRASHES
+        } else if traits.is_suspended_by_byzantine && model.byzantine > 0 {
+            SUSPENDED_BY_BYZANTINE
+        } else {
+            return None;
+        };
+        Some((NotChecked, Some(reason)))
+    }
+
+    fn conclude(&self, monitor: &dyn Monitor<AnyProcess>, evidence: Evidence) -> Conclusion {
+        if monitor.search_traits().goal == GoalKind::Reachable {
+            return match self.is_reachable(monitor, evidence) {
+                Some(true) => (Reached, None),
+                Some(false) => (Refuted, Some(UNREACHED)),
+                None => (NotProved, None),
+            };
+        }
+        match evidence {
+            Evidence::None | Evidence::Sampled(..) => (NotProved, None),
+            Evidence::Exhausted(..) if !monitor.must_hold_eventually() => (Holds, None),
+            Evidence::Exhausted(search, _) if search.current().proves_liveness() => {
+                (Holds, Some(FAIR))
+            }
+            Evidence::Exhausted(..) => (NotProved, Some(CUT_OFF)),
+        }
+    }
+
+    /// Repeats a search with the goal of a monitor as its target. Returns `None` if that is inconclusive.
+    fn is_reachable(&self, monitor: &dyn Monitor<AnyProcess>, evidence: Evidence) -> Option<bool> {
+        let goal = Some(monitor.name());
+        match evidence {
+            _ if monitor.is_goal_reached() == Some(true) => Some(true),
+            Evidence::None => None,
+            Evidence::Sampled(query, method, seed) => {
+                let (_, result) = self.random_search(Query { goal, ..query }, method, seed).ok()?;
+                result.counterexample.flatten().map(|_| true)
+            }
+            Evidence::Exhausted(done, presses) => {
+                let search = self.new_search(Query { goal, ..done.query() }, false).ok()?;
+                let max_bytes = done.spare_bytes().min(MAX_LIVENESS_BYTES);
+                let mut search = search
+                    .with_button_presses(self.buttons(), presses)
+                    .with_memory_limit(max_bytes);
+                while search.total_bytes() < max_bytes && !search.progress().is_halted {
+                    match search.advance(STATES_PER_MEMORY_CHECK) {
+                        SearchStatus::InProgress => {}
+                        status => return Some(status != SearchStatus::Exhausted),
+                    }
+                }
+                None
+            }
+        }
+    }
+
+    /// Returns the table of a search with explicit bounds; `None` while it has no result.
+    pub(super) fn result_table(
+        &self,
+        search: &ExhaustiveSearch,
+        outcome: &Outcome,
+        language: Language,
+    ) -> Option<Box<ResultTable>> {
+        let (evidence, column) = match outcome {
+            _ if search.query().sought != SearchTarget::Violation => return None,
+            Outcome::Running => return None,
+            Outcome::Exhausted => (
+                Evidence::Exhausted(search, MAX_EXHAUSTIVE_BUTTON_PRESSES),
+                (Coverage::Exhaustive, search.covered_faults()),
+            ),
+            _ => (
+                Evidence::None,
+                (Coverage::Partial, self.possible_faults(search.current(), search.query())),
+            ),
+        };
+        let mut rows = self.property_rows(evidence, language);
+        if let Outcome::Found { counterexample, .. } = outcome {
+            for row in rows.iter_mut().filter(|row| row.name == counterexample.property.0) {
+                (row.result, row.note) = (Refuted, String::new());
+            }
+        }
+        let mut table = ResultTable::new(&self.scope(language), rows, &[column], language);
+        let requests = match self.buttons() {
+            [] => phrase!("further requests", "新的请求"),
+            _ => phrase!("a second button press at a process", "在同一进程上第二次按下按钮"),
+        };
+        table
+            .omissions
+            .extend((!self.inputs().is_empty()).then(|| requests.say(language).to_owned()));
+        Some(Box::new(table))
+    }
+}

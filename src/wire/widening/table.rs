@@ -1,0 +1,62 @@
+//! Merges the results of a portfolio's rounds into one table.
+
+use super::SearchPortfolio;
+use crate::compact::CompactSort;
+use crate::words::Language;
+use crate::{Coverage, FaultBudget, PropertyResult, PropertyRow, ResultTable, SearchTarget, say};
+
+/// The maximum number of fault budgets listed as exhaustively searched.
+const MAX_LISTED: usize = 3;
+
+impl SearchPortfolio {
+    /// Returns the largest fault budgets that were searched exhaustively.
+    pub(super) fn listed_budgets(&self) -> Vec<FaultBudget> {
+        let mut all = self.verified.clone();
+        all.compact_sort_by_key(|it| {
+            std::cmp::Reverse((it.sum(), it.timeouts, it.crashes, it.duplicates))
+        });
+        all.truncate(MAX_LISTED);
+        all
+    }
+
+    /// Returns the result so far, if the search looks for a violation and a round has ended.
+    pub fn table(&self, language: Language) -> Option<ResultTable> {
+        if self.target != SearchTarget::Violation || self.scope.properties.is_empty() {
+            return None;
+        }
+        let exhaustive = self.listed_budgets().into_iter().map(|it| (Coverage::Exhaustive, it));
+        let random = self.sampled.filter(|_| !self.is_exhausted()).map(|it| (Coverage::Random, it));
+        let searches: Vec<_> = exhaustive.chain(random).collect();
+        let rows = self.scope.properties.iter().map(|row| self.merged_row(row, language)).collect();
+        let mut table = ResultTable::new(&self.scope, rows, &searches, language);
+        if self.omits_requests {
+            table.omissions.push(say!(
+                language,
+                "further requests in exhaustive searches",
+                "穷举搜索中的新请求"
+            ));
+        }
+        table.record(self.simulated(), self.counterexample(), language);
+        Some(table)
+    }
+
+    /// Returns the least certain result of the exhaustive searches for a property.
+    fn merged_row(&self, initial: &PropertyRow, language: Language) -> PropertyRow {
+        let is_same = |row: &&PropertyRow| row.name == initial.name;
+        let weakest =
+            self.outcomes.iter().map(|(_, row)| row).filter(is_same).min_by_key(|row| row.result);
+        match self.reached.iter().find(is_same).or(weakest).unwrap_or(initial) {
+            // A larger budget may still reach what the smaller ones have not.
+            row if row.result == PropertyResult::Refuted
+                && row != initial
+                && !self.is_exhausted() =>
+            {
+                PropertyRow {
+                    note: say!(language, "No run has reached it so far.", "目前还没有运行达到它。"),
+                    ..initial.clone()
+                }
+            }
+            row => row.clone(),
+        }
+    }
+}
