@@ -35,6 +35,7 @@ mod overlay_kademlia;
 mod overlay_keys;
 mod overlay_one_hop;
 mod overlay_pastry;
+mod overlay_pictures;
 mod overlay_session;
 mod overlay_verdicts;
 mod parallel_search;

@@ -11,7 +11,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The names of all lessons.
-const LESSONS: [&str; 15] = [
+const LESSONS: [&str; 16] = [
     "own",
     "clocks",
     "mutex",
@@ -24,6 +24,7 @@ const LESSONS: [&str; 15] = [
     "liars",
     "dht",
     "keys",
+    "slices",
     "registers",
     "faults",
     "failures",

@@ -34,7 +34,7 @@ async function timed(work) {
 async function frames({ nth, deed, count }) {
   const canvas = document.querySelectorAll("canvas.over")[nth];
   const { left, top, width, height } = canvas.getBoundingClientRect();
-  const radius = nth === 0 ? Math.min(width, height) / 2.42 : 0;
+  const radius = nth === 0 ? Math.min(width, height) / 2.56 : 0;
   const [x, y] = [left + width / 2, top + height / 2];
   const at = { clientX: x, clientY: y - radius, bubbles: true, pointerId: 1, pointerType: "mouse" };
   const wheel = (deltaY) => canvas.dispatchEvent(new WheelEvent("wheel", { ...at, deltaY, cancelable: true }));

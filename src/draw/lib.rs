@@ -24,7 +24,6 @@ mod layout;
 mod markup;
 mod outline;
 mod plan;
-mod ring;
 mod shape;
 pub mod stage;
 mod style;
@@ -45,7 +44,6 @@ pub use layout::{CutReordering, DiagramInput, DiagramLayout, LayoutCache};
 pub use markup::shapes_element;
 pub use outline::{placeholder_svg, visible_range};
 pub use plan::{DiagramPlan, PlanOptions};
-pub use ring::{ring_shapes, ring_svg};
 pub use shape::{Point, Primitive, Shape, TextAnchor, value_shape};
 pub use stage::{Selection, StageMotion, describe_link_quality};
 pub use style::{

@@ -114,6 +114,7 @@ pub const SETTINGS_HELP_TEXT: Phrase = phrase!(
     "Changes restart the run on a new branch. Undo takes you back.",
     "改动会在新的分支上从头运行。撤销可以回到原来的运行。"
 );
+pub const OWN_NETWORK_LABEL: Phrase = phrase!("Your own network", "自定义网络");
 pub const NEW_SEED_LABEL: Phrase = phrase!("New seed", "换一个种子");
 pub const SCENARIO_URL_LABEL: Phrase = phrase!("Link", "链接");
 pub const RUN_DIGEST_LABEL: Phrase = phrase!("Digest of the run", "运行摘要");

@@ -12,6 +12,7 @@ mod link;
 mod lookup;
 mod overlay;
 mod rounds;
+mod route;
 mod run;
 mod salvage;
 mod saved;

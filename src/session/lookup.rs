@@ -13,8 +13,8 @@ const MAX_LOOKUP_STEPS: u32 = 5000;
 /// A lookup, put or get that a node has accepted.
 #[derive(Clone, Copy)]
 pub(crate) struct KeyRequest {
-    step: u32,
-    origin: ProcessId,
+    pub step: u32,
+    pub origin: ProcessId,
     pub key: u32,
 }
 

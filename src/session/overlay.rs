@@ -39,6 +39,10 @@ impl OpenRun {
         }
         let lookup = request.and_then(|request| self.trace_lookup(space, request, &view.nodes));
         self.complete_keys(space, &mut view);
+        if let (Some(request), Some(lookup), Some(_)) = (request, &lookup, view.digit_bits) {
+            view.route = self.explain_route(space, request, lookup, language);
+        }
+        view.spread = self.spread(language);
         IdSpaceView { format: space.format, is_tree: space.is_tree, lookup, ..view }
     }
 
@@ -89,7 +93,11 @@ impl OpenRun {
     }
 
     /// Replays the run to the current step with one more node, and asks that node to join.
-    pub(crate) fn add_node(&mut self, space: &IdSpace, id: &str) -> Result<(), RunError> {
+    pub(crate) fn add_node(&mut self, space: &IdSpace, value: &str) -> Result<(), RunError> {
+        let (id, request) = match value.split_once('&') {
+            Some((id, contact)) => (id, format!("join-via.{contact}")),
+            None => (value, "join".to_owned()),
+        };
         let step = self.current_step();
         let ([members, joins, _], new) = (space.lists(), space.ids.len());
         let joins = if joins.is_empty() { id.to_owned() } else { format!("{joins},{id}") };
@@ -98,7 +106,7 @@ impl OpenRun {
         // With timed maintenance, the node may already have joined during the replay.
         let view = self.id_space().map(|space| self.overlay_view(&space, Language::English));
         match view.as_ref().and_then(|view| view.nodes.get(new)) {
-            Some(node) if !node.is_member => self.intervene(&format!("ask.{new}.join")),
+            Some(node) if !node.is_member => self.intervene(&format!("ask.{new}.{request}")),
             _ => Ok(()),
         }
     }

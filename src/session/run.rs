@@ -6,6 +6,7 @@ use super::saved::SavedTree;
 use super::script::Script;
 use super::view::matrix::count_messages;
 use super::{LoadError, describe};
+use crate::route::ChoiceCache;
 use bivalent_engine::check::{PropertyVerdict, VerdictStatus};
 use bivalent_engine::run::{Intervention, MAX_STEPS, Protocol, RunError, RunTree, Scenario};
 use bivalent_engine::sim::{Action, Configuration, MessageId};
@@ -39,6 +40,7 @@ pub struct OpenRun {
     /// The parse or load error, if the scenario URL was damaged and only part of it was opened.
     pub(crate) damage: Option<LoadError>,
     pub(crate) script: Script,
+    pub(crate) choices: ChoiceCache,
 }
 
 impl OpenRun {
@@ -53,7 +55,7 @@ impl OpenRun {
         let tree = RunTree::with_undo_history(protocol, link.scenario, checks, &undo_steps)?;
         let opened = tree.current_branch();
         let script = Script::new(&protocol, &opened.scenario, Some(opened.id));
-        Ok(Self { tree, target, previous: None, damage, script })
+        Ok(Self { tree, target, previous: None, damage, script, choices: ChoiceCache::default() })
     }
 
     pub(super) fn restored(protocol: AnyProtocol, kept: SavedTree) -> Result<Self, LoadError> {
@@ -64,7 +66,14 @@ impl OpenRun {
         let target = tree.current_branch().scenario.at;
         let first = tree.branches().first().unwrap_or(tree.current_branch());
         let script = Script::new(&protocol, &first.scenario, None);
-        Ok(Self { tree, target, previous: None, damage: None, script })
+        Ok(Self {
+            tree,
+            target,
+            previous: None,
+            damage: None,
+            script,
+            choices: ChoiceCache::default(),
+        })
     }
 
     /// Takes one step and remembers the configuration before it. Returns false if no step is

@@ -2,10 +2,14 @@
 //! pointers and tables. Large overlays have their own views in [`overlay`](super::overlay).
 
 use crate::compact::CompactSort;
+use crate::routing::{RoutedHop, SpreadView};
+use crate::say;
+use crate::words::Language;
 use percent_encoding::{CONTROLS, percent_decode_str, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
 
 /// The parameter of the `set` command that adds a node with the given identifier and lets it join.
+/// The process number of its contact may follow after `&`.
 pub const ADD_NODE: &str = "add-node";
 
 /// The parameter of the `set` command that sets `bits`, `ids` and `joins` at once. Its value is
@@ -96,6 +100,15 @@ pub struct IdSpaceView {
     pub lookup: Option<LookupTrace>,
     /// The identifiers of the message kinds that only maintain the overlay.
     pub maintenance: Vec<String>,
+    /// The bits per digit, if the overlay routes by prefixes.
+    #[serde(default)]
+    pub digit_bits: Option<u32>,
+    /// The requests of the latest lookup, if the overlay routes by prefixes.
+    #[serde(default)]
+    pub route: Vec<RoutedHop>,
+    /// The membership event that is spreading, or that spread last.
+    #[serde(default)]
+    pub spread: Option<SpreadView>,
 }
 
 impl IdSpaceView {
@@ -241,12 +254,28 @@ pub struct PeerCell {
     pub is_used: bool,
     /// The correct content, if the entry is stale.
     pub correction: Option<String>,
+    /// True for the heading of a row.
+    #[serde(default)]
+    pub is_heading: bool,
+    /// A remark below the text.
+    #[serde(default)]
+    pub note: Option<String>,
 }
 
 impl PeerCell {
     /// Creates a cell that names no node.
     pub fn text(text: impl ToString) -> Self {
         Self { text: text.to_string(), ..Self::default() }
+    }
+
+    /// Creates the heading of a row.
+    pub fn heading(text: impl ToString) -> Self {
+        Self { is_heading: true, ..Self::text(text) }
+    }
+
+    /// Creates the cell that stands for the owner of the table.
+    pub fn itself(language: Language) -> Self {
+        Self::text(say!(language, "itself", "自身"))
     }
 
     /// Creates a cell that names a process.

@@ -37,6 +37,7 @@ mod quorums;
 mod replicated_log;
 mod result_table;
 mod role;
+pub mod routing;
 mod script;
 mod settings;
 mod shared;

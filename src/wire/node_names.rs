@@ -47,6 +47,24 @@ impl<'a> NodeNames<'a> {
         [part(0, prefix), part(prefix, prefix + 1), rest]
     }
 
+    /// Returns a node's name in two parts: its first `prefix` digits, and the rest.
+    pub fn marked(self, node: u32, prefix: u32) -> [String; 2] {
+        let [prefix, next, rest] = self.split(node, prefix);
+        [prefix, next + &rest]
+    }
+
+    /// Returns a key, given in hexadecimal, in two parts: its first `prefix` digits, and the rest.
+    pub fn marked_key(self, hexadecimal: &str, prefix: u32) -> [String; 2] {
+        let mut key = self.key(hexadecimal);
+        let rest = key.split_off(self.prefix(0, prefix).len().min(key.trim_end_matches('…').len()));
+        [key, rest]
+    }
+
+    /// Writes the first digits of an identifier that is given by its 32 highest bits.
+    pub fn prefix(self, id: u32, digits: u32) -> String {
+        self.digits(u128::from(id) << 96, 0, digits.min(32 / self.bits))
+    }
+
     /// Formats a key, given in hexadecimal, in the base of the names.
     pub fn key(self, hexadecimal: &str) -> String {
         let key = parse_digits(hexadecimal, 4).unwrap_or(0);

@@ -255,6 +255,13 @@ pub struct RouteView {
     pub messages: u32,
 }
 
+impl RouteView {
+    /// Returns the most digits that the key shares with a node on the first `hops` hops.
+    pub fn matched(&self, hops: usize) -> u32 {
+        self.hops.iter().take(hops).map(|hop| hop.shared).fold(self.shared, u32::max)
+    }
+}
+
 /// A hop of a lookup.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]

@@ -34,7 +34,7 @@ pub enum ViewKind {
     Reference,
     /// The graph of configurations, coloured by valency.
     Game,
-    /// The latest lookup or membership event of a large overlay.
+    /// The latest lookup or membership event of an overlay.
     Route,
     /// The processes by ballots, rounds or the like.
     Grid,
@@ -57,7 +57,7 @@ impl ViewKind {
             Self::History => run.has_history,
             Self::Processes => run.ledger.is_none() && !run.by_hand,
             Self::Game => run.opens.0 == Self::Game,
-            Self::Route => false,
+            Self::Route => run.opens.1 == Self::Route,
             _ => true,
         }
     }

@@ -27,7 +27,7 @@ const settled = (page) =>
 /** Where an identifier's first 32 bits lie on the screen, on the ring when all of it is seen. */
 async function onRing(page, top, part = 1) {
   const box = await ring(page).boundingBox();
-  const radius = (Math.min(box.width, box.height) / 2.42) * part;
+  const radius = (Math.min(box.width, box.height) / 2.56) * part;
   const angle = (top / 2 ** 32) * 2 * Math.PI;
   return [
     box.x + box.width / 2 + radius * Math.sin(angle),
@@ -51,8 +51,8 @@ test("a node is chosen and a key pressed on the ring: the route goes to the clos
   const { open } = await chromium(t);
   const page = await opened(open, "#v1/pastry?nodes=64&seed=7");
   await chosen(page, 2);
-  const tables = panel(page).locator(".node-table h4");
-  assert.deepEqual(await tables.allInnerTexts(), ["leaf set", "routing table", "neighbourhood set"]);
+  const tables = panel(page).locator(".node-table caption");
+  assert.deepEqual(await tables.allInnerTexts(), ["Leaf set", "Routing table", "Neighbourhood set"]);
   await page.getByRole("button", { name: "Look up a key" }).click();
   await page.mouse.click(...(await onRing(page, 0xa5de0000)));
   await written(page, /route\.2\.a5[cdef]/);
@@ -60,7 +60,7 @@ test("a node is chosen and a key pressed on the ring: the route goes to the clos
   const hops = panel(page).locator(".hop.shown");
   assert.ok((await hops.count()) >= 2, "the hops are listed");
   // Each hop shares at least as many digits with the key as the one before.
-  const digits = await panel(page).locator(".hop-digits b").allInnerTexts();
+  const digits = await panel(page).locator(".hop .digits:last-child b").allInnerTexts();
   assert.ok(digits.every((text, nth) => nth === 0 || text.length >= digits[nth - 1].length), digits.join());
   assert.match(await lane(page).innerText(), /holds/);
 });
@@ -71,12 +71,13 @@ test("the matched prefix of a key is highlighted in the overlay's base", async (
     const page = await opened(open, `#v1/${overlay}&do=route.3.9f2c`);
     const hops = panel(page).locator(".hop");
     await hops.first().waitFor();
+    const digits = await panel(page).locator(".route-title .digits").innerText();
+    assert.match(digits, overlay.startsWith("k") ? /^1001111100101/ : /^2133023/);
     let told = 0;
     let before = "";
     for (const hop of await hops.all()) {
-      const digits = await hop.locator(".hop-digits").innerText();
-      assert.match(digits, overlay.startsWith("k") ? /^10011111001011/ : /^21330230/);
-      const matched = await hop.locator(".hop-digits b").innerText();
+      const matched = await hop.locator(".digits:last-child b").innerText();
+      assert.ok(digits.startsWith(matched), matched);
       // Kademlia says of the receiver how much it shares, Pastry of the sender how far the key matches.
       const why = await hop.locator("p").innerText();
       const [, count] = /shares (\d+)$/.exec(why) ?? [];
@@ -91,7 +92,7 @@ test("the matched prefix of a key is highlighted in the overlay's base", async (
   }
   const page = await opened(open, "#v1/chord?nodes=200&do=route.3.9f2c");
   await panel(page).locator(".hop").first().waitFor();
-  assert.equal(await panel(page).locator(".hop-digits b").count(), 0, "Chord compares no digits");
+  assert.equal(await panel(page).locator(".digits b").allInnerTexts().then((all) => all.join("")), "", "Chord compares no digits");
 });
 
 test("a key is typed in the overlay's base, and an invalid one is explained", async (t) => {

@@ -1,7 +1,6 @@
 //! Geometry of the network drawing: conversion between the run's coordinates and pixels, and
 //! helpers for lines and polygons.
 
-use crate::ring::unit_circle_point;
 use crate::shape::{Point, vector_length};
 use crate::visible_range;
 use bivalent_wire::ProcessView;
@@ -280,6 +279,23 @@ pub fn point_at_turn(turn: f64) -> Point {
     unit_circle_point((turn.rem_euclid(1.0) * 4_294_967_296.0) as u32)
 }
 
+/// Returns the point on the unit circle at an angle of `part` / 2^32 turns, clockwise from the top.
+///
+/// It uses half-angle formulas, because square roots give the same result on every platform and
+/// sines may not.
+fn unit_circle_point(part: u32) -> Point {
+    let (mut x, mut y) = (0.0, -1.0);
+    let mut cosine: f64 = -1.0;
+    for bit in (16..32).rev() {
+        if part >> bit & 1 == 1 {
+            let sine = (1.0 - cosine * cosine).sqrt();
+            (x, y) = (x * cosine - y * sine, x * sine + y * cosine);
+        }
+        cosine = ((1.0 + cosine) * 0.5).sqrt();
+    }
+    (x, y)
+}
+
 /// Returns the path of a circular arc between two angles, given in turns clockwise from the top.
 pub fn arc_path((x, y): Point, radius: f64, from: f64, to: f64) -> String {
     let at = |turn: f64| {
@@ -432,6 +448,19 @@ pub fn spanning_tree(points: &[Point]) -> Vec<(usize, usize)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn quarter_turns_run_clockwise_from_top() {
+        let is_near = |part: u32, (x, y): Point| {
+            let point = unit_circle_point(part);
+            (point.0 - x).abs() < 1e-3 && (point.1 - y).abs() < 1e-3
+        };
+        assert!(is_near(0, (0.0, -1.0)));
+        assert!(is_near(1 << 30, (1.0, 0.0)));
+        assert!(is_near(1 << 31, (0.0, 1.0)));
+        assert!(is_near(3 << 30, (-1.0, 0.0)));
+        assert!(is_near(u32::MAX, (0.0, -1.0)));
+    }
 
     #[test]
     fn free_position_avoids_other_processes() {

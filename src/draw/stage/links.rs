@@ -97,15 +97,9 @@ pub fn draw_links(scene: &StageScene<'_>) -> SvgElement {
         let back = direction(view, &cuts, b, a);
         drawing.pair(there, back, entry == Some((a, b)))
     };
-    let regions = (!drawing.groups.is_empty()).then(|| {
-        let mut groups: Vec<&Vec<u32>> = drawing.groups.iter().collect();
-        // Neighbours on a ring are so close that the largest region would cover the others.
-        if let Some(layout) = picture.id_layout() {
-            let largest = (0..groups.len()).max_by_key(|index| groups[*index].len());
-            groups.swap(0, largest.unwrap_or(0));
-            taken.extend(layout.ring_areas(picture.viewport.radius));
-        }
-        let regions = groups.into_iter().map(|group| drawing.region(group, &mut taken));
+    // An overlay marks the sides at its nodes.
+    let regions = (!drawing.groups.is_empty() && view.overlay.is_none()).then(|| {
+        let regions = drawing.groups.iter().map(|group| drawing.region(group, &mut taken));
         group_element("regions").with_children(regions)
     });
     let links = group_element("links").with_children(pairs.iter().filter_map(pair));
@@ -352,7 +346,7 @@ pub fn link_label_areas(picture: &StageLayout) -> Vec<Rect> {
     let mut taken = picture.process_areas.clone();
     let labels = labels((view, *language), (viewport, points), &taken);
     taken.extend(labels.iter().map(|label| label.bounds));
-    for group in partition_groups(view) {
+    for group in partition_groups(view).into_iter().filter(|_| view.overlay.is_none()) {
         let words = region_label(view, *language, &group);
         let position = name_position(viewport, &members(points, &group), &words, &taken);
         taken.extend(position.map(|position| name_bounds(position, &words)));

@@ -19,6 +19,7 @@ mod placement;
 mod process;
 mod process_label;
 mod quorums;
+mod ring;
 mod scale;
 mod selection;
 mod spacing;
@@ -26,13 +27,13 @@ mod text;
 mod tokens;
 
 pub use batch::{batch_paths, draw_message_batch};
-pub use element::{SvgElement, draw_value_badge, hatch_pattern, value_class};
+pub use element::{SvgElement, draw_value_badge, hatch_pattern, term_class, value_class};
 pub use geometry::{
     Rect, StageViewport, Tenths, extend_line, line_path, round_to_tenths, side_of_line,
 };
 pub use graph::{GraphOptions, GraphPicture, draw_graph};
 pub use grid::{GridOptions, GridPicture, draw_certificates, draw_grid, draw_log_grid};
-pub use id_space::{IdLayout, describe_lookup, lookup_class};
+pub use id_space::{IdLayout, describe_lookup, key_name, lookup_class};
 pub use layout::{ChannelLayout, DraggedProcess, MessageToken, StageLayout, partition_groups};
 pub use legend::draw_token_legend;
 pub use links::{describe_link_quality, draw_links, visible_links};
@@ -41,6 +42,7 @@ pub use process::{draw_process, is_process_unchanged, timer_dashes};
 pub use quorums::{
     QuorumPicture, draw_quorum_sets, draw_quorums, quorum_conclusion, shared_and_correct,
 };
+pub use ring::{LargeOverlay, draw_large_ring};
 pub use scale::{draw_latencies, draw_link_legend, draw_scale_bar};
 pub use selection::Selection;
 pub use spacing::HIT_RADIUS;

@@ -4,7 +4,7 @@
 //! messages of one kind on one link are bundled. If that is not enough, the markers shrink to
 //! tokens, then each link gets a single bundle, and finally a bundle shows only its size.
 
-use super::geometry::{Rect, point_at_turn};
+use super::geometry::{Rect, Track, point_at_turn};
 use super::layout::StageLayout;
 use super::motion::Origin;
 use super::pill::{Pill, PillForm};
@@ -31,6 +31,9 @@ const SIDESTEPS: [f64; 3] = [0.0, 9.0, -9.0];
 
 /// The search around a link: (spacing of the rings, points per ring).
 const RINGS: (f64, u32) = (8.0, 16);
+
+/// On a shorter link of an overlay, a message may wait beside the ring.
+const MAX_NEIGHBOUR_LINK: f64 = 60.0;
 
 /// The minimum gap between two markers.
 const GAP: f64 = 2.0;
@@ -246,12 +249,31 @@ impl StageLayout {
                 return found;
             }
         }
+        if let Some(found) = self.spots_beside_ring(&track, form).into_iter().find_map(fit) {
+            return Some(found);
+        }
         let (spacing, points) = RINGS;
         (0..rings * points).find_map(|nth| {
             let radius = f64::from(1 + nth / points) * spacing;
             let (x, y) = point_at_turn(f64::from(nth % points) / f64::from(points));
             fit(Spot { part: REST_POSITIONS[0], offset: (x * radius, y * radius) })
         })
+    }
+
+    /// Returns spots for a message between neighbours of an overlay, whose link has no room for it.
+    fn spots_beside_ring(&self, track: &Track, form: PillForm) -> Vec<Spot> {
+        let Some(layout) = self.id_layout().filter(|_| track.length() < MAX_NEIGHBOUR_LINK) else {
+            return Vec::new();
+        };
+        // In a hierarchy, many such messages travel at once, along arrows outside the ring.
+        let has_slices = self.view.overlay.as_ref().is_some_and(|space| !space.regions.is_empty());
+        let distances: &[f64] = match form {
+            PillForm::Token if has_slices => &[-28.0, -36.0, -44.0, 28.0, 36.0, 44.0],
+            PillForm::Named | PillForm::Token if !has_slices => &[32.0, 44.0, 56.0, 68.0],
+            _ => &[],
+        };
+        let (x, y) = layout.inward(track.point_at(0.5));
+        distances.iter().map(|it| Spot { part: 0.5, offset: (x * it, y * it) }).collect()
     }
 
     /// True if an area is inside the panel and covers no process, no label and none of `others`.

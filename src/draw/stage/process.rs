@@ -6,10 +6,9 @@ use super::element::{
     rect_element, shape_element, text_element, tooltip_element, value_class,
 };
 use super::geometry::{Rect, arc_path, round_to_tenths};
-use super::id_space::wrapped_name;
+use super::id_space::{NodeLook, wrapped_name};
 use super::process_label::ProcessLabel;
 use super::text::bold_width;
-use crate::id_space_of;
 use crate::labels::{
     self, byzantine_label, decision_label, describe_quorum_progress, scheduled_crash_label,
 };
@@ -51,27 +50,29 @@ pub fn draw_process(scene: &StageScene<'_>, process: &ProcessView) -> Option<Svg
     let radius = picture.viewport.radius;
     let (is_chosen, is_pointed, proves, is_off) = scene.highlights.of_process(id);
     let side = is_off.map_or("", |is_off| if is_off { "side-off" } else { "side-rest" });
-    let node = id_space_of(view).and_then(|space| space.nodes.get(id as usize));
+    let node = look_of(scene, id);
+    let is_dot = picture.id_layout().is_some_and(|layout| layout.has_names_outside);
     let wrapped = node.and_then(|_| wrapped_name(&process.name, radius));
     let symbol = symbol(process, radius)
         .filter(|_| node.is_none() || (wrapped.is_none() && radius >= SMALL_RADIUS));
     let down = if symbol.is_some() { radius * 0.24 } else { 0.0 };
-    let name = wrapped.unwrap_or_else(|| name_element(&process.name, radius, down));
+    let name = match node.filter(|_| is_dot) {
+        Some(node) => node.name.clone(),
+        None => wrapped.or_else(|| Some(name_element(&process.name, radius, down))),
+    };
+    let halo = if is_dot { radius + 7.0 } else { (radius + 13.0).max(MIN_HIT_RADIUS) };
     let body = group_element("body-of")
         .with_attribute("tabindex", 0)
         .with_attribute("role", "button")
         .with_attribute("aria-haspopup", "dialog")
         .with_attribute("aria-label", aria_label(view, process, scene.language))
-        .with_children([
-            circle_element("halo", (radius + 13.0).max(MIN_HIT_RADIUS)),
-            body(process, radius),
-        ])
+        .with_children([circle_element("halo", halo), body(process, radius)])
         .with_children(
             (process.status == ProcessStatus::Paused)
                 .then(|| circle_element("hatched", radius - 1.0)),
         )
         .with_children(symbol)
-        .with_children([name]);
+        .with_children(name);
     let label = match label_of(scene, id) {
         Some(label) => Some(label.draw()),
         None => picture.hover_label(process, at).map(|label| label.draw().with_class("on-demand")),
@@ -90,7 +91,7 @@ pub fn draw_process(scene: &StageScene<'_>, process: &ProcessView) -> Option<Svg
         .with_class_if(proves, "proves")
         .with_class_if(process.doomed.is_some(), "doomed")
         .with_class_if(process.traitor, "traitor")
-        .with_class_if(node.is_some_and(|node| !node.is_member), "outside")
+        .with_class(&node.map(|node| node.classes.join(" ")).unwrap_or_default())
         .with_class(side)
         .with_attribute("data-process", id)
         .translated_to(at)
@@ -102,6 +103,10 @@ pub fn draw_process(scene: &StageScene<'_>, process: &ProcessView) -> Option<Svg
 
 fn label_of<'a>(scene: &StageScene<'a>, id: u32) -> Option<&'a ProcessLabel> {
     scene.picture.labels.get(id as usize)?.as_ref()
+}
+
+fn look_of<'a>(scene: &StageScene<'a>, id: u32) -> Option<&'a NodeLook> {
+    scene.picture.id_layout()?.looks.get(id as usize)
 }
 
 fn role_kind(process: &ProcessView) -> RoleKind {
@@ -127,6 +132,7 @@ pub fn is_process_unchanged(a: &StageScene<'_>, b: &StageScene<'_>, id: u32) -> 
     a.highlights.of_process(id) == b.highlights.of_process(id)
         && frame(a) == frame(b)
         && label_of(a, id) == label_of(b, id)
+        && look_of(a, id) == look_of(b, id)
         && match (a.picture.view.process(id), b.picture.view.process(id)) {
             (Some(a), Some(b)) => alike(a, b),
             _ => false,

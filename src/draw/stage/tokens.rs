@@ -6,6 +6,7 @@ use super::element::{
     SvgElement, group_element, path_element, rect_element, tooltip_element, value_class,
 };
 use super::geometry::{Rect, line_path};
+use super::id_space::has_arrow;
 use super::layout::{ChannelLayout, MessageToken, StageLayout};
 use super::pill::PillForm;
 use super::selection::Selection;
@@ -38,7 +39,9 @@ pub fn draw_tracks(picture: &StageLayout) -> Vec<SvgElement> {
             path_element("track-line", line_path(from, to)),
             path_element("track-head", channel.line.arrowhead_path(8.0)),
         ];
-        let is_seen = message.from != message.to;
+        let space = picture.view.overlay.as_ref();
+        let is_seen = message.from != message.to
+            && !space.is_some_and(|space| has_arrow(space, message.from, message.to));
         let is_light = message.label.accepts.is_some()
             || message.label.name.as_deref() == Some("")
             || picture.channels.len() > MAX_BOLD_TRACKS;

@@ -10,6 +10,7 @@ use super::step::{Step, Trigger};
 use crate::check::Value;
 use crate::sim::{GlobalState, Process, ProcessId, ProcessSet};
 use bivalent_wire::identifiers::IdSpaceView;
+use bivalent_wire::routing::{RoutingChoice, SpreadView};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
@@ -271,6 +272,27 @@ pub trait ProtocolText: Protocol {
         _: Language,
     ) -> IdSpaceView {
         IdSpaceView::default()
+    }
+
+    /// Explains a hop of a lookup, given as (from, to), in the state after it was sent.
+    fn explain_hop(
+        &self,
+        _: &dyn GlobalState<Self::Process>,
+        _hop: (ProcessId, ProcessId),
+        _key: u32,
+        _: Language,
+    ) -> Option<RoutingChoice> {
+        None
+    }
+
+    /// Describes the spread of a membership event. `steps` collects the latest steps, oldest first.
+    fn spread<'a>(
+        &self,
+        _steps: impl FnOnce() -> Vec<Step<'a, Self::Process>>,
+        _: &dyn GlobalState<Self::Process>,
+        _: Language,
+    ) -> Option<SpreadView> {
+        None
     }
 
     /// Returns the key if this message is a hop of a lookup: a request, and not a reply.

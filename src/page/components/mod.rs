@@ -16,6 +16,7 @@ mod mark;
 mod panes;
 mod popover;
 mod quiz;
+pub mod routing;
 mod stop;
 mod strip;
 mod tabs;

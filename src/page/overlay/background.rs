@@ -1,14 +1,14 @@
 //! Paints all nodes of an overlay network, with a level of detail that depends on the zoom.
 //!
 //! Zoomed out, the ring is a histogram of node density and the plane has one pixel per node. Closer
-//! in, each node is a dot, then gets a label, and is finally drawn with canvas strokes. Histograms,
+//! in, each node is a dot, and is finally drawn with canvas strokes. Histograms,
 //! pixels and small dots go into one pixel buffer.
 
 use super::bitmap::PixelBuffer;
 use super::brush::CanvasPainter;
-use super::camera::{FULL_TURN, OverlayViewport, point_on_ring};
+use super::camera::{FULL_TURN, OverlayViewport};
 use super::scene::{CULL_MARGIN, OverlayScene, PictureKind};
-use bivalent_draw::{PaletteColour, Point};
+use bivalent_draw::PaletteColour;
 use std::f64::consts::TAU;
 
 /// The maximum number of visible nodes that are drawn as dots.
@@ -17,20 +17,18 @@ const MAX_DOTS: usize = 4000;
 /// The radius in pixels from which a node is drawn with canvas strokes, which allow dashes.
 const MIN_STROKED_RADIUS: f64 = 4.0;
 
-/// The minimum average distance between nodes at which labels are drawn, in pixels.
-const MIN_LABEL_SPACING: f64 = 9.0;
-
-/// The size of a character of a label, in pixels.
-const LABEL_CHARACTER: Point = (7.4, 13.0);
-
-/// The maximum number of visible nodes for which labels may stand on both sides of the ring.
-const MAX_DOUBLE_ROW_NODES: usize = 32;
-
 /// The maximum height of the ring's histogram, in pixels.
-const HISTOGRAM_HEIGHT: f64 = 26.0;
+const HISTOGRAM_HEIGHT: f64 = 14.0;
 
 /// The width of a histogram bin along the ring, in pixels.
 const BIN_WIDTH: f64 = 3.0;
+
+/// The nodes in sight, and the radius with which they were painted.
+#[derive(Default)]
+pub struct PaintedNodes {
+    pub visible: Vec<u32>,
+    pub radius: f64,
+}
 
 /// Paints the background canvas, which shows all nodes: small shapes into a pixel buffer, the rest
 /// with canvas strokes.
@@ -43,42 +41,32 @@ pub struct BaseLayer<'a> {
 
 impl BaseLayer<'_> {
     /// Paints everything that does not change when the pointer moves.
-    pub fn paint(&mut self, kind: PictureKind) {
+    pub fn paint(&mut self, kind: PictureKind) -> PaintedNodes {
         match kind {
             PictureKind::Ring => self.paint_ring(),
             PictureKind::Plane => self.paint_plane(),
         }
     }
 
-    fn paint_ring(&mut self) {
-        let middle = self.viewport.to_screen((0.0, 0.0));
+    fn paint_ring(&mut self) -> PaintedNodes {
         let visible = self.scene.visible_on_ring(self.viewport);
         let radius = (self.node_spacing(visible.len()) * 0.3)
             .min(self.viewport.scale * 0.045)
-            .clamp(1.5, 8.0);
+            .clamp(1.5, 6.0);
         if radius < MIN_STROKED_RADIUS {
             self.painter.reset_buffer(self.buffer);
-            self.buffer.draw_circle(
-                middle,
-                self.viewport.scale,
-                1.0,
-                self.painter.rgb_of(PaletteColour::Rule),
-            );
             if visible.len() > MAX_DOTS {
                 self.paint_histogram(&visible);
             } else {
                 self.paint_dots(PictureKind::Ring, &visible, radius);
             }
             self.painter.put_buffer(self.buffer);
-        } else {
-            self.painter.draw_circle(middle, self.viewport.scale, PaletteColour::Rule, 1.0);
         }
-        self.paint_arcs();
         self.paint_nodes(PictureKind::Ring, &visible, radius);
-        self.paint_names(&visible, radius);
+        PaintedNodes { visible, radius }
     }
 
-    fn paint_plane(&mut self) {
+    fn paint_plane(&mut self) -> PaintedNodes {
         let low = self.viewport.to_screen((0.0, 0.0));
         let high = self.viewport.to_screen((1.0, 1.0));
         let size = self.painter.size;
@@ -100,6 +88,7 @@ impl BaseLayer<'_> {
             self.painter.draw_rectangle(low, high, PaletteColour::Rule);
         }
         self.paint_nodes(PictureKind::Plane, &visible, radius);
+        PaintedNodes { visible, radius }
     }
 
     /// Draws the histogram around the ring: nodes that are up point outwards, those that are down
@@ -118,7 +107,7 @@ impl BaseLayer<'_> {
         }
         let most = counts.iter().map(|(up, down)| up + down).max().unwrap_or(1).max(1);
         let unit = HISTOGRAM_HEIGHT / f64::from(most) / self.viewport.scale;
-        let up = self.painter.rgb_of(PaletteColour::Foreground);
+        let up = self.painter.rgb_of(PaletteColour::Faint);
         let down = self.painter.rgb_of(PaletteColour::Violated);
         for (bin, count) in counts.into_iter().enumerate() {
             let angle = (from + (bin as f64 + 0.5) / bins as f64 * length) * TAU;
@@ -192,94 +181,6 @@ impl BaseLayer<'_> {
                     self.painter.draw_dashed_circle(at, radius, PaletteColour::Muted)
                 }
                 _ => {}
-            }
-        }
-    }
-
-    /// Draws as many node labels as fit without overlapping: outside the ring, or else inside.
-    fn paint_names(&self, visible: &[u32], radius: f64) {
-        if self.node_spacing(visible.len()) < MIN_LABEL_SPACING {
-            return;
-        }
-        let scale = self.viewport.scale;
-        let beyond_arcs = if self.scene.view.arcs.is_empty() { 0.0 } else { scale * 0.1 };
-        let dot =
-            |node: &u32| self.viewport.to_screen(self.scene.position(PictureKind::Ring, *node));
-        // Few enough nodes are labelled that each label can be tested against all others.
-        let mut taken: Vec<(Point, Point)> =
-            visible.iter().map(|node| (dot(node), (radius, radius))).collect();
-        let places = if visible.len() <= MAX_DOUBLE_ROW_NODES { 4 } else { 1 };
-        for node in visible {
-            let name = self.scene.outline.names().name(*node);
-            let half = (name.len() as f64 * LABEL_CHARACTER.0 / 2.0, LABEL_CHARACTER.1 / 2.0);
-            let (x, y) = point_on_ring(self.scene.outline.ids[*node as usize]);
-            let (dot, gap) = (dot(node), radius + 3.0);
-            // The distance along the radius at which the label's box clears the dot.
-            let reach = ((half.0 + gap) / x.abs()).min((half.1 + gap) / y.abs());
-            let (outside, step) = (reach + beyond_arcs, LABEL_CHARACTER.1);
-            let radial = |out: f64| (dot.0 + x * out, dot.1 + y * out);
-            let beside = |side: f64| (dot.0 + side * (half.0 + gap), dot.1);
-            let centres = match self.scene.inset(*node) {
-                0 => [outside, -reach, outside + step, -reach - step].map(radial),
-                _ => {
-                    [beside(-x.signum()), beside(x.signum()), radial(-reach), radial(-reach - step)]
-                }
-            };
-            let is_whole = |at: &Point| {
-                let size = self.painter.size;
-                (half.0..size.0 - half.0).contains(&at.0)
-                    && (half.1..size.1 - half.1).contains(&at.1)
-            };
-            let is_free = |at: &Point| {
-                taken.iter().all(|(other, size)| {
-                    (other.0 - at.0).abs() >= half.0 + size.0
-                        || (other.1 - at.1).abs() >= half.1 + size.1
-                })
-            };
-            if let Some(at) = centres.into_iter().filter(is_whole).take(places).find(is_free) {
-                self.painter.draw_label(&name, at, PaletteColour::Muted);
-                taken.push((at, (half.0 + 3.0, half.1)));
-            }
-        }
-    }
-
-    /// Draws One-Hop's slices outside the ring, each in its own colour and divided into units.
-    fn paint_arcs(&self) {
-        let count = self.scene.view.arcs.len();
-        for (nth, arc) in self.scene.view.arcs.iter().enumerate() {
-            let next = &self.scene.view.arcs[(nth + 1) % count];
-            let turn = |node: u32| {
-                let id = self.scene.outline.ids.get(node as usize).copied().unwrap_or_default();
-                f64::from(id) / FULL_TURN
-            };
-            let from = turn(arc.first);
-            let to = turn(next.first);
-            let to = if to <= from { to + 1.0 } else { to };
-            // A gap of half a pixel between units.
-            let gap = (0.75 / self.viewport.scale / TAU).min((to - from) / 4.0);
-            let wide = if arc.unit.is_multiple_of(2) { 7.0 } else { 4.0 };
-            let radius = self.viewport.scale * 1.09;
-            self.painter.draw_arc(
-                self.viewport.to_screen((0.0, 0.0)),
-                radius,
-                (from + gap, to - gap),
-                arc.slice,
-                wide,
-            );
-        }
-        for arc in &self.scene.view.arcs {
-            for (leader, size) in [(arc.leader, 4.0), (arc.slice_leader, 7.0)] {
-                let Some(leader) = leader else { continue };
-                let (x, y) = self.scene.position(PictureKind::Ring, leader);
-                let at = self.viewport.to_screen((x * 1.045, y * 1.045));
-                if self.viewport.is_visible(at, 20.0) {
-                    self.painter.draw_diamond(
-                        at,
-                        size,
-                        PaletteColour::Value(arc.slice),
-                        PaletteColour::Foreground,
-                    );
-                }
             }
         }
     }

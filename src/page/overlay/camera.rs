@@ -20,7 +20,7 @@ pub struct OverlayCamera {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct OverlayViewport {
     camera: OverlayCamera,
-    size: Point,
+    pub size: Point,
     /// The number of pixels per world unit.
     pub scale: f64,
 }

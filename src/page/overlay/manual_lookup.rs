@@ -2,13 +2,12 @@
 //! node's routing entries, and the hop that Pastry would have chosen.
 
 use super::node::routing_tables;
-use super::route::route_title;
+use super::route::{heading, route_title};
 use super::units::split_key_digits;
 use crate::context::use_page_context;
 use crate::platform::viewport::use_is_narrow_layout;
 use crate::state::IdentityRc;
 use crate::state::overlay::OverlayState;
-use bivalent_wire::node_names::NodeNames;
 use bivalent_wire::overlay::{HopView, ManualLookupView, NodeView, RouteView};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -51,7 +50,7 @@ pub fn ManualRoutePanel(props: &ManualRouteProps) -> Html {
             <p {role} class={if route.right { "hand-told" } else { "warning" }}>{ &route.outcome }</p>
             if !route.hops.is_empty() {
                 <ol class="plain hops" aria-label={HOPS_SO_FAR.say(language)}>
-                    { for route.hops.iter().enumerate().map(|(nth, hop)| row(names, nth, hop)) }
+                    { for route.hops.iter().enumerate().map(|(nth, hop)| row(heading(language, names, route, nth), nth, hop)) }
                 </ol>
             }
             if let (Some(node), false) = (node, hand.over) {
@@ -73,13 +72,10 @@ fn key_digits(language: Language, hand: &ManualLookupView, route: &RouteView, bi
     }
 }
 
-fn row(names: NodeNames<'_>, nth: usize, hop: &HopView) -> Html {
+fn row(heading: Html, nth: usize, hop: &HopView) -> Html {
     html! {
         <li class="hop shown" key={nth}>
-            <span class="row">
-                <span class="hop-number">{ nth + 1 }</span>
-                <span class="hop-node">{ format!("{} → {}", names.name(hop.from), names.name(hop.to)) }</span>
-            </span>
+            <span class="row">{ heading }</span>
             <p class="quiet">{ &hop.why }</p>
         </li>
     }

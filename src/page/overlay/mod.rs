@@ -9,7 +9,6 @@ mod camera;
 mod chart;
 mod dissemination;
 pub mod embedded;
-mod foreground;
 mod hooks;
 mod key_form;
 mod manual_lookup;
@@ -47,6 +46,7 @@ use crate::session::SessionHandle;
 use crate::state::overlay::OverlayState;
 use crate::state::{LayoutState, OpenLesson, Pane};
 use crate::texts;
+use bivalent_wire::figure::Figure;
 use bivalent_wire::overlay::{OverlayPropertyStatus, OverlayView};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
@@ -58,7 +58,8 @@ const PICK_KEY_HINT: Phrase =
 const RING: Phrase = phrase!("Ring", "环");
 const BOTH: Phrase = phrase!("Ring and plane", "环与平面");
 const PLANE: Phrase = phrase!("Plane", "平面");
-const REPAIR: Phrase = phrase!("Stabilize", "稳定化");
+const STABILIZE: Phrase = phrase!("Stabilize", "稳定化");
+const MAINTAIN: Phrase = phrase!("Maintain", "维护");
 const SHOW: Phrase = phrase!("Show the witness", "显示证据");
 const LOADING: Phrase = phrase!("Opening the overlay", "正在打开覆盖网络");
 
@@ -170,6 +171,7 @@ pub fn OverlayPage(props: &OverlayPageProps) -> Html {
                     { caption(language, overlay, **selected, routed) }
                 }
             </p>
+            if narrow { { embedded::verdict_line(language, view, &Figure::default()) } }
         </div>
     };
     let layout = &props.layout;
@@ -275,6 +277,7 @@ fn actions(page: &PageContext, overlay: &OverlayState, selection: &OverlaySelect
         let session = page.session.clone();
         action_button(icon, label, Callback::from(move |_| session.apply_action_text(act.clone())))
     };
+    let repair = if view.name == "chord" { STABILIZE } else { MAINTAIN };
     let crash = node.filter(|_| supports("kill")).map(|node| {
         let name = overlay.names().name(node);
         let label = say!(language, "Crash {name}", "使 {name} 崩溃");
@@ -288,7 +291,7 @@ fn actions(page: &PageContext, overlay: &OverlayState, selection: &OverlaySelect
             </button>
             { crash }
             if supports("repair") {
-                { act(icons::redo(), REPAIR.say(language).to_owned(), "repair".to_owned()) }
+                { act(icons::redo(), repair.say(language).to_owned(), "repair".to_owned()) }
             }
         </>
     }

@@ -1,10 +1,12 @@
 //! The node panel: a node's routing tables, laid out as in the protocol's paper, and buttons that
 //! act on the node.
 
+use crate::components::routing::TableRenderer;
 use crate::components::use_field_value;
 use crate::context::{PageContext, use_page_context};
 use crate::state::IdentityRc;
 use crate::state::overlay::OverlayState;
+use bivalent_wire::identifiers::{PeerCell, PeerTable};
 use bivalent_wire::overlay::{EntryView, NodeView, TableView};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
@@ -21,7 +23,6 @@ const CORRECT: Phrase = phrase!("Let it forward again", "让它重新转发");
 const ARC: Phrase = phrase!("Crash it with its successors, total nodes:", "使它和后继节点崩溃，共");
 const KILL_ARC: Phrase = phrase!("Crash the arc", "使这段弧崩溃");
 const RANDOM: Phrase = phrase!("Look up a random key from it", "从它查找一个随机键");
-const EMPTY_ENTRY: Phrase = phrase!("empty", "空");
 
 /// The maximum number of rows shown per table. Empty rows are skipped.
 const MAX_ROWS: usize = 64;
@@ -131,60 +132,36 @@ fn KillArcForm(props: &KillArcProps) -> Html {
 
 /// A node's routing tables, with a button for each entry.
 pub fn routing_tables(language: Language, node: &NodeView, onnode: &Callback<u32>) -> Html {
-    html! { { for node.tables.iter().map(|table| routing_table((language, onnode), table)) } }
-}
-
-/// The language, and the callback for a click on an entry.
-type TableContext<'a> = (Language, &'a Callback<u32>);
-
-fn routing_table(props: TableContext<'_>, table: &TableView) -> Html {
-    let filled = |row: &&bivalent_wire::overlay::TableRowView| {
-        row.entries.iter().any(|entry| entry.node.is_some())
-    };
-    let rows = table.rows.iter().filter(filled).take(MAX_ROWS);
-    let row = |row: &bivalent_wire::overlay::TableRowView| {
+    let table = |table: &TableView| {
+        let find =
+            |node| table.rows.iter().flat_map(|row| &row.entries).find(|it| it.node == Some(node));
+        let name = &|node, cell: &PeerCell| {
+            [find(node).map(|it| it.shared.clone()).unwrap_or_default(), cell.text.clone()]
+        };
+        let is_down = &|node| find(node).is_some_and(|it| !it.up);
         html! {
-            <tr>
-                <th scope="row">{ &row.title }</th>
-                { for row.entries.iter().map(|entry| cell(props, entry)) }
-            </tr>
+            <div class="node-table" key={table.name.clone()}>
+                { TableRenderer { language, name, is_down, onnode: Some(onnode) }.render(&peer_table(table, language)) }
+                <p class="quiet">{ &table.about }</p>
+            </div>
         }
     };
-    html! {
-        <div class="node-table" key={table.name.clone()}>
-            <h4>{ &table.title }</h4>
-            <p class="quiet">{ &table.about }</p>
-            <div class="node-table-room">
-                <table>
-                    if !table.columns.is_empty() {
-                        <thead><tr><td />{ for table.columns.iter().map(|column| html! {
-                            <th scope="col">{ &column.title }</th>
-                        }) }</tr></thead>
-                    }
-                    <tbody>{ for rows.map(row) }</tbody>
-                </table>
-            </div>
-        </div>
-    }
+    html! { { for node.tables.iter().map(table) } }
 }
 
-fn cell((language, onnode): TableContext<'_>, entry: &EntryView) -> Html {
-    let Some(node) = entry.node else {
-        let word = if entry.own { entry.digit.clone() } else { String::new() };
-        return html! {
-            <td class={classes!("no-entry", entry.own.then_some("own"))}>
-                { word }<span class="hidden">{ EMPTY_ENTRY.say(language) }</span>
-            </td>
-        };
+/// Converts a table. The text of an entry lacks the prefix that it shares with the table's owner.
+fn peer_table(table: &TableView, language: Language) -> PeerTable {
+    let cell = |entry: &EntryView| match entry.node {
+        None if entry.own => PeerCell::itself(language),
+        None => PeerCell::text("–"),
+        node => PeerCell { node, ..PeerCell::text(entry.digit.clone() + &entry.rest) },
     };
-    let onnode = onnode.clone();
-    let onclick = Callback::from(move |_: MouseEvent| onnode.emit(node));
-    html! {
-        <td>
-            <button type="button" class={classes!("entry", (!entry.up).then_some("down"))} {onclick}
-                data-node={node.to_string()}>
-                <span class="quiet">{ &entry.shared }</span><b>{ &entry.digit }</b>{ &entry.rest }
-            </button>
-        </td>
-    }
+    let filled =
+        table.rows.iter().filter(|row| row.entries.iter().any(|entry| entry.node.is_some()));
+    let rows = filled.take(MAX_ROWS).map(|row| {
+        [PeerCell::heading(&row.title)].into_iter().chain(row.entries.iter().map(cell)).collect()
+    });
+    let corner = table.columns.first().map(|_| String::new());
+    let columns = corner.into_iter().chain(table.columns.iter().map(|it| it.title.clone()));
+    PeerTable { title: table.title.clone(), columns: columns.collect(), rows: rows.collect() }
 }

@@ -1,22 +1,23 @@
 //! An interactive picture of an overlay network, with pointer, wheel and keyboard input.
 //!
-//! It has two stacked canvases. The lower one shows all nodes and is repainted only when the camera
-//! or the nodes change. The upper one shows everything that follows the pointer.
+//! A canvas shows all nodes, and is repainted only when the camera or the nodes change. The rest is
+//! the SVG drawing that small overlays also use.
 
-use super::background::BaseLayer;
+use super::background::{BaseLayer, PaintedNodes};
 use super::bitmap::PixelBuffer;
 use super::brush::CanvasPainter;
 use super::camera::{OverlayCamera, OverlayViewport, angle_in_turns};
 use super::scene::{OverlayScene, PictureKind, sort_by_x};
-use crate::components::{IconButton, icons};
+use crate::components::{IconButton, icons, render_svg_element};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
 use crate::state::overlay::OverlayState;
 use bivalent_draw::Point;
+use bivalent_draw::stage::SvgElement;
 use bivalent_wire::ColourTheme;
 use bivalent_wire::phrase;
-use bivalent_wire::words::Phrase;
+use bivalent_wire::words::{Language, Phrase};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -103,8 +104,7 @@ struct PictureState {
     pointers: BTreeMap<i32, Point>,
     is_frame_requested: bool,
     is_base_stale: bool,
-    /// True if the foreground canvas (selection and route) is empty.
-    is_foreground_empty: bool,
+    painted: PaintedNodes,
     is_picking_key: bool,
 }
 
@@ -122,8 +122,8 @@ struct PointerPress {
 #[derive(Clone)]
 struct PictureController {
     kind: PictureKind,
-    base: NodeRef,
-    foreground: NodeRef,
+    canvas: NodeRef,
+    set_drawing: UseStateSetter<Option<SvgElement>>,
     state: Rc<RefCell<PictureState>>,
     ongesture: Rc<RefCell<Callback<PictureInput>>>,
 }
@@ -142,15 +142,16 @@ pub fn OverlayPicture(props: &OverlayPictureProps) -> Html {
     let language = page.language;
     let kind = props.kind;
     let room = use_node_ref();
-    let base = use_node_ref();
-    let over = use_node_ref();
+    let canvas = use_node_ref();
+    let drawing = use_state_eq(|| None);
     let size = use_element_size(&room);
-    let controller = use_memo((), |()| PictureController::new(kind, base.clone(), over.clone()));
+    let controller =
+        use_memo((), |()| PictureController::new(kind, canvas.clone(), drawing.setter()));
     let controller = (*controller).clone();
     *controller.ongesture.borrow_mut() = props.ongesture.clone();
-    use_effect_with((props.clone(), size), {
+    use_effect_with((props.clone(), size, language), {
         let controller = controller.clone();
-        move |(props, size)| controller.show(props, *size)
+        move |(props, size, language)| controller.show(props, *size, *language)
     });
     let zoom = |icon: Html, word: Phrase, factor: Option<f64>| {
         let controller = controller.clone();
@@ -173,19 +174,23 @@ pub fn OverlayPicture(props: &OverlayPictureProps) -> Html {
                 </span>
             </div>
             <div ref={room} class="overlay-room">
-                <canvas ref={base} aria-hidden="true" />
-                <canvas ref={over} class={classes!("over", (kind == PictureKind::Ring).then_some("ring"))} tabindex="0" role="application" aria-label={told}
+                <canvas ref={canvas} class={classes!("over", (kind == PictureKind::Ring).then_some("ring"))} tabindex="0" role="application" aria-label={told}
                     onpointerdown={controller.on(PictureController::press)} onpointermove={controller.on(PictureController::drag)}
                     onpointerup={controller.on(PictureController::release)} onpointercancel={controller.on(PictureController::cancel)}
                     onpointerleave={controller.on(PictureController::leave)} onwheel={props.zooms_by_wheel.then(|| controller.on(PictureController::wheel))}
                     onkeydown={controller.on(PictureController::key)} />
+                <svg aria-hidden="true">{ for drawing.iter().map(render_svg_element) }</svg>
             </div>
         </section>
     }
 }
 
 impl PictureController {
-    fn new(kind: PictureKind, base: NodeRef, foreground: NodeRef) -> Self {
+    fn new(
+        kind: PictureKind,
+        canvas: NodeRef,
+        set_drawing: UseStateSetter<Option<SvgElement>>,
+    ) -> Self {
         let state = PictureState {
             camera: OverlayCamera::centred_on(kind.centre()),
             size: (0.0, 0.0),
@@ -195,11 +200,11 @@ impl PictureController {
             pointers: BTreeMap::new(),
             is_frame_requested: false,
             is_base_stale: true,
-            is_foreground_empty: true,
+            painted: PaintedNodes::default(),
             is_picking_key: false,
         };
         let ongesture = Rc::new(RefCell::new(Callback::noop()));
-        Self { kind, base, foreground, state: Rc::new(RefCell::new(state)), ongesture }
+        Self { kind, canvas, set_drawing, state: Rc::new(RefCell::new(state)), ongesture }
     }
 
     fn on<E: 'static>(&self, handler: impl Fn(&Self, E) + 'static) -> Callback<E> {
@@ -218,9 +223,9 @@ impl PictureController {
         callback.emit(input);
     }
 
-    /// Updates the scene from the props. The lower canvas is repainted only if the nodes, the theme
+    /// Updates the scene from the props. The canvas is repainted only if the nodes, the theme
     /// or the size changed.
-    fn show(&self, props: &OverlayPictureProps, size: Point) {
+    fn show(&self, props: &OverlayPictureProps, size: Point, language: Language) {
         let Some(outline) = props.overlay.outline.clone() else { return };
         let mut state = self.state.borrow_mut();
         let same = state.scene.as_ref().is_some_and(|scene| {
@@ -228,8 +233,7 @@ impl PictureController {
                 && scene.shade == props.shade
                 && (scene.view == props.overlay.view
                     || (scene.view.up == props.overlay.view.up
-                        && scene.view.droppers == props.overlay.view.droppers
-                        && scene.view.arcs == props.overlay.view.arcs))
+                        && scene.view.droppers == props.overlay.view.droppers))
         });
         state.is_base_stale |= !same || state.size != size;
         (state.size, state.is_picking_key) = (size, props.aiming);
@@ -244,6 +248,7 @@ impl PictureController {
             outline,
             nodes_by_x,
             shade: props.shade,
+            language,
             hovered: props.hovered,
             selected: props.selected,
             node_state: props.overlay.node.clone(),
@@ -268,27 +273,16 @@ impl PictureController {
         let mut state = self.state.borrow_mut();
         let viewport = self.viewport(&state);
         let PictureState {
-            scene,
-            buffer,
-            size,
-            is_frame_requested,
-            is_base_stale,
-            is_foreground_empty,
-            ..
+            scene, buffer, size, is_frame_requested, is_base_stale, painted, ..
         } = &mut *state;
         *is_frame_requested = false;
         let Some(scene) = scene.as_ref().filter(|_| size.0 >= 1.0 && size.1 >= 1.0) else { return };
         if std::mem::take(is_base_stale)
-            && let Some(painter) = &CanvasPainter::new(&self.base, scene.shade, *size)
+            && let Some(painter) = &CanvasPainter::new(&self.canvas, scene.shade, *size)
         {
-            BaseLayer { scene, painter, viewport: &viewport, buffer }.paint(self.kind);
+            *painted = BaseLayer { scene, painter, viewport: &viewport, buffer }.paint(self.kind);
         }
-        let was_bare = std::mem::replace(is_foreground_empty, scene.has_no_foreground());
-        if !(was_bare && *is_foreground_empty)
-            && let Some(painter) = CanvasPainter::new(&self.foreground, scene.shade, *size)
-        {
-            scene.paint_foreground(&painter, self.kind, &viewport);
-        }
+        self.set_drawing.set(Some(scene.draw(self.kind, &viewport, painted)));
     }
 
     fn viewport(&self, state: &PictureState) -> OverlayViewport {
@@ -301,7 +295,7 @@ impl PictureController {
         state.camera =
             if camera.zoom <= 1.0 { OverlayCamera::centred_on(self.kind.centre()) } else { camera };
         state.is_base_stale = true;
-        if let Some(over) = self.foreground.cast::<HtmlElement>() {
+        if let Some(over) = self.canvas.cast::<HtmlElement>() {
             // When zoomed in, a touch drag pans the picture. Otherwise it scrolls the page.
             let is_near = state.camera.zoom > 1.0;
             browser::set_style(&over, "touch-action", if is_near { "none" } else { "" });
@@ -354,7 +348,7 @@ impl PictureController {
     fn press(&self, event: PointerEvent) {
         let at = pointer_position(&event);
         let touch = event.pointer_type() == "touch";
-        if let Some(canvas) = self.foreground.cast::<Element>() {
+        if let Some(canvas) = self.canvas.cast::<Element>() {
             // Capturing a pointer that is down cannot fail.
             let _ = canvas.set_pointer_capture(event.pointer_id());
         }

@@ -1,7 +1,8 @@
 //! The route panel: each hop of a lookup, the rule that chose it, and the matched prefix of the
 //! key.
 
-use super::units::{format_thousandths, split_key_digits};
+use super::units::format_thousandths;
+use crate::components::routing::{hop_heading, route_heading};
 use crate::context::{PageContext, use_page_context};
 use crate::state::overlay::OverlayState;
 use bivalent_wire::node_names::NodeNames;
@@ -49,7 +50,7 @@ pub fn RoutePanel(props: &RouteProps) -> Html {
     };
     html! {
         <section class="route" aria-label={HOPS.say(language)}>
-            <p class="route-head">{ route_title(language, props.overlay.names(), route) }</p>
+            { route_heading(language, props.overlay.names().marked_key(&route.key, route.bits.map_or(0, |_| route.matched(shown)))) }
             <p class={if route.right { "quiet" } else { "warning" }}>{ &route.outcome }</p>
             <p class="jumps">
                 { button(RESTART, 0, shown > 0) }
@@ -85,21 +86,36 @@ fn row(
         onnode.emit(to);
     });
     let shown = nth < props.hops;
-    let name = props.overlay.names().name(to);
-    let digits = route.bits.map(|bits| {
-        let [matched, next, rest] = split_key_digits(&route.key, bits, hop.shared);
-        html! { <code class="hop-digits"><b>{ matched }</b>{ next }{ rest }</code> }
-    });
     html! {
         <li class={classes!("hop", shown.then_some("shown"))} key={nth}>
             <button type="button" class="row" {onclick} aria-current={(nth + 1 == props.hops).then_some("step")}>
-                <span class="hop-number">{ nth + 1 }</span>
-                <span class="hop-node">{ say!(language, "to {name}", "到 {name}") }</span>
-                { digits }
+                { heading(language, props.overlay.names(), route, nth) }
             </button>
             <p class="quiet">{ &hop.why }</p>
         </li>
     }
+}
+
+/// Renders the ends and the distance of a route's hop.
+pub(super) fn heading(
+    language: Language,
+    names: NodeNames<'_>,
+    route: &RouteView,
+    nth: usize,
+) -> Html {
+    let hop = &route.hops[nth];
+    let name = |node| {
+        let shared =
+            route.hops.iter().find(|it| it.to == node).map_or(route.shared, |it| it.shared);
+        names.marked(node, route.bits.map_or(0, |_| shared))
+    };
+    let units = (hop.distance + 500) / 1000;
+    hop_heading(
+        language,
+        nth + 1,
+        [hop.from, hop.to].map(name),
+        &say!(language, "distance {units}", "距离 {units}"),
+    )
 }
 
 fn distances(language: Language, route: &RouteView) -> String {

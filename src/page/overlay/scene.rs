@@ -1,12 +1,15 @@
 //! The data drawn in the ring and plane views of an overlay network, with node positions and
 //! spatial queries.
 
+use super::background::PaintedNodes;
 use super::camera::{FULL_TURN, OverlayViewport, angle_in_turns, id_prefix_at, point_on_ring};
 use crate::state::IdentityRc;
 use crate::state::overlay::is_bit_set;
 use bivalent_draw::Point;
+use bivalent_draw::stage::{LargeOverlay, SvgElement};
 use bivalent_wire::ColourTheme;
-use bivalent_wire::overlay::{NodePositionsView, NodeView, OverlayView, RouteView};
+use bivalent_wire::overlay::{NodePositionsView, NodeView, OverlayView};
+use bivalent_wire::words::Language;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -26,6 +29,7 @@ pub struct OverlayScene {
     /// All nodes, sorted by their x coordinate in the plane.
     pub nodes_by_x: Rc<[u32]>,
     pub shade: ColourTheme,
+    pub language: Language,
     /// The hovered node.
     pub hovered: Option<u32>,
     /// The selected node, and its routing state once fetched.
@@ -34,7 +38,7 @@ pub struct OverlayScene {
     /// The number of hops of the route to show. `None` hides the route.
     pub hops: Option<usize>,
     /// The virtual time up to which the spread of a membership change is shown, in microseconds.
-    /// `None` hides it.
+    /// `None` shows all of it.
     pub moment: Option<u64>,
     /// The node being dragged and its current position in the plane.
     pub dragged: Option<(u32, Point)>,
@@ -53,7 +57,7 @@ impl PictureKind {
     /// Returns the number of world units that must fit on the canvas.
     pub fn world_size(self) -> f64 {
         match self {
-            Self::Ring => 2.42,
+            Self::Ring => 2.56,
             Self::Plane => 1.06,
         }
     }
@@ -83,7 +87,7 @@ impl OverlayScene {
 
     /// Returns the number of steps by which a node of a small ring is moved inwards, so that it does
     /// not cover the nodes just before it.
-    pub fn inset(&self, node: u32) -> u32 {
+    fn inset(&self, node: u32) -> u32 {
         let ids = &self.outline.ids;
         if ids.len() > MAX_INSET_NODES || node as usize >= ids.len() {
             return 0;
@@ -109,15 +113,34 @@ impl OverlayScene {
         self.is_up(node) && self.view.droppers.binary_search(&node).is_ok()
     }
 
-    /// Returns true if there is no selection, route or animation to paint over the nodes.
-    pub fn has_no_foreground(&self) -> bool {
-        let no_node = self.selected.is_none() && self.hovered.is_none() && self.dragged.is_none();
-        no_node && self.route().is_none() && self.moment.is_none()
-    }
-
-    /// Returns the displayed route and the number of its hops to show.
-    pub fn route(&self) -> Option<(&RouteView, usize)> {
-        self.view.route.as_ref().zip(self.hops)
+    /// Draws everything but the nodes.
+    pub fn draw(
+        &self,
+        kind: PictureKind,
+        viewport: &OverlayViewport,
+        nodes: &PaintedNodes,
+    ) -> SvgElement {
+        // A route replaces the selected node's routing entries, unless the user must choose the
+        // next hop.
+        let has_route = self.view.route.is_some() && self.hops.is_some_and(|hops| hops > 0);
+        let is_to_choose = self.view.hand.as_ref().is_some_and(|hand| !hand.over);
+        let known = self.node_state.as_deref().filter(|known| Some(known.node) == self.selected);
+        let picture = LargeOverlay {
+            view: &self.view,
+            outline: &self.outline,
+            language: self.language,
+            size: viewport.size,
+            centre: viewport.to_screen(kind.centre()),
+            radius: if kind == PictureKind::Ring { viewport.scale } else { 0.0 },
+            node_radius: nodes.radius,
+            position: &|node| viewport.to_screen(self.position(kind, node)),
+            visible: &nodes.visible,
+            hops: self.hops,
+            moment: self.moment,
+            entries: known.filter(|_| !has_route || is_to_choose),
+            chosen: [self.selected, self.dragged.map(|(node, _)| node).or(self.hovered)],
+        };
+        picture.draw()
     }
 
     /// Returns the node nearest to a screen point, if it is within `reach` pixels.

@@ -1,11 +1,12 @@
 //! The routing state of an overlay's node, as the tables of the textbooks.
 
+use crate::components::routing::TableRenderer;
 use crate::components::use_field_value;
 use crate::context::{PageContext, use_page_context};
 use crate::state::{Selection, SelectionAction};
-use bivalent_draw::stage::{capitalized, describe_lookup, lookup_class};
-use bivalent_wire::identifiers::{IdSpaceView, PeerCell, PeerTable};
-use bivalent_wire::words::Language;
+use bivalent_draw::stage::{describe_lookup, key_name, lookup_class};
+use bivalent_wire::identifiers::{IdSpaceView, PeerCell, PeerTable, StoredKey};
+use bivalent_wire::words::{Language, list};
 use bivalent_wire::{RunView, say};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -44,67 +45,61 @@ fn NodeSelect(props: &NodeSelectProps) -> Html {
     }
 }
 
-/// Renders the tables of node `p`, and the path of the latest lookup.
+/// Renders the tables of node `p`, the path of the latest lookup, and the stored keys.
 pub fn node_tables(view: &RunView, space: &IdSpaceView, p: u32, language: Language) -> Html {
     let tables = space.nodes.get(p as usize).map_or(&[][..], |node| &node.tables);
     html! {
-        <div class={classes!("node-tables", space.lookup.as_ref().map(lookup_class))}>
-            if let Some(lookup) = &space.lookup {
-                <p class={classes!("lookup-path", lookup_class(lookup))}>{ describe_lookup(view, lookup, language) }</p>
+        <div class="node-tables">
+            { lookup_path(view, space, language) }
+            if !space.keys.is_empty() {
+                <p class="stored-keys">{ for space.keys.iter().map(|key| stored_key(view, space, key, language)) }</p>
             }
-            { for tables.iter().map(|it| table(view, it, language)) }
+            { for tables.iter().map(|it| render_table(view, space, it, language)) }
         </div>
     }
 }
 
-fn table(view: &RunView, table: &PeerTable, language: Language) -> Html {
-    let title = capitalized(&table.title);
-    let cell = |it: &PeerCell| cell(view, it, language);
-    if let ([], [] | [_]) = (&table.columns[..], &table.rows[..]) {
-        let cells = || table.rows.iter().flatten();
-        return html! {
-            <p class="node-list">
-                <span class="quiet">{ title }</span>
-                { for cells().map(cell) }
-                if cells().next().is_none() { <span>{ "–" }</span> }
-            </p>
-        };
-    }
-    let heading = |text: &String| match text.is_empty() {
-        true => html! { <td /> },
-        false => html! { <th scope="col">{ text }</th> },
-    };
-    let row = |cells: &Vec<PeerCell>| {
-        html! { <tr>{ for cells.iter().map(|it| html! { <td>{ cell(it) }</td> }) }</tr> }
-    };
+/// Renders the path and the result of the latest lookup.
+pub fn lookup_path(view: &RunView, space: &IdSpaceView, language: Language) -> Html {
     html! {
-        <div class="peer-table" role="group" aria-label={title.clone()} tabindex="0">
-            <table>
-                <caption>{ title }</caption>
-                if !table.columns.is_empty() {
-                    <thead><tr>{ for table.columns.iter().map(heading) }</tr></thead>
-                }
-                <tbody>{ for table.rows.iter().map(row) }</tbody>
-            </table>
-        </div>
+        if let Some(lookup) = &space.lookup {
+            <p class={classes!("lookup-path", lookup_class(lookup))}>{ describe_lookup(view, lookup, language) }</p>
+        }
     }
 }
 
-fn cell(view: &RunView, cell: &PeerCell, language: Language) -> Html {
-    let is_down = cell.node.and_then(|p| view.process(p)).is_some_and(|it| it.status.is_down());
-    let class = classes!(
-        cell.node.map(|_| "node-entry"),
-        is_down.then_some("down"),
-        cell.is_used.then_some("used")
-    );
-    html! {
-        <span>
-            <span {class}>{ &cell.text }</span>
-            if is_down { <span class="hidden">{ say!(language, " (crashed)", "（已崩溃）") }</span> }
-            if cell.is_used { <span class="hidden">{ say!(language, " (used by the lookup)", "（查找所用的表项）") }</span> }
-            if let Some(correct) = &cell.correction {
-                <span class="correction">{ say!(language, " should be {correct}", " 应为 {correct}") }</span>
-            }
-        </span>
+fn stored_key(view: &RunView, space: &IdSpaceView, key: &StoredKey, language: Language) -> Html {
+    let (name, holders) =
+        (key_name(space.format, key), list(language, key.holders.iter().map(|p| view.name(*p))));
+    let text = match key.transfer.map(|(_, to)| view.name(to)) {
+        Some(to) => say!(language, "{name} moves to {to}", "{name} 正移交给 {to}"),
+        None if key.is_lost() => say!(language, "{name} is lost", "{name} 已丢失"),
+        None => say!(language, "{name} at {holders}", "{name} 在 {holders}"),
+    };
+    html! { <span class={key.is_lost().then_some("lost")}>{ text }</span> }
+}
+
+/// Returns a node's name in two parts: the digits that it shares with the latest key, and the rest.
+pub fn marked_name(view: &RunView, space: &IdSpaceView, p: u32) -> [String; 2] {
+    let (name, id) = (view.name(p), space.nodes[p as usize].id);
+    let [prefix, rest] = space.split(id, space.shared_digits(id));
+    match space.digit_bits {
+        None => [String::new(), name],
+        Some(_) if name == space.format.write(id) => [prefix, rest],
+        Some(_) => [prefix, format!("{rest} {name}")],
     }
+}
+
+pub fn render_table(
+    view: &RunView,
+    space: &IdSpaceView,
+    table: &PeerTable,
+    language: Language,
+) -> Html {
+    let name = &|p, cell: &PeerCell| match cell.is_used {
+        true => marked_name(view, space, p),
+        false => [String::new(), cell.text.clone()],
+    };
+    let is_down = &|p| view.process(p).is_some_and(|it| it.status.is_down());
+    TableRenderer { language, name, is_down, onnode: None }.render(table)
 }

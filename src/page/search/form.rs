@@ -332,7 +332,7 @@ fn return_to(session: &SessionHandle, start: &RunView) {
     session.send_request(Command::Seek { step: start.step });
 }
 
-/// Shows a violation in the space-time diagram, or plays a run that decides another value.
+/// Shows a violation in the diagram or on an overlay's ring, or plays a run that decides another value.
 pub(super) fn show_counterexample(
     session: &SessionHandle,
     start: &RunView,
@@ -344,7 +344,8 @@ pub(super) fn show_counterexample(
         return play_counterexample(session, start.step, finding);
     }
     apply_counterexample(session, finding);
-    session.dispatch(LayoutAction::ShowPanel(ViewKind::Diagram));
+    let picture = if start.overlay.is_some() { ViewKind::Network } else { ViewKind::Diagram };
+    session.dispatch(LayoutAction::ShowPanel(picture));
 }
 
 /// The full result of a search that ended without a counterexample.

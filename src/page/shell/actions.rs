@@ -4,7 +4,7 @@ use crate::components::{Popover, action_button, action_row, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::run::menu::action_forms::{RequestForm, crash_form, next_command, partition_form};
 use crate::run::menu::byzantine::MakeByzantine;
-use crate::run::menu::identifiers::{JOIN, LookupForm, join_form, running_nodes};
+use crate::run::menu::identifiers::{JOIN, JoinForm, LookupForm, running_nodes};
 use crate::search::find_counterexample;
 use crate::state::{ActionRejectionReasons, IdentityRc, Selection};
 use crate::texts;
@@ -72,11 +72,8 @@ pub fn RunActions(props: &RunActionsProps) -> Html {
         });
         let content = is_open.then(|| match form {
             Form::Request => html! { <RequestForm view={view.clone()} ondone={ondone.clone()} /> },
-            Form::Lookup | Form::Join => match id_space_of(view) {
-                Some(space) if form == Form::Join => join_form(page, view, space, &ondone),
-                Some(_) => html! { <LookupForm view={view.clone()} ondone={ondone.clone()} /> },
-                None => Html::default(),
-            },
+            Form::Lookup => html! { <LookupForm view={view.clone()} ondone={ondone.clone()} /> },
+            Form::Join => html! { <JoinForm view={view.clone()} ondone={ondone.clone()} /> },
             Form::Byzantine => html! {
                 <MakeByzantine view={view.clone()} refusals={props.refusals.clone()} ondone={ondone.clone()} />
             },

@@ -122,7 +122,8 @@ fn setup(
         session.execute_command(Command::Set { parameter, value })
     });
     let space = state.run_view().and_then(|view| id_space_of(view));
-    let identifiers = space.map(|space| identifier_form(space, parameters)).unwrap_or_default();
+    let identifiers =
+        space.map(|space| identifier_form(space, parameters, state.language)).unwrap_or_default();
     let mut parameters = parameters.to_vec();
     parameters.retain(|parameter| space.is_none() || !FIELDS.contains(&parameter.name.as_str()));
     html! {

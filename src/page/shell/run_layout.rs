@@ -18,6 +18,8 @@ use crate::run::process_table::ProcessTable;
 use crate::run::program::{ProgramPanel, ProgramTask, reference};
 use crate::run::quorums::render_quorums;
 use crate::run::replicated_log::{GridPanel, LogPanel};
+use crate::run::route::route_panel;
+use crate::run::spread::spread_panel;
 use crate::run::stage::render_network_view;
 use crate::run::status::{StatusLine, notices};
 use crate::run::timeline::Timeline;
@@ -54,7 +56,8 @@ pub fn RunLayout(props: &LayoutProps) -> Html {
         };
     };
     let [status, text, time] = calm.each_ref().map(|(calm, _)| calm.as_ref().unwrap_or(view));
-    let renderer = PanelRenderer { page, state, latest: view, view: text, log: &calm[1].1 };
+    let renderer =
+        PanelRenderer { page, state, latest: view, view: text, log: &calm[1].1, is_narrow };
     let layout = &state.layout;
     let arrangement = match is_narrow {
         false if state.course.open_lesson.is_some() => {
@@ -136,6 +139,7 @@ struct PanelRenderer<'a> {
     /// The throttled view and log, for the text panels.
     view: &'a IdentityRc<RunView>,
     log: &'a IdentityRc<EventCache>,
+    is_narrow: bool,
 }
 
 impl PanelRenderer<'_> {
@@ -180,7 +184,14 @@ impl PanelRenderer<'_> {
                 if let Some(curve) = view.curve.clone() { <TimeSeriesChart {curve} now={view.now} /> }
             },
             ViewKind::Game => render_graph(state, self.latest),
-            ViewKind::Network | ViewKind::Route => render_network_view(state, self.latest),
+            ViewKind::Network => render_network_view(state, self.latest),
+            ViewKind::Route => match &view.overlay {
+                Some(space) if space.hierarchy().is_some() => {
+                    spread_panel(&view, space, state.language)
+                }
+                Some(space) => route_panel(&view, space, state.language, self.is_narrow),
+                None => Html::default(),
+            },
             ViewKind::Quorums => render_quorums(&view),
             ViewKind::Diagram | ViewKind::Phases => html! {
                 <Diagram theme={state.theme} view={self.latest.clone()} log={state.log.clone()} {hovered_step} {highlight}

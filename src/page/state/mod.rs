@@ -366,6 +366,15 @@ impl Reducible for PageState {
                 state.layout.apply(action);
             }
             PageAction::Selection(action) => {
+                let selects_node = matches!(
+                    action,
+                    SelectionAction::Select(Selection::Process(_))
+                        | SelectionAction::Inspect(Selection::Process(_))
+                );
+                if selects_node && self.run_view().is_some_and(|view| ViewKind::Route.has_tab(view))
+                {
+                    state.layout.show_panel(ViewKind::Inspector);
+                }
                 state.selection.apply(action);
                 if state.selection.is_menu_in_network() && !self.selection.is_menu_in_network() {
                     state.layout.show_panel(ViewKind::Network);
@@ -380,6 +389,12 @@ impl Reducible for PageState {
                 state.dismiss_stale_toast(&view.link);
                 if self.run_view().is_some_and(|before| before.protocol != view.protocol) {
                     state.layout.chosen.clear();
+                }
+                // A new lookup or event replaces the tables that selecting a node has opened.
+                if self.run_view().and_then(|it| panes::route_subject(it))
+                    != panes::route_subject(&view)
+                {
+                    state.layout.chosen.retain(|panel| *panel != ViewKind::Inspector);
                 }
                 news.into_iter().for_each(|news| state.apply_log_update(news));
                 state.document = Some(Document::Run(view));

@@ -7,7 +7,7 @@ use bivalent_wire::{RunView, say};
 
 /// The views that can be tabs, in their order. The reference has a tab only after the user has
 /// opened it.
-const TABS: [ViewKind; 16] = [
+const TABS: [ViewKind; 17] = [
     ViewKind::Game,
     ViewKind::Program,
     ViewKind::Curve,
@@ -18,6 +18,7 @@ const TABS: [ViewKind; 16] = [
     ViewKind::Grid,
     ViewKind::Log,
     ViewKind::History,
+    ViewKind::Route,
     ViewKind::Processes,
     ViewKind::Inspector,
     ViewKind::Events,
@@ -30,9 +31,19 @@ pub fn tab_title(tab: ViewKind, view: &RunView, language: Language) -> String {
     match (tab, id_space_of(view), &view.grid) {
         (ViewKind::Network, Some(space), _) if space.is_tree => say!(language, "Tree", "二叉树"),
         (ViewKind::Network, Some(_), _) => say!(language, "Ring", "环"),
+        (ViewKind::Route, Some(space), _) if space.hierarchy().is_some() => {
+            say!(language, "Spread", "传播")
+        }
         (ViewKind::Grid, _, Some(grid)) => grid.title.clone(),
         _ => tab.title().say(language).to_owned(),
     }
+}
+
+/// Identifies the lookup or the membership event that an overlay's route view shows, if any.
+pub fn route_subject(view: &RunView) -> Option<(u32, u32)> {
+    let space = id_space_of(view)?;
+    let lookup = space.lookup.as_ref().filter(|_| !space.route.is_empty());
+    lookup.map(|it| (it.origin, it.key)).or(space.spread.as_ref().map(|it| (it.subject, 0)))
 }
 
 /// The tabs of a pane.
@@ -71,6 +82,8 @@ pub fn arrange(
     chosen: &[ViewKind],
 ) -> (Option<PaneTabs>, Option<PaneTabs>) {
     let (first, second) = view.opens;
+    let is_empty = second == ViewKind::Route && route_subject(view).is_none();
+    let second = if is_empty { ViewKind::Inspector } else { second };
     let is_tabbed = arrangement == Arrangement::Tabbed;
     let is_first = |panel: ViewKind| match panel {
         _ if is_tabbed && (view.by_hand || view.opens == (ViewKind::Diagram, ViewKind::Events)) => {

@@ -182,7 +182,7 @@ pub fn export_overlay(
     if view.nodes > MAX_NODES {
         return Err(ExportError::TooManyNodes(view.nodes));
     }
-    let svg = draw::ring_svg(&view, &overlay.outline(), figure, language);
+    let svg = figure::ring::ring_svg(&view, &overlay.outline(), figure, language);
     image_file(svg, format!("{}.{}", view.name, format.extension()), format, language, raster)
 }
 

@@ -50,7 +50,7 @@ pub fn link_svg(
 fn ring(link: OverlayLink, figure: FigureOptions, language: Language) -> String {
     let mut session = OverlaySession::of(with_capped_nodes(link));
     session.advance(MAX_WORK);
-    draw::ring_svg(&session.view(language), &session.outline(), figure, language)
+    super::figure::ring::ring_svg(&session.view(language), &session.outline(), figure, language)
 }
 
 /// Returns the overlay network's scenario with its node count capped at `MAX_NODES`.

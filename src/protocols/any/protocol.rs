@@ -222,6 +222,14 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).overlay(space, &TypedState(all), key, language),)* }
             }
 
+            fn explain_hop(&self, all: &dyn GlobalState<AnyProcess>, hop: (ProcessId, ProcessId), key: u32, language: Language) -> Option<bivalent_wire::routing::RoutingChoice> {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).explain_hop(&TypedState(all), hop, key, language),)* }
+            }
+
+            fn spread<'a>(&self, steps: impl FnOnce() -> Vec<Step<'a, AnyProcess>>, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<bivalent_wire::routing::SpreadView> {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).spread(|| steps().iter().map(downcast_step).collect(), &TypedState(all), language),)* }
+            }
+
             fn lookup_key(&self, message: &AnyMessage) -> Option<KeyRef> {
                 match message { $(AnyMessage::$Protocol(it) => linked!($module, $module::$Protocol).lookup_key(it),)* }
             }

@@ -13,6 +13,7 @@
 //! The node's rules are in [`bivalent_overlay::one_hop::node`].
 
 mod properties;
+mod spread;
 #[cfg(test)]
 mod tests;
 mod view;
@@ -24,11 +25,11 @@ use crate::peers::{
     names, to_id,
 };
 use bivalent_engine::check::Monitor;
-use bivalent_engine::run::Role;
 use bivalent_engine::run::{
     EnumOption, IdSpace, InputSpec, Parameter, ProcessSummary, ProtocolInfo, ProtocolSettings,
     ScenarioSpec, option_names,
 };
+use bivalent_engine::run::{Role, Step};
 use bivalent_engine::sim::{SystemModel, Time};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
@@ -37,6 +38,7 @@ use bivalent_overlay::one_hop::node::{
 };
 use bivalent_overlay::peer::Context;
 use bivalent_wire::identifiers::{IdRegion, PeerView};
+use bivalent_wire::routing::SpreadView;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ParameterGroup, phrase, say};
 
@@ -126,7 +128,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         STORAGE_KINDS[3],
     ],
     is_store: false,
-    presentation: peers::PRESENTATION.with_leader(phrase!("slice leader", "切片领导者")),
+    presentation: peers::WITH_ROUTE.with_leader(phrase!("slice leader", "切片领导者")),
     lesson: Some("dht"),
     milestone: None,
 };
@@ -200,6 +202,14 @@ impl Overlay for OneHopNode {
         language: Language,
     ) -> PeerView {
         view::node(self, cx, world, key, language)
+    }
+
+    fn spread<'a>(
+        steps: impl FnOnce() -> Vec<Step<'a, PeerProcess<Self>>>,
+        world: &World<'_, Self>,
+        language: Language,
+    ) -> Option<SpreadView> {
+        spread::view(steps, world, language)
     }
 
     fn regions(setup: &Setup<Self>, language: Language) -> Vec<IdRegion> {

@@ -12,6 +12,7 @@
 //! Weidenbach (ABZ 2016) proved correct delivery for it, for joins without failures. The earlier joins
 //! are injected bugs. The node's rules are in [`bivalent_overlay::pastry::node`].
 
+mod choice;
 mod claims;
 mod convergence;
 mod properties;
@@ -35,6 +36,7 @@ use bivalent_overlay::id::Id;
 use bivalent_overlay::pastry::node::{Cx, JoinTimer, Message, PastryNode, Task};
 use bivalent_overlay::pastry::{JoinMode, JoinProtocol, Settings, Variant};
 use bivalent_wire::identifiers::PeerView;
+use bivalent_wire::routing::RoutingChoice;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{MessageLabel, phrase, say};
 
@@ -157,7 +159,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
     inputs: &[LOOKUP, PUT, GET, KEEP_ALIVE, REFRESH, ROUND, JOIN, JOIN_VIA, LEAVE],
     kinds: text::KINDS,
     is_store: false,
-    presentation: peers::PRESENTATION,
+    presentation: peers::WITH_ROUTE,
     lesson: Some("dht"),
     milestone: None,
 };
@@ -335,6 +337,20 @@ impl Overlay for PastryNode {
         language: Language,
     ) -> PeerView {
         view::node(self, cx, world, key, language)
+    }
+
+    fn digit_bits(config: &Settings) -> Option<u32> {
+        Some(config.bits)
+    }
+
+    fn explain_hop(
+        &self,
+        cx: Cx<'_>,
+        space: &IdSpace,
+        hop: (Id, Node),
+        language: Language,
+    ) -> Option<RoutingChoice> {
+        choice::explain(self, cx, space, hop, language)
     }
 
     fn kind_of(message: &Message) -> usize {

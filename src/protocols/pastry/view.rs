@@ -11,6 +11,7 @@ use bivalent_overlay::peer::Peer;
 use bivalent_wire::identifiers::{PeerCell, PeerPointer, PeerTable, PeerView, PointerKind};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
+use std::ops::Range;
 
 fn stage_title(stage: Stage) -> Phrase {
     match stage {
@@ -43,6 +44,30 @@ pub fn summary(node: &PastryNode, language: Language) -> ProcessSummary {
     ProcessSummary { highlights: vec![adjacent], state, ..ProcessSummary::default() }
 }
 
+/// Lays out a part of a routing table. `entry` creates the cell of a row and a column.
+pub fn routing_table(
+    cx: Cx<'_>,
+    rows: Range<u32>,
+    columns: Range<u32>,
+    entry: impl Fn(u32, u32) -> PeerCell,
+    language: Language,
+) -> PeerTable {
+    let row = |row: u32| {
+        let cell = |column: u32| match column == cx.my_id().digit(row, cx.config.bits) {
+            true => PeerCell::itself(language),
+            false => entry(row, column),
+        };
+        let heading = PeerCell::heading(say!(language, "row {row}", "第 {row} 行"));
+        [heading].into_iter().chain(columns.clone().map(cell)).collect()
+    };
+    let digits = columns.clone().map(|digit| format!("{digit:x}"));
+    PeerTable {
+        title: say!(language, "Routing table", "路由表"),
+        columns: [say!(language, "digit", "下一位")].into_iter().chain(digits).collect(),
+        rows: rows.map(row).collect(),
+    }
+}
+
 /// A node's tables beside those that it should have.
 struct Comparison<'a> {
     cx: Cx<'a>,
@@ -70,7 +95,10 @@ impl Comparison<'_> {
                 self.cell(|it| it.side(side).get(index).copied(), &[Rule::LeafSet, Rule::Rare])
             };
             let leaves = (0..self.cx.config.leaves as usize / 2).map(leaf);
-            [PeerCell::text(side_name(side).say(self.language))].into_iter().chain(leaves).collect()
+            [PeerCell::heading(side_name(side).say(self.language))]
+                .into_iter()
+                .chain(leaves)
+                .collect()
         };
         let rows = vec![row(Side::Smaller), row(Side::Larger)];
         PeerTable { title: say!(self.language, "Leaf set", "叶集"), columns: Vec::new(), rows }
@@ -78,19 +106,8 @@ impl Comparison<'_> {
 
     fn routing_table(&self) -> PeerTable {
         let b = self.cx.config.bits;
-        let row = |row: u32| {
-            let cell = |column: u32| match column == self.cx.my_id().digit(row, b) {
-                true => PeerCell::text(format!("({column:x})")),
-                false => self.cell(|it| it.entry(row, column), &[Rule::Table, Rule::Rare]),
-            };
-            [PeerCell::text(row)].into_iter().chain((0..1 << b).map(cell)).collect()
-        };
-        let digits = (0..1 << b).map(|digit: u32| format!("{digit:x}"));
-        PeerTable {
-            title: say!(self.language, "Routing table", "路由表"),
-            columns: [say!(self.language, "row", "行")].into_iter().chain(digits).collect(),
-            rows: (0..self.cx.bits.div_ceil(b)).map(row).collect(),
-        }
+        let cell = |row, column| self.cell(|it| it.entry(row, column), &[Rule::Table, Rule::Rare]);
+        routing_table(self.cx, 0..self.cx.bits.div_ceil(b), 0..1 << b, cell, self.language)
     }
 
     fn neighbourhood_set(&self) -> Option<PeerTable> {

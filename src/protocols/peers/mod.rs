@@ -34,7 +34,7 @@ use bivalent_engine::check::Monitor;
 use bivalent_engine::run::Role;
 use bivalent_engine::run::{
     Cause, IdSpace, InputSpec, KeyRef, LookupResult, NODE_COUNTS, ProcessSummary, ProtocolInfo,
-    ProtocolSettings, Scenario, ScenarioSpec, SettingError, Trace,
+    ProtocolSettings, Scenario, ScenarioSpec, SettingError, Step, Trace,
 };
 use bivalent_engine::sim::{CrashModel, ProcessId, SearchRequest, SystemModel, TimerRole, Timing};
 use bivalent_overlay::Node;
@@ -42,10 +42,14 @@ use bivalent_overlay::id::Id;
 use bivalent_overlay::peer::{Context, Peer};
 use bivalent_wire::identifiers::{IdRegion, PeerView};
 use bivalent_wire::presentation::{Presentation, ViewKind};
+use bivalent_wire::routing::{RoutingChoice, SpreadView};
 use bivalent_wire::words::{Language, Phrase, join_or_dash};
 use bivalent_wire::{MessageLabel, phrase};
 
 pub const PRESENTATION: Presentation = Presentation::new(ViewKind::Network, ViewKind::Inspector);
+
+/// The presentation of an overlay that explains its hops or its membership events.
+pub const WITH_ROUTE: Presentation = Presentation::new(ViewKind::Network, ViewKind::Route);
 
 /// The kind of acknowledgements. It must be among an overlay's message kinds.
 pub const ACK: (&str, Phrase) = ("ack", phrase!("ack", "确认"));
@@ -307,6 +311,31 @@ pub trait Overlay: Peer {
         key: Option<Id>,
         language: Language,
     ) -> PeerView;
+
+    /// Returns the bits per digit, if the overlay routes by prefixes.
+    fn digit_bits(_: &Self::Config) -> Option<u32> {
+        None
+    }
+
+    /// Explains why the node has just sent a lookup on. `hop` is (key, receiver).
+    fn explain_hop(
+        &self,
+        _: Context<'_, Self>,
+        _: &IdSpace,
+        _hop: (Id, Node),
+        _: Language,
+    ) -> Option<RoutingChoice> {
+        None
+    }
+
+    /// Describes the spread of a membership event. `steps` collects the latest steps.
+    fn spread<'a>(
+        _steps: impl FnOnce() -> Vec<Step<'a, PeerProcess<Self>>>,
+        _: &World<'_, Self>,
+        _: Language,
+    ) -> Option<SpreadView> {
+        None
+    }
 
     /// Returns the parts into which the ring is divided.
     fn regions(_: &Setup<Self>, _: Language) -> Vec<IdRegion> {

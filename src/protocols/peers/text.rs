@@ -6,11 +6,12 @@ use super::{
 };
 use bivalent_engine::run::{
     Cause, IdSpace, KeyRef, LookupResult, OverlayEvent, ProcessSummary, ProtocolSettings,
-    ProtocolText, StateEntry, Trace,
+    ProtocolText, StateEntry, Step, Trace,
 };
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet};
 use bivalent_overlay::peer::LookupTrace;
 use bivalent_wire::identifiers::{IdSpaceView, PeerView};
+use bivalent_wire::routing::{RoutingChoice, SpreadView};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{MessageLabel, phrase, say};
 
@@ -179,8 +180,30 @@ impl<P: Overlay> ProtocolText for OverlayProtocol<P> {
             keys: world.stored_keys(),
             regions: P::regions(world.setup, language),
             maintenance: P::MAINTENANCE_KINDS.iter().map(|kind| (*kind).to_owned()).collect(),
+            digit_bits: P::digit_bits(&world.setup.config),
             ..IdSpaceView::default()
         }
+    }
+
+    fn explain_hop(
+        &self,
+        state: &dyn GlobalState<PeerProcess<P>>,
+        (from, to): (ProcessId, ProcessId),
+        key: u32,
+        language: Language,
+    ) -> Option<RoutingChoice> {
+        let process = state.state_of(from).process;
+        let space = &process.setup.space;
+        process.peer()?.explain_hop(process.context(), space, (to_id(space, key), to.0), language)
+    }
+
+    fn spread<'a>(
+        &self,
+        steps: impl FnOnce() -> Vec<Step<'a, PeerProcess<P>>>,
+        state: &dyn GlobalState<PeerProcess<P>>,
+        language: Language,
+    ) -> Option<SpreadView> {
+        P::spread(steps, &World::new(state), language)
     }
 
     fn lookup_key(&self, message: &Message<P::Message>) -> Option<KeyRef> {

@@ -3,6 +3,7 @@
 //! Each list names every field of its type, so a new field does not compile until it is classified.
 
 use bivalent_wire::identifiers::{IdRegion, IdSpaceView, PeerCell, PeerTable, PeerView};
+use bivalent_wire::routing::{RoutedHop, RoutingChoice, SpreadView};
 use bivalent_wire::{
     ArrowLabel, BarChange, BranchView, ComparedBranch, EventLabel, EventMessage, EventView,
     GridCell, GridGroup, GridQuorum, GridRemark, GridRow, GridView, LogEntryView, LogRowView,
@@ -101,10 +102,13 @@ texts! {
     ScriptView [faults stops violation] length allow_restarts is_changed;
     ScriptedFault [title] step kind;
     ViolationView [cause explanation] step property;
-    IdSpaceView [nodes regions] format is_tree keys lookup maintenance;
+    IdSpaceView [nodes regions route spread] digit_bits format is_tree keys lookup maintenance;
     PeerView [mark tables] id is_member is_moved pointers claim;
     PeerTable [title columns rows];
-    PeerCell [text correction] node is_used;
+    PeerCell [text correction] node is_used is_heading note;
+    RoutedHop [choice] from to transit latency;
+    RoutingChoice [why table] rule range;
+    SpreadView [title] subject informed trail;
     IdRegion [title] first;
     EventView [text received sends ignored labels]
         step time kind process decided proposed causes lamport clock reading turn cut_off turned;

@@ -5,15 +5,19 @@
 
 use super::super::geometry::{LEGEND_HEIGHT, Rect, StageViewport, point_at_turn};
 use super::super::layout::{DraggedProcess, StageLayout};
+use super::super::process::name_size;
+use super::super::ring::{ARROW_GAP, RingPainter, SLICE_GAP, distance};
+use super::nodes::{NodeLook, outside_name};
 use super::ring::{self, KeyRange};
-use crate::shape::{Point, lerp, unit_direction, vector_length};
+use super::{draw_fixed_parts, shows_neighbours};
+use crate::shape::{Point, lerp, unit_direction};
 use bivalent_wire::identifiers::IdSpaceView;
 use std::f64::consts::TAU;
 
 /// The smallest radius at which a name is legible. If the nodes do not fit, they form two rows.
 const MIN_RADIUS: f64 = 9.0;
-/// The distance between a node's outline and the arrows around the ring.
-pub(super) const ARROW_GAP: f64 = 10.0;
+/// The radius of a node whose name stands outside the ring.
+const DOT_RADIUS: f64 = 7.0;
 /// With more nodes, a node's state appears beside it only under the pointer.
 pub(in super::super) const MAX_LABELLED_NODES: usize = 8;
 /// The angle between the first and the last leaf of the tree, in turns.
@@ -33,7 +37,7 @@ pub struct IdLayout {
     /// The number of leading bits that distinguish all nodes, which is the height of the tree.
     pub(super) depth: u32,
     /// The number of identifiers.
-    size: f64,
+    pub(super) size: f64,
     /// The nodes in the order of their identifiers, as (identifier, position along the outline).
     /// On a ring, the list starts after the largest gap and both numbers only increase.
     anchors: Vec<(f64, f64)>,
@@ -41,8 +45,11 @@ pub struct IdLayout {
     pub(super) along: Vec<f64>,
     /// For each process: true if it is drawn on the outline.
     pub(super) is_home: Vec<bool>,
-    /// The key ranges and the areas of their labels, if they have no owner or several.
-    pub(super) ranges: Vec<(KeyRange, Option<Rect>)>,
+    pub(super) ranges: Vec<KeyRange>,
+    /// True if the nodes are dots, with their names beside them.
+    pub(in super::super) has_names_outside: bool,
+    pub(in super::super) looks: Vec<NodeLook>,
+    pub(super) fixed_parts: RingPainter,
 }
 
 impl IdLayout {
@@ -79,8 +86,13 @@ impl IdLayout {
         laps + before.1 + (after.1 - before.1) * (id - before.0) / (after.0 - before.0)
     }
 
+    /// Returns the position of the border before the first identifier at or after a fraction of all.
+    pub(super) fn border(&self, fraction: f64) -> f64 {
+        self.turn((fraction * self.size).ceil() - 0.5)
+    }
+
     /// Returns small areas that cover the ring and the arrows around it, for labels to avoid.
-    pub(in super::super) fn ring_areas(&self, node_radius: f64) -> Vec<Rect> {
+    fn ring_areas(&self, node_radius: f64) -> Vec<Rect> {
         let mut areas = Vec::new();
         for step in 0..if self.curve.is_empty() { 120 } else { 0 } {
             for (outward, half) in [(0.0, 6.0), (node_radius + ARROW_GAP, 1.0)] {
@@ -91,6 +103,11 @@ impl IdLayout {
         areas
     }
 
+    /// Returns the direction from a point towards the centre of the ring or the root of the tree.
+    pub(in super::super) fn inward(&self, at: Point) -> Point {
+        unit_direction(at, self.origin)
+    }
+
     /// Returns the point of an identifier on the ring.
     pub fn point_of_key(&self, key: u32) -> Point {
         self.point(self.turn(key.into()), 0.0)
@@ -98,9 +115,9 @@ impl IdLayout {
 
     /// Returns the identifier on the ring that is nearest to a point.
     pub fn key_at(&self, at: Point) -> u32 {
-        let size = self.size as u32;
+        let last = (self.size - 1.0) as u32;
         let mut nearest = (0, f64::MAX);
-        for key in (0..size).step_by(size.div_ceil(1024) as usize) {
+        for key in (0..=last).step_by((last / 1024 + 1) as usize) {
             let apart = distance(self.point_of_key(key), at);
             if apart < nearest.1 {
                 nearest = (key, apart);
@@ -117,10 +134,15 @@ impl StageLayout {
         if count == 0 || count != self.points.len() {
             return;
         }
-        let (mut layout, length) = fit(&mut self.viewport, space);
+        let processes = &self.view.processes;
+        let is_long = processes.iter().any(|process| name_size(&process.name, 16.0).is_none());
+        let widths = processes.iter().map(|process| 2.0 * outside_name(space, process).half().0);
+        let has_names_outside = !space.is_tree && (is_long || space.digit_bits.is_some());
+        let name_width = has_names_outside.then(|| widths.fold(0.0, f64::max));
+        let (mut layout, length) = fit(&mut self.viewport, space, name_width);
         let pitch = length / count as f64;
         let fitting = (pitch * 0.36).max((pitch / 2.0 - 1.0).min(14.0));
-        let radius = fitting.clamp(MIN_RADIUS, self.viewport.radius);
+        let radius = fitting.max(MIN_RADIUS).min(self.viewport.radius);
         self.viewport.radius = radius;
         let mut order: Vec<usize> = space.order().into_iter().map(|node| node as usize).collect();
         if space.is_tree {
@@ -135,7 +157,7 @@ impl StageLayout {
         }
         for (rank, &node) in order.iter().enumerate() {
             layout.along[node] = layout.anchors[rank].1;
-            let is_inner = fitting < MIN_RADIUS && rank % 2 == 1;
+            let is_inner = fitting < radius && rank % 2 == 1;
             let process = &self.view.processes[node];
             self.points[node] = match dragged {
                 Some((id, x, y)) if id == process.id => self.viewport.world_to_pixels(x, y),
@@ -173,49 +195,71 @@ impl StageLayout {
         outside.find(is_free).unwrap_or_else(|| layout.point(along, -outward))
     }
 
-    /// Places the labels of the processes clear of the ring, and then those of the key ranges.
+    /// Places the labels of the processes clear of the ring, and then the ring's own.
     pub(in super::super) fn place_overlay_labels(&mut self, space: &IdSpaceView) {
         let Some(mut layout) = self.id_layout.take() else { return };
-        let first = self.taken.len();
-        self.taken.extend(layout.ring_areas(self.viewport.radius));
-        let last = self.taken.len();
-        self.place_process_labels();
-        // Messages may cross the ring.
-        self.taken.drain(first..last);
-        let ranges = if space.is_tree { Vec::new() } else { ring::key_ranges(&self.view, space) };
-        for range in ranges {
-            let area = range.place_label(self, &layout, space);
-            self.taken.extend(area);
-            layout.ranges.push((range, area));
+        if !layout.has_names_outside && space.regions.is_empty() {
+            let first = self.taken.len();
+            self.taken.extend(layout.ring_areas(self.viewport.radius));
+            let last = self.taken.len();
+            self.place_process_labels();
+            // Messages may cross the ring.
+            self.taken.drain(first..last);
         }
+        layout.ranges = ring::key_ranges(&self.view, space);
+        (layout.fixed_parts, layout.looks) = draw_fixed_parts(self, &layout, space);
+        self.taken = std::mem::take(&mut layout.fixed_parts.taken);
         self.id_layout = Some(layout);
     }
 }
 
 /// Sizes the ring or tree for the panel, maps the engine's positions onto it, and sets the largest
-/// node radius. Returns a layout without nodes, and the length of its outline.
-fn fit(viewport: &mut StageViewport, space: &IdSpaceView) -> (IdLayout, f64) {
+/// node radius. Returns a layout without nodes, and the length of its outline. `name_width` is
+/// set if the names stand outside the ring.
+fn fit(
+    viewport: &mut StageViewport,
+    space: &IdSpaceView,
+    name_width: Option<f64>,
+) -> (IdLayout, f64) {
     let width = viewport.width;
-    let height = viewport.height - if viewport.has_side_space { LEGEND_HEIGHT } else { 0.0 };
+    let has_slices = !space.regions.is_empty();
+    let height =
+        viewport.height - if viewport.has_side_space || has_slices { LEGEND_HEIGHT } else { 0.0 };
     let count = space.nodes.len();
     let side = width.min(height);
     let node = (side * if count > 12 { 0.034 } else { 0.046 }).clamp(14.0, 26.0);
+    let node = match name_width {
+        Some(_) => DOT_RADIUS,
+        None if has_slices => (side * 0.03).clamp(11.0, 17.0),
+        None => node,
+    };
     viewport.radius = node;
     let mut layout = IdLayout {
         origin: (width / 2.0, height / 2.0),
         radius: (side / 2.0 - node - ARROW_GAP - 6.0).max(20.0),
         curve: Vec::new(),
         depth: 1,
-        size: space.format.size().into(),
+        size: space.format.count() as f64,
         anchors: Vec::new(),
         along: vec![0.0; count],
         is_home: vec![false; count],
         ranges: Vec::new(),
+        has_names_outside: name_width.is_some(),
+        looks: Vec::new(),
+        fixed_parts: RingPainter::default(),
     };
     if !space.is_tree {
         // A few nodes leave room for their labels.
         let has_newcomers = space.nodes.iter().any(|node| !node.is_member);
-        if (count <= MAX_LABELLED_NODES || has_newcomers) && side > 420.0 {
+        if let Some(name) = name_width {
+            let arrows = if shows_neighbours(space) { ARROW_GAP } else { 0.0 };
+            let rim = node + 8.0 + if has_slices { SLICE_GAP } else { arrows };
+            let (beside, above) = if side > 420.0 { (name.max(92.0), 32.0) } else { (name, 15.0) };
+            layout.radius =
+                ((width / 2.0 - beside).min(height / 2.0 - above) - rim).max(side * 0.25).max(20.0);
+        } else if has_slices {
+            layout.radius = (side / 2.0 - node - SLICE_GAP - 5.0).max(20.0);
+        } else if (count <= MAX_LABELLED_NODES || has_newcomers) && side > 420.0 {
             layout.radius = layout.radius.min(width * 0.335).min(height / 2.0 - node - 44.0);
         } else if side > 420.0 {
             layout.radius -= 8.0;
@@ -241,20 +285,21 @@ fn fit(viewport: &mut StageViewport, space: &IdSpaceView) -> (IdLayout, f64) {
 /// Rotates `order` to start after the largest gap, and returns each node's identifier and turn.
 /// The turns are at least `gap` apart and otherwise as close to the identifiers as possible.
 fn spread(space: &IdSpaceView, order: &mut [usize], gap: f64) -> Vec<(f64, f64)> {
-    let size = space.format.size();
+    let format = space.format;
     let count = order.len();
     let id = |node: usize| space.nodes[node].id;
     let gap_before =
-        |rank: &usize| (id(order[*rank]) + size - id(order[(*rank + count - 1) % count])) % size;
+        |rank: &usize| format.distance(id(order[(*rank + count - 1) % count]), id(order[*rank]));
     let start = (0..count).max_by_key(gap_before).unwrap_or(0);
     order.rotate_left(start);
     let first = id(order[0]);
-    let ids = order.iter().map(|node| f64::from(first + (id(*node) + size - first) % size));
+    let ids =
+        order.iter().map(|node| f64::from(first) + f64::from(format.distance(first, id(*node))));
     // Isotonic regression by pooling adjacent violators. A pool is (sum, length).
     let mut pools: Vec<(f64, usize)> = Vec::new();
     let mean = |pool: &(f64, usize)| pool.0 / pool.1 as f64;
     for (rank, id) in ids.clone().enumerate() {
-        let mut pool = (id / f64::from(size) - rank as f64 * gap, 1);
+        let mut pool = (id / format.count() as f64 - rank as f64 * gap, 1);
         while let Some(last) = pools.pop_if(|last| mean(last) > mean(&pool)) {
             pool = (pool.0 + last.0, pool.1 + last.1);
         }
@@ -268,10 +313,6 @@ fn spread(space: &IdSpaceView, order: &mut [usize], gap: f64) -> Vec<(f64, f64)>
         offset.clamp(middle - slack, middle + slack) + rank as f64 * gap
     };
     ids.zip(offsets.enumerate().map(turn)).collect()
-}
-
-pub(super) fn distance(a: Point, b: Point) -> f64 {
-    vector_length((a.0 - b.0, a.1 - b.1))
 }
 
 fn path_length(points: &[Point]) -> f64 {

@@ -4,8 +4,8 @@
 
 use super::super::element::{circle_element, path_element, shape_element};
 use super::super::geometry::line_path;
+use super::super::ring::{RingPainter, distance};
 use super::Painter;
-use super::layout::distance;
 use crate::shape::{Point, Primitive, lerp};
 
 /// An edge is labelled with its bit only if it is at least this long.
@@ -54,18 +54,18 @@ impl Painter<'_> {
                     let is_sparse = depth <= 3 || self.space.nodes.len() <= MAX_LABELLED_LEAVES;
                     if is_sparse && distance(from, to) >= MIN_LABELLED_EDGE {
                         let at = lerp(from, to, 0.5);
-                        self.label("id-bit", &[(prefix % 2).to_string()], &|_| vec![at]);
+                        self.pen.label("id-bit", &[(prefix % 2).to_string()], &|_, _| vec![at]);
                     }
                 }
             }
         }
-        self.shapes.push(path_element("id-edges", edges));
-        self.shapes.push(path_element("id-edges id-own", path));
-        self.shapes.push(circle_element("id-root", 4.0).translated_to(self.layout.origin));
+        self.pen.shapes.push(path_element("id-edges", edges));
+        self.pen.shapes.push(path_element("id-edges id-own", path));
+        self.pen.shapes.push(circle_element("id-root", 4.0).translated_to(self.layout.origin));
         for (node, at) in self.picture.points.iter().enumerate() {
             if !self.layout.is_home[node] {
                 let leaf = self.layout.point(self.layout.along[node], 0.0);
-                self.shapes.push(path_element("id-tether", line_path(*at, leaf)));
+                self.pen.shapes.push(path_element("id-tether", line_path(*at, leaf)));
             }
         }
     }
@@ -89,15 +89,16 @@ impl Painter<'_> {
             corners.push(layout.point(last, -outside));
             corners.extend((depth < layout.depth).then_some(top));
             corners.push(layout.point(first, -outside));
-            self.shapes.push(shape_element(&Primitive::Polygon(corners), "id-bucket"));
-            let digits = self.space.format.write(prefix << (bits - depth));
-            let name = digits[..depth as usize].to_owned() + &"x".repeat((bits - depth) as usize);
-            let beside = |half: Point| {
+            self.pen.shapes.push(shape_element(&Primitive::Polygon(corners), "id-bucket"));
+            let rest =
+                if bits > 8 { "…".to_owned() } else { "x".repeat((bits - depth) as usize) };
+            let name = format!("{prefix:0width$b}{rest}", width = depth as usize);
+            let beside = |_: &RingPainter, half: Point| {
                 let (x, y) = (half.0 + 7.0, half.1 + 2.0);
                 vec![(top.0 + x, top.1 - y), (top.0 - x, top.1 - y), (top.0, top.1 + 2.0 * y)]
             };
             if depth < layout.depth {
-                self.label("id-chosen", &[name], &beside);
+                self.pen.label("id-chosen", &[name], &beside);
             }
         }
     }

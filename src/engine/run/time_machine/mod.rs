@@ -197,6 +197,18 @@ impl<P: Protocol> TimeMachine<P> {
         &self.now.engine
     }
 
+    /// Returns the engine after a logged step, by replaying from a snapshot.
+    pub fn engine_at(&self, step: u32) -> Engine<P::Process> {
+        let snapshot = self.snapshots.range(..=step).next_back().filter(|_| step != self.step());
+        let mut engine = snapshot.map_or(&self.now, |(_, state)| state).engine.clone();
+        for step in engine.step_count() + 1..=step {
+            let next_number = self.events.index.first_effect(step);
+            let mut observer = MonitorObserver { monitors: &mut [], step, next_number };
+            take_step(&mut engine, &self.plan, &mut observer);
+        }
+        engine
+    }
+
     /// The state of the run at the current step.
     pub fn state(&self) -> &RunState<P> {
         &self.now

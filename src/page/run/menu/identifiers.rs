@@ -5,7 +5,7 @@ use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::state::{IdentityRc, Selection};
 use bivalent_draw::stage::capitalized;
-use bivalent_wire::identifiers::{ADD_NODE, IdFormat, IdSpaceView, PeerView};
+use bivalent_wire::identifiers::{ADD_NODE, IdFormat, IdSpaceView, PeerView, StoredKey};
 use bivalent_wire::intervention::{Action, ProcessId};
 use bivalent_wire::{Answer, Command, InputView, RunView, say};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -29,7 +29,7 @@ pub fn current_node(view: &RunView, space: &IdSpaceView, selected: Option<&Selec
     match (selected, &space.lookup) {
         (Some(Selection::Process(p)), _) if (*p as usize) < space.nodes.len() => *p,
         (_, Some(lookup)) => lookup.origin,
-        _ => running_nodes(view, space, true).first().copied().unwrap_or(0),
+        _ => running_nodes(view, space, true).into_iter().min().unwrap_or(0),
     }
 }
 
@@ -56,6 +56,9 @@ pub struct KeyFormProps {
     pub format: IdFormat,
     #[prop_or_default]
     pub value: Option<u32>,
+    /// The stored keys, whose names may be typed instead.
+    #[prop_or_default]
+    pub keys: Vec<StoredKey>,
     /// The buttons, each with a label and a callback that receives the key. Enter triggers the first.
     pub buttons: Vec<(String, Callback<u32>)>,
 }
@@ -69,9 +72,13 @@ pub fn KeyForm(props: &KeyFormProps) -> Html {
     let is_invalid = use_state_eq(|| false);
     let submit = |onkey: &Callback<u32>| {
         let (field, onkey, set_invalid) = (field.clone(), onkey.clone(), is_invalid.setter());
+        let keys = props.keys.clone();
         Callback::from(move |()| {
             let text = field.cast::<HtmlInputElement>().map(|it| it.value()).unwrap_or_default();
-            let key = format.parse(text.trim().trim_start_matches(['N', 'n', 'K', 'k']));
+            let named = keys.iter().find(|it| it.name.as_deref() == Some(text.trim()));
+            let digits = text.trim().trim_start_matches(['N', 'n', 'K', 'k']);
+            let digits = digits.strip_prefix("0x").filter(|_| format.radix == 16).unwrap_or(digits);
+            let key = named.map(|it| it.key).or_else(|| format.parse(digits));
             set_invalid.set(key.is_none());
             key.into_iter().for_each(|key| onkey.emit(key));
         })
@@ -81,7 +88,7 @@ pub fn KeyForm(props: &KeyFormProps) -> Html {
     let button = |(label, onkey): &(String, Callback<u32>)| {
         html! { <button type="button" class="deed" onclick={submit(onkey).reform(|_| ())}>{ label }</button> }
     };
-    let (low, high, radix) = (format.write(0), format.write(format.size() - 1), format.radix);
+    let (low, high, radix) = (format.write(0), format.write(format.last()), format.radix);
     let error = match radix {
         10 => say!(
             language,
@@ -98,7 +105,7 @@ pub fn KeyForm(props: &KeyFormProps) -> Html {
         <form class="ask key-form" {onsubmit}>
             <label>
                 <span>{ &props.label }</span>
-                <input ref={field.clone()} class="key-field" type="text" inputmode={(radix <= 10).then_some("numeric")}
+                <input ref={field.clone()} class="key-field" type="text" inputmode={(radix <= 10 && props.keys.iter().all(|it| it.name.is_none())).then_some("numeric")}
                     placeholder={format!("{low}–{high}")} size={(2 * high.len() + 2).to_string()} autocomplete="off"
                     autocapitalize="off" spellcheck="false" aria-invalid={is_invalid.then_some("true")} />
             </label>
@@ -149,21 +156,28 @@ pub fn LookupForm(props: &LookupFormProps) -> Html {
                     <select {onchange}>{ for members.iter().map(option) }</select>
                 </label>
             </div>
-            <KeyForm label={say!(language, "Key", "键")} format={space.format} value={props.sought} {buttons} />
+            <KeyForm label={say!(language, "Key", "键")} format={space.format} keys={space.keys.clone()} value={props.sought} {buttons} />
         </>
     }
 }
 
 /// Returns a callback that makes the node with an identifier join, and adds it first if necessary.
-fn on_join(page: &PageContext, space: &IdSpaceView, ondone: &Callback<()>) -> Callback<u32> {
+fn on_join(
+    page: &PageContext,
+    space: &IdSpaceView,
+    contact: Option<u32>,
+    ondone: &Callback<()>,
+) -> Callback<u32> {
     let (session, format) = (page.session.clone(), space.format);
     let outside = |(p, node): (u32, &PeerView)| (!node.is_member).then_some((node.id, p));
     let waiting: Vec<(u32, u32)> = (0..).zip(&space.nodes).filter_map(outside).collect();
     ondone.reform(move |id| {
         if let Some((_, p)) = waiting.iter().find(|node| node.0 == id) {
-            return session.apply_actions(&[Action::Input(ProcessId(*p), JOIN.to_owned())]);
+            let request = contact.map_or_else(|| JOIN.to_owned(), |p| format!("join-via.{p}"));
+            return session.apply_actions(&[Action::Input(ProcessId(*p), request)]);
         }
-        let command = Command::Set { parameter: ADD_NODE.to_owned(), value: format.write(id) };
+        let value = format.write(id) + &contact.map(|p| format!("&{p}")).unwrap_or_default();
+        let command = Command::Set { parameter: ADD_NODE.to_owned(), value };
         let player = session.clone();
         session.send_request_then(command, move |answer| {
             if matches!(answer, Answer::View(_)) {
@@ -173,15 +187,28 @@ fn on_join(page: &PageContext, space: &IdSpaceView, ondone: &Callback<()>) -> Ca
     })
 }
 
-/// Renders a button for each node that waits to join, and a field for a new node.
-pub fn join_form(
-    page: &PageContext,
-    view: &RunView,
-    space: &IdSpaceView,
-    ondone: &Callback<()>,
-) -> Html {
+#[derive(PartialEq, Properties)]
+pub struct JoinFormProps {
+    pub view: IdentityRc<RunView>,
+    pub ondone: Callback<()>,
+}
+
+/// A choice of the contact, a button for each node that waits to join, and a field for a new node.
+#[component]
+pub fn JoinForm(JoinFormProps { view, ondone }: &JoinFormProps) -> Html {
+    let page = &use_page_context();
     let language = page.language;
-    let onjoin = on_join(page, space, ondone);
+    let chosen = use_state_eq(|| None::<u32>);
+    let Some(space) = &view.overlay else { return Html::default() };
+    let contact = *chosen;
+    let onchange = move |event: Event| {
+        let select = event.target_dyn_into::<HtmlSelectElement>();
+        chosen.set(select.and_then(|select| select.value().parse().ok()));
+    };
+    let option = |p: &u32| {
+        html! { <option value={p.to_string()} selected={Some(*p) == contact}>{ view.name(*p) }</option> }
+    };
+    let onjoin = on_join(page, space, contact, ondone);
     let waiting = running_nodes(view, space, false);
     let button = |p: &u32| {
         let id = space.nodes[*p as usize].id;
@@ -190,6 +217,15 @@ pub fn join_form(
     let buttons = vec![(say!(language, "Join", "加入"), onjoin.clone())];
     html! {
         <>
+            <div class="ask">
+                <label>
+                    <span>{ say!(language, "Through node", "引导节点") }</span>
+                    <select {onchange}>
+                        <option value="" selected={contact.is_none()}>{ say!(language, "nearest", "最近的节点") }</option>
+                        { for running_nodes(view, space, true).iter().map(option) }
+                    </select>
+                </label>
+            </div>
             if !waiting.is_empty() {
                 <div class="chips">
                     <span>{ say!(language, "Waiting to join", "等待加入") }</span>
@@ -212,7 +248,7 @@ pub(super) fn key_menu(
     let language = page.language;
     let is_free = !space.nodes.iter().any(|node| node.id == key && node.is_member);
     let can_join = is_free && view.inputs.iter().any(|input| input.name == JOIN);
-    let onclick = on_join(page, space, &ondone).reform(move |_: MouseEvent| key);
+    let onclick = on_join(page, space, None, &ondone).reform(move |_: MouseEvent| key);
     let digits = space.format.write(key);
     let content = html! {
         <>

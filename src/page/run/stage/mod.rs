@@ -21,7 +21,8 @@ use crate::platform::browser;
 use crate::platform::touch::use_touch_drag;
 use crate::platform::viewport::use_element_size;
 use crate::state::{
-    ActionRejectionReasons, IdentityRc, LayoutAction, PageState, PropertyHighlight, Selection,
+    ActionRejectionReasons, Dialog, IdentityRc, LayoutAction, PageState, PropertyHighlight,
+    Selection,
 };
 use crate::texts;
 use bivalent_draw::stage::{
@@ -183,6 +184,8 @@ fn tools(page: &PageContext, props: &NetworkViewProps) -> Html {
     let now = props.armed;
     let arm =
         Callback::from(move |_: MouseEvent| session.dispatch(LayoutAction::DrawPartition(!now)));
+    let session = page.session.clone();
+    let enter = move |_: MouseEvent| session.dispatch(LayoutAction::OpenDialog(Dialog::Setup));
     let summary = summarize_network_settings(&props.view, page.language);
     html! {
         <div class="stage-tools">
@@ -193,6 +196,11 @@ fn tools(page: &PageContext, props: &NetworkViewProps) -> Html {
                     if !summary.is_empty() { <span class="network-summary">{ summary }</span> }
                 </button>
             </span>
+            if props.view.overlay.is_some() && !browser::is_embedded() {
+                <button type="button" class="chip own-network" aria-haspopup="dialog" onclick={enter}>
+                    { texts::OWN_NETWORK_LABEL.say(page.language) }
+                </button>
+            }
             // The full page has this in its row of actions.
             if browser::is_embedded() {
                 <button type="button" class="chip" aria-pressed={now.to_string()} onclick={arm}

@@ -387,7 +387,7 @@ impl PointerController {
             }
             Selection::Key(key) => {
                 let Some(space) = id_space_of(&self.picture.view) else { return };
-                let next = key.wrapping_add_signed(dx - dy) % space.format.size();
+                let next = key.wrapping_add_signed(dx - dy) & space.format.last();
                 self.session.dispatch(SelectionAction::Inspect(Selection::Key(next)));
             }
             Selection::Network | Selection::Event(_) => {}

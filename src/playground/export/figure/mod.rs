@@ -9,6 +9,7 @@ mod page;
 mod pictures;
 mod record;
 mod report;
+pub(super) mod ring;
 mod still;
 mod style;
 

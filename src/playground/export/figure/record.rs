@@ -4,7 +4,8 @@ use super::super::{ExportError, MAX_NODES, single_line};
 use super::pictures::{self, Canvas};
 use super::{Film, FilmError, Layout, MAX_STEPS, Moment, WIDTHS};
 use crate::{Document, Session, recent_events};
-use bivalent_draw::{history_shapes, ring_shapes, shapes_element};
+use bivalent_draw::stage::draw_large_ring;
+use bivalent_draw::{history_shapes, shapes_element};
 use bivalent_engine::check::PropertyVerdict;
 use bivalent_overlay::open::OverlaySession;
 use bivalent_wire::figure::Figure;
@@ -350,7 +351,7 @@ fn record_overlay(
         let verdicts = figure.summarize(if step == end { &properties } else { &[] }, language);
         moments.push(Moment { duration, text, verdicts, ..Moment::default() });
         for canvas in &mut canvases {
-            canvas.still(shapes_element(&ring_shapes(&shown, &outline, canvas.size(), language)));
+            canvas.still(draw_large_ring(&shown, &outline, canvas.size(), language));
         }
     }
     Ok(Recording {

@@ -1,0 +1,58 @@
+//! The hops of a small overlay's latest lookup, each with the table entry that chose it.
+
+use super::node_tables::{lookup_path, marked_name, render_table};
+use crate::components::routing::{hop_heading, route_heading};
+use bivalent_wire::identifiers::IdSpaceView;
+use bivalent_wire::routing::{RoutedHop, Transit};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{RunView, phrase, say};
+use yew::prelude::*;
+
+const NO_LOOKUP: Phrase =
+    phrase!("Choose Look up to follow a key hop by hop.", "点击“查找”，即可逐跳跟踪一个键。");
+const LOCATIONS: Phrase = phrase!(
+    "Here a node's location is its place on the ring. For hop distances between random locations, open the same with 100,000 nodes.",
+    "这里节点的位置就是它在环上的位置。要看位置随机时各跳的距离，请换成 100,000 个节点。"
+);
+
+/// The number of latest hops whose tables are unfolded.
+const UNFOLDED_HOPS: usize = 3;
+
+pub fn route_panel(
+    view: &RunView,
+    space: &IdSpaceView,
+    language: Language,
+    is_narrow: bool,
+) -> Html {
+    let Some(lookup) = &space.lookup else {
+        return html! { <section class="panel"><p class="quiet">{ NO_LOOKUP.say(language) }</p></section> };
+    };
+    let unfolded = if is_narrow { 1 } else { UNFOLDED_HOPS };
+    let hop = |(index, hop): (usize, &RoutedHop)| {
+        let (ms, choice) = ((hop.latency + 500) / 1000, &hop.choice);
+        let is_open = index + unfolded >= space.route.len();
+        let distance = match hop.transit {
+            Transit::Delivered => say!(language, "{ms} ms", "{ms} 毫秒"),
+            Transit::InFlight => say!(language, "in flight", "传输中"),
+            Transit::Lost => say!(language, "not delivered", "未送达"),
+        };
+        let ends = [hop.from, hop.to].map(|p| marked_name(view, space, p));
+        html! {
+            <details class="hop shown" open={is_open}>
+                <summary class="row">{ hop_heading(language, index + 1, ends, &distance) }</summary>
+                <p class="quiet">{ &choice.why }</p>
+                if !choice.table.rows.is_empty() { { render_table(view, space, &choice.table, language) } }
+            </details>
+        }
+    };
+    html! {
+        <section class="panel route" tabindex="0" aria-label={say!(language, "The hops", "每一跳")}>
+            { route_heading(language, space.split(lookup.key, space.matched_digits())) }
+            <div>{ for space.route.iter().enumerate().map(hop) }</div>
+            { lookup_path(view, space, language) }
+            if space.route.len() > 1 && lookup.owner.is_some() && !space.nodes.iter().any(|node| node.is_moved) {
+                <p class="quiet">{ LOCATIONS.say(language) }</p>
+            }
+        </section>
+    }
+}

@@ -1,0 +1,102 @@
+//! The nodes of each unit, with the time at which they learned of a membership event.
+
+use super::menu::identifiers::running_nodes;
+use super::node_tables::lookup_path;
+use bivalent_draw::stage::{capitalized, term_class};
+use bivalent_wire::identifiers::IdSpaceView;
+use bivalent_wire::routing::{SpreadView, TrailStage, Transit};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{RunView, phrase, say};
+use yew::prelude::*;
+
+const TITLE: Phrase = phrase!("Spread", "传播");
+const NO_EVENT: Phrase = phrase!(
+    "Crash a node or let one join, to see how the event spreads.",
+    "让一个节点崩溃或加入，即可看到事件如何传播。"
+);
+const UNNOTICED: Phrase = phrase!(
+    "A crash is noticed when a request times out. Choose Maintain to send keep-alives.",
+    "请求超时后才能发现崩溃。点击“维护”即可发送保活消息。"
+);
+const KEY: [(&str, Phrase); 3] = [
+    ("informed", phrase!("Time it learned", "得知的时刻")),
+    ("in-flight", phrase!("In flight", "传输中")),
+    ("", phrase!("Not yet", "尚未得知")),
+];
+
+pub fn spread_panel(view: &RunView, space: &IdSpaceView, language: Language) -> Html {
+    let (Some(spread), Some((slices, units))) = (&space.spread, space.hierarchy()) else {
+        return html! { <section class="panel"><p class="quiet">{ NO_EVENT.say(language) }</p></section> };
+    };
+    let (order, members) = (space.order(), running_nodes(view, space, true));
+    let unit_of = |p: &u32| {
+        ((u64::from(space.nodes[*p as usize].id) * u64::from(slices * units)) >> space.format.bits)
+            as u32
+    };
+    let row = |nodes: &[u32]| {
+        let (slice, unit) = (unit_of(&nodes[0]) / units + 1, unit_of(&nodes[0]) % units + 1);
+        html! {
+            <div class={classes!("spread-unit", term_class(slice))}>
+                <span><b>{ say!(language, "Slice {slice}", "切片 {slice}") }</b>{ say!(language, " unit {unit}", " 单元 {unit}") }</span>
+                <ul class="plain">{ for nodes.iter().map(|p| cell(view, spread, (*p, members.contains(p)), language)) }</ul>
+            </div>
+        }
+    };
+    let (informed, all) = (spread.informed.len(), members.len());
+    html! {
+        <section class="panel spread" tabindex="0" aria-label={TITLE.say(language)}>
+            <div class="route-title">
+                <h3>{ format!("“{}”", spread.title) }</h3>
+                <span class="quiet">{ say!(language, "{informed} of {all} nodes know", "{all} 个节点中 {informed} 个已得知") }</span>
+            </div>
+            { lookup_path(view, space, language) }
+            if informed == 0 && view.quiescent { <p>{ UNNOTICED.say(language) }</p> }
+            { for order.chunk_by(|a, b| unit_of(a) == unit_of(b)).map(row) }
+            <p class="spread-key quiet">
+                { for KEY.map(|(class, text)| html! { <span><i {class} />{ text.say(language) }</span> }) }
+            </p>
+            { cost(spread, language) }
+        </section>
+    }
+}
+
+fn cell(
+    view: &RunView,
+    spread: &SpreadView,
+    (p, is_member): (u32, bool),
+    language: Language,
+) -> Html {
+    let is_due = spread.trail.iter().any(|it| it.to == p && it.transit == Transit::InFlight);
+    let (class, note) = match spread.of(p).map(|node| node.time) {
+        _ if let Some(process) = view.process(p).filter(|it| it.status.is_down()) => {
+            ("absent", process.status_title.clone())
+        }
+        _ if !is_member => ("absent", say!(language, "outside", "未加入")),
+        Some(Some(time)) => {
+            let tenths = (time + 50_000) / 100_000;
+            let (whole, tenth) = (tenths / 10, tenths % 10);
+            ("informed", say!(language, "{whole}.{tenth} s", "{whole}.{tenth} 秒"))
+        }
+        Some(None) => ("informed", say!(language, "knows", "已得知")),
+        None => (if is_due { "in-flight" } else { "" }, String::new()),
+    };
+    html! { <li {class}><b>{ view.name(p) }</b>{ " " }<span>{ note }</span></li> }
+}
+
+/// Counts the delivered messages of each stage, unless the trail lacks the early ones.
+fn cost(spread: &SpreadView, language: Language) -> Html {
+    let row = |stage: TrailStage| {
+        let count = spread
+            .trail
+            .iter()
+            .filter(|it| (it.stage, it.transit) == (stage, Transit::Delivered))
+            .count();
+        html! { <><dt>{ capitalized(stage.title().say(language)) }</dt><dd>{ count }</dd></> }
+    };
+    html! {
+        if spread.informed.iter().all(|it| it.step.is_some() || it.node == spread.subject) {
+            <h4>{ say!(language, "Messages that delivered it", "送达该事件的消息数") }</h4>
+            <dl class="spread-cost">{ for TrailStage::ALL.map(row) }</dl>
+        }
+    }
+}

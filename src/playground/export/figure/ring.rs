@@ -1,0 +1,47 @@
+//! Renders the ring of a large overlay as a standalone SVG.
+
+use super::super::film::SvgNode;
+use super::cascade::Cascade;
+use super::style::{SCENE_STYLES, colours, language_tag};
+use bivalent_draw::escape_markup as escape;
+use bivalent_draw::stage::{SvgElement, draw_large_ring};
+use bivalent_wire::overlay::{NodePositionsView, OverlayView};
+use bivalent_wire::words::Language;
+use bivalent_wire::{FigureOptions, title_with_bugs};
+
+const THUMBNAIL_SIZE: (u32, u32) = (336, 168);
+const FULL_SIZE: (u32, u32) = (640, 640);
+
+pub fn ring_svg(
+    view: &OverlayView,
+    outline: &NodePositionsView,
+    options: FigureOptions,
+    language: Language,
+) -> String {
+    let (width, height) = if options.small { THUMBNAIL_SIZE } else { FULL_SIZE };
+    let cascade = Cascade::parse(&(colours(options.shade) + SCENE_STYLES));
+    let verdicts: Vec<&str> = view.lanes.iter().map(|property| property.why.as_str()).collect();
+    let mut svg = format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
+         height=\"{height}\" role=\"img\" lang=\"{}\" font-family=\"system-ui, sans-serif\">\n\
+         <title>{}</title>\n<desc>{}</desc>\n<path fill=\"{}\" d=\"M0 0H{width}V{height}H0z\"/>\n",
+        language_tag(language),
+        escape(&title_with_bugs(&view.title, &view.broken_rules)),
+        escape(&format!("{} {}", view.about, verdicts.join(" "))),
+        cascade.colour("sheet"),
+    );
+    let mut nodes = Vec::new();
+    let ring = draw_large_ring(view, outline, (width.into(), height.into()), language);
+    let root = flatten(ring, &mut nodes);
+    cascade.write(&nodes, root, "", &mut svg);
+    svg + "\n</svg>\n"
+}
+
+/// Appends an element after its descendants, and returns its index.
+fn flatten(element: SvgElement, nodes: &mut Vec<SvgNode>) -> usize {
+    let children = element.children.into_iter().map(|child| flatten(child, nodes)).collect();
+    let attributes =
+        element.attributes.into_iter().flat_map(|(name, value)| [name.to_owned(), value]);
+    nodes.push((element.name, attributes.collect(), element.text, children));
+    nodes.len() - 1
+}

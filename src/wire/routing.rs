@@ -1,0 +1,141 @@
+//! The paths of messages in a small overlay: the hops of a lookup, and the spread of a membership
+//! event.
+
+use crate::identifiers::{IdSpaceView, PeerTable};
+use crate::phrase;
+use crate::words::Phrase;
+use serde::{Deserialize, Serialize};
+
+/// The fate of a message.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub enum Transit {
+    #[default]
+    InFlight,
+    Delivered,
+    Lost,
+}
+
+/// A request of a lookup, with the reason for its receiver.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct RoutedHop {
+    pub from: u32,
+    pub to: u32,
+    pub transit: Transit,
+    /// The network distance, as the latency without jitter, in microseconds.
+    pub latency: u64,
+    pub choice: RoutingChoice,
+}
+
+/// The way in which a node chose a next hop.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct RoutingChoice {
+    /// The rule in a few words, such as `row 1`.
+    pub rule: String,
+    /// The rule in a sentence.
+    pub why: String,
+    /// The surroundings of the entry that was used, as they were then.
+    pub table: PeerTable,
+    /// The range of the leaf set, if it decided: (first, last), clockwise.
+    pub range: Option<(u32, u32)>,
+}
+
+/// The progress of a join or a departure that every node must learn of.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SpreadView {
+    /// The event, such as `N4 is gone`.
+    pub title: String,
+    /// The process that joined or departed.
+    pub subject: u32,
+    /// The live members that know of the event.
+    pub informed: Vec<InformedNode>,
+    /// The recent messages that carried it.
+    pub trail: Vec<TrailMessage>,
+}
+
+impl SpreadView {
+    /// Returns the entry of a process that knows of the event.
+    pub fn of(&self, node: u32) -> Option<&InformedNode> {
+        self.informed.iter().find(|it| it.node == node)
+    }
+}
+
+/// A node that knows of a membership event.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct InformedNode {
+    pub node: u32,
+    /// The step at which it learned; null if that was long ago, or part of its own join.
+    pub step: Option<u32>,
+    /// The virtual time of that step, in microseconds.
+    pub time: Option<u64>,
+}
+
+/// A message that carries a membership event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct TrailMessage {
+    pub from: u32,
+    pub to: u32,
+    pub stage: TrailStage,
+    pub transit: Transit,
+}
+
+/// A level of the hierarchy that spreads membership events.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub enum TrailStage {
+    Report,
+    ToSlice,
+    ToUnit,
+    KeepAlive,
+}
+
+impl TrailStage {
+    /// The stages in the order in which an event passes them.
+    pub const ALL: [Self; 4] = [Self::Report, Self::ToSlice, Self::ToUnit, Self::KeepAlive];
+
+    pub const fn title(self) -> Phrase {
+        match self {
+            Self::Report => phrase!("report", "上报"),
+            Self::ToSlice => phrase!("slice update", "切片通报"),
+            Self::ToUnit => phrase!("unit update", "单元通报"),
+            Self::KeepAlive => phrase!("keep-alive", "保活"),
+        }
+    }
+}
+
+impl IdSpaceView {
+    /// Returns the number of leading digits that an identifier shares with the latest lookup's key,
+    /// or 0 if the overlay does not route by prefixes.
+    pub fn shared_digits(&self, id: u32) -> u32 {
+        self.lookup.as_ref().zip(self.digit_bits).map_or(0, |(lookup, digit)| {
+            ((id ^ lookup.key).leading_zeros() - (u32::BITS - self.format.bits)) / digit
+        })
+    }
+
+    /// Returns the most digits that a node on the latest lookup's route shares with its key.
+    pub fn matched_digits(&self) -> u32 {
+        let reached = self.route.iter().filter(|hop| hop.transit != Transit::Lost);
+        let nodes = reached.map(|hop| hop.to).chain(self.lookup.as_ref().map(|it| it.origin));
+        nodes.map(|p| self.shared_digits(self.nodes[p as usize].id)).max().unwrap_or(0)
+    }
+
+    /// Writes an identifier in two parts: its first `digits` digits, and the rest.
+    pub fn split(&self, id: u32, digits: u32) -> [String; 2] {
+        let mut prefix = self.format.write(id);
+        let rest = prefix.split_off(prefix.len().min(digits as usize));
+        [prefix, rest]
+    }
+
+    /// Returns the number of slices and of units per slice, if the ring is divided.
+    pub fn hierarchy(&self) -> Option<(u32, u32)> {
+        let slices = self.regions.iter().filter(|region| region.title.is_some()).count() as u32;
+        Some((slices, (self.regions.len() as u32).checked_div(slices)?))
+    }
+}

@@ -1,0 +1,118 @@
+//! Tests the routes, events and keys that the pictures of small overlays show.
+
+use bivalent::draw::stage::{
+    PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport, SvgElement, draw_links,
+    draw_process,
+};
+use bivalent::session::{Link, open_at_link_step};
+use bivalent::wire::routing::{RoutedHop, TrailStage, Transit};
+use bivalent::wire::{IdentityRc, RunView};
+use bivalent::words::Language::English;
+
+const PASTRY: &str = "pastry?ids=0010,0210,1020,1300,2001,2130,2210,2302,2320,2331,3110,3300";
+const ONE_HOP: &str = "one-hop?slices=3&units=2&ids=1,4,7,9,12,15,17,20,23,25,28,31,33,36,39,41,44,47,49,52,55,57,60,63";
+const DESK: (f64, f64) = (600.0, 560.0);
+const PHONE: (f64, f64) = (374.0, 320.0);
+/// The page lays out once before it knows its size.
+const UNMEASURED: (f64, f64) = (0.0, 0.0);
+
+fn view(link: &str) -> RunView {
+    let link = Link::read(&format!("#v1/{link}")).expect("the link is valid");
+    open_at_link_step(link).expect("the link opens").view(English)
+}
+
+/// Returns each hop's rule, the table entry that it used, and its fate.
+fn route(link: &str) -> Vec<String> {
+    let describe = |RoutedHop { choice, transit, .. }: &RoutedHop| {
+        let used = choice.table.rows.iter().flatten().find(|cell| cell.is_used);
+        format!("{}: {} {transit:?}", choice.rule, used.expect("a cell is marked").text)
+    };
+    view(link).overlay.expect("it is an overlay").route.iter().map(describe).collect()
+}
+
+/// Collects the texts of a drawing, with a bar after an underlined prefix.
+fn collect_texts(element: &SvgElement, texts: &mut Vec<String>) {
+    assert!(!element.attributes.iter().any(|it| it.1.contains("NaN")), "{element:?}");
+    if element.name == "text" {
+        let spans: Vec<&str> = element.children.iter().map(|span| span.text.as_str()).collect();
+        texts.push(element.text.clone() + &spans.join("|"));
+    }
+    element.children.iter().for_each(|child| collect_texts(child, texts));
+}
+
+#[track_caller]
+fn assert_shows(link: &str, expected: &[&str]) {
+    let view = IdentityRc::new(view(link));
+    for panel in [DESK, PHONE, UNMEASURED] {
+        let (viewport, before) =
+            (StageViewport::new(panel, &view.processes), PreviousFrame::default());
+        let picture = &StageLayout::new(&view, viewport, English, &[], None, None, &before);
+        let scene =
+            StageScene { picture, language: English, highlights: &StageHighlights::default() };
+        let processes = view.processes.iter().filter_map(|process| draw_process(&scene, process));
+        let mut texts = Vec::new();
+        processes.chain([draw_links(&scene)]).for_each(|it| collect_texts(&it, &mut texts));
+        for text in expected.iter().filter(|_| panel != UNMEASURED) {
+            assert!(
+                texts.iter().any(|it| it == text),
+                "{link} in {panel:?} lacks {text}: {texts:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn each_hop_names_its_rule_and_its_entry() {
+    let link = format!("{PASTRY}&do=ask.1.lookup.2322&at=3");
+    assert_eq!(
+        route(&link),
+        ["row 0: 2001 Delivered", "row 1: 2302 Delivered", "leaf set: 2320 InFlight"]
+    );
+    assert_shows(&link, &["2|001", "23|02", "232|0", "232|2", "row 0", "2…"]);
+}
+
+#[test]
+fn hop_keeps_its_entry_after_the_table_has_changed() {
+    let hops = route(&format!("{PASTRY}&do=crash.7;ask.1.lookup.2322&at=100"));
+    assert_eq!(hops[..3], ["row 0: 2001 Delivered", "row 1: 2302 Lost", "rare case:  Delivered"]);
+}
+
+#[test]
+fn event_has_its_trail_and_the_nodes_that_know() {
+    let link = |step| format!("{ONE_HOP}&do=crash.1;ask.0.keep-alive&at={step}");
+    let spread = |step| view(&link(step)).overlay.unwrap().spread;
+    assert_eq!(spread(0), None);
+    let [unnoticed, halfway, end] = [1, 39, 74].map(|step| spread(step).unwrap());
+    assert_eq!([&unnoticed, &halfway, &end].map(|it| it.informed.len()), [0, 11, 23]);
+    assert_eq!(halfway.trail.iter().filter(|it| it.transit == Transit::InFlight).count(), 4);
+    assert_eq!((end.title.as_str(), end.of(0).unwrap().time), ("N4 is gone", Some(200_000)));
+    let count = |stage| end.trail.iter().filter(|it| it.stage == stage).count();
+    assert_eq!(TrailStage::ALL.map(count), [1, 2, 6, 17]);
+    assert_shows(&link(39), &["Slice 1", "Slice 2", "Slice 3", "slice update", "Unit leader"]);
+}
+
+#[test]
+fn lost_event_is_shown_instead_of_a_later_one_that_has_spread() {
+    let link = "one-hop?ids=1,6,11,17,22,27,33,38,43,49,54,59&bug=no-recovery&do=crash.1;ask.0.keep-alive;ask.2.keep-alive;16:crash.3;ask.2.keep-alive&at=200";
+    let spread = view(link).overlay.unwrap().spread.unwrap();
+    assert_eq!((spread.title.as_str(), spread.informed.len()), ("N6 is gone", 2));
+}
+
+#[test]
+fn keys_and_the_sides_of_a_partition_are_labelled() {
+    assert_shows(
+        "chord?bits=3&ids=0,1,3&keys=1,2,6:song&do=crash.2&at=1",
+        &["K1", "song", "K2 lost"],
+    );
+    assert_shows("kademlia?n=8&keys=1011:song", &["song"]);
+    assert_shows("chord?n=12&do=split.0-2-4-6-8-10&at=1", &["A", "B", "Partition B"]);
+}
+
+#[test]
+fn widest_identifiers_are_drawn() {
+    for overlay in ["chord?base=16", "one-hop?base=16", "pastry?b=4", "kademlia?base=16"] {
+        let link =
+            format!("{overlay}&bits=32&ids=0,80000000,ffffffff&do=ask.1.lookup.fffffffe&at=20");
+        assert_shows(&link, &["key"]);
+    }
+}
