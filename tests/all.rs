@@ -37,6 +37,7 @@ mod overlay_one_hop;
 mod overlay_pastry;
 mod overlay_pictures;
 mod overlay_session;
+mod overlay_sizes;
 mod overlay_verdicts;
 mod parallel_search;
 mod paxos;

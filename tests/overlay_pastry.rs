@@ -2,10 +2,11 @@
 //! protocol. `bivalent figures pastry` runs the full versions.
 
 use bivalent::overlay::Node;
+use bivalent::overlay::dht::{Lookup, Workload};
 use bivalent::overlay::id::Id;
 use bivalent::overlay::pastry::{
-    Aim, Application, ChurnJob, ChurnJobSettings, Contact, End, Fallback, Heuristic, Ideal, Job,
-    Joins, Keys, Lookups, Pastry, PastryNode, Rule, Settings, Side, Step, Upkeep, Variant,
+    Aim, Application, Contact, End, Fallback, Heuristic, Job, Joins, Keys, Lookups, Pastry,
+    PastryNode, Rule, Settings, Side, Step, Upkeep, Variant,
 };
 use bivalent::overlay::peer::{Context, Peer};
 use bivalent::overlay::plane::Position;
@@ -111,7 +112,15 @@ fn pastry_tables_grow_like_n_log_n_and_lookups_like_log_n() {
 }
 
 fn converged(count: u32, settings: Settings) -> Pastry {
-    Pastry::converged(settings, count)
+    let mut pastry = Pastry::all_down(settings, count);
+    pastry.start(|_| true);
+    pastry.converged()
+}
+
+/// Makes `count` lookups for random keys, and returns the first that is misrouted.
+fn find_misdelivery(pastry: &mut Pastry, count: u64) -> Option<Lookup> {
+    Lookups::new(Keys::Uniform, count).finish(pastry);
+    pastry.take_stats().misrouted.pop_front()
 }
 
 fn leaf_sets(pastry: &Pastry) -> Vec<[Vec<Node>; 2]> {
@@ -121,9 +130,7 @@ fn leaf_sets(pastry: &Pastry) -> Vec<[Vec<Node>; 2]> {
 
 /// Returns the correct leaf sets of the live nodes.
 fn ideal_leaf_sets(pastry: &Pastry) -> Vec<[Vec<Node>; 2]> {
-    let mut copy = pastry.with_empty_tables();
-    Ideal::new(&copy).finish(&mut copy);
-    leaf_sets(&copy)
+    leaf_sets(&pastry.with_empty_tables().converged())
 }
 
 proptest! {
@@ -134,12 +141,12 @@ proptest! {
         seed: u64, count in 1u32..300, bits in 1u32..=8, half in 1u32..=8, neighbours in 0u32..12, joins: bool
     ) {
         let settings = Settings { bits, leaves: half * 2, neighbours, seed, ..Settings::default() };
-        let mut pastry = Pastry::new(settings, count);
+        let mut pastry = Pastry::all_down(settings, count);
         if joins {
             Joins::all(&pastry, 3).finish(&mut pastry);
         } else {
-            pastry.start_all_empty();
-            Ideal::new(&pastry).finish(&mut pastry);
+            pastry.start(|_| true);
+            pastry.build(u64::MAX);
         }
         prop_assert_eq!(pastry.members().len(), count);
         let mut rng = KeyedRng::new(seed, 9);
@@ -177,10 +184,9 @@ proptest! {
 fn ideal_tables_are_independent_of_the_step_budget() {
     let whole = converged(500, Settings::default());
     for budget in [1, 7, 1 << 20] {
-        let mut pastry = Pastry::new(Settings::default(), 500);
-        pastry.start_all_empty();
-        let mut ideal = Ideal::new(&pastry);
-        while !ideal.advance(&mut pastry, budget).is_done() {}
+        let mut pastry = Pastry::all_down(Settings::default(), 500);
+        pastry.start(|_| true);
+        while !pastry.build(budget).is_done() {}
         assert_eq!(pastry.members().len(), 500);
         assert!((0..500).all(|node| pastry.tables(node) == whole.tables(node)));
     }
@@ -191,7 +197,7 @@ fn concurrent_joins_produce_correct_leaf_sets() {
     for (at_once, contact) in [(1, Contact::Nearest), (50, Contact::NearestOf(4))] {
         for seed in 1..=2 {
             let settings = Settings { seed, contact, ..Settings::default() };
-            let mut pastry = Pastry::new(settings, 600);
+            let mut pastry = Pastry::all_down(settings, 600);
             Joins::all(&pastry, at_once).finish(&mut pastry);
             assert_eq!(pastry.members().len(), 600);
             assert_eq!(leaf_sets(&pastry), ideal_leaf_sets(&pastry), "{at_once} at once");
@@ -204,7 +210,7 @@ fn concurrent_joins_produce_correct_leaf_sets() {
 fn joins_terminate_in_every_variant() {
     for (name, variant) in Variant::ALL {
         let settings = Settings { variant, ..Settings::default() };
-        let mut pastry = Pastry::new(settings, 30);
+        let mut pastry = Pastry::all_down(settings, 30);
         let mut joins = Joins::all(&pastry, 1);
         assert!(joins.advance(&mut pastry, 100_000).is_done(), "{name}");
         assert_eq!(pastry.members().len(), 30, "{name}");
@@ -214,7 +220,7 @@ fn joins_terminate_in_every_variant() {
 #[test]
 fn leaf_sets_are_repaired_after_a_tenth_of_nodes_fail() {
     let mut pastry = converged(1_000, Settings::default());
-    (0..1_000).step_by(10).for_each(|node| pastry.crash(node));
+    (0..1_000).step_by(10).for_each(|node| pastry.network.crash(node));
     assert_ne!(leaf_sets(&pastry), ideal_leaf_sets(&pastry));
     Upkeep::new().finish(&mut pastry);
     assert_eq!(leaf_sets(&pastry), ideal_leaf_sets(&pastry));
@@ -232,7 +238,7 @@ fn misdelivers(base: &Pastry, first: Node, arc: u32) -> bool {
         let key = pastry.population().id((first + nth) % count);
         [count / 2, count - 9].into_iter().any(|away| {
             let (walk, _) = pastry.route((first + away) % count, key, 1);
-            pastry.closer_node(&walk).is_some()
+            pastry.judge_walk(&walk).is_misrouted()
         })
     })
 }
@@ -249,12 +255,15 @@ fn delivery_breaks_at_half_a_leaf_set_of_adjacent_failures_and_not_before() {
 fn only_buggy_variants_have_a_misdelivery_witness() {
     for (name, variant) in Variant::ALL {
         let mut pastry = converged(1_000, Settings { variant, ..Settings::default() });
-        let witness = pastry.find_misdelivery(20_000);
+        let witness = find_misdelivery(&mut pastry, 20_000);
         assert_eq!(witness.is_none(), variant == Variant::Sound, "{name}: {witness:?}");
         let Some(found) = witness else { continue };
         let far = |node| found.key.closeness(pastry.population().id(node));
-        assert!(found.end == End::Lost || far(found.closer) < far(found.at), "{name}");
-        assert_eq!(pastry.owner(found.key), Some(found.closer), "{name}");
+        assert!(
+            found.end == End::Lost || found.owner.is_some_and(|it| far(it) < far(found.at)),
+            "{name}"
+        );
+        assert_eq!(pastry.owner(found.key), found.owner, "{name}");
     }
 }
 
@@ -265,8 +274,8 @@ fn randomized_routing_with_retries_avoids_malicious_nodes() {
         (0..1_000).step_by(10).for_each(|node| pastry.set_dropper(node, true));
         let mut lookups = Lookups::new(Keys::Uniform, 2_000).attempts(attempts);
         lookups.finish(&mut pastry);
-        assert_eq!(lookups.outcome().wrong + lookups.outcome().lost, 0);
-        lookups.outcome().right
+        assert_eq!(pastry.stats().lookups.failed, pastry.stats().dropped);
+        pastry.stats().lookups.hops.total()
     };
     assert_eq!(share(1_000, 1), share(1_000, 10), "the same way meets the same node");
     let (once, often) = (share(700, 1), share(700, 10));
@@ -284,7 +293,7 @@ fn replica_lookup_ends_at_one_of_the_k_closest_under_every_heuristic() {
         let mut pastry = converged(2_000, settings);
         let mut lookups = Lookups::new(Keys::Uniform, 3_000);
         lookups.finish(&mut pastry);
-        assert_eq!(lookups.outcome().right, 3_000, "{heuristic:?}");
+        assert_eq!(pastry.stats().lookups.hops.total(), 3_000, "{heuristic:?}");
     }
 }
 
@@ -293,7 +302,7 @@ fn neighbourhood_sets_stay_sorted_after_a_node_moves() {
     let mut pastry = converged(300, Settings::default());
     let corner = Position { x: 0, y: 0 };
     pastry.move_to(7, corner);
-    pastry.settle();
+    pastry.network.settle();
     for node in 0..300 {
         let far = |other: &Node| pastry.population().distance(node, *other);
         let neighbours = pastry.tables(node).neighbours().to_vec();
@@ -303,27 +312,19 @@ fn neighbourhood_sets_stay_sorted_after_a_node_moves() {
         different.dedup();
         assert_eq!(different.len(), neighbours.len());
     }
-    assert_eq!(pastry.find_misdelivery(500), None);
+    assert_eq!(find_misdelivery(&mut pastry, 500), None);
 }
 
 fn run_with_churn() -> (u64, u64, u64) {
-    let mut pastry = Pastry::new(Settings::default(), 300);
+    let mut pastry = Pastry::all_down(Settings::default(), 300);
     let half = (0..300).filter(|node| node % 2 == 0).collect();
     Joins::new(half, 10).finish(&mut pastry);
-    let settings = ChurnJobSettings {
-        session: Time::millis(3_600_000),
-        absence: Time::millis(3_600_000),
-        keep_alive: Time::millis(30_000),
-        lookups: Time::millis(2_000),
-        length: Time::millis(1_800_000),
-    };
-    let mut churn = ChurnJob::new(&pastry, settings);
-    churn.finish(&mut pastry);
-    let (came, went) = churn.changes();
-    assert!(came > 30 && went > 30);
-    let outcome = churn.outcome();
-    assert!(outcome.right * 100 > outcome.all() * 97, "{outcome:?}");
-    (outcome.right, outcome.timeouts, pastry.events())
+    pastry.set_workload(Workload::churn(Time::millis(3_600_000)).with_lookups(Time::millis(2_000)));
+    pastry.run_until(pastry.network.now() + Time::millis(1_800_000), u64::MAX);
+    let outcome = pastry.stats();
+    assert!(outcome.joins > 30 && outcome.changes - outcome.joins > 30);
+    assert!(outcome.lookups.hops.total() * 100 > outcome.lookups.total() * 97, "{outcome:?}");
+    (outcome.lookups.hops.total(), outcome.timeouts, pastry.network.events())
 }
 
 #[test]
@@ -334,10 +335,10 @@ fn lookups_under_churn_nearly_all_succeed_and_are_deterministic() {
 #[test]
 fn recovered_node_rejoins_and_serves_its_keys() {
     let mut pastry = converged(200, Settings::default());
-    pastry.crash(50);
+    pastry.network.crash(50);
     Upkeep::new().finish(&mut pastry);
-    pastry.join(50);
-    pastry.settle();
+    pastry.network.join(50);
+    pastry.network.settle();
     let key = pastry.population().id(50);
     let (walk, _) = pastry.route(120, key, 1);
     assert_eq!((walk.end, walk.at), (Some(End::Delivered), 50));
@@ -369,13 +370,13 @@ impl Application for RecordingApplication {
 
 #[test]
 fn application_gets_all_callbacks_and_can_stop_a_message() {
-    let mut pastry = Pastry::new(Settings::default(), 100);
+    let mut pastry = Pastry::all_down(Settings::default(), 100);
     Joins::all(&pastry, 1).finish(&mut pastry);
     let mut application = RecordingApplication::default();
     pastry.report_leaf_changes(&mut application);
     assert_eq!(application.leaf_set_changes.len(), 100);
     let mut walk = pastry.walk(3, pastry.population().id(60), 1);
-    while let Step::Forward(hop) = pastry.step(&mut walk, &mut application) {
+    while let Step::Forward(hop) = pastry.forward(&mut walk, &mut application) {
         assert_eq!(application.forwarded.last(), Some(&hop.from));
     }
     assert_eq!(
@@ -384,6 +385,6 @@ fn application_gets_all_callbacks_and_can_stop_a_message() {
     );
     application.stops = true;
     let mut walk = pastry.walk(3, pastry.population().id(60), 2);
-    assert_eq!(pastry.step(&mut walk, &mut application), Step::Ended(End::Stopped));
+    assert_eq!(pastry.forward(&mut walk, &mut application), Step::Ended(End::Stopped));
     assert_eq!(application.delivered.len(), 1);
 }

@@ -59,14 +59,14 @@ const RUN_VERBS: &[Verb] = &[
 /// The interventions in an overlay.
 #[rustfmt::skip]
 const OVERLAY_VERBS: &[Verb] = &[
-    ("kill.NODE[.N]", "kill.12.8", "Crashes N adjacent live nodes, starting at NODE. Default: 1."),
+    ("kill.NODE[.N]", "kill.12.8", "Crashes N adjacent live nodes, starting at NODE. Default: 1. Also `crash`."),
     ("fail.SHARE", "fail.100", "Crashes a random share of the live nodes."),
-    ("revive[.NODE[.N]]", "revive.12.8", "Restarts N crashed nodes, going around the ring from NODE. Default: 1, or all if no node is given."),
+    ("revive[.NODE[.N]]", "revive.12.8", "Restarts N crashed nodes, going around the ring from NODE. Default: 1, or all if no node is given. Also `recover`."),
     ("move.NODE.X.Y", "move.12.500000.250000", "Moves a node in the plane (0 to 1,000,000 on each axis)."),
     ("turn.NODE.(drop|correct)", "turn.12.drop", "Makes a node drop the messages that it should forward, or makes it correct again."),
     ("traitors.SHARE", "traitors.100", "Makes a random share of the nodes drop messages, and all others correct."),
-    ("repair[.N]", "repair.12", "Makes the first N nodes run one round of maintenance, one after the other. Default: all."),
-    ("route.NODE.KEY[.N]", "route.3.9f2c", "Looks up a key from NODE and shows every hop. N seeds the lookup's random choices."),
+    ("repair[.N]", "repair.12", "Makes the first N nodes run one round of maintenance, one after the other. Default: all. Also `upkeep`."),
+    ("route.NODE.KEY[.N]", "route.3.9f2c", "Looks up a key from NODE and shows every hop. N seeds the lookup's random choices. Also `lookup`."),
     ("hand.NODE.KEY", "hand.3.9f2c", "Starts a lookup that you forward yourself with `pass`."),
     ("pass.NODE", "pass.12", "Forwards that lookup to a node in the current node's tables."),
     ("lookups.N", "lookups.1000", "Makes N random lookups, at most 10,000,000."),

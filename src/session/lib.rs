@@ -8,6 +8,7 @@ mod avoidability;
 mod event_counts;
 mod explain;
 mod file;
+mod large_link;
 mod link;
 mod lookup;
 mod overlay;

@@ -43,6 +43,7 @@ impl OpenRun {
             view.route = self.explain_route(space, request, lookup, language);
         }
         view.spread = self.spread(language);
+        view.large_link = self.large_link(space);
         IdSpaceView { format: space.format, is_tree: space.is_tree, lookup, ..view }
     }
 

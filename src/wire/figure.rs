@@ -440,7 +440,9 @@ impl Figure {
 
     /// True if the figure shows the property with this identifier.
     pub fn shows(&self, property: &str) -> bool {
-        self.properties.as_ref().is_none_or(|shown| shown.iter().any(|name| name == property))
+        self.properties
+            .as_ref()
+            .is_none_or(|shown| shown.iter().any(|name| crate::property::is_named(property, name)))
     }
 
     /// Returns the author's name for a process or client.

@@ -94,6 +94,9 @@ pub struct IdSpaceView {
     /// The keys that are or were stored, in ascending order.
     #[serde(default)]
     pub keys: Vec<StoredKey>,
+    /// The link to an overlay of 100,000 nodes with the same settings and lookup.
+    #[serde(default)]
+    pub large_link: String,
     /// The slices and units into which the ring is divided.
     pub regions: Vec<IdRegion>,
     /// The lookup that the user requested last.

@@ -21,6 +21,17 @@ pub const ASSUMPTIONS: &str = "assumptions";
 /// One-Hop's assumption that no join overlaps with another membership event.
 pub const SEPARATE_JOINS: &str = "separate-joins";
 
+/// In an overlay, every lookup ends at the owner of its key.
+pub const CORRECT_DELIVERY: &str = "correct-delivery";
+
+/// The name of [`CORRECT_DELIVERY`] in the JSON of a large overlay.
+pub const OWNER: &str = "owner";
+
+/// True if `given` is a name of the property.
+pub fn is_named(property: &str, given: &str) -> bool {
+    property == given || (property, given) == (OWNER, CORRECT_DELIVERY)
+}
+
 /// True if the property is a condition on the run, and not a guarantee of the algorithm.
 pub fn is_assumption(property: &str) -> bool {
     matches!(property, ASSUMPTIONS | SEPARATE_JOINS)

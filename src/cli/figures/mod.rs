@@ -5,7 +5,7 @@ mod json_names;
 mod plot;
 
 use super::overlay::run_with_progress;
-use super::{CommandResult, OutputFormat, Report, VIOLATED, text};
+use super::{CommandResult, NOT_WRITTEN, OutputFormat, Report, VIOLATED, print, text};
 use bivalent_validation::papers::{
     ExperimentSize, PaperFigure, ResultCell, ResultRow, ResultTable, all_figures,
 };
@@ -34,6 +34,7 @@ pub struct Arguments {
 }
 
 /// Runs the experiments and reports where they differ from the papers by more than the tolerance.
+/// Each figure is printed when it is done, except in JSON, which is one document.
 pub fn reproduce_figures(arguments: &Arguments, language: Language) -> CommandResult {
     let prefix = arguments.name.as_deref().unwrap_or_default();
     let size = if arguments.small { ExperimentSize::Small } else { ExperimentSize::Full };
@@ -47,7 +48,7 @@ pub fn reproduce_figures(arguments: &Arguments, language: Language) -> CommandRe
         let took = run_with_progress(figure.name, |budget| experiment.advance(budget.min(5_000)));
         let table = experiment.table();
         let name = figure.name;
-        report.notices.push(say!(language, "{name}: {took:.1} s", "{name}：{took:.1} 秒"));
+        let notices = vec![say!(language, "{name}: {took:.1} s", "{name}：{took:.1} 秒")];
         if !table.cells_outside_tolerance().is_empty() {
             report.code = VIOLATED;
         }
@@ -57,7 +58,11 @@ pub fn reproduce_figures(arguments: &Arguments, language: Language) -> CommandRe
                 plot::render_svg(figure, &table, language),
             )?;
         }
-        report.text += &as_text(figure, &table, language);
+        let text =
+            if arguments.format.json { String::new() } else { as_text(figure, &table, language) };
+        if print(&Report { text, notices, code: 0 }) == NOT_WRITTEN {
+            return Ok(Report { code: NOT_WRITTEN, ..report });
+        }
         values.push(as_json(figure, &table));
     }
     if values.is_empty() {

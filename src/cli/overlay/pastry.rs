@@ -3,9 +3,10 @@
 use super::super::{CommandResult, OutputFormat, VIOLATED};
 use super::{Measurements, run_with_progress, seconds};
 use bivalent_engine::sim::{KeyedRng, RngStream, Time};
+use bivalent_overlay::dht::{Lookup, Workload};
 use bivalent_overlay::pastry::{
-    Aim, ChurnJob, ChurnJobSettings, Heuristic, Ideal, Job, JoinMode, Joins, Keys, Lookups,
-    Misdelivery, Outcome as Found, Pastry, Settings, Upkeep, Variant,
+    Aim, Heuristic, Job, JoinMode, Joins, Keys, Lookups, Outcome as Found, Pastry, Settings,
+    Upkeep, Variant,
 };
 use bivalent_wire::words::Language;
 use bivalent_wire::{phrase, say};
@@ -60,7 +61,7 @@ pub struct Arguments {
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=100))]
     attempts: u32,
     /// The routing algorithm: `sound` (Table 1 of the paper), or a variant with a seeded bug
-    #[arg(long, value_name = "NAME", default_value = "sound", value_parser = parse_variant)]
+    #[arg(long, visible_alias = "bug", value_name = "NAME", default_value = "sound", value_parser = parse_variant)]
     variant: Variant,
     /// Enables churn, with this mean session length
     #[arg(long, value_name = "SECONDS", value_parser = seconds)]
@@ -92,6 +93,7 @@ enum JoinMethod {
 }
 
 fn parse_variant(name: &str) -> Result<Variant, String> {
+    let name = if name == "none" { "sound" } else { name };
     let known = Variant::ALL.iter().find(|(known, _)| *known == name);
     known.map(|(_, variant)| *variant).ok_or_else(|| {
         let names: Vec<&str> = Variant::ALL.iter().map(|(name, _)| *name).collect();
@@ -101,7 +103,7 @@ fn parse_variant(name: &str) -> Result<Variant, String> {
 
 /// Simulates Pastry and reports its measurements.
 pub fn measure_pastry(arguments: &Arguments, language: Language) -> CommandResult {
-    let mut pastry = Pastry::new(settings(arguments), arguments.nodes);
+    let mut pastry = Pastry::all_down(settings(arguments), arguments.nodes);
     let mut measurements = Measurements::default();
     let mut seconds = vec![build_tables(&mut pastry, arguments)];
     measurements.add("nodes", phrase!("nodes", "节点"), pastry.members().len());
@@ -115,7 +117,7 @@ pub fn measure_pastry(arguments: &Arguments, language: Language) -> CommandResul
     add_lookup_statistics(&mut measurements, &pastry, &found);
     let all: f64 = seconds.iter().sum();
     // Events are messages, timeouts and lookup hops.
-    let rate = (pastry.events() + found.all_hops) as f64 / all.max(0.001);
+    let rate = (pastry.network.events() + found.counts.hops) as f64 / all.max(0.001);
     let times = seconds.iter().map(|it| format!("{it:.1}")).collect::<Vec<_>>().join(" + ");
     let notices = vec![say!(
         language,
@@ -123,7 +125,7 @@ pub fn measure_pastry(arguments: &Arguments, language: Language) -> CommandResul
         "用时 {times} 秒（建表与其后）；每秒 {rate:.0} 个事件"
     )];
     let mut report = measurements.report(&arguments.format, language, notices)?;
-    if found.witness.is_some() {
+    if !found.misrouted.is_empty() {
         report.code = VIOLATED;
     }
     Ok(report)
@@ -145,6 +147,7 @@ fn settings(arguments: &Arguments) -> Settings {
         aim,
         best: arguments.best,
         repair: !arguments.no_repair,
+        keep_alive: arguments.keep_alive,
         variant: arguments.variant,
         seed: arguments.seed,
         ..Settings::default()
@@ -163,9 +166,8 @@ fn build_tables(pastry: &mut Pastry, arguments: &Arguments) -> f64 {
         let mut joins = Joins::all(pastry, arguments.at_once);
         return run_job("joins", &mut joins, pastry, 400);
     }
-    pastry.start_all_empty();
-    let mut ideal = Ideal::new(pastry);
-    run_job("tables", &mut ideal, pastry, 1)
+    pastry.start(|_| true);
+    run_with_progress("tables", |budget| pastry.build(budget))
 }
 
 fn add_costs(measurements: &mut Measurements, pastry: &Pastry) {
@@ -192,7 +194,7 @@ fn look_up(
     seconds: &mut Vec<f64>,
 ) -> Found {
     let failed = inject_faults(pastry, arguments);
-    pastry.reset_traffic();
+    pastry.network.reset_traffic();
     if failed > 0 && !arguments.no_repair {
         seconds.push(run_job("repairs", &mut Upkeep::new(), pastry, 100));
     }
@@ -208,7 +210,7 @@ fn look_up(
             each,
         );
     }
-    lookups.outcome().clone()
+    pastry.take_stats()
 }
 
 /// RNG keys for choosing the failed and the malicious nodes.
@@ -227,7 +229,7 @@ fn inject_faults(pastry: &mut Pastry, arguments: &Arguments) -> u32 {
     let drops = drawn(MALICIOUS_KEY, arguments.malicious);
     // At least one node must survive to start lookups.
     let most = before.saturating_sub(1) as usize;
-    fails.into_iter().take(most).for_each(|node| pastry.crash(node));
+    fails.into_iter().take(most).for_each(|node| pastry.network.crash(node));
     drops.into_iter().for_each(|node| pastry.set_dropper(node, true));
     let left = pastry.members().len().saturating_sub(1);
     pastry.crash_arc(0, arguments.fail_arc.min(left));
@@ -242,17 +244,12 @@ fn run_with_churn(
     measurements: &mut Measurements,
     seconds: &mut Vec<f64>,
 ) -> Found {
-    pastry.reset_traffic();
-    let settings = ChurnJobSettings {
-        session,
-        absence: session,
-        keep_alive: arguments.keep_alive,
-        lookups: Time((arguments.time.0 / arguments.lookups.max(1)).max(1)),
-        length: arguments.time,
-    };
-    let mut churn = ChurnJob::new(pastry, settings);
-    seconds.push(run_job("churn", &mut churn, pastry, 10));
-    let (came, went) = churn.changes();
+    pastry.network.reset_traffic();
+    let interval = Time((arguments.time.0 / arguments.lookups.max(1)).max(1));
+    pastry.set_workload(Workload::churn(session).with_lookups(interval));
+    let until = pastry.network.now() + arguments.time;
+    seconds.push(run_with_progress("churn", |budget| pastry.run_until(until, budget.div_ceil(10))));
+    let (came, went) = (pastry.stats().joins, pastry.stats().changes - pastry.stats().joins);
     measurements.add("came", phrase!("nodes that joined", "加入的节点"), came);
     measurements.add("went", phrase!("nodes that left", "离开的节点"), went);
     measurements.add(
@@ -260,46 +257,54 @@ fn run_with_churn(
         phrase!("nodes at the end", "结束时的节点"),
         pastry.members().len(),
     );
-    let bytes: u64 = pastry.traffic().iter().map(|kind| kind.bytes).sum();
-    let up = u128::from(pastry.up().len()).max(1);
+    let bytes = pastry.network.bytes_sent();
+    let up = u128::from(pastry.network.up().len()).max(1);
     let spent = (up * u128::from(arguments.time.0)).max(1);
     measurements.add_thousandths(
         "upkeep_bytes",
         phrase!("joins and maintenance, B/s per node", "加入与维护开销（每节点每秒字节数）"),
         (u128::from(bytes) * 1_000_000_000 / spent) as u64,
     );
-    churn.outcome().clone()
+    pastry.take_stats()
 }
 
 fn add_lookup_statistics(measurements: &mut Measurements, pastry: &Pastry, found: &Found) {
-    measurements.add("lookups", phrase!("lookups", "查找"), found.all());
+    measurements.add("lookups", phrase!("lookups", "查找"), found.lookups.total());
     measurements.add_thousandths(
         "mean_hops",
         phrase!("average hops", "平均跳数"),
-        found.hops.mean(),
+        found.lookups.hops.mean(),
     );
-    measurements.add("max_hops", phrase!("maximum hops", "最大跳数"), found.hops.max());
+    measurements.add("max_hops", phrase!("maximum hops", "最大跳数"), found.lookups.hops.max());
     measurements.add(
         "hops",
         phrase!("lookups by hops from 0", "按跳数（从 0 起）的查找数"),
-        found.hops.counts().to_vec(),
+        found.lookups.hops.counts().to_vec(),
     );
     measurements.add_thousandths(
         "stretch",
         phrase!("stretch (route distance / direct distance)", "路由距离与直线距离之比"),
-        found.stretch(),
+        found.lookups.stretch(),
     );
     for (key, name, count) in [
-        ("rare", phrase!("hops routed by the rare case", "罕见情形的跳数"), found.rare),
+        ("rare", phrase!("hops routed by the rare case", "罕见情形的跳数"), found.counts.rare),
         ("timeouts", phrase!("timeouts", "超时"), found.timeouts),
-        ("right", phrase!("delivered at the closest node", "到达最近节点"), found.right),
+        (
+            "right",
+            phrase!("delivered at the closest node", "到达最近节点"),
+            found.lookups.hops.total(),
+        ),
         ("wrong", phrase!("delivered elsewhere", "到达其他节点"), found.wrong),
         ("dropped", phrase!("dropped by malicious nodes", "被恶意节点丢弃"), found.dropped),
-        ("lost", phrase!("routing loops", "路由环路"), found.lost),
+        (
+            "lost",
+            phrase!("routing loops", "路由环路"),
+            found.lookups.failed - found.wrong - found.dropped,
+        ),
     ] {
         measurements.add(key, name, count);
     }
-    if let Some(Misdelivery { source, key, at, closer, .. }) = found.witness {
+    if let Some(&Lookup { source, key, at, owner: Some(closer), .. }) = found.misrouted.front() {
         let id = |node| pastry.population().id(node);
         measurements.add(
             "witness",
@@ -307,5 +312,9 @@ fn add_lookup_statistics(measurements: &mut Measurements, pastry: &Pastry, found
             format!("{source}: {key} -> {at} ({}), {closer} ({})", id(at), id(closer)),
         );
     }
-    measurements.add("events", phrase!("messages and timeouts", "消息与超时事件"), pastry.events());
+    measurements.add(
+        "events",
+        phrase!("messages and timeouts", "消息与超时事件"),
+        pastry.network.events(),
+    );
 }

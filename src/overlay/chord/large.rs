@@ -2,9 +2,8 @@
 
 use super::node::{Bug, ChordNode, Config, Message, Purpose};
 use crate::Node;
-use crate::dht::{Dht, DhtPeer};
+use crate::dht::{Dht, DhtPeer, NodeByNode, Turns, node_bytes};
 use crate::id::Id;
-use crate::network::Network;
 use crate::peer::LookupTrace;
 use crate::population::{NodeSet, Population};
 use crate::queue::{HEADER_BYTES, NODE_BYTES, Payload};
@@ -57,16 +56,17 @@ impl Payload for Message {
 
 impl DhtPeer for ChordNode {
     const NAME: &'static str = "chord";
-    const LOOKUP_KINDS: usize = 1;
-    const HAS_RANDOM_INTERVALS: bool = true;
+    const TURNS: Turns = Turns::Random;
 
+    type Builder = NodeByNode;
+    type Environment = ();
     type Counts = ();
 
     fn owner(population: &Population, members: &NodeSet, key: Id) -> Option<Node> {
         population.successor(members, key)
     }
 
-    fn trace(network: &Network<Self>, source: Node, key: Id) -> LookupTrace {
+    fn trace(Dht { network, .. }: &Dht<Self>, source: Node, key: Id) -> LookupTrace {
         network.route(source, key)
     }
 
@@ -75,8 +75,8 @@ impl DhtPeer for ChordNode {
         fingers.chain(self.successors()).filter(|node| **node != me).count() as u32
     }
 
-    fn entries(&self) -> usize {
-        self.fingers().len() + self.successors().len()
+    fn bytes(&self) -> u64 {
+        node_bytes::<Self>(self.fingers().len() + self.successors().len())
     }
 }
 
@@ -116,7 +116,7 @@ mod tests {
             let (source, key) = (rng.below(200), Id::random(&mut rng));
             let trace = traced.trace(source, key);
             assert_eq!(trace.owner, successor(&chord, key));
-            traced.record(&trace);
+            traced.record(&traced.judge(&trace));
             chord.start_lookup(source, key);
         }
         chord.run_until(Time::millis(5_000), u64::MAX);

@@ -3,13 +3,13 @@
 use crate::Node;
 use crate::chord::node::{Bug, ChordNode, Config};
 use crate::chord::{self, Chord, parameters, within};
+use crate::dht::{End, Lookup};
 use crate::id::Id;
-use crate::open::dht::DhtView;
+use crate::open::dht::{DhtView, Hop, traced_route};
 use crate::open::link::OverlayLink;
 use crate::open::names::entry;
 use crate::open::overlay::TableCell;
 use crate::open::simulation::SECOND;
-use crate::peer::LookupTrace;
 use bivalent_engine::sim::Time;
 use bivalent_wire::overlay::{PaperFigureView, TableRowView, TableView};
 use bivalent_wire::words::{Language, Phrase};
@@ -19,8 +19,20 @@ use bivalent_wire::{phrase, say};
 const FINGERS: u32 = 0;
 const SUCCESSORS: u32 = 1;
 
+/// Returns the name of the rule that chose a hop, and the table entry that it used.
+fn rule(chord: &Chord, (from, to): (Node, Node), key: Id) -> (&'static str, Option<TableCell>) {
+    let (peer, population) = (chord.network.peer(from), chord.population());
+    let index = |nodes: &[Node]| nodes.iter().position(|it| *it == to).map(|it| it as u32);
+    let listed = index(peer.successors()).map(|column| (SUCCESSORS, 0, column));
+    let finger = index(peer.fingers()).map(|row| (FINGERS, row, 0));
+    match finger {
+        _ if within(key, population.id(from), population.id(to)) => ("successor", listed),
+        Some(_) => ("finger", finger),
+        None => ("successor-list", listed),
+    }
+}
+
 impl DhtView for ChordNode {
-    const BITS: Option<u32> = None;
     const KIND_TITLES: &'static [Phrase] = &[
         phrase!("lookups", "查找"),
         phrase!("joins", "加入"),
@@ -29,6 +41,8 @@ impl DhtView for ChordNode {
         phrase!("notifications and pings", "通知与探测"),
     ];
     const PREDECESSOR_REPAIRS_AFTER_JOIN: bool = true;
+
+    type Controls = ();
 
     fn config(link: &OverlayLink) -> Config {
         let get = |parameter| link.settings.get(parameter);
@@ -40,16 +54,8 @@ impl DhtView for ChordNode {
         }
     }
 
-    fn rule(chord: &Chord, (from, to): (Node, Node), key: Id) -> (&'static str, Option<TableCell>) {
-        let (peer, population) = (chord.network.peer(from), chord.population());
-        let index = |nodes: &[Node]| nodes.iter().position(|it| *it == to).map(|it| it as u32);
-        let listed = index(peer.successors()).map(|column| (SUCCESSORS, 0, column));
-        let finger = index(peer.fingers()).map(|row| (FINGERS, row, 0));
-        match finger {
-            _ if within(key, population.id(from), population.id(to)) => ("successor", listed),
-            Some(_) => ("finger", finger),
-            None => ("successor-list", listed),
-        }
+    fn route(dht: &mut Chord, from: Node, key: Id, _: u64) -> (Lookup, Vec<Hop>) {
+        traced_route(dht, from, key, rule)
     }
 
     fn explain(
@@ -127,10 +133,10 @@ impl DhtView for ChordNode {
         Some(config.list)
     }
 
-    fn cause(chord: &Chord, trace: &LookupTrace) -> Option<Phrase> {
-        let successors = chord.network.peer(*trace.path.last()?).successors();
+    fn cause(chord: &Chord, lookup: &Lookup) -> Option<Phrase> {
+        let successors = chord.network.peer(lookup.at).successors();
         let is_cut_off = !successors.iter().any(|node| chord.members().contains(*node));
-        (trace.owner.is_none() && is_cut_off).then_some(phrase!(
+        (lookup.end == End::Lost && is_cut_off).then_some(phrase!(
             "a whole successor list has failed, which breaks Chord's assumption",
             "有一个后继列表全部失效，这违反了 Chord 的前提"
         ))

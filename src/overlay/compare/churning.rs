@@ -1,15 +1,12 @@
 //! Overlays under churn, which repair their tables by messages.
 
 use crate::chord::{self, Chord};
-use crate::churn::half;
 use crate::dht::{Dht, DhtPeer, Workload};
 use crate::id::Id;
 use crate::kademlia::Kademlia;
 use crate::measure::{LookupResult, LookupStats};
 use crate::one_hop::{self, OneHop};
-use crate::pastry::{self, ChurnJob, ChurnJobSettings, Ideal, Job, Pastry, Step};
-use crate::population::{NodeSet, Population};
-use crate::queue::{HEADER_BYTES, NODE_BYTES};
+use crate::pastry::Pastry;
 use crate::{Node, Progress};
 use bivalent_engine::sim::Time;
 
@@ -52,114 +49,11 @@ pub(super) trait Churning {
 pub(super) fn all(nodes: u32, session: Time, seed: u64) -> Vec<Box<dyn Churning>> {
     let workload = Workload::churn(session);
     vec![
-        Box::new(ChurningPastry::new(nodes, session, seed)),
+        Box::new(Pastry::half_up(nodes, Default::default(), workload, seed)),
         Box::new(ChurningOneHop::new(nodes, session, seed)),
         Box::new(Chord::half_up(nodes, chord::config(20), workload, seed)),
         Box::new(Kademlia::half_up(nodes, Default::default(), workload, seed)),
     ]
-}
-
-struct ChurningPastry {
-    pastry: Pastry,
-    ideal: Ideal,
-    churn: ChurnJob,
-    /// The time up to which churn is scheduled.
-    until: Time,
-    asked: u64,
-    found: LookupStats,
-    lookup_bytes: u64,
-}
-
-/// The period of Pastry's keep-alives, equal to that of Chord's stabilization.
-const KEEP_ALIVE: Time = Time::millis(30_000);
-
-impl ChurningPastry {
-    fn new(nodes: u32, session: Time, seed: u64) -> Self {
-        let population = Population::random(nodes.max(1) * 2, seed);
-        let up = half(population.len(), seed);
-        let mut awake = NodeSet::empty(population.len());
-        (0..).zip(up).filter(|(_, up)| *up).for_each(|(node, _)| awake.insert(node));
-        let settings = pastry::Settings { seed, ..pastry::Settings::default() };
-        let mut pastry = Pastry::of(settings, population);
-        pastry.start_empty(awake);
-        let churn = ChurnJobSettings {
-            session,
-            absence: session,
-            keep_alive: KEEP_ALIVE,
-            lookups: Time::NEVER,
-            length: Time(0),
-        };
-        Self {
-            ideal: Ideal::new(&pastry),
-            churn: ChurnJob::new(&pastry, churn),
-            pastry,
-            until: Time(0),
-            asked: 0,
-            found: LookupStats::default(),
-            lookup_bytes: 0,
-        }
-    }
-}
-
-impl Churning for ChurningPastry {
-    fn name(&self) -> &'static str {
-        "pastry"
-    }
-
-    fn build(&mut self, budget: u64) -> Progress {
-        self.ideal.advance(&mut self.pastry, budget)
-    }
-
-    fn run_until(&mut self, until: Time, budget: u64) -> Progress {
-        if self.until < until {
-            self.churn.restart(&self.pastry, until.since(self.until));
-            self.until = until;
-        }
-        self.churn.advance(&mut self.pastry, budget)
-    }
-
-    fn crash(&mut self, node: Node) {
-        self.pastry.crash(node);
-    }
-
-    fn is_member(&self, node: Node) -> bool {
-        self.pastry.members().contains(node)
-    }
-
-    fn start_lookup(&mut self, from: Node, key: Id) {
-        let mut walk = self.pastry.walk(from, key, self.asked);
-        self.asked += 1;
-        while let Step::Forward(_) = self.pastry.step(&mut walk, &mut ()) {}
-        let messages = walk.hops + walk.timeouts;
-        self.found.add(&LookupResult {
-            right: self.pastry.closer_node(&walk).is_none(),
-            hops: walk.hops,
-            messages,
-            timeouts: walk.timeouts,
-            travelled: walk.travelled,
-            direct: self.pastry.population().distance(from, walk.at),
-        });
-        // Each message names the source, and the last node replies.
-        self.lookup_bytes += (HEADER_BYTES + NODE_BYTES) * u64::from(messages + 1);
-    }
-
-    fn lookup_stats(&self) -> &LookupStats {
-        &self.found
-    }
-
-    fn sent(&self) -> [u64; 2] {
-        let upkeep = self.pastry.traffic().iter().map(|kind| kind.bytes).sum();
-        [upkeep, self.lookup_bytes]
-    }
-
-    fn reset_stats(&mut self) {
-        self.pastry.reset_traffic();
-        (self.found, self.lookup_bytes) = (LookupStats::default(), 0);
-    }
-
-    fn known(&self, node: Node) -> u32 {
-        self.pastry.known_count(node)
-    }
 }
 
 struct ChurningOneHop {

@@ -2,9 +2,7 @@
 
 use crate::dht::{Dht, DhtPeer};
 use crate::id::Id;
-use crate::pastry::{self, End, Ideal, Job, Pastry};
 use crate::peer::LookupTrace;
-use crate::population::Population;
 use crate::{Node, Progress};
 
 /// An overlay with converged tables, in which nodes can crash.
@@ -30,63 +28,6 @@ pub trait Converged {
 
     /// Returns the size of all tables in the simulator, in bytes.
     fn bytes(&self) -> u64;
-}
-
-pub(super) struct ConvergedPastry {
-    pastry: Pastry,
-    ideal: Ideal,
-    asked: u64,
-}
-
-impl ConvergedPastry {
-    /// Creates the overlay with the paper's usual parameters.
-    pub fn new(population: Population, seed: u64) -> Self {
-        let settings = pastry::Settings { seed, repair: false, ..pastry::Settings::default() };
-        let mut pastry = Pastry::of(settings, population);
-        pastry.start_all_empty();
-        Self { ideal: Ideal::new(&pastry), pastry, asked: 0 }
-    }
-}
-
-impl Converged for ConvergedPastry {
-    fn name(&self) -> &'static str {
-        "pastry"
-    }
-
-    fn build(&mut self, budget: u64) -> Progress {
-        self.ideal.advance(&mut self.pastry, budget)
-    }
-
-    fn crash(&mut self, node: Node) {
-        self.pastry.crash(node);
-    }
-
-    fn owner(&self, key: Id) -> Option<Node> {
-        self.pastry.owner(key)
-    }
-
-    fn look_up(&mut self, from: Node, key: Id) -> LookupTrace {
-        self.asked += 1;
-        let (walk, hops) = self.pastry.route(from, key, self.asked);
-        let mut path = vec![from];
-        path.extend(hops.iter().map(|hop| hop.to));
-        let owner = Some(walk.at).filter(|_| walk.end == Some(End::Delivered));
-        LookupTrace {
-            key,
-            path,
-            owner,
-            timeouts: walk.timeouts,
-            requests: walk.hops + walk.timeouts,
-        }
-    }
-
-    fn known(&self, node: Node) -> u32 {
-        self.pastry.known_count(node)
-    }
-
-    fn bytes(&self) -> u64 {
-        self.pastry.bytes()
-    }
 }
 
 impl<P: DhtPeer> Converged for Dht<P> {

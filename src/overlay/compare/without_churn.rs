@@ -1,12 +1,13 @@
 //! The comparison of overlays with converged tables and no repair.
 
-use super::converged::{Converged, ConvergedOneHop, ConvergedPastry};
+use super::converged::{Converged, ConvergedOneHop};
 use super::{Plan, SAMPLE, SHARE, Summary};
 use crate::chord::{self, Chord};
 use crate::dht::Workload;
 use crate::id::Id;
 use crate::kademlia::Kademlia;
 use crate::measure::{LookupResult, table_sizes};
+use crate::pastry::Pastry;
 use crate::peer::LookupTrace;
 use crate::population::{NodeSet, Population};
 use crate::{Node, Progress, Work};
@@ -28,7 +29,12 @@ impl WithoutChurn {
         let population = Population::random(plan.nodes, plan.seed);
         let ids = population.ids().to_vec();
         let overlays: Vec<Box<dyn Converged>> = vec![
-            Box::new(ConvergedPastry::new(population.clone(), plan.seed)),
+            Box::new(Pastry::new(
+                population.clone(),
+                Default::default(),
+                Workload::NONE,
+                plan.seed,
+            )),
             Box::new(ConvergedOneHop::new(ids)),
             Box::new(Chord::new(population.clone(), chord::config(16), Workload::NONE, plan.seed)),
             Box::new(Kademlia::new(

@@ -2,9 +2,8 @@
 
 use super::node::{KademliaNode, Message, Output, Purpose, Query};
 use crate::Node;
-use crate::dht::{Dht, DhtPeer};
+use crate::dht::{Dht, DhtPeer, NodeByNode, Turns, node_bytes};
 use crate::id::Id;
-use crate::network::Network;
 use crate::peer::LookupTrace;
 use crate::population::{NodeSet, Population};
 use crate::queue::{HEADER_BYTES, NODE_BYTES, Payload};
@@ -47,16 +46,17 @@ impl Payload for Message {
 
 impl DhtPeer for KademliaNode {
     const NAME: &'static str = "kademlia";
-    const LOOKUP_KINDS: usize = 1;
-    const HAS_RANDOM_INTERVALS: bool = false;
+    const TURNS: Turns = Turns::Shuffled;
 
+    type Builder = NodeByNode;
+    type Environment = ();
     type Counts = Counts;
 
     fn owner(population: &Population, members: &NodeSet, key: Id) -> Option<Node> {
         closest(population.ids(), members, 0..population.len(), 0, key)
     }
 
-    fn trace(network: &Network<Self>, source: Node, key: Id) -> LookupTrace {
+    fn trace(Dht { network, .. }: &Dht<Self>, source: Node, key: Id) -> LookupTrace {
         let peer = |node| network.up().contains(node).then(|| network.peer(node));
         let query = Query { key, purpose: Purpose::User };
         network.peer(source).simulate(network.context(source), query, peer)
@@ -75,11 +75,11 @@ impl DhtPeer for KademliaNode {
     }
 
     fn known(&self, _: Node) -> u32 {
-        self.entries() as u32
+        self.buckets().contacts().len() as u32
     }
 
-    fn entries(&self) -> usize {
-        self.buckets().contacts().len()
+    fn bytes(&self) -> u64 {
+        node_bytes::<Self>(self.buckets().contacts().len())
     }
 }
 

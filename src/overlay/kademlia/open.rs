@@ -1,10 +1,11 @@
 //! The parameters, tables and texts of a large Kademlia network that is opened by a link.
 
 use crate::Node;
+use crate::dht::Lookup;
 use crate::id::Id;
 use crate::kademlia::node::{Config, KademliaNode, level};
 use crate::kademlia::{Kademlia, parameters};
-use crate::open::dht::DhtView;
+use crate::open::dht::{DhtView, Hop, traced_route};
 use crate::open::digits::digits;
 use crate::open::link::OverlayLink;
 use crate::open::names::entry;
@@ -24,15 +25,23 @@ fn buckets(kademlia: &Kademlia, node: Node) -> impl Iterator<Item = (u32, &[Node
     buckets.map(move |bucket| (level_of(bucket[0]), bucket))
 }
 
+/// Returns the name of the rule that chose a hop, and the table entry that it used.
+fn rule(dht: &Kademlia, (from, to): (Node, Node), _: Id) -> (&'static str, Option<TableCell>) {
+    let cell = (0..).zip(buckets(dht, from)).find_map(|(row, (_, contacts))| {
+        Some((0, row, contacts.iter().position(|contact| *contact == to)? as u32))
+    });
+    ("bucket", cell)
+}
+
 impl DhtView for KademliaNode {
-    const BITS: Option<u32> = Some(1);
     const KIND_TITLES: &'static [Phrase] = &[
         phrase!("lookups", "查找"),
         phrase!("joins and bucket refreshes", "加入与刷新 k 桶"),
         phrase!("stores", "存储"),
         phrase!("pings", "ping"),
     ];
-    const PREDECESSOR_REPAIRS_AFTER_JOIN: bool = false;
+
+    type Controls = ();
 
     fn config(link: &OverlayLink) -> Config {
         let get = |parameter| link.settings.get(parameter);
@@ -46,11 +55,8 @@ impl DhtView for KademliaNode {
         }
     }
 
-    fn rule(dht: &Kademlia, (from, to): (Node, Node), _: Id) -> (&'static str, Option<TableCell>) {
-        let cell = (0..).zip(buckets(dht, from)).find_map(|(row, (_, contacts))| {
-            Some((0, row, contacts.iter().position(|contact| *contact == to)? as u32))
-        });
-        ("bucket", cell)
+    fn route(dht: &mut Kademlia, from: Node, key: Id, _: u64) -> (Lookup, Vec<Hop>) {
+        traced_route(dht, from, key, rule)
     }
 
     fn explain(dht: &Kademlia, _: &str, hop: (Node, Node), key: Id, language: Language) -> String {
@@ -79,6 +85,10 @@ impl DhtView for KademliaNode {
             columns: Vec::new(),
             rows: rows.collect(),
         }]
+    }
+
+    fn digit_bits(_: &Config) -> Option<u32> {
+        Some(1)
     }
 
     fn gap_width(config: &Config) -> u32 {

@@ -206,6 +206,10 @@ impl<P: Peer<Message: Payload>> Network<P> {
         self.queue.traffic()
     }
 
+    pub fn bytes_sent(&self) -> u64 {
+        self.traffic().iter().map(|kind| kind.bytes).sum()
+    }
+
     pub fn reset_traffic(&mut self) {
         self.queue.reset_traffic();
     }

@@ -32,9 +32,8 @@ pub enum Tick {
     Event,
     /// Churn has started or crashed a node.
     Churn { node: Node, up: bool },
-    /// A lookup is due, which the caller makes. `number` counts from 0, and `serial` can key its
-    /// random choices.
-    Lookup { source: Node, key: Id, number: u64, serial: u64 },
+    /// A lookup is due, which the caller makes. `serial` can key its random choices.
+    Lookup { source: Node, key: Id, serial: u64 },
 }
 
 /// The events that do not come from the message queue.
@@ -130,13 +129,13 @@ impl Schedule {
     }
 
     fn draw_lookup<P: Peer<Message: Payload>>(&mut self, network: &Network<P>) -> Tick {
-        let (number, serial) = (self.lookups, LOOKUP | self.lookups);
+        let serial = LOOKUP | self.lookups;
         self.lookups += 1;
         let mut rng = KeyedRng::keyed(network.settings().seed, RngStream::Workload, 0, serial);
         self.next_lookup += exponential(&mut rng, self.lookup_interval) + Time(1);
         let key = Id::random(&mut rng);
         let source = network.members().choose(&mut rng);
-        source.map_or(Tick::Event, |source| Tick::Lookup { source, key, number, serial })
+        source.map_or(Tick::Event, |source| Tick::Lookup { source, key, serial })
     }
 
     fn take_turn<P: Peer<Message: Payload>>(&mut self, network: &mut Network<P>, index: usize) {

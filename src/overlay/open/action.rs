@@ -89,7 +89,14 @@ impl OverlayAction {
     /// Returns an error if the verb is unknown or its arguments are invalid.
     pub fn parse(text: &str) -> Result<Self, ActionError> {
         let mut parts = text.split('.');
-        let verb = parts.next().unwrap_or_default();
+        // The verbs of small overlays are accepted too.
+        let verb = match parts.next().unwrap_or_default() {
+            "crash" => "kill",
+            "recover" => "revive",
+            "upkeep" => "repair",
+            "lookup" => "route",
+            verb => verb,
+        };
         let Some((_, form)) = FORMS.iter().find(|(name, _)| *name == verb) else {
             let known = FORMS.map(|(name, _)| name).join(", ");
             return Err(ActionError::UnknownVerb(clip(verb), known));
@@ -179,7 +186,7 @@ fn thousandths(text: &str) -> Option<u16> {
 }
 
 /// Parses a hexadecimal key, padded with zeros on the right.
-fn parse_key(text: &str) -> Option<Id> {
+pub fn parse_key(text: &str) -> Option<Id> {
     let digits = (1..=32).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_hexdigit());
     let value = u128::from_str_radix(text, 16).ok().filter(|_| digits)?;
     Some(Id(value << (4 * (32 - text.len()))))

@@ -9,7 +9,7 @@
 //! | `session` | The open link, undo and redo, and the page's commands |
 //! | `simulation` | Applies actions, and runs the current job |
 //! | `overlay` | The trait by which each overlay supplies its lookups, tables and texts |
-//! | `dht` | That trait's implementation for Chord and Kademlia |
+//! | `dht` | That trait's implementation for Pastry, Chord and Kademlia |
 //! | `properties`, `violations` | The properties, and the record of their violations |
 //! | `names` | The names of nodes and keys in texts |
 //! | `link`, `action`, `parameters`, `gallery` | Links and built-in scenarios |

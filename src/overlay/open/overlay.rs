@@ -61,10 +61,8 @@ pub trait Overlay {
         None
     }
 
-    /// Called after each job, with the action that started it. Returns the cost of the call, in steps.
-    fn finish(&mut self, _action: Option<&OverlayAction>) -> u64 {
-        0
-    }
+    /// Called after each job, with the action that started it.
+    fn finish(&mut self, _action: Option<&OverlayAction>) {}
 
     // Messages, if all of them are delivered after each action and not only while time passes.
 

@@ -8,26 +8,18 @@ use crate::open::parameters::OverlayKind;
 use bivalent_wire::VerdictStatus;
 use bivalent_wire::overlay::OverlayPropertyStatus;
 use bivalent_wire::phrase;
+use bivalent_wire::property::OWNER;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, group_digits};
 
 pub const FIRST_TRY: &str = "first-try";
+const DELIVERY: (&str, Phrase) = (OWNER, phrase!("correct delivery", "正确送达"));
 
 /// Returns the properties of an overlay, as (name, title).
 pub fn of(kind: OverlayKind) -> &'static [(&'static str, Phrase)] {
     match kind {
-        OverlayKind::Pastry => &[(
-            "owner",
-            phrase!("lookups end at the closest live node", "每次查找都到达离键最近的在线节点"),
-        )],
         OverlayKind::OneHop => &[
-            (
-                "owner",
-                phrase!(
-                    "every lookup finds its key's live successor",
-                    "每次查找都找到键的在线后继节点"
-                ),
-            ),
+            DELIVERY,
             (
                 FIRST_TRY,
                 phrase!(
@@ -43,20 +35,7 @@ pub fn of(kind: OverlayKind) -> &'static [(&'static str, Phrase)] {
                 ),
             ),
         ],
-        OverlayKind::Chord => &[(
-            "owner",
-            phrase!(
-                "every lookup returns its key's live successor",
-                "每次查找都返回键的在线后继节点"
-            ),
-        )],
-        OverlayKind::Kademlia => &[(
-            "owner",
-            phrase!(
-                "every lookup finds the live node closest to its key by XOR",
-                "每次查找都找到按异或距离最接近键的在线节点"
-            ),
-        )],
+        _ => &[DELIVERY],
     }
 }
 

@@ -17,7 +17,8 @@ use crate::open::names::{rename, rename_tables, rename_view};
 use crate::open::overlay::Overlay;
 use crate::open::parameters::{self, OverlayKind};
 use crate::open::simulation::Simulation;
-use crate::{Node, one_hop, pastry};
+use crate::pastry::PastryNode;
+use crate::{Node, one_hop};
 use bivalent_wire::fragment::{self, FragmentError, without_last_part};
 use bivalent_wire::node_names::NodeNames;
 use bivalent_wire::overlay::{
@@ -396,7 +397,7 @@ fn damage_warning(damage: &OverlayError, language: Language) -> String {
 /// The overlay of a link before its tables are built.
 fn simulation(link: &OverlayLink) -> Simulation {
     let overlay: Box<dyn Overlay> = match link.kind {
-        OverlayKind::Pastry => Box::new(pastry::open::PastryOverlay::new(link)),
+        OverlayKind::Pastry => Box::new(DhtOverlay::<PastryNode>::new(link)),
         OverlayKind::Chord => Box::new(DhtOverlay::<ChordNode>::new(link)),
         OverlayKind::OneHop => Box::new(one_hop::open::OneHopOverlay::new(link)),
         OverlayKind::Kademlia => Box::new(DhtOverlay::<KademliaNode>::new(link)),

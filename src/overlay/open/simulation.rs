@@ -123,7 +123,7 @@ impl Simulation {
         if job.action.is_none() {
             self.overlay.reset_measurements();
         }
-        taken += self.overlay.finish(job.action.as_ref());
+        self.overlay.finish(job.action.as_ref());
         if let Some(action) = &job.action {
             taken += self.violations.check(self.overlay.as_mut(), action, job.index);
         }

@@ -9,7 +9,7 @@ use bivalent_engine::sim::{KeyedRng, RngStream};
 const JOIN_ORDER: u64 = 0x6f72;
 
 pub trait Job {
-    /// Takes about `budget` steps: rows built, lookups made or messages delivered.
+    /// Takes about `budget` steps: lookups made or messages delivered.
     fn advance(&mut self, pastry: &mut Pastry, budget: u64) -> Progress;
 
     /// Runs the job to completion.
@@ -26,13 +26,13 @@ impl Pastry {
         budget: u64,
         mut start_next: impl FnMut(&mut Self) -> bool,
     ) -> bool {
-        (0..budget).any(|_| !self.deliver_next() && !start_next(self))
+        (0..budget).any(|_| !self.network.step() && !start_next(self))
     }
 
     /// Returns the nodes that are down, in a random order.
     pub fn join_order(&self) -> Vec<Node> {
         let all = 0..self.population().len();
-        let mut nodes: Vec<Node> = all.filter(|node| !self.up().contains(*node)).collect();
+        let mut nodes: Vec<Node> = all.filter(|node| !self.network.up().contains(*node)).collect();
         let mut rng = KeyedRng::keyed(self.settings().seed, RngStream::Workload, 0, JOIN_ORDER);
         shuffle(&mut nodes, &mut rng);
         nodes
@@ -65,7 +65,7 @@ impl Job for Joins {
             // The first node founds the overlay alone.
             let size = if pastry.members().is_empty() { 1 } else { self.batch };
             let batch = &self.order[self.next..(self.next + size).min(self.order.len())];
-            batch.iter().for_each(|node| pastry.join(*node));
+            batch.iter().for_each(|node| pastry.network.join(*node));
             self.next += batch.len();
             !batch.is_empty()
         });
@@ -92,7 +92,7 @@ impl Job for Upkeep {
         let is_done = pastry.run_in_sequence(budget, |pastry| {
             let has_next = self.next < end;
             if has_next {
-                pastry.keep_alive(self.next);
+                pastry.network.run_tasks(self.next);
                 self.next += 1;
             }
             has_next

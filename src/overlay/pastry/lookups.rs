@@ -1,15 +1,12 @@
 //! Batches of lookups, and the check of where each was delivered.
 
-use super::route::{End, Walk};
-use super::{Aim, Job, Pastry};
+use super::route::{Step, Walk};
+use super::{Aim, Fallback, Job, Pastry};
+use crate::dht::{End, Lookup, Stats};
 use crate::id::Id;
-use crate::measure::{Histogram, ratio};
+use crate::measure::{Histogram, LookupResult};
 use crate::{Node, Progress};
 use bivalent_engine::sim::{KeyedRng, RngStream};
-use std::collections::VecDeque;
-
-/// The number of recent misdeliveries that are kept.
-const LATEST: usize = 8;
 
 /// The keys of the random draws for a lookup, together with its number.
 const SOURCE: u64 = 0x736f << 40;
@@ -24,125 +21,16 @@ pub enum Keys {
     Uniform,
 }
 
-/// A lookup that looped or was delivered at the wrong node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Misdelivery {
-    pub number: u64,
-    pub source: Node,
-    pub key: Id,
-    /// The [`Walk::number`] that keyed its random choices.
-    pub walk: u64,
-    pub at: Node,
-    pub end: End,
-    /// The closest member.
-    pub closer: Node,
-}
+pub type Outcome = Stats<Counts>;
 
-/// The statistics of many lookups.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Outcome {
-    /// The hops of the correct lookups.
-    pub hops: Histogram,
-    /// The total length of their routes, in thousandths of a unit.
-    pub travelled: u128,
-    /// The total distance from their sources to their destinations.
-    pub direct: u128,
-    /// The hops of all lookups.
-    pub all_hops: u64,
+pub struct Counts {
+    /// The hops of all attempts.
+    pub hops: u64,
     /// The hops by the rare case.
     pub rare: u64,
-    pub timeouts: u64,
-    /// Lookups that were delivered correctly.
-    pub right: u64,
-    /// Lookups that were delivered at another node.
-    pub wrong: u64,
-    /// Lookups that malicious nodes dropped in every attempt.
-    pub dropped: u64,
-    /// Lookups that looped.
-    pub lost: u64,
-    /// The attempts of the delivered lookups.
-    pub attempts: Histogram,
     /// For replica lookups, the number of replicas nearer to the source than the one found.
     pub nearer: Histogram,
-    /// The first misdelivery.
-    pub witness: Option<Misdelivery>,
-    /// The last misdeliveries, whose causes are the least likely to have been repaired.
-    pub latest: VecDeque<Misdelivery>,
-}
-
-impl Outcome {
-    /// Returns the number of lookups.
-    pub fn all(&self) -> u64 {
-        self.right + self.wrong + self.dropped + self.lost
-    }
-
-    /// Returns the ratio of route length to direct distance, in thousandths.
-    pub fn stretch(&self) -> u64 {
-        ratio(self.travelled, self.direct, 1000)
-    }
-
-    /// Adds the statistics of later lookups.
-    pub fn add(&mut self, later: Outcome) {
-        self.hops.merge(&later.hops);
-        self.attempts.merge(&later.attempts);
-        self.nearer.merge(&later.nearer);
-        self.travelled += later.travelled;
-        self.direct += later.direct;
-        self.all_hops += later.all_hops;
-        self.rare += later.rare;
-        self.timeouts += later.timeouts;
-        self.right += later.right;
-        self.wrong += later.wrong;
-        self.dropped += later.dropped;
-        self.lost += later.lost;
-        self.witness = self.witness.or(later.witness);
-        later.latest.into_iter().for_each(|misdelivery| self.push_latest(misdelivery));
-    }
-
-    fn push_latest(&mut self, misdelivery: Misdelivery) {
-        if self.latest.len() == LATEST {
-            self.latest.pop_front();
-        }
-        self.latest.push_back(misdelivery);
-    }
-
-    /// Counts one attempt of a lookup.
-    pub fn count(
-        &mut self,
-        pastry: &Pastry,
-        walk: &Walk,
-        number: u64,
-        attempt: u32,
-        is_retried: bool,
-    ) {
-        self.all_hops += u64::from(walk.hops);
-        self.rare += u64::from(walk.rare);
-        self.timeouts += u64::from(walk.timeouts);
-        match walk.end {
-            Some(End::Dropped) => return self.dropped += u64::from(!is_retried),
-            Some(End::Delivered) => self.attempts.add(attempt.into()),
-            _ => {}
-        }
-        let Some(closer) = pastry.closer_node(walk) else {
-            self.right += 1;
-            self.hops.add(walk.hops.into());
-            self.travelled += u128::from(walk.travelled);
-            self.direct += u128::from(pastry.population().distance(walk.source, walk.at));
-            if let Aim::Replica { k, .. } = pastry.settings().aim {
-                self.nearer.add(pastry.nearer_replicas(walk, k));
-            }
-            return;
-        };
-        let end = walk.end.unwrap_or(End::Lost);
-        match end {
-            End::Lost => self.lost += 1,
-            _ => self.wrong += 1,
-        }
-        let Walk { source, key, at, number: walk, .. } = *walk;
-        let misdelivery = Misdelivery { number, source, key, walk, at, end, closer };
-        self.witness.get_or_insert(misdelivery);
-        self.push_latest(misdelivery);
-    }
 }
 
 /// Random lookups. Each starts when the repairs that the previous one caused have finished.
@@ -153,12 +41,11 @@ pub struct Lookups {
     attempts: u32,
     count: u64,
     done: u64,
-    pub(super) outcome: Outcome,
 }
 
 impl Lookups {
     pub fn new(keys: Keys, count: u64) -> Self {
-        Self { keys, per_key: 1, attempts: 1, count, done: 0, outcome: Outcome::default() }
+        Self { keys, per_key: 1, attempts: 1, count, done: 0 }
     }
 
     /// Sets the number of consecutive lookups that share a key.
@@ -173,12 +60,8 @@ impl Lookups {
         self
     }
 
-    pub fn outcome(&self) -> &Outcome {
-        &self.outcome
-    }
-
     /// Makes one lookup. `number` keys its source, its key and its random choices.
-    pub fn look_up(&mut self, pastry: &mut Pastry, number: u64) {
+    pub fn look_up(&self, pastry: &mut Pastry, number: u64) {
         let seed = pastry.settings().seed;
         let rng =
             |purpose, number: u64| KeyedRng::keyed(seed, RngStream::Workload, 0, purpose | number);
@@ -191,10 +74,8 @@ impl Lookups {
             }
         };
         for attempt in 1..=self.attempts {
-            let walk = pastry.look_up(source, key, number << 8 | u64::from(attempt));
-            let is_retried = walk.end == Some(End::Dropped) && attempt < self.attempts;
-            self.outcome.count(pastry, &walk, number, attempt, is_retried);
-            if !is_retried {
+            let is_last = attempt == self.attempts;
+            if pastry.attempt(source, key, number << 8 | u64::from(attempt), is_last) {
                 break;
             }
         }
@@ -217,37 +98,43 @@ impl Job for Lookups {
 }
 
 impl Pastry {
-    /// Returns the closest member, unless the lookup was delivered there or at another replica.
-    pub fn closer_node(&self, walk: &Walk) -> Option<Node> {
-        let k = match self.settings().aim {
-            Aim::Closest => 1,
-            Aim::Replica { k, .. } => k,
+    /// Judges a lookup that has ended. It is correct at the closest member or at another replica.
+    pub fn judge_walk(&self, walk: &Walk) -> Lookup {
+        let Walk { source, key, at, hops, timeouts, travelled, .. } = *walk;
+        let (end, owner) = (walk.end.unwrap_or(End::Lost), self.owner(key));
+        let is_random = self.settings().best < 1000 || self.settings().fallback == Fallback::Any;
+        let result = LookupResult {
+            right: end == End::Delivered && (owner == Some(at) || walk.replicas.contains(&at)),
+            hops,
+            messages: hops + timeouts,
+            timeouts,
+            travelled,
+            direct: self.population().distance(source, at),
         };
-        let closest = self.population().closest_few(self.members(), walk.key, k);
-        let is_correct = walk.end == Some(End::Delivered) && closest.contains(&walk.at);
-        closest.first().copied().filter(|_| !is_correct)
+        Lookup { source, key, number: is_random.then_some(walk.number), at, end, owner, result }
     }
 
-    /// True if the lookup would be misdelivered at the same node with the current tables.
-    pub fn is_reproducible(&mut self, lookup: &Misdelivery) -> bool {
-        if !self.members().contains(lookup.source) {
+    /// Makes and counts one attempt of a lookup. Returns false if it was dropped and is not the last.
+    pub(super) fn attempt(&mut self, source: Node, key: Id, number: u64, is_last: bool) -> bool {
+        let mut walk = self.walk(source, key, number);
+        while let Step::Forward(_) = self.forward(&mut walk, &mut ()) {}
+        self.stats.counts.hops += u64::from(walk.hops);
+        self.stats.counts.rare += u64::from(walk.rare);
+        if walk.end == Some(End::Dropped) && !is_last {
+            self.stats.timeouts += u64::from(walk.timeouts);
             return false;
         }
-        let walk = self.dry_run(lookup.source, lookup.key, lookup.walk);
-        walk.at == lookup.at && self.closer_node(&walk).is_some()
+        let lookup = self.judge_walk(&walk);
+        self.record(&lookup);
+        if lookup.result.right && self.settings().aim != Aim::Closest {
+            self.stats.counts.nearer.add(self.nearer_replicas(&walk));
+        }
+        true
     }
 
-    fn nearer_replicas(&self, walk: &Walk, k: u32) -> u64 {
+    fn nearer_replicas(&self, walk: &Walk) -> u64 {
         let population = self.population();
         let distance = |node| population.position(walk.source).square(population.position(node));
-        let replicas = population.closest_few(self.members(), walk.key, k);
-        replicas.into_iter().filter(|replica| distance(*replica) < distance(walk.at)).count() as u64
-    }
-
-    /// Makes `count` lookups for random keys, and returns the first misdelivery.
-    pub fn find_misdelivery(&mut self, count: u64) -> Option<Misdelivery> {
-        let mut lookups = Lookups::new(Keys::Uniform, count);
-        lookups.finish(self);
-        lookups.outcome.witness
+        walk.replicas.iter().filter(|it| distance(**it) < distance(walk.at)).count() as u64
     }
 }

@@ -1,7 +1,7 @@
 //! Lookups in a large overlay: a loop over the nodes' routing decisions, without the message queue.
 
 use super::node::{Choice, Rule};
-use super::{Aim, Pastry};
+use super::{Aim, End, Pastry};
 use crate::Node;
 use crate::id::Id;
 use bivalent_engine::sim::{KeyedRng, RngStream};
@@ -31,19 +31,9 @@ pub struct Walk {
     has_switched: bool,
     rng: KeyedRng,
     /// The nodes that hold a replica, if the lookup may end at any of them.
-    replicas: Vec<Node>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
-    /// A node considered itself the closest, or held a replica.
-    Delivered,
-    /// A malicious node dropped the lookup.
-    Dropped,
-    /// The lookup looped.
-    Lost,
-    /// The application stopped the lookup.
-    Stopped,
+    pub(super) replicas: Vec<Node>,
+    /// The nodes that have timed out at the current node.
+    silent: Vec<Node>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -103,41 +93,38 @@ impl Pastry {
             has_switched: false,
             rng: KeyedRng::keyed(self.settings().seed, RngStream::Choice, source, ROUTE | number),
             replicas,
+            silent: Vec::new(),
         }
     }
 
-    /// Routes a lookup to its end.
-    pub fn look_up(&mut self, source: Node, key: Id, number: u64) -> Walk {
-        let mut walk = self.walk(source, key, number);
-        while let Step::Forward(_) = self.step(&mut walk, &mut ()) {}
-        walk
-    }
-
-    /// Like [`Self::look_up`], and also returns the hops.
+    /// Routes a lookup to its end, and returns it with its hops.
     pub fn route(&mut self, source: Node, key: Id, number: u64) -> (Walk, Vec<Hop>) {
         let mut walk = self.walk(source, key, number);
         let mut hops = Vec::new();
-        while let Step::Forward(hop) = self.step(&mut walk, &mut ()) {
+        while let Step::Forward(hop) = self.forward(&mut walk, &mut ()) {
             hops.push(hop);
         }
         (walk, hops)
     }
 
-    /// Like [`Self::look_up`], but leaves the overlay unchanged.
-    pub fn dry_run(&mut self, source: Node, key: Id, number: u64) -> Walk {
-        let repair = std::mem::replace(&mut self.network.config_mut().repair, false);
-        let used = self.used.take();
-        let walk = self.look_up(source, key, number);
-        (self.network.config_mut().repair, self.used) = (repair, used);
-        walk
+    /// Like [`Self::route`], but repairs no table.
+    pub fn dry_run(&self, source: Node, key: Id, number: u64) -> (Walk, Vec<Hop>) {
+        let (mut walk, mut hops) = (self.walk(source, key, number), Vec::new());
+        while walk.end.is_none() {
+            match self.choose(&mut walk).and_then(|next| self.try_hop(&mut walk, next, &mut ())) {
+                Ok(hop) => hops.extend(hop),
+                Err(end) => walk.end = Some(end),
+            }
+        }
+        (walk, hops)
     }
 
     /// Advances a lookup by one hop.
-    pub fn step(&mut self, walk: &mut Walk, application: &mut impl Application) -> Step {
+    pub fn forward(&mut self, walk: &mut Walk, application: &mut impl Application) -> Step {
         if let Some(end) = walk.end {
             return Step::Ended(end);
         }
-        let end = match self.forward(walk, application) {
+        let end = match self.next_live_hop(walk, application) {
             Ok(hop) => return Step::Forward(hop),
             Err(end) => end,
         };
@@ -148,21 +135,47 @@ impl Pastry {
         Step::Ended(end)
     }
 
-    fn forward(&mut self, walk: &mut Walk, application: &mut impl Application) -> Result<Hop, End> {
+    /// Tries next hops until one is up, and starts the repair of the others' entries.
+    fn next_live_hop(
+        &mut self,
+        walk: &mut Walk,
+        application: &mut impl Application,
+    ) -> Result<Hop, End> {
+        loop {
+            let (to, rule) = self.choose(walk)?;
+            if rule == Rule::Table && self.environment.used.is_some() {
+                let (row, column) = self.cell_of(walk.at, walk.key);
+                self.environment.used.get_or_insert_default().insert((walk.at, row, column));
+            }
+            if let Some(hop) = self.try_hop(walk, (to, rule), application)? {
+                return Ok(hop);
+            }
+            if self.settings().repair {
+                self.network.update(walk.at, |node, cx, out| node.suspect_next_hop(cx, to, out));
+            }
+        }
+    }
+
+    /// Moves a lookup to the next node. Returns `None` if that node times out.
+    fn try_hop(
+        &self,
+        walk: &mut Walk,
+        (to, rule): (Node, Rule),
+        application: &mut impl Application,
+    ) -> Result<Option<Hop>, End> {
         let (at, key) = (walk.at, walk.key);
-        if walk.replicas.contains(&at) {
-            return Err(End::Delivered);
+        if !self.network.up().contains(to) {
+            walk.timeouts += 1;
+            walk.silent.push(to);
+            return Ok(None);
         }
-        if walk.hops >= MAX_HOPS {
-            return Err(End::Lost);
-        }
-        let (to, rule, timeouts) = self.next_live_hop(walk).ok_or(End::Delivered)?;
-        if self.droppers.contains(at) && at != walk.source {
+        if self.environment.droppers.contains(&at) && at != walk.source {
             return Err(End::Dropped);
         }
+        let timeouts = walk.silent.drain(..).len() as u32;
         let mut next = Some(to);
         application.forward(at, key, &mut next);
-        let to = next.filter(|next| self.up().contains(*next)).ok_or(End::Stopped)?;
+        let to = next.filter(|next| self.network.up().contains(*next)).ok_or(End::Stopped)?;
         let (row, column) = self.cell_of(at, key);
         let distance = self.population().distance(at, to);
         walk.at = to;
@@ -171,46 +184,37 @@ impl Pastry {
         walk.rare += u32::from(rule == Rule::Rare);
         walk.has_switched |= rule == Rule::Replica;
         let shared = self.population().id(to).shared(key, self.settings().bits);
-        Ok(Hop { from: at, to, rule, row, column, shared, distance, timeouts })
+        Ok(Some(Hop { from: at, to, rule, row, column, shared, distance, timeouts }))
     }
 
     /// Returns the row and column of a node's routing table that a key selects.
-    fn cell_of(&self, node: Node, key: Id) -> (u32, u32) {
+    pub(super) fn cell_of(&self, node: Node, key: Id) -> (u32, u32) {
         let bits = self.settings().bits;
         let row = self.population().id(node).shared(key, bits);
         (row, if row < Id::digits(bits) { key.digit(row, bits) } else { 0 })
     }
 
-    /// Returns the first next hop that is up, its rule, and the number of timeouts before it.
-    fn next_live_hop(&mut self, walk: &mut Walk) -> Option<(Node, Rule, u32)> {
-        let mut silent = Vec::new();
-        loop {
-            let Choice::Forward { to, rule } = self.choose(walk, &silent) else { return None };
-            if rule == Rule::Table && self.used.is_some() {
-                let (row, column) = self.cell_of(walk.at, walk.key);
-                self.used.get_or_insert_default().insert((walk.at, row, column));
-            }
-            if self.up().contains(to) {
-                return Some((to, rule, silent.len() as u32));
-            }
-            walk.timeouts += 1;
-            silent.push(to);
-            if self.settings().repair {
-                self.network.update(walk.at, |node, cx, out| node.suspect_next_hop(cx, to, out));
-            }
+    /// Returns the next node to try, with its rule.
+    fn choose(&self, walk: &mut Walk) -> Result<(Node, Rule), End> {
+        if walk.replicas.contains(&walk.at) {
+            return Err(End::Delivered);
         }
-    }
-
-    fn choose(&self, walk: &mut Walk, silent: &[Node]) -> Choice {
+        if walk.hops >= MAX_HOPS {
+            return Err(End::Lost);
+        }
         let (network, key) = (&self.network, walk.key);
-        let router = network.peer(walk.at).router(network.context(walk.at), key, silent);
+        let router = network.peer(walk.at).router(network.context(walk.at), key, &walk.silent);
         let covers =
             |node| network.peer(node).router(network.context(node), key, &[]).leaf_set_covers();
-        if let Aim::Replica { k, heuristic } = self.settings().aim
-            && let Some(choice) = router.route_to_replica((k, heuristic), walk.has_switched, covers)
-        {
-            return choice;
+        let to_replica = match self.settings().aim {
+            Aim::Replica { k, heuristic } => {
+                router.route_to_replica((k, heuristic), walk.has_switched, covers)
+            }
+            Aim::Closest => None,
+        };
+        match to_replica.unwrap_or_else(|| router.route_randomized(&mut walk.rng)) {
+            Choice::Forward { to, rule } => Ok((to, rule)),
+            Choice::Deliver => Err(End::Delivered),
         }
-        router.route_randomized(&mut walk.rng)
     }
 }

@@ -73,7 +73,7 @@ pub enum JoinProtocol {
     /// As soon as it has its tables, which it then announces.
     Announce,
     /// Once every node in its tables has acknowledged its announcement. Timestamps detect leaf sets
-    /// that changed meanwhile (Rowstron and Druschel, 2001).
+    /// that changed meanwhile. The paper of 2001 has timestamps, but no acknowledgements.
     Timestamps,
     /// Once every leaf has answered a probe (MSPastry: Castro, Costa and Rowstron, 2004).
     Probes,

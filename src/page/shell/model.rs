@@ -57,7 +57,7 @@ pub fn model_summary(page: &PageContext, document: &Document) -> Html {
             <h2>{ MODEL.say(language) }</h2>
             <button type="button" class="text-link" {onclick}>{ CHANGE.say(language) }</button>
             <dl class="facts">{ for facts.into_iter().map(fact) }</dl>
-            if space.is_some() { { large_overlay_link(page, document.protocol_name()) } }
+            if let Some(space) = space { { large_overlay_link(page, &space.large_link) } }
         </section>
     }
 }
@@ -73,8 +73,8 @@ fn identifiers(space: &IdSpaceView, language: Language) -> String {
     }
 }
 
-fn large_overlay_link(page: &PageContext, name: &str) -> Html {
-    let (session, href) = (page.session.clone(), format!("#v1/{name}?nodes=100000"));
+fn large_overlay_link(page: &PageContext, link: &str) -> Html {
+    let (session, href) = (page.session.clone(), link.to_owned());
     let link = href.clone();
     let onclick = move |event: MouseEvent| {
         event.prevent_default();

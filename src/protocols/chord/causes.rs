@@ -1,5 +1,6 @@
 //! Finds the cause of a broken Chord ring.
 
+use crate::peers::causes::{state, survivor};
 use crate::peers::{Output, PeerProcess, name};
 use bivalent_engine::run::{Cause, Trace, Transfer};
 use bivalent_engine::sim::{Process, ProcessId};
@@ -22,19 +23,13 @@ pub fn find(run: &Run<'_>, language: Language) -> Option<Cause> {
     Some(found.into_iter().fold(cause, |cause, (step, it)| cause.blame(step, it.title)))
 }
 
-/// Returns the state of `p` after `step`.
-fn state<'a>(run: &Run<'a>, p: ProcessId, step: u32) -> Option<&'a PeerProcess<ChordNode>> {
-    run.states.iter().rfind(|(at, q, _)| *q == p && *at <= step).map(|(.., state)| *state)
-}
-
 fn list<'a>(run: &Run<'a>, p: ProcessId, step: u32) -> &'a [Node] {
     state(run, p, step).and_then(PeerProcess::peer).map_or(&[], ChordNode::successors)
 }
 
 /// True if the node is a live member at the end of the run.
 fn survives(run: &Run<'_>, node: Node) -> bool {
-    !run.down.contains(name(node))
-        && state(run, name(node), u32::MAX).is_some_and(|it| it.is_member())
+    survivor(run, node).is_some()
 }
 
 /// Explains how a bug damaged the list of the receiver, if its successor is gone in the end.

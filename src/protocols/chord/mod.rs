@@ -227,7 +227,7 @@ impl Overlay for ChordNode {
         self.successors().iter().copied().chain(self.predecessor()).collect()
     }
 
-    fn system_model(_: &Config) -> SystemModel {
+    fn system_model(_: &peers::Setup<Self>) -> SystemModel {
         peers::crash_stop(2, 4)
     }
 

@@ -193,8 +193,8 @@ impl Overlay for KademliaNode {
     }
 
     /// A value has k replicas, so with k = 1 no crash is tolerated.
-    fn system_model(config: &Config) -> SystemModel {
-        crash_stop(u8::from(config.k > 1), 2)
+    fn system_model(setup: &peers::Setup<Self>) -> SystemModel {
+        crash_stop(u8::from(setup.config.k > 1), 2)
     }
 
     /// Offers a put and a get of one key: the last node's identifier, which is that of a joining node

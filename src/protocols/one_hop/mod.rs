@@ -12,6 +12,7 @@
 //! To keep runs short, `t_wait` is two keep-alive periods and `t_big` is four.
 //! The node's rules are in [`bivalent_overlay::one_hop::node`].
 
+mod causes;
 mod properties;
 mod spread;
 #[cfg(test)]
@@ -26,8 +27,8 @@ use crate::peers::{
 };
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
-    EnumOption, IdSpace, InputSpec, Parameter, ProcessSummary, ProtocolInfo, ProtocolSettings,
-    ScenarioSpec, option_names,
+    Cause, EnumOption, IdSpace, InputSpec, Parameter, ProcessSummary, ProtocolInfo,
+    ProtocolSettings, ScenarioSpec, Trace, option_names,
 };
 use bivalent_engine::run::{Role, Step};
 use bivalent_engine::sim::{SystemModel, Time};
@@ -166,7 +167,14 @@ impl Overlay for OneHopNode {
         cx.config.after(cx.me).filter(|node| self.believes(*node)).collect()
     }
 
-    fn system_model(_: &Config) -> SystemModel {
+    fn find_cause<'a>(
+        trace: impl FnOnce() -> Trace<'a, PeerProcess<Self>>,
+        language: Language,
+    ) -> Option<Cause> {
+        causes::find(&trace(), language)
+    }
+
+    fn system_model(_: &Setup<Self>) -> SystemModel {
         peers::crash_stop(2, 4)
     }
 

@@ -10,7 +10,7 @@ use bivalent_overlay::one_hop::node::{Change, Message, OneHopNode, Route};
 use bivalent_wire::property::{self, ASSUMPTIONS};
 use bivalent_wire::{phrase, say};
 
-const DISSEMINATION: Property = Property {
+pub const DISSEMINATION: Property = Property {
     name: "dissemination",
     title: phrase!("dissemination", "事件传播"),
     holds: phrase!(

@@ -12,6 +12,7 @@
 //! Weidenbach (ABZ 2016) proved correct delivery for it, for joins without failures. The earlier joins
 //! are injected bugs. The node's rules are in [`bivalent_overlay::pastry::node`].
 
+mod causes;
 mod choice;
 mod claims;
 mod convergence;
@@ -27,10 +28,10 @@ use crate::peers::{
 };
 use bivalent_engine::check::Monitor;
 use bivalent_engine::run::{
-    EnumOption, IdSpace, InputSpec, Parameter, ProcessSummary, ProtocolInfo, ProtocolSettings,
-    Scenario, ScenarioSpec, SettingError, option_names,
+    Cause, EnumOption, IdSpace, InputSpec, Parameter, ProcessSummary, ProtocolInfo,
+    ProtocolSettings, Scenario, ScenarioSpec, SettingError, Trace, option_names,
 };
-use bivalent_engine::sim::{SystemModel, Time, TimerRole};
+use bivalent_engine::sim::{CrashModel, SystemModel, Time, TimerRole};
 use bivalent_overlay::Node;
 use bivalent_overlay::id::Id;
 use bivalent_overlay::pastry::node::{Cx, JoinTimer, Message, PastryNode, Task};
@@ -286,16 +287,26 @@ impl Overlay for PastryNode {
         cx.distance(contact).into()
     }
 
-    /// The model of LuPastry's proof: joins, without crashes, lost messages or maintenance.
-    fn system_model(_: &Settings) -> SystemModel {
-        SystemModel { loss: Some(false), ..peers::crash_stop(0, 0) }
+    fn find_cause<'a>(
+        trace: impl FnOnce() -> Trace<'a, PeerProcess<Self>>,
+        language: Language,
+    ) -> Option<Cause> {
+        causes::find(&trace(), language)
     }
 
-    fn is_searched(_: Task) -> bool {
-        false
+    /// Joins, and one crash with a restart. A joining node's requests detect the crash. Without
+    /// joining nodes, a round of keep-alives does.
+    fn system_model(setup: &peers::Setup<Self>) -> SystemModel {
+        let rounds = u8::from(setup.space.members == setup.count());
+        let crashes = Some(CrashModel { max: 1, recovers: true });
+        SystemModel { loss: Some(false), crashes, ..peers::crash_stop(0, rounds) }
     }
 
-    /// Without failures, no join needs to be retried.
+    fn is_searched(task: Task) -> bool {
+        task == Task::KeepAlive
+    }
+
+    /// A search does not retry a join, because each attempt has a new number.
     fn timer_role(_: JoinTimer) -> TimerRole {
         TimerRole::Irrelevant
     }

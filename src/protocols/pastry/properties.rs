@@ -3,16 +3,17 @@
 use super::claims::{KeyRange, claims};
 use super::convergence::{obstacle, wrong_leaves};
 use crate::peers::monitors::{Evidence, Facts, Property};
-use crate::peers::{PeerProcess, key_ref, name, names, to_id, to_number};
+use crate::peers::{PeerProcess, Setup, key_ref, name, names, to_id, to_number};
 use bivalent_engine::check::Monitor;
 use bivalent_overlay::Node;
+use bivalent_overlay::id::Id;
 use bivalent_overlay::pastry::node::{Cx, Message, PastryNode, Side};
-use bivalent_wire::property::ASSUMPTIONS;
+use bivalent_wire::property::{self, ASSUMPTIONS};
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{phrase, say};
 
 const CORRECT_DELIVERY: Property = Property {
-    name: "correct-delivery",
+    name: property::CORRECT_DELIVERY,
     title: phrase!("correct delivery", "正确送达"),
     holds: phrase!(
         "A ready node takes a key for its own only if no ready node is numerically closer.",
@@ -60,39 +61,55 @@ pub fn side_name(side: Side) -> Phrase {
     }
 }
 
+/// A key that a node claims although another is closer.
+pub struct WrongClaim {
+    pub key: Id,
+    pub claimant: Node,
+    pub owner: Node,
+    /// True if the owner claims the key too.
+    is_shared: bool,
+}
+
 /// Looks for a claimed key to which another member is closer. If there is one, then a ring neighbour is
 /// closer to an end of a claimed range, or a range contains that neighbour.
-fn misdelivery(facts: &Facts<PastryNode, Vec<KeyRange>>) -> Option<Evidence> {
-    let space = &facts.setup.space;
-    let members: Vec<_> = facts.members().collect();
+pub fn wrong_claim(
+    setup: &Setup<PastryNode>,
+    members: &[(Node, &Vec<KeyRange>)],
+) -> Option<WrongClaim> {
+    let space = &setup.space;
     let contains = |ranges: &[KeyRange], key| ranges.iter().any(|it| (it.0..=it.1).contains(&key));
     for (index, &(node, ranges)) in members.iter().enumerate() {
         for step in [1, members.len() - 1] {
             let rival = members[(index + step) % members.len()].0;
-            let own = Some(to_number(space, facts.id(rival))).filter(|key| contains(ranges, *key));
+            let own = Some(to_number(space, setup.id(rival))).filter(|key| contains(ranges, *key));
             let mut keys = own.into_iter().chain(ranges.iter().flat_map(|it| [it.0, it.1]));
-            let distance = |key, node| to_id(space, key).closeness(facts.id(node));
+            let distance = |key, node| to_id(space, key).closeness(setup.id(node));
             let Some(key) = keys.find(|key| distance(*key, rival) < distance(*key, node)) else {
                 continue;
             };
             let (owner, claimed) = *members.iter().min_by_key(|(it, _)| distance(key, *it))?;
-            let (claimant, owner, shown) = (name(node), name(owner), key_ref(to_id(space, key)));
-            let evidence = Evidence::new(move |language| {
-                say!(
-                    language,
-                    "{claimant} takes key {shown} for its own, but {owner} is ready and closer.",
-                    "{claimant} 把键 {shown} 当作自己的，但 {owner} 已就绪，而且更接近。"
-                )
-            });
-            let evidence = evidence.with_lookup(node, to_id(space, key));
-            return Some(match contains(claimed, key) {
-                true => evidence
-                    .followed_by(phrase!(" The key has two owners.", "这个键有两个负责节点。")),
-                false => evidence,
-            });
+            let is_shared = contains(claimed, key);
+            return Some(WrongClaim { key: to_id(space, key), claimant: node, owner, is_shared });
         }
     }
     None
+}
+
+fn misdelivery(facts: &Facts<PastryNode, Vec<KeyRange>>) -> Option<Evidence> {
+    let claim = wrong_claim(&facts.setup, &facts.members().collect::<Vec<_>>())?;
+    let (claimant, owner, key) = (name(claim.claimant), name(claim.owner), key_ref(claim.key));
+    let evidence = Evidence::new(move |language| {
+        say!(
+            language,
+            "{claimant} takes key {key} for its own, but {owner} is ready and closer.",
+            "{claimant} 把键 {key} 当作自己的，但 {owner} 已就绪，而且更接近。"
+        )
+    });
+    let evidence = evidence.with_lookup(claim.claimant, claim.key);
+    Some(match claim.is_shared {
+        true => evidence.followed_by(phrase!(" The key has two owners.", "这个键有两个负责节点。")),
+        false => evidence,
+    })
 }
 
 fn crashed_side(facts: &Facts<PastryNode, Leaves>, _: &[(Node, &Message)]) -> Option<Evidence> {

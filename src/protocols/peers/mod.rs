@@ -14,6 +14,7 @@
 //! A node's number is its process number: the order of `ids`, followed by `joins`. Texts
 //! write nodes as [`name`] and keys as [`key_ref`], which the session converts to the overlay's base.
 
+pub mod causes;
 mod messages;
 pub mod monitors;
 mod process;
@@ -239,7 +240,7 @@ pub trait Overlay: Peer {
     }
 
     /// Returns the faults and rounds that a search explores, usually with [`crash_stop`].
-    fn system_model(config: &Self::Config) -> SystemModel;
+    fn system_model(setup: &Setup<Self>) -> SystemModel;
 
     /// False for a task that affects no property, so that a search need not run it.
     fn is_searched(_: Self::Task) -> bool {

@@ -477,7 +477,7 @@ impl<P: Overlay> Process for PeerProcess<P> {
     }
 
     fn system_model(&self) -> SystemModel {
-        P::system_model(&self.setup.config)
+        P::system_model(&self.setup)
     }
 
     fn timer_role(&self, timer: Self::Timer) -> TimerRole {

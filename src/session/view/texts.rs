@@ -102,7 +102,8 @@ texts! {
     ScriptView [faults stops violation] length allow_restarts is_changed;
     ScriptedFault [title] step kind;
     ViolationView [cause explanation] step property;
-    IdSpaceView [nodes regions route spread] digit_bits format is_tree keys lookup maintenance;
+    IdSpaceView [nodes regions route spread]
+        digit_bits format is_tree keys large_link lookup maintenance;
     PeerView [mark tables] id is_member is_moved pointers claim;
     PeerTable [title columns rows];
     PeerCell [text correction] node is_used is_heading note;

@@ -3,7 +3,8 @@
 //! It may first fetch the states of the nodes in its tables, to find nearer entries. Concurrent joins
 //! are detected by timestamps. The announcement returns the stamp of the state that its receiver sent
 //! earlier. If that is outdated, the receiver replies with its current state, and the new node
-//! announces itself again.
+//! announces itself again. Unlike in the paper, announcements are acknowledged, and only a missing
+//! leaf makes a stamp outdated.
 
 use super::join::Stage;
 use super::{Cx, Message, Out, PastryNode, Side, State, distinct};

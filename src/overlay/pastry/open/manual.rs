@@ -57,12 +57,12 @@ impl ManualLookup {
         }
     }
 
-    /// Computes how Pastry would continue. A lookup can change tables, so it is made in a copy.
+    /// Computes how Pastry would continue.
     pub fn look_ahead(&mut self, pastry: &Pastry) {
-        let drops = self.at != self.source && pastry.droppers().contains(self.at);
-        self.can_forward = pastry.up().contains(self.at) && !drops;
+        let drops = self.at != self.source && pastry.environment.droppers.contains(&self.at);
+        self.can_forward = pastry.network.up().contains(self.at) && !drops;
         self.ahead = match self.can_forward {
-            true => pastry.clone().route(self.at, self.key, 0).1,
+            true => pastry.dry_run(self.at, self.key, 0).1,
             false => Vec::new(),
         };
         self.is_over = self.ahead.is_empty();
@@ -80,7 +80,7 @@ impl ManualLookup {
     pub fn refusal(&self, pastry: &Pastry, to: Node) -> Option<ActionError> {
         let knows = pastry.tables(self.at).known().any(|node| node == to);
         match knows && to != self.at {
-            true if pastry.up().contains(to) => None,
+            true if pastry.network.up().contains(to) => None,
             true => Some(ActionError::Down(to)),
             false => Some(ActionError::NotInTables { at: self.at, to }),
         }

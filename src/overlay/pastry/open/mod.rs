@@ -4,297 +4,164 @@ mod manual;
 mod tables;
 mod view;
 
+use crate::Node;
+use crate::dht::{End, Lookup};
 use crate::id::Id;
 use crate::open::action::{ActionError, OverlayAction};
+use crate::open::dht::{Controls, DhtView, Hop};
 use crate::open::link::OverlayLink;
-use crate::open::overlay::{Overlay, TableCell, gaps};
-use crate::open::properties::Misroute;
-use crate::open::samples::Sample;
 use crate::open::simulation::{SECOND, choose_share};
 use crate::pastry::{
-    Aim, ChurnJob, ChurnJobSettings, End, Fallback, Heuristic, Hop, Ideal, Job, JoinMode, Keys,
-    Lookups, Misdelivery, Pastry, Settings, Step, Variant, Walk, parameters,
+    Aim, Fallback, Heuristic, JoinMode, Keys, Lookups, Pastry, PastryNode, Settings, Variant,
+    parameters,
 };
 use crate::population::{NodeSet, Population};
-use crate::{Node, Progress};
-use bivalent_engine::run::Parameter;
 use bivalent_engine::sim::Time;
-use bivalent_wire::overlay::{OverlayPropertyStatus, OverlayView, TableView};
-use bivalent_wire::phrase;
+use bivalent_wire::overlay::{OverlayView, PaperFigureView, TableView};
 use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{phrase, say};
 use manual::ManualLookup;
 
-#[derive(Clone, Debug)]
-pub struct PastryOverlay {
-    link: OverlayLink,
-    pastry: Pastry,
-    /// The tables under construction, unless nodes build them by joining.
-    ideal: Option<Ideal>,
-    /// Churn, once virtual time has passed.
-    churn: Option<ChurnJob>,
-    /// The lookups since the last change.
-    lookups: Lookups,
-    /// The bytes sent between the last change and the last sample.
-    sampled: u64,
-    route: Option<Route>,
-    /// The lookup that the reader forwards; it replaces `route`.
-    manual: Option<ManualLookup>,
-    /// A lookup that ended at the wrong node, and would do so again.
-    witness: Option<Misdelivery>,
-}
+impl DhtView for PastryNode {
+    const KIND_TITLES: &'static [Phrase] = view::KIND_TITLES;
 
-/// The lookup that is shown hop by hop.
-#[derive(Clone, Debug)]
-struct Route {
-    walk: Walk,
-    /// The hops, each with the table entry that named the next node.
-    hops: Vec<(Hop, Option<TableCell>)>,
-    /// The live node responsible for the key.
-    owner: Option<Node>,
-    right: bool,
-}
+    type Controls = PastryControls;
 
-impl PastryOverlay {
-    pub fn new(link: &OverlayLink) -> Self {
+    fn config(link: &OverlayLink) -> Settings {
+        settings(link).clamped()
+    }
+
+    fn digit_bits(settings: &Settings) -> Option<u32> {
+        Some(settings.bits)
+    }
+
+    fn newcomers(pastry: &Pastry, link: &OverlayLink) -> Vec<Node> {
+        if link.settings.get(&parameters::BUILD) == 0 { Vec::new() } else { pastry.join_order() }
+    }
+
+    fn look_up(pastry: &mut Pastry, link: &OverlayLink, number: u64) {
         let get = |parameter| link.settings.get(parameter);
-        let mut pastry = Pastry::new(settings(link), get(&parameters::NODES));
-        let ideal = (get(&parameters::BUILD) == 0).then(|| {
-            pastry.start_all_empty();
-            Ideal::new(&pastry)
-        });
         let keys = if get(&parameters::KEYS) == 0 { Keys::Uniform } else { Keys::Nodes };
-        Self {
-            link: OverlayLink { actions: Vec::new(), ..link.clone() },
-            pastry,
-            ideal,
-            churn: None,
-            lookups: Lookups::new(keys, 0).attempts(get(&parameters::ATTEMPTS)),
-            sampled: 0,
-            route: None,
-            manual: None,
-            witness: None,
-        }
+        Lookups::new(keys, 1).attempts(get(&parameters::ATTEMPTS)).look_up(pastry, number);
     }
 
-    fn get(&self, parameter: &Parameter) -> u32 {
-        self.link.settings.get(parameter)
+    fn route(pastry: &mut Pastry, from: Node, key: Id, number: u64) -> (Lookup, Vec<Hop>) {
+        let (walk, hops) = pastry.route(from, key, number);
+        let hops = hops.iter().map(|hop| Hop {
+            from: hop.from,
+            to: hop.to,
+            reason: (view::rule_name(hop.rule), tables::cell_of(pastry, hop)),
+            timeouts: hop.timeouts,
+        });
+        (pastry.judge_walk(&walk), hops.collect())
+    }
+
+    fn outcome(pastry: &Pastry, lookup: &Lookup, language: Language) -> String {
+        view::outcome(lookup, pastry.network.up().contains(lookup.at), language)
+    }
+
+    fn explain(
+        pastry: &Pastry,
+        rule: &str,
+        hop: (Node, Node),
+        key: Id,
+        language: Language,
+    ) -> String {
+        view::explain(pastry, rule, hop, key, language)
+    }
+
+    fn tables(pastry: &Pastry, node: Node, language: Language) -> Vec<TableView> {
+        tables::tables(pastry, node, language)
+    }
+
+    fn gap_width(settings: &Settings) -> u32 {
+        settings.leaves / 2
+    }
+
+    /// Looks across the gap from both sides, for the keys just past its middle and at its ends.
+    fn gap_probes(population: &Population, (low, high): (Node, Node)) -> Vec<(Node, Id)> {
+        let (start, end) = (population.id(low), population.id(high));
+        let middle = start.0.wrapping_add(start.clockwise(end) / 2) >> 96;
+        let key = |top: u128| Id(top << 96);
+        vec![(low, key(middle + 1)), (high, key(middle)), (low, end), (high, start)]
+    }
+
+    fn breaking(settings: &Settings) -> Option<u32> {
+        Some(Self::gap_width(settings))
+    }
+
+    fn cause(_: &Pastry, lookup: &Lookup) -> Option<Phrase> {
+        (lookup.end == End::Lost).then_some(phrase!("its route loops", "路由陷入了环路"))
+    }
+
+    fn published(link: &OverlayLink, language: Language) -> Option<PaperFigureView> {
+        use parameters::{B, BEST, COPIES, KEYS, L, M, NODES, VARIANT};
+        let settings =
+            [NODES, B, L, M, VARIANT, COPIES, KEYS, BEST].map(|it| link.settings.get(&it));
+        (settings == [100_000, 4, 16, 32, 0, 1, 1, 1000]).then(|| PaperFigureView {
+            source: say!(language, "figure 5 of the paper", "论文图 5"),
+            values: vec![0, 6, 156, 1643, 6449, 1745, 0],
+        })
     }
 }
 
-impl Overlay for PastryOverlay {
-    fn population(&self) -> &Population {
-        self.pastry.population()
-    }
+/// Moves, malicious nodes, and lookups by hand.
+#[derive(Clone, Default)]
+pub struct PastryControls {
+    /// The lookup that the reader forwards. It is shown until the next route.
+    manual: Option<ManualLookup>,
+}
 
-    fn up(&self) -> &NodeSet {
-        self.pastry.up()
-    }
-
-    fn bytes(&self) -> u64 {
-        self.pastry.bytes()
-    }
-
-    fn clone_box(&self) -> Box<dyn Overlay> {
-        Box::new(self.clone())
-    }
-
-    fn build(&mut self, budget: u64) -> Progress {
-        let Some(ideal) = &mut self.ideal else { return Progress::default() };
-        let progress = ideal.advance(&mut self.pastry, budget);
-        if progress.is_done() {
-            self.ideal = None;
-        }
-        progress
-    }
-
-    fn newcomers(&self) -> Vec<Node> {
-        if self.ideal.is_some() { Vec::new() } else { self.pastry.join_order() }
-    }
-
-    fn reset_measurements(&mut self) {
-        self.lookups.outcome = Default::default();
-        self.witness = None;
-        self.pastry.reset_traffic();
-        self.sampled = 0;
-    }
-
-    fn set_online(&mut self, nodes: &[Node], up: bool) {
-        let change = if up { Pastry::join } else { Pastry::crash };
-        nodes.iter().for_each(|node| change(&mut self.pastry, *node));
-    }
-
-    fn apply(&mut self, act: &OverlayAction, nth: u32) {
-        let pastry = &mut self.pastry;
-        match *act {
+impl Controls<PastryNode> for PastryControls {
+    fn apply(&mut self, pastry: &mut Pastry, action: &OverlayAction, index: u32) {
+        match *action {
             OverlayAction::Move(node, position) => pastry.move_to(node, position),
             OverlayAction::Turn(node, drops) => pastry.set_dropper(node, drops),
-            OverlayAction::Traitors(permille) => {
-                let everybody = NodeSet::full(pastry.population().len());
-                everybody.iter().for_each(|node| pastry.set_dropper(node, false));
-                let traitors = choose_share(&everybody, permille, self.link.seed, nth);
-                traitors.into_iter().for_each(|node| pastry.set_dropper(node, true));
+            OverlayAction::Traitors(share) => {
+                let all = NodeSet::full(pastry.population().len());
+                let chosen = choose_share(&all, share, pastry.settings().seed, index);
+                pastry.environment.droppers = chosen.into_iter().collect();
             }
             OverlayAction::Hand(source, key) if pastry.members().contains(source) => {
                 self.manual = Some(ManualLookup::new(pastry, source, key));
-                self.route = None;
             }
-            OverlayAction::Pass(to) if self.refusal(act).is_none() => {
-                self.manual.iter_mut().for_each(|manual| manual.pass(&self.pastry, to));
+            OverlayAction::Pass(to) if self.refusal(pastry, action).is_none() => {
+                self.manual.iter_mut().for_each(|manual| manual.pass(pastry, to));
             }
             _ => {}
         }
     }
 
-    fn refusal(&self, act: &OverlayAction) -> Option<ActionError> {
-        let OverlayAction::Pass(to) = *act else { return None };
+    fn refusal(&self, pastry: &Pastry, action: &OverlayAction) -> Option<ActionError> {
+        let OverlayAction::Pass(to) = *action else { return None };
         match &self.manual {
-            Some(manual) if !manual.is_over() => manual.refusal(&self.pastry, to),
+            Some(manual) if !manual.is_over() => manual.refusal(pastry, to),
             _ => Some(ActionError::NoManualLookup),
         }
     }
 
-    fn route(&mut self, from: Node, key: Id, number: u64) {
-        let pastry = &mut self.pastry;
-        if !pastry.members().contains(from) {
-            return;
-        }
-        let mut walk = pastry.walk(from, key, number);
-        let mut hops = Vec::new();
-        while let Step::Forward(hop) = pastry.step(&mut walk, &mut ()) {
-            hops.push((hop, tables::cell_of(pastry, &hop)));
-        }
-        self.lookups.outcome.count(pastry, &walk, number, 1, false);
-        let (owner, right) = (pastry.owner(key), pastry.closer_node(&walk).is_none());
-        self.route = Some(Route { walk, hops, owner, right });
-        self.manual = None;
-    }
-
-    fn look_up(&mut self, number: u64) {
-        self.lookups.look_up(&mut self.pastry, number);
-    }
-
-    fn check_tables(&mut self, node: Node) {
-        self.pastry.keep_alive(node);
-    }
-
-    fn in_flight(&self) -> Option<u64> {
-        Some(self.pastry.pending())
-    }
-
-    fn deliver(&mut self) -> bool {
-        self.pastry.deliver_next()
-    }
-
-    fn now(&self) -> Time {
-        self.pastry.now()
-    }
-
-    fn run_until(&mut self, until: Time) -> bool {
-        let new = || ChurnJob::new(&self.pastry, churn_settings(&self.link));
-        self.churn.get_or_insert_with(new).step(&mut self.pastry, until)
-    }
-
-    fn sample(&mut self) -> Sample {
-        let made = self.churn.as_mut().map(ChurnJob::take_outcome).unwrap_or_default();
-        let sent: u64 = self.pastry.traffic().iter().map(|kind| kind.bytes).sum();
-        let sample = Sample {
-            until: self.pastry.now().0,
-            lookups: made.all(),
-            failed: made.all() - made.right,
-            hops: made.hops.sum() as u64,
-            bytes: sent - self.sampled,
-            live: self.pastry.up().len(),
-        };
-        self.sampled = sent;
-        self.lookups.outcome.add(made);
-        sample
-    }
-
-    fn finish(&mut self, act: Option<&OverlayAction>) -> u64 {
-        let outcome = &self.lookups.outcome;
-        let wrong: Vec<Misdelivery> =
-            outcome.latest.iter().rev().chain(&outcome.witness).copied().collect();
-        self.witness = wrong.into_iter().find(|one| self.pastry.is_reproducible(one));
-        match &mut self.manual {
-            Some(manual) if !manual.is_over() && !matches!(act, Some(OverlayAction::Live(1..))) => {
-                manual.look_ahead(&self.pastry);
-                // Copying the overlay costs a step for each node.
-                self.pastry.population().len().into()
+    fn finish(&mut self, pastry: &Pastry, action: Option<&OverlayAction>) {
+        match (action, &mut self.manual) {
+            (Some(OverlayAction::Route(from, ..)), manual) if pastry.members().contains(*from) => {
+                *manual = None
             }
-            _ => 0,
+            (Some(OverlayAction::Live(1..)), _) => {}
+            (_, Some(manual)) if !manual.is_over() => manual.look_ahead(pastry),
+            _ => {}
         }
     }
 
-    fn properties(&self, language: Language) -> Vec<OverlayPropertyStatus> {
-        vec![view::lane(self, language)]
-    }
-
-    /// Looks across each gap of half a leaf set, from both sides, for the keys just past its middle.
-    fn probes(&self) -> Box<dyn Iterator<Item = (Node, Id)> + '_> {
-        let population = self.pastry.population();
-        let gaps = gaps(population, self.pastry.members(), self.pastry.settings().leaves / 2);
-        Box::new(gaps.flat_map(|(low, high)| {
-            let (start, end) = (population.id(low), population.id(high));
-            let middle = start.0.wrapping_add(start.clockwise(end) / 2) >> 96;
-            let key = |top: u128| Id(top << 96);
-            [(low, key(middle + 1)), (high, key(middle)), (low, end), (high, start)]
-        }))
-    }
-
-    fn probe(&mut self, from: Node, key: Id) -> Option<Misroute> {
-        let is_random = self.get(&parameters::BEST) < 1000 || self.get(&parameters::FALLBACK) > 0;
-        let pastry = &mut self.pastry;
-        if !pastry.members().contains(from) {
-            return None;
-        }
-        let walk = pastry.dry_run(from, key, 0);
-        Some(Misroute {
-            from,
-            key,
-            number: is_random.then_some(0),
-            found: (walk.end == Some(End::Delivered)).then_some(walk.at),
-            owner: pastry.closer_node(&walk).filter(|_| walk.end != Some(End::Dropped))?,
-            cause: None,
-        })
-    }
-
-    fn describe(&self, view: &mut OverlayView, language: Language) {
-        view.droppers = self.pastry.droppers().iter().collect();
-        view.events = self.pastry.events();
-        view.route = self.route.as_ref().map(|route| view::route(&self.pastry, route, language));
+    fn describe(&self, pastry: &Pastry, view: &mut OverlayView, language: Language) {
+        view.droppers = pastry.environment.droppers.iter().copied().collect();
         if let Some(manual) = &self.manual {
             view.hand = Some(manual.view());
-            view.route = Some(manual.route(&self.pastry, language));
+            view.route = Some(manual.route(pastry, language));
         }
-        view.measured = view::measured(self, language);
-        view.breaking = Some(self.pastry.settings().leaves / 2);
     }
 
-    fn roles(&self, node: Node) -> Vec<Phrase> {
-        let state = match (self.pastry.up().contains(node), self.pastry.members().contains(node)) {
-            (false, _) => phrase!("unresponsive", "没有响应"),
-            (true, false) => phrase!("joining", "正在加入"),
-            (true, true) => phrase!("joined", "已加入"),
-        };
+    fn role(&self, pastry: &Pastry, node: Node) -> Option<Phrase> {
         let drops = phrase!("malicious: drops messages", "丢弃应转发的消息");
-        let drops = self.pastry.droppers().contains(node).then_some(drops);
-        [state].into_iter().chain(drops).collect()
-    }
-
-    fn tables(&self, node: Node, language: Language) -> Vec<TableView> {
-        tables::tables(&self.pastry, node, language)
-    }
-}
-
-/// The parameters of the link that concern churn.
-fn churn_settings(link: &OverlayLink) -> ChurnJobSettings {
-    let seconds = |parameter| Time(u64::from(link.settings.get(parameter)) * SECOND);
-    ChurnJobSettings {
-        session: seconds(&parameters::SESSION),
-        absence: seconds(&parameters::ABSENCE),
-        keep_alive: seconds(&parameters::KEEPALIVE),
-        lookups: Time(SECOND / u64::from(link.settings.get(&parameters::RATE)).max(1)),
-        length: Time(0),
+        pastry.environment.droppers.contains(&node).then_some(drops)
     }
 }
 
@@ -318,6 +185,7 @@ fn settings(link: &OverlayLink) -> Settings {
         best: get(&parameters::BEST).min(1000) as u16,
         repair: get(&parameters::REPAIR) == 0,
         variant: Variant::ALL[get(&parameters::VARIANT) as usize % Variant::ALL.len()].1,
+        keep_alive: Time(u64::from(get(&parameters::KEEPALIVE)) * SECOND),
         seed: link.seed,
         ..Settings::default()
     }

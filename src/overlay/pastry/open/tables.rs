@@ -49,7 +49,7 @@ struct Views<'a> {
 
 impl Views<'_> {
     fn entry(&self, node: Node) -> EntryView {
-        entry(node, self.pastry.up().contains(node))
+        entry(node, self.pastry.network.up().contains(node))
     }
 
     fn row(&self, title: String, nodes: &[Node]) -> TableRowView {

@@ -4,6 +4,7 @@ use super::{
     Clause, Condition, ConditionFacts, Fact, MessageCounter, NamedQuantity, Quantity, Relation,
 };
 use crate::Document;
+use bivalent_wire::property::{CORRECT_DELIVERY, is_named};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{ChecklistItem, RunView, VerdictStatus};
 use bivalent_wire::{phrase, say};
@@ -56,11 +57,12 @@ impl Vocabulary {
                 view.lanes.iter().for_each(|property| add(&property.name, &property.title));
             }
             Document::Overlay(overlay) => {
-                overlay
-                    .view(language)
-                    .lanes
-                    .iter()
-                    .for_each(|property| add(&property.name, &property.title));
+                for property in overlay.view(language).lanes {
+                    add(&property.name, &property.title);
+                    if is_named(&property.name, CORRECT_DELIVERY) {
+                        add(CORRECT_DELIVERY, &property.title);
+                    }
+                }
             }
             Document::Lab(lab) => {
                 let lab = lab.view(language);

@@ -5,6 +5,7 @@ use super::{Fact, MessageCounter, NamedQuantity, Quantity};
 use crate::{Session, recent_events};
 use bivalent_session::fair_rounds;
 use bivalent_wire::overlay::OverlayView;
+use bivalent_wire::property::is_named;
 use bivalent_wire::words::Language;
 use bivalent_wire::{EventKind, EventMessage, EventView, ProcessStatus, RunView, VerdictStatus};
 use std::collections::BTreeSet;
@@ -89,7 +90,7 @@ impl ConditionFacts {
             (Fact::Property(name, status), Subject::Overlay(view)) => view
                 .lanes
                 .iter()
-                .any(|property| property.name == *name && property.status == *status),
+                .any(|property| is_named(&property.name, name) && property.status == *status),
             (Fact::Property(name, status), Subject::Properties(properties)) => {
                 properties.iter().any(|property| property.0 == *name && property.1 == *status)
             }

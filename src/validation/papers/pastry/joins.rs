@@ -144,7 +144,8 @@ fn figure_8(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
     scripted_experiment(tasks, |found| {
         let row = |copies: usize| {
             let cell = |nth: usize| {
-                let measured = lookup_results(found, nth).map(|it| it.nearer.share(copies, 10_000));
+                let measured =
+                    lookup_results(found, nth).map(|it| it.counts.nearer.share(copies, 10_000));
                 result_cell(measured, Some(FIGURE_8[nth / 3][nth % 3][copies] * 10), None)
             };
             ResultRow { at: copies as u64, cells: (0..9).map(cell).collect() }

@@ -4,7 +4,7 @@ use crate::papers::{Experiment, ResultCell, ResultTable};
 use bivalent_engine::sim::{KeyedRng, RngStream};
 use bivalent_overlay::measure::ratio;
 use bivalent_overlay::pastry::{
-    Ideal, Job, Joins, Keys, Lookups, Outcome, Pastry, Quality, Repairs, Settings, Upkeep, quality,
+    Job, Joins, Keys, Lookups, Outcome, Pastry, Quality, Repairs, Settings, Upkeep, quality,
 };
 use bivalent_overlay::{Node, Progress, Work};
 
@@ -44,12 +44,12 @@ pub(super) enum TaskResult {
 
 /// A long-running task in progress.
 enum RunningTask {
-    Ideal(Ideal),
+    Build,
     Joins(Joins),
     Lookups(Box<Lookups>),
     Upkeep(Upkeep),
     /// Builds ideal routing tables in a copy of the network, for comparison.
-    Compare(Box<Pastry>, Ideal, u32, bool),
+    Compare(Box<Pastry>, u32, bool),
 }
 
 /// Builds a table from the results so far.
@@ -79,7 +79,7 @@ pub(super) fn scripted_experiment(
         weight(task, nodes)
     });
     let total = total.sum();
-    let pastry = Pastry::new(Settings::default(), 0);
+    let pastry = Pastry::all_down(Settings::default(), 0);
     let running = None;
     let results = Vec::new();
     Box::new(ScriptedExperiment {
@@ -111,12 +111,12 @@ impl ScriptedExperiment {
         let pastry = &mut self.pastry;
         let running = match &self.tasks[self.at] {
             ScriptTask::Start(settings, count) => {
-                *pastry = Pastry::new((**settings).clone(), *count);
+                *pastry = Pastry::all_down((**settings).clone(), *count);
                 None
             }
             ScriptTask::Build => {
-                pastry.start_all_empty();
-                Some(RunningTask::Ideal(Ideal::new(pastry)))
+                pastry.start(|_| true);
+                Some(RunningTask::Build)
             }
             ScriptTask::Join => Some(RunningTask::Joins(Joins::all(pastry, 1))),
             ScriptTask::Set(settings) => {
@@ -131,7 +131,7 @@ impl ScriptedExperiment {
                 None
             }
             ScriptTask::Upkeep => {
-                pastry.reset_traffic();
+                pastry.network.reset_traffic();
                 Some(RunningTask::Upkeep(Upkeep::new()))
             }
             ScriptTask::TrackUsedEntries => {
@@ -140,8 +140,7 @@ impl ScriptedExperiment {
             }
             ScriptTask::CompareWithIdeal(rows, used) => {
                 let copy = Box::new(pastry.with_empty_tables());
-                let ideal = Ideal::new(&copy);
-                Some(RunningTask::Compare(copy, ideal, *rows, *used))
+                Some(RunningTask::Compare(copy, *rows, *used))
             }
             ScriptTask::CountRepairs => {
                 self.results.push(TaskResult::Repairs(pastry.repairs()));
@@ -163,10 +162,10 @@ impl ScriptedExperiment {
         self.done += weight(&self.tasks[self.at], self.pastry.population().len());
         self.at += 1;
         self.results.extend(match self.running.take() {
-            Some(RunningTask::Lookups(lookups)) => {
-                Some(TaskResult::Outcome(Box::new(lookups.outcome().clone())))
+            Some(RunningTask::Lookups(_)) => {
+                Some(TaskResult::Outcome(Box::new(self.pastry.take_stats())))
             }
-            Some(RunningTask::Compare(copy, _, rows, used)) => {
+            Some(RunningTask::Compare(copy, rows, used)) => {
                 Some(TaskResult::Quality(quality(&self.pastry, &copy, rows, used)))
             }
             _ => None,
@@ -186,11 +185,11 @@ impl Work for ScriptedExperiment {
         };
         let pastry = &mut self.pastry;
         let part = match running {
-            RunningTask::Ideal(job) => job.advance(pastry, budget),
+            RunningTask::Build => pastry.build(budget),
             RunningTask::Joins(job) => job.advance(pastry, budget.div_ceil(32)),
             RunningTask::Lookups(job) => job.advance(pastry, budget),
             RunningTask::Upkeep(job) => job.advance(pastry, budget.div_ceil(8)),
-            RunningTask::Compare(copy, job, ..) => job.advance(copy, budget),
+            RunningTask::Compare(copy, ..) => copy.build(budget),
         };
         let whole = weight(&self.tasks[self.at], pastry.population().len());
         let done = self.done + ratio(part.done.into(), part.total.into(), whole);
@@ -214,7 +213,7 @@ fn kill(pastry: &mut Pastry, count: u32) {
     let mut rng = KeyedRng::keyed(pastry.settings().seed, RngStream::Workload, 0, FAILURE_KEY);
     for _ in 0..count {
         let node: Option<Node> = pastry.members().choose(&mut rng);
-        node.into_iter().for_each(|node| pastry.crash(node));
+        node.into_iter().for_each(|node| pastry.network.crash(node));
     }
 }
 
@@ -256,5 +255,5 @@ pub(super) fn start_network_task(settings: &Settings, count: u32) -> ScriptTask 
 }
 
 pub(super) fn mean_hops(outcome: &Outcome) -> u64 {
-    ratio(outcome.hops.sum(), outcome.hops.total().into(), 10_000)
+    ratio(outcome.lookups.hops.sum(), outcome.lookups.hops.total().into(), 10_000)
 }

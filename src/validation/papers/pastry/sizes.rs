@@ -90,7 +90,7 @@ const STRETCH: &[(u32, i64)] = &[
 ];
 
 fn stretch(outcome: &Outcome) -> u64 {
-    ratio(outcome.travelled, outcome.direct, 10_000)
+    ratio(outcome.lookups.travelled.into(), outcome.lookups.direct.into(), 10_000)
 }
 
 /// Runs the experiment of the Pastry paper's figure 4 or 6, which measures one value per network
@@ -143,7 +143,7 @@ fn figure_5(size: ExperimentSize, seed: u64) -> Box<dyn Experiment> {
     ];
     scripted_experiment(tasks, |found| {
         let row = |(hops, paper): (usize, &i64)| {
-            let measured = lookup_results(found, 0).map(|it| it.hops.share(hops, 10_000));
+            let measured = lookup_results(found, 0).map(|it| it.lookups.hops.share(hops, 10_000));
             ResultRow {
                 at: hops as u64,
                 cells: vec![result_cell(measured, Some(*paper), Some(50))],

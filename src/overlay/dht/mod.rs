@@ -1,8 +1,15 @@
-//! Large Chord and Kademlia: a [`Network`] with converged initial tables, churn and lookup statistics.
+//! Large Pastry, Chord and Kademlia: a [`Network`] with converged initial tables, churn and lookup
+//! statistics.
+
+mod builder;
+mod stats;
+
+pub use builder::{Builder, NodeByNode};
+pub use stats::{End, Lookup, Stats};
 
 use crate::churn::half;
 use crate::id::Id;
-use crate::measure::{LookupResult, LookupStats};
+use crate::measure::LookupResult;
 use crate::network::{Contact, Network, NetworkSettings, Schedule, ScheduleSettings, Tick};
 use crate::peer::{Event, LookupTrace, Peer};
 use crate::population::{NodeSet, Population};
@@ -11,49 +18,72 @@ use crate::{Node, Progress};
 use bivalent_engine::sim::Time;
 use std::fmt::Debug;
 
-const TIMEOUT: Time = Time::millis(500);
-/// The number of contacts that a joining node tries before it gives up and stays down.
-const MAX_JOIN_ATTEMPTS: u32 = 8;
+/// The order in which nodes take turns at a periodic task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Turns {
+    AroundTheRing,
+    /// A fixed random order.
+    Shuffled,
+    /// A random node each time, so that a node's intervals are exponential.
+    Random,
+}
 
 /// The global view of a peer's overlay that measurements need.
 pub trait DhtPeer: Peer<Message: Payload> {
     /// The overlay's name in links.
     const NAME: &'static str;
-    /// The number of message kinds, at the start of [`Payload::KINDS`], that serve users' lookups.
-    const LOOKUP_KINDS: usize;
-    /// True if the intervals between a node's periodic tasks are exponential instead of constant.
-    const HAS_RANDOM_INTERVALS: bool;
+    const TURNS: Turns;
+    /// The number of contacts that a joining node tries before it gives up and stays down.
+    const MAX_JOIN_ATTEMPTS: u32 = 8;
+    /// The number of recent misrouted lookups that are kept. Where lookups repair tables, the first
+    /// is the least likely to be reproducible.
+    const RECENT_MISROUTES: usize = 0;
 
-    /// The counts of the peers' outputs.
+    /// The overlay's own measurements.
     type Counts: Clone + Debug + Default + PartialEq;
+    /// The overlay's state outside its nodes.
+    type Environment: Clone + Debug + Default;
+    type Builder: Builder<Self>;
+
+    fn network_settings(_: &Self::Config, seed: u64) -> NetworkSettings {
+        let (timeout, contact) = (Time::millis(500), Contact::NearestOf(1));
+        NetworkSettings { seed, timeout, speed: 10, contact, reports_all_losses: false }
+    }
 
     /// Returns the member that is responsible for a key.
     fn owner(population: &Population, members: &NodeSet, key: Id) -> Option<Node>;
 
     /// Runs a lookup against the current tables, without messages and without changing them.
-    fn trace(network: &Network<Self>, source: Node, key: Id) -> LookupTrace;
+    fn trace(dht: &Dht<Self>, source: Node, key: Id) -> LookupTrace;
+
+    /// Like [`Self::trace`], and judges the lookup. `number` keys its random choices.
+    fn probe(dht: &Dht<Self>, source: Node, key: Id, _number: u64) -> Lookup {
+        dht.judge(&dht.trace(source, key))
+    }
+
+    /// Starts a lookup that may change tables, and that is counted when it ends.
+    fn start_lookup(dht: &mut Dht<Self>, source: Node, key: Id, _number: u64) {
+        dht.network.handle(source, Event::Lookup(key));
+    }
+
+    /// See [`Dht::sent`]. Default: the first kind of message serves lookups.
+    fn sent(dht: &Dht<Self>) -> [u64; 2] {
+        let lookups = dht.network.traffic()[0].bytes;
+        [dht.network.bytes_sent() - lookups, lookups]
+    }
 
     fn count(_: &mut Self::Counts, _: Self::Output, _up: &NodeSet) {}
 
     /// Returns the number of other nodes in the tables of node `me`.
     fn known(&self, me: Node) -> u32;
 
-    /// Returns the number of entries that the tables store.
-    fn entries(&self) -> usize;
+    /// Returns the size of the node in memory.
+    fn bytes(&self) -> u64;
 }
 
-/// The measurements since the last [`Dht::reset_stats`].
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Stats<C> {
-    pub lookups: LookupStats,
-    /// The number of failed lookups that returned a node.
-    pub wrong: u64,
-    pub timeouts: u64,
-    /// The first failed lookup, with the owner of its key.
-    pub first_failure: Option<(LookupTrace, Node)>,
-    /// The number of joins and crashes caused by churn.
-    pub changes: u64,
-    pub counts: C,
+/// Returns the size of a node with its identifier and its table entries.
+pub fn node_bytes<P>(entries: usize) -> u64 {
+    (size_of::<P>() + size_of::<Id>() + entries * size_of::<Node>()) as u64
 }
 
 /// The churn and the lookups that take place while time passes.
@@ -83,53 +113,59 @@ impl Workload {
 #[derive(Clone, Debug)]
 pub struct Dht<P: DhtPeer> {
     pub network: Network<P>,
-    /// The initial members, until all have their tables.
-    initial: Vec<Node>,
-    /// The number of initial members that have their tables.
-    built: usize,
+    pub(crate) environment: P::Environment,
+    /// `None` once all initial members have their tables.
+    builder: Option<P::Builder>,
+    built: Progress,
     workload: Workload,
     /// `None` until time first passes.
     schedule: Option<Schedule>,
-    stats: Stats<P::Counts>,
+    pub(crate) stats: Stats<P::Counts>,
 }
 
 impl<P: DhtPeer> Dht<P> {
+    /// Creates an overlay in which all nodes are down.
+    pub fn empty(population: Population, config: P::Config, workload: Workload, seed: u64) -> Self {
+        let mut network = Network::new(P::network_settings(&config, seed), config, population);
+        network.limit_join_attempts(P::MAX_JOIN_ATTEMPTS);
+        let (environment, built, stats) = Default::default();
+        Self { network, environment, builder: None, built, workload, schedule: None, stats }
+    }
+
     /// Creates an overlay of all nodes. [`Self::build`] gives them their tables.
     pub fn new(population: Population, config: P::Config, workload: Workload, seed: u64) -> Self {
-        let initial = (0..population.len()).collect();
-        let contact = Contact::NearestOf(1);
-        let settings = NetworkSettings {
-            seed,
-            timeout: TIMEOUT,
-            speed: 10,
-            contact,
-            reports_all_losses: false,
-        };
-        let mut network = Network::new(settings, config, population);
-        network.limit_join_attempts(MAX_JOIN_ATTEMPTS);
-        Self { network, initial, built: 0, workload, schedule: None, stats: Stats::default() }
+        let mut dht = Self::empty(population, config, workload, seed);
+        dht.start(|_| true);
+        dht
     }
 
     /// Creates an overlay of `nodes` random members. As many other nodes are down and may join.
     pub fn half_up(nodes: u32, config: P::Config, workload: Workload, seed: u64) -> Self {
-        let mut dht = Self::new(Population::random(nodes.max(1) * 2, seed), config, workload, seed);
+        let mut dht =
+            Self::empty(Population::random(nodes.max(1) * 2, seed), config, workload, seed);
         let is_up = half(dht.population().len(), seed);
-        dht.initial.retain(|node| is_up[*node as usize]);
+        dht.start(|node| is_up[node as usize]);
         dht
     }
 
-    /// Gives up to `budget` more of the initial members their converged tables.
+    /// Selects the initial members of an empty overlay. [`Self::build`] gives them their tables.
+    pub fn start(&mut self, is_member: impl Fn(Node) -> bool) {
+        let members = (0..self.population().len()).filter(|node| is_member(*node)).collect();
+        self.builder = Some(P::Builder::new(&mut self.network, members));
+    }
+
+    /// Replaces the churn and the lookups from now on.
+    pub fn set_workload(&mut self, workload: Workload) {
+        (self.workload, self.schedule) = (workload, None);
+    }
+
+    /// Takes about `budget` steps towards the converged tables of the initial members.
     pub fn build(&mut self, budget: u64) -> Progress {
-        let total = self.built.max(self.initial.len());
-        let end = (self.built as u64).saturating_add(budget).min(total as u64) as usize;
-        for index in self.built..end {
-            self.network.install_converged(self.initial[index], &self.initial);
+        if let Some(builder) = &mut self.builder {
+            self.built = builder.advance(&mut self.network, budget);
         }
-        self.built = end;
-        if end == total {
-            self.initial = Vec::new();
-        }
-        Progress { done: end as u64, total: total as u64 }
+        self.builder.take_if(|_| self.built.is_done());
+        self.built
     }
 
     /// Builds all tables at once.
@@ -139,7 +175,7 @@ impl<P: DhtPeer> Dht<P> {
     }
 
     pub fn is_built(&self) -> bool {
-        self.initial.is_empty()
+        self.builder.is_none()
     }
 
     pub fn population(&self) -> &Population {
@@ -161,23 +197,20 @@ impl<P: DhtPeer> Dht<P> {
 
     /// Returns the size of all nodes with their tables, in bytes.
     pub fn bytes(&self) -> u64 {
-        let peers = self.network.peers();
-        let entries: u64 = peers.iter().map(|peer| peer.entries() as u64).sum();
-        entries * size_of::<Node>() as u64
-            + (peers.len() * (size_of::<P>() + size_of::<Id>())) as u64
+        self.network.peers().iter().map(P::bytes).sum()
     }
 
     /// Runs a lookup against the current tables. The path ends with the node that was found.
     pub fn trace(&self, source: Node, key: Id) -> LookupTrace {
-        let mut trace = P::trace(&self.network, source, key);
+        let mut trace = P::trace(self, source, key);
         trace.requests += u32::from(append_owner(&mut trace));
         trace
     }
 
-    /// Starts a lookup by messages. It is counted when it ends.
+    /// Starts a lookup at a member. It is counted when it ends.
     pub fn start_lookup(&mut self, source: Node, key: Id) {
         if self.members().contains(source) {
-            self.network.handle(source, Event::Lookup(key));
+            P::start_lookup(self, source, key, 0);
             self.collect();
         }
     }
@@ -190,23 +223,28 @@ impl<P: DhtPeer> Dht<P> {
         }
     }
 
-    /// Counts a lookup, judged by the current members.
-    pub fn record(&mut self, trace: &LookupTrace) {
+    /// Judges a lookup by the current members.
+    pub fn judge(&self, trace: &LookupTrace) -> Lookup {
         let owner = self.owner(trace.key);
-        let result = LookupResult::of(trace, self.population(), owner);
-        let stats = &mut self.stats;
-        stats.lookups.add(&result);
-        stats.timeouts += u64::from(trace.timeouts);
-        if let Some(owner) = owner.filter(|_| !result.right) {
-            stats.wrong += u64::from(trace.owner.is_some());
-            stats.first_failure.get_or_insert_with(|| (trace.clone(), owner));
+        Lookup {
+            source: trace.path[0],
+            key: trace.key,
+            number: None,
+            at: trace.path[trace.path.len() - 1],
+            end: if trace.owner.is_some() { End::Delivered } else { End::Lost },
+            owner,
+            result: LookupResult::of(trace, self.population(), owner),
         }
+    }
+
+    pub fn record(&mut self, lookup: &Lookup) {
+        self.stats.add(lookup, P::RECENT_MISROUTES);
     }
 
     fn collect(&mut self) {
         for mut trace in self.network.take_results() {
             append_owner(&mut trace);
-            self.record(&trace);
+            self.record(&self.judge(&trace));
         }
         for (_, output) in self.network.take_outputs() {
             P::count(&mut self.stats.counts, output, self.network.up());
@@ -218,16 +256,19 @@ impl<P: DhtPeer> Dht<P> {
     pub fn step(&mut self, until: Time) -> bool {
         let schedule = self.schedule.get_or_insert_with(|| {
             let Workload { session, absence, lookup_interval } = self.workload;
-            let settings =
-                ScheduleSettings { session, absence, lookup_interval, shuffles_tasks: true };
-            Schedule::new(&self.network, settings).with_random_turns(P::HAS_RANDOM_INTERVALS)
+            let shuffles_tasks = P::TURNS != Turns::AroundTheRing;
+            let settings = ScheduleSettings { session, absence, lookup_interval, shuffles_tasks };
+            Schedule::new(&self.network, settings).with_random_turns(P::TURNS == Turns::Random)
         });
         match schedule.step(&mut self.network, until) {
             None => return false,
             Some(Tick::Event) => {}
-            Some(Tick::Churn { .. }) => self.stats.changes += 1,
-            Some(Tick::Lookup { source, key, .. }) => {
-                self.network.handle(source, Event::Lookup(key))
+            Some(Tick::Churn { up, .. }) => {
+                self.stats.changes += 1;
+                self.stats.joins += u64::from(up);
+            }
+            Some(Tick::Lookup { source, key, serial }) => {
+                P::start_lookup(self, source, key, serial)
             }
         }
         self.collect();
@@ -250,6 +291,11 @@ impl<P: DhtPeer> Dht<P> {
         &self.stats
     }
 
+    /// Returns the measurements and resets them, except for the traffic.
+    pub fn take_stats(&mut self) -> Stats<P::Counts> {
+        std::mem::take(&mut self.stats)
+    }
+
     pub fn reset_stats(&mut self) {
         self.stats = Stats::default();
         self.network.reset_traffic();
@@ -257,8 +303,7 @@ impl<P: DhtPeer> Dht<P> {
 
     /// Returns the bytes sent since the last reset: [for maintenance, for lookups].
     pub fn sent(&self) -> [u64; 2] {
-        let (lookups, maintenance) = self.network.traffic().split_at(P::LOOKUP_KINDS);
-        [maintenance, lookups].map(|kinds| kinds.iter().map(|kind| kind.bytes).sum())
+        P::sent(self)
     }
 }
 
