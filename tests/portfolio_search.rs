@@ -212,6 +212,22 @@ fn choosing_a_pastry_join_bug_adds_the_nodes_that_refute_it() {
 }
 
 #[test]
+fn pastry_search_tries_a_crash_and_a_restart() {
+    for (link, cause) in [
+        ("n=4&bug=announce", "became ready before"),
+        ("bits=6&ids=000,220&joins=030", "missed the restart"),
+    ] {
+        let run = open(&format!("#v1/pastry?{link}")).expect("it opens");
+        let search = run_portfolio(&run, 400_000);
+        let way = &search.counterexample().expect(link).way;
+        assert!(way.contains("crash") && way.contains("recover"), "{way}");
+        let mut replay = open(&format!("#v1/pastry?{link}&do={way}&at=40")).expect("it opens");
+        let found = replay.view(Language::English).script.violation.and_then(|it| it.cause);
+        assert!(found.as_ref().is_some_and(|it| it.contains(cause)), "{way}: {found:?}");
+    }
+}
+
+#[test]
 fn two_lupastry_joins_keep_delivery_correct_in_every_order() {
     let run = open("#v1/pastry?bits=6&ids=000,220&joins=030,130&l=2&at=0").expect("it opens");
     let round = SearchRound::Exhaustive { faults: FaultBudget::default(), most: 1_000_000 };

@@ -225,6 +225,17 @@ const CAUSES: &[(&str, &str)] = &[
     ("pbft/stay-in-view", "A view change lost a committed request"),
     ("pbft/first-reply", "p4 trusted a Byzantine reply"),
     ("pbft/cheap-reads", "p5 trusted a Byzantine reply"),
+    ("pastry/announce", "030 became ready before 000 had it as a leaf"),
+    ("pastry/timestamps", "130 became ready before 000 had it as a leaf"),
+    ("pastry/probes", "130 became ready before 030 had it as a leaf"),
+    ("pastry/leases", "132 became ready before 110 had it as a leaf"),
+    ("pastry/adjacent-failures", "2210 lost its leaves towards 2331"),
+    ("pastry/no-wraparound", "The leaf set of 0210 does not wrap around"),
+    ("pastry/no-rare-case", "0010 stops at an empty table entry"),
+    ("one-hop/two-leaders", "N22 wrongly suspected N17"),
+    ("one-hop/slice-leader-loses-event", "An event was lost with N17"),
+    ("one-hop/unit-leader-loses-event", "An event was lost with N11"),
+    ("one-hop/leader-anywhere", "N11 chose a leader outside its slice"),
 ];
 
 #[test]

@@ -24,6 +24,8 @@ pub fn find(run: &Trace<'_>, language: Language) -> Option<Cause> {
     let claim = wrong_claim(setup, &members.iter().map(|it| (it.0, &it.1)).collect::<Vec<_>>())?;
     routing_bug(run, &claim, language)
         .or_else(|| false_suspicion(run, claim.claimant, claim.owner, language))
+        .or_else(|| stale_suspicion(run, claim.claimant, claim.owner, language))
+        .or_else(|| stale_suspicion(run, claim.owner, claim.claimant, language))
         .or_else(|| early_join(run, &claim, setup.config.protocol, language))
         .or_else(|| lost_leaves(run, &claim, language))
 }
@@ -51,6 +53,29 @@ fn routing_bug(run: &Trace<'_>, claim: &WrongClaim, language: Language) -> Optio
         "它把键 {key} 当作自己的。按论文的规则，这个键应转发给 {next}。"
     );
     Some(Cause::new(title, explanation))
+}
+
+/// Blames a timeout during the join of `node`, if `suspect` restarted before that join ended.
+fn stale_suspicion(
+    run: &Trace<'_>,
+    node: Node,
+    suspect: Node,
+    language: Language,
+) -> Option<Cause> {
+    let timeout = last_output(run, node, &Output::Timeout(suspect))?;
+    let ready = last_output(run, node, &Output::Joined)?;
+    let (node, suspect) = (name(node), name(suspect));
+    let restart = run.restarts.between(suspect, timeout, ready)?;
+    let cause = Cause::new(
+        say!(language, "{node} missed the restart of {suspect}", "{node} 不知道 {suspect} 已重启"),
+        say!(
+            language,
+            "It found {suspect} down during its join, and became ready without it. LuPastry's proof does not cover crashes.",
+            "它在加入过程中发现 {suspect} 已崩溃，于是撇开该节点完成了加入。LuPastry 的证明不涵盖崩溃。"
+        ),
+    );
+    let title = say!(language, "{node} gives up on {suspect}", "{node} 不再等待 {suspect}");
+    Some(cause.blame(timeout, title).show_restart(Some(restart), suspect, language))
 }
 
 /// Blames the joins of the two nodes, if the violation occurs as one of them becomes ready.

@@ -298,7 +298,8 @@ impl Overlay for PastryNode {
     /// joining nodes, a round of keep-alives does.
     fn system_model(setup: &peers::Setup<Self>) -> SystemModel {
         let rounds = u8::from(setup.space.members == setup.count());
-        let crashes = Some(CrashModel { max: 1, recovers: true });
+        // Pastry tolerates fewer than |L|/2 adjacent failures.
+        let crashes = Some(CrashModel { max: u8::from(setup.config.leaves > 2), recovers: true });
         SystemModel { loss: Some(false), crashes, ..peers::crash_stop(0, rounds) }
     }
 

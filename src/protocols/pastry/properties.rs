@@ -34,8 +34,8 @@ const ASSUMED: Property = Property {
     name: ASSUMPTIONS,
     title: phrase!("assumptions", "前提"),
     holds: phrase!(
-        "No side of a leaf set has crashed entirely, and no live node is suspected. Correct delivery is proved only for joins, without crashes or departures.",
-        "没有哪个叶集的一侧全部崩溃，也没有在线节点被怀疑。正确送达的证明只涵盖加入，不涵盖崩溃和离开。"
+        "No side of a leaf set has crashed entirely, and no request to a live node has timed out. Correct delivery is proved only for joins, without crashes or departures.",
+        "没有哪个叶集的一侧全部崩溃，发给在线节点的请求也没有超时。正确送达的证明只涵盖加入，不涵盖崩溃和离开。"
     ),
 };
 
