@@ -584,7 +584,7 @@ fn link_errors_say_what_is_expected() {
         ("#v1/pastry?variant=odd", "table-first", "table-first"),
         ("#v1/pastry?leaves=3", "seed, nodes, build", "seed、nodes、build"),
         ("#v1/pastry?do=kill.64", "0 to 63", "0 到 63"),
-        ("#v1/pastry?do=crash.3", "kill, fail", "kill、fail"),
+        ("#v1/pastry?do=explode.3", "kill, fail", "kill、fail"),
         ("#v1/pastry?do=move.3", "move.12.500000.250000", "move.12.500000.250000"),
         ("#v1/chord?do=traitors.3", "route, lookups", "route、lookups"),
         ("#v1/pastry?nodes=200000&b=8", "at most", "最多"),
