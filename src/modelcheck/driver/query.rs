@@ -15,8 +15,8 @@ use bivalent_wire::{FaultBudget, SearchTarget, VerdictStatus, phrase};
 /// Identifies a search. A paused search resumes only for an equal query.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct Query {
-    branch: u32,
-    step: u32,
+    pub branch: u32,
+    pub step: u32,
     pub sought: SearchTarget,
     pub faults: FaultBudget,
     /// The name of a property whose goal is the target, in place of `sought`.
