@@ -67,5 +67,6 @@ mod valency;
 mod variants;
 mod verdicts;
 mod view_size;
+mod whole_diagram;
 mod wording;
 mod worker;

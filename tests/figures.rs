@@ -117,7 +117,7 @@ fn frames_follow_the_range_the_poster_and_the_captions() {
     assert!(frames[2..].iter().all(|frame| frame.caption == "Look"));
     assert!(frames[2].duration > 3000 && frames[3].duration < 3000);
     let poster = &frames[film.poster].svg;
-    assert!(poster.contains(">北京<") && poster.contains(">agreement<"), "{poster}");
+    assert!(poster.contains(">北京<") && poster.contains(">Agreement<"), "{poster}");
     assert!(!poster.contains("validity"));
     assert!(film.description.ends_with("Look. agreement: holds."), "{}", film.description);
 }

@@ -37,16 +37,8 @@ impl Diagram {
         let mut camera =
             Camera::new(axis, (width, 70.0 * rows as f64 + 50.0), rows, RunExtent::default());
         camera.fit_names(&view.processes);
-        let (width, row_height) = (camera.fitting_width(), camera.row_height);
-        let options = PlanOptions {
-            axis,
-            width,
-            row_height,
-            focus: &focus,
-            clocks: &clocks,
-            instance: None,
-            language,
-        };
+        let width = camera.fitting_width();
+        let options = PlanOptions { focus: &focus, ..PlanOptions::new(&camera, &clocks, language) };
         let cache = LayoutCache::new(&view, &events).planned(&view, &events, options);
         camera.size.0 += (cache.plan.length - width).max(0.0);
         Self { view, events, cache, camera, clocks, focus }

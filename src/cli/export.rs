@@ -5,7 +5,7 @@ use super::run::{DEFAULT_STEP_COUNT, explicit_step};
 use super::stepless::finish_simulation;
 use super::{CommandResult, Report, text};
 use bivalent_playground::export::{
-    Film, export, export_animation, export_history, export_overlay, rasterize,
+    Film, export, export_figure, export_history, export_overlay, rasterize,
 };
 use bivalent_playground::{Document, Link};
 use bivalent_wire::figure::GifSummary;
@@ -25,7 +25,7 @@ use std::path::PathBuf;
 pub struct Arguments {
     /// The run, overlay or history: a URL or the part after its #
     link: String,
-    /// File format. gif, animated-svg, player and poster show the figure that the link describes
+    /// File format. gif, animated-svg, player, poster and panels show the figure that the link describes
     #[arg(long, value_name = "FORMAT", value_parser = format_parser())]
     format: Format,
     /// Output file, or a folder to write it to under its default name [default: standard output,
@@ -39,6 +39,9 @@ pub struct Arguments {
     /// Colour theme of images and HTML pages
     #[arg(long, value_name = "THEME", default_value = "light", value_parser = theme_parser())]
     theme: ColourTheme,
+    /// Lay a gif, animated-svg or poster out for phones: 360 pixels wide instead of 700
+    #[arg(long)]
+    narrow: bool,
     /// The diagram's horizontal axis in the formats svg, png and html
     #[arg(long, value_name = "AXIS", default_value = "causal", value_parser = axis_parser())]
     axis: DiagramAxis,
@@ -118,12 +121,21 @@ fn make_file(
         Some(_) => open().map(|document| document.link(LinkEncoding::Readable)),
         None => Ok(link.clone()),
     };
+    let options = FigureOptions { shade, small: arguments.narrow, ..FigureOptions::default() };
     let format = match arguments.format {
         Format::Player => return Ok(Film::record(&figure_link()?, language)?.player_file()),
+        Format::Poster if arguments.narrow => {
+            return Ok(Film::record(&figure_link()?, language)?.narrow_poster_file(shade));
+        }
         Format::Poster => return Ok(Film::record(&figure_link()?, language)?.poster_file(shade)),
-        Format::Gif => return gif(export_animation(&figure_link()?, shade, language)?, language),
-        Format::Engine(ExportFormat::AnimatedSvg) => {
-            return Ok(export_animation(&figure_link()?, shade, language)?);
+        Format::Gif => {
+            return gif(
+                export_figure(&figure_link()?, ExportFormat::AnimatedSvg, options, language)?,
+                language,
+            );
+        }
+        Format::Engine(format) if format.is_figure() => {
+            return Ok(export_figure(&figure_link()?, format, options, language)?);
         }
         Format::Engine(format) => format,
     };

@@ -1,7 +1,12 @@
 //! The viewport of a space-time diagram: scrolling and zoom.
+//!
+//! Coordinates and names are those of a diagram whose time runs to the right: x is time, and y
+//! crosses the lines. If time runs down, the finished shapes and the pointer exchange their axes.
 
 use super::shape::Point;
+use super::stage::text_width;
 use super::wrap::max_text_width;
+use bivalent_wire::figure::TimeDirection;
 use bivalent_wire::{DiagramAxis, ProcessView, RoleKind};
 
 /// The padding before the first step, in pixels.
@@ -36,8 +41,12 @@ impl Margins {
     pub const PHASES: Self = Self { above: 40.0, ..Self::CAUSAL };
 
     /// Returns the margins of a full-size diagram.
-    pub fn of(axis: DiagramAxis) -> Self {
+    pub fn of(axis: DiagramAxis, time: TimeDirection) -> Self {
+        let down = Self { names: 40.0, above: 6.0, below: 6.0, row_height_range: (30.0, 400.0) };
         match axis {
+            DiagramAxis::Causal if time.is_down() => down,
+            DiagramAxis::Phase if time.is_down() => Self { above: 88.0, ..down },
+            _ if time.is_down() => Self { above: 20.0, below: 60.0, ..down },
             DiagramAxis::Causal => Self::CAUSAL,
             DiagramAxis::Phase => Self::PHASES,
             _ => Self::DEFAULT,
@@ -74,7 +83,8 @@ pub struct RunExtent {
 pub struct Camera {
     /// The quantity on the horizontal axis: step order, Lamport time or virtual time.
     pub axis: DiagramAxis,
-    /// The drawing's width and height.
+    pub time: TimeDirection,
+    /// The drawing's size along time and across the lines.
     pub size: Point,
     pub margins: Margins,
     /// The scale, in pixels per axis unit.
@@ -92,11 +102,22 @@ pub struct Camera {
 impl Camera {
     /// Creates a camera that shows the start of the run.
     pub fn new(axis: DiagramAxis, size: Point, rows: usize, extent: RunExtent) -> Self {
-        let margins = Margins::of(axis);
+        Self::directed(axis, TimeDirection::Across, size, rows, extent)
+    }
+
+    /// Creates a camera for a direction of time. `size` is the width and height on the screen.
+    pub fn directed(
+        axis: DiagramAxis,
+        time: TimeDirection,
+        size: Point,
+        rows: usize,
+        extent: RunExtent,
+    ) -> Self {
+        let (size, margins) = (time.turn(size), Margins::of(axis, time));
         let scale =
             if axis.shows_all() { DEFAULT_STEP_SPACING / units_per_step(extent) } else { 1.0 };
         let mut camera =
-            Self { axis, size, margins, scale, left: 0.0, top: 0.0, row_height: 0.0, rows };
+            Self { axis, time, size, margins, scale, left: 0.0, top: 0.0, row_height: 0.0, rows };
         camera.resize(size, rows);
         camera
     }
@@ -123,7 +144,16 @@ impl Camera {
     pub fn fit_names(&mut self, processes: &[ProcessView]) {
         let widths = processes.iter().map(|process| max_text_width(&process.name, 13.0) + 12.0);
         let least = if self.shows_roles(processes) { 56.0 } else { Margins::DEFAULT.names };
-        self.margins.names = widths.fold(least, f64::max);
+        self.margins.names = match self.time {
+            TimeDirection::Across => widths.fold(least, f64::max),
+            TimeDirection::Down => least.min(48.0),
+        };
+    }
+
+    /// Returns the font size at which all names fit side by side.
+    pub(crate) fn fitting_name_size(&self, processes: &[ProcessView]) -> f64 {
+        let widest = processes.iter().map(|it| text_width(&it.name, 1.06)).fold(1.0, f64::max);
+        ((self.row_height - 2.0) / widest).floor()
     }
 
     /// True if the role of each process is written below its name, to tell clients from servers.
@@ -258,7 +288,9 @@ impl Camera {
     pub fn scroll_to_position(&mut self, unit: f64, extent: RunExtent) {
         let x = self.axis_to_x(unit) - self.margins.names;
         let available = self.plot_width();
-        if !self.axis.shows_all() {
+        if !self.axis.shows_all() && extent.units * self.scale <= self.fitting_width() + 1.0 {
+            self.left = 0.0;
+        } else if !self.axis.shows_all() {
             // Labels are wide, and the events before the current one explain it.
             if !(LABEL_MARGIN..available - LABEL_MARGIN).contains(&x) {
                 self.left += x - available * 0.8 + LABEL_MARGIN * 0.5;

@@ -1,18 +1,21 @@
-//! A run's space-time diagram as a standalone SVG, for the gallery, exports and previews.
+//! The diagram of a run or a history as a standalone SVG, for the gallery, exports and previews.
 
 use super::camera::{Camera, DEFAULT_STEP_SPACING, LEFT_PADDING, Margins};
 use super::clocks::Timestamps;
 use super::diagram::{DiagramHighlights, draw_diagram};
 use super::event_cache::EventCache;
 use super::layout::{DiagramInput, DiagramLayout, LayoutCache};
-use super::plan::PlanOptions;
+use super::picture::{PictureOptions, draw_history, draw_history_thumbnail, draw_run};
 use super::shape::{Point, Primitive, Shape, TextAnchor};
 use super::style::{ShapeRole, ShapeTone};
 use super::svg::{SvgDocument, render_svg};
 use super::wrap::{max_text_width, wrap_text};
+use bivalent_wire::figure::Figure;
 use bivalent_wire::say;
 use bivalent_wire::words::Language;
-use bivalent_wire::{DiagramAxis, EventView, FigureOptions, RunView, StepNote, title_with_bugs};
+use bivalent_wire::{
+    DiagramAxis, EventView, FigureOptions, HistoryView, RunView, StepNote, title_with_bugs,
+};
 
 /// The size of a thumbnail.
 const THUMBNAIL_SIZE: (f64, f64) = (336.0, 168.0);
@@ -26,9 +29,8 @@ const ROW_HEIGHT: f64 = 42.0;
 /// The length from which a run is drawn by its steps, which can be compressed, and not with labels.
 const MAX_PLANNED_STEPS: usize = 500;
 
-/// The width that the events of a labelled diagram fill, and the distance between its lines.
-const PLAN_WIDTH: f64 = 720.0;
-const PLAN_ROW_HEIGHT: f64 = 68.0;
+/// The width of a labelled diagram.
+const PLAN_WIDTH: f64 = 800.0;
 
 /// The minimum and maximum width of a full-size picture.
 const WIDTHS: (f64, f64) = (560.0, 20_000.0);
@@ -61,8 +63,7 @@ pub fn render_run_svg(
     view.steps = view.step;
     let mut story = EventCache::default();
     story.extend(events);
-    let shown = if figure.clocks.any() { figure.clocks } else { view.clocks };
-    let clocks = Timestamps::new(&story, view.processes.len(), shown);
+    view.clocks = if figure.clocks.any() { figure.clocks } else { view.clocks };
     figure.axis = match figure.axis {
         DiagramAxis::Phase if view.phases.is_empty() => DiagramAxis::Causal,
         axis => axis,
@@ -72,30 +73,19 @@ pub fn render_run_svg(
     if !figure.axis.shows_all() && (figure.small || has_notes || story.len() > MAX_PLANNED_STEPS) {
         figure.axis = DiagramAxis::Order;
     }
-    let options = PlanOptions {
-        axis: figure.axis,
-        width: PLAN_WIDTH,
-        row_height: PLAN_ROW_HEIGHT,
-        focus: &[],
-        clocks: &clocks,
-        instance: None,
-        language,
+    let chosen = Figure { from: None, ..Figure::of_link(&view.link) };
+    let (mut shapes, mut size) = if figure.axis.shows_all() {
+        draw_every_step(&view, &story, figure, &chosen.hidden)
+    } else {
+        let options = PictureOptions {
+            axis: figure.axis,
+            ..PictureOptions::new(&chosen, PLAN_WIDTH, language)
+        };
+        let picture = draw_run(&view, &story, &options);
+        (picture.at_step(view.step), picture.size)
     };
-    let mut index = LayoutCache::new(&view, &story);
-    index.planned_steps = 0..=view.step;
-    let index = index.planned(&view, &story, options);
-    let run = DiagramInput { view: &view, events: &story, cache: &index, reordering: None };
-    let camera = camera(run, figure, clocks.required_step_spacing().max(DEFAULT_STEP_SPACING));
-    let marks = DiagramHighlights {
-        clocks: Some(&clocks),
-        hide_timestamps: shown.hidden,
-        ..DiagramHighlights::default()
-    };
-    let mut shapes = draw_diagram(run, &camera, &marks);
-    let mut size = camera.size;
     if !figure.small {
         let (header, heading) = header(&view, size.0, language);
-        shapes.splice(0..0, note_markers(run, &camera));
         size.1 += heading + FOOTER_HEIGHT;
         shapes.iter_mut().for_each(|shape| shift_down(&mut shape.form, heading));
         shapes.extend(header);
@@ -117,10 +107,63 @@ pub fn render_run_svg(
     })
 }
 
+/// Renders a history of client operations as SVG, with its title and verdicts unless it is a
+/// thumbnail.
+pub fn render_history_svg(view: &HistoryView, figure: FigureOptions, language: Language) -> String {
+    let chosen = Figure::of_link(&view.link);
+    let options = |width| PictureOptions::new(&chosen, width, language);
+    let picture = match figure.small {
+        true => draw_history_thumbnail(view, &options(THUMBNAIL_SIZE.0), THUMBNAIL_SIZE.1),
+        false => draw_history(view, &options(PLAN_WIDTH)),
+    };
+    let (mut shapes, mut size) = (picture.at_step(u32::MAX), picture.size);
+    let title = chosen.title.as_ref().unwrap_or(&view.title);
+    if !figure.small {
+        shapes.iter_mut().for_each(|shape| shift_down(&mut shape.form, FOOTER_HEIGHT));
+        shapes.push(title_shape(title));
+        size.1 += 2.0 * FOOTER_HEIGHT;
+        let verdicts =
+            view.lanes.iter().map(|it| (it.title.as_str(), it.status.title().say(language)));
+        size.1 += append_verdicts(verdicts, size, language, &mut shapes);
+    }
+    let operations: Vec<&str> = view.operations.iter().map(|it| it.told.as_str()).collect();
+    let verdicts: Vec<String> =
+        view.lanes.iter().map(|it| format!("{}: {}", it.title, it.why)).collect();
+    render_svg(&SvgDocument {
+        size,
+        title,
+        description: &format!("{}. {}", operations.join("; "), verdicts.join(" ")),
+        language: if language == Language::Chinese { "zh-Hans" } else { "en" },
+        theme: figure.shade,
+        shapes: &shapes,
+    })
+}
+
+/// Returns the shapes and the size of a diagram whose axis has a place for every step.
+fn draw_every_step(
+    view: &RunView,
+    events: &EventCache,
+    figure: FigureOptions,
+    hidden: &[String],
+) -> (Vec<Shape>, Point) {
+    let clocks = Timestamps::new(events, view.processes.len(), view.clocks);
+    let cache = LayoutCache::new(view, events).hiding(hidden);
+    let run = DiagramInput { view, events, cache: &cache, reordering: None };
+    let camera = camera(run, figure, clocks.required_step_spacing().max(DEFAULT_STEP_SPACING));
+    let marks = DiagramHighlights {
+        clocks: Some(&clocks),
+        hide_timestamps: view.clocks.hidden,
+        ..DiagramHighlights::default()
+    };
+    let mut shapes = if figure.small { Vec::new() } else { note_markers(run, &camera) };
+    shapes.extend(draw_diagram(run, &camera, &marks));
+    (shapes, camera.size)
+}
+
 /// Returns a camera that shows the whole run, or its end in a thumbnail. `spacing` is the distance
 /// between steps.
 fn camera(run: DiagramInput<'_>, figure: FigureOptions, spacing: f64) -> Camera {
-    let rows = run.view.processes.len();
+    let rows = run.cache.rows();
     let extent = run.extent(figure.axis);
     let units = extent.units.max(1.0);
     let steps = extent.steps;
@@ -135,13 +178,7 @@ fn camera(run: DiagramInput<'_>, figure: FigureOptions, spacing: f64) -> Camera 
         camera.left = units * (1.0 - shown) * camera.scale;
         return camera;
     }
-    if !figure.axis.shows_all() {
-        camera.fit_names(&run.view.processes);
-        let Margins { names, above, below, .. } = camera.margins;
-        let width = (names + units + 2.0 * LEFT_PADDING).max(WIDTHS.0);
-        camera.resize((width, above + below + rows as f64 * PLAN_ROW_HEIGHT), rows);
-        return camera;
-    }
+    camera.fit_names(&run.view.processes);
     let frame = camera.margins.names + 2.0 * LEFT_PADDING;
     let width = (steps * spacing + frame).clamp(WIDTHS.0, WIDTHS.1);
     let height = camera.margins.above + camera.margins.below + rows as f64 * ROW_HEIGHT;

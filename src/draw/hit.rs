@@ -2,9 +2,7 @@
 
 use super::camera::Camera;
 use super::layout::{ArrowEnd, DiagramInput, DiagramLayout};
-use super::plan::half_size;
 use super::shape::{Point, distance_to_segment, point_before_end, vector_length};
-use super::stage::Rect;
 use bivalent_wire::{EventKind, EventView};
 
 /// The element of the diagram under the pointer.
@@ -51,10 +49,9 @@ pub fn hit_test(
 fn nearest_event(layout: &DiagramLayout<'_>, at: Point) -> Option<(u32, f64)> {
     let mut nearest: Option<(u32, f64)> = None;
     if layout.plan().is_some() {
-        let distances = layout.visible_nodes().map(|(node, centre)| {
-            let (across, down) = half_size(node.label.as_ref());
-            (node.step, Rect::from_centre(centre, across - 4.5, down - 4.5).distance_to(at))
-        });
+        let distances = layout
+            .visible_nodes()
+            .map(|(node, centre)| (node.step, node.area(centre).grown_by(-4.5).distance_to(at)));
         return distances.min_by(|a, b| a.1.total_cmp(&b.1));
     }
     for event in layout.visible_events().filter(|event| event.kind != EventKind::Idle) {

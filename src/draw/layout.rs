@@ -3,11 +3,11 @@
 use super::camera::{Camera, DEFAULT_STEP_SPACING, RunExtent};
 use super::event_cache::{EventCache, EventChunk};
 use super::id_spaces::id_space_of;
-use super::plan::{DiagramPlan, PlanArrow, PlanNode, PlanOptions, STUB_LENGTH, half_size};
+use super::plan::{DiagramPlan, PlanArrow, PlanNode, PlanOptions, STUB_LENGTH};
 use super::shape::{Point, lerp};
 use super::stage::Rect;
 use bivalent_wire::{
-    DiagramAxis, EventKind, EventMessage, EventView, MessageView, RoleKind, RunView,
+    DiagramAxis, EventKind, EventLabel, EventMessage, EventView, MessageView, RoleKind, RunView,
 };
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -25,8 +25,8 @@ pub struct LayoutCache {
     rows: Vec<Option<usize>>,
     /// The process in each row.
     order: Vec<u32>,
-    /// True if an overlay's maintenance messages are left out.
-    pub hides_maintenance: bool,
+    /// The kinds of message and the processes that are left out.
+    hidden: Vec<String>,
     /// The indexes into `RunView::messages` of the messages that no loaded event delivers or loses.
     in_transit: Vec<usize>,
     /// The steps that the plan covers: by default, those around the current one.
@@ -58,7 +58,7 @@ impl LayoutCache {
         Self {
             rows,
             order,
-            hides_maintenance: false,
+            hidden: Vec::new(),
             in_transit,
             planned_steps: DiagramPlan::window(view.step, steps),
             plan: DiagramPlan::default(),
@@ -66,6 +66,34 @@ impl LayoutCache {
             lamport,
             time,
         }
+    }
+
+    /// Leaves out kinds of message and processes, such as `p4`, unless no process would remain.
+    pub fn hiding(mut self, hidden: &[String]) -> Self {
+        let shown = self.order.iter().copied().filter(|p| !hidden.contains(&format!("p{p}")));
+        let shown: Vec<u32> = shown.collect();
+        if !shown.is_empty() {
+            self.set_order(shown);
+        }
+        Self { hidden: hidden.to_vec(), ..self }
+    }
+
+    /// Leaves out the messages in transit, except those that are held.
+    pub(crate) fn hide_undelivered(&mut self, view: &RunView) {
+        self.in_transit.retain(|index| view.messages[*index].held);
+    }
+
+    /// Returns the number of process lines.
+    pub fn rows(&self) -> usize {
+        self.order.len()
+    }
+
+    fn set_order(&mut self, order: Vec<u32>) {
+        self.rows.fill(None);
+        for (row, process) in order.iter().enumerate() {
+            self.rows[*process as usize] = Some(row);
+        }
+        self.order = order;
     }
 
     /// Adds the plan that `options.axis` needs, if any.
@@ -87,10 +115,7 @@ impl LayoutCache {
         if !view.phases.is_empty() {
             let (clients, servers): (Vec<u32>, Vec<u32>) =
                 self.order.iter().partition(|p| is_client(p));
-            self.order = [clients, servers].concat();
-            for (row, process) in self.order.iter().enumerate() {
-                self.rows[*process as usize] = Some(row);
-            }
+            self.set_order([clients, servers].concat());
         }
         self.plan = DiagramPlan::new(
             DiagramInput { view, events, cache: &self, reordering: None },
@@ -216,16 +241,24 @@ impl<'a> DiagramInput<'a> {
 
     /// True if messages of this kind are left out.
     pub(crate) fn hides_kind(&self, kind: &str) -> bool {
-        let space = id_space_of(self.view).filter(|_| self.cache.hides_maintenance);
-        space.is_some_and(|space| space.maintenance.iter().any(|hidden| hidden == kind))
+        self.cache.hidden.iter().any(|hidden| hidden == kind)
     }
 
-    /// True for a timer or delivery that involves only hidden messages.
+    /// True if a message's kind, its sender or its receiver is left out.
+    pub(crate) fn hides_message(&self, message: &EventMessage) -> bool {
+        self.hides_kind(&message.kind) || self.row(message.from).and(self.row(message.to)).is_none()
+    }
+
+    /// True for an event of a hidden process, and for a timer or delivery that has nothing to show
+    /// but hidden messages.
     pub(crate) fn hides_event(&self, event: &EventView) -> bool {
-        self.cache.hides_maintenance
-            && event.step != self.view.step
-            && matches!(event.kind, EventKind::Timer | EventKind::Deliver | EventKind::Lost)
-            && event.received.iter().chain(&event.sends).all(|it| self.hides_kind(&it.kind))
+        let is_blank =
+            |it: &EventLabel| it.text.is_empty() && it.bar.is_none() && it.note.is_none();
+        event.process.is_some_and(|process| self.row(process).is_none())
+            || !self.cache.hidden.is_empty()
+                && matches!(event.kind, EventKind::Timer | EventKind::Deliver | EventKind::Lost)
+                && event.labels.iter().all(is_blank)
+                && event.received.iter().chain(&event.sends).all(|it| self.hides_message(it))
     }
 }
 
@@ -356,11 +389,16 @@ impl<'a> DiagramLayout<'a> {
                 column.map_or(STUB_LENGTH / 0.6, |it| it.span.1 - it.span.0) * self.camera.scale;
             lerp(from, (from.0 + reach, self.process_y(arrow.receiver).unwrap_or_default()), 0.6)
         });
-        let mut path = arrow.path(from, to);
+        // An arrow meets the bar of an operation at its side.
+        let side = |node: &PlanNode| {
+            if node.is_in_bar { node.half.1.copysign(to.1 - from.1) } else { 0.0 }
+        };
+        let mut path =
+            arrow.path((from.0, from.1 + side(tail)), (to.0, to.1 - head.map_or(0.0, side)));
         for (node, margin) in [(Some(tail), 0.0), (head, 1.0 - self.detail.dot)] {
-            let (across, down) = half_size(node.and_then(|node| node.label.as_ref()));
-            if down > 5.0 && self.camera.scale >= 1.0 {
-                leave(&mut path, (across + margin, down + margin));
+            if let Some(node) = node.filter(|it| it.has_box() && self.camera.scale >= 1.0) {
+                let area = node.area(path[0]).grown_by(margin);
+                leave(&mut path, area);
             }
             path.reverse();
         }
@@ -560,9 +598,8 @@ impl<'a> DiagramLayout<'a> {
     }
 }
 
-/// Moves the start of a path to where it leaves a box around that start, given by half its size.
-fn leave(path: &mut Vec<Point>, half: Point) {
-    let area = Rect::from_centre(path[0], half.0, half.1);
+/// Moves the start of a path to where it leaves a box around that start.
+fn leave(path: &mut Vec<Point>, area: Rect) {
     let is_inside = |at: Point| area.distance_to(at) == 0.0;
     let Some(outside) = path.iter().position(|at| !is_inside(*at)).filter(|it| *it > 0) else {
         return;

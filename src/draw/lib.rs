@@ -16,18 +16,19 @@ mod delivery;
 mod diagram;
 mod event_cache;
 mod figure;
-mod history;
 mod hit;
 mod id_spaces;
 pub mod labels;
 mod layout;
 mod markup;
 mod outline;
+mod picture;
 mod plan;
 mod shape;
 pub mod stage;
 mod style;
 mod svg;
+mod words;
 mod wrap;
 
 pub use camera::{Camera, MAX_VISIBLE_STEPS, Margins, RunExtent};
@@ -36,13 +37,16 @@ pub use cut::{CrossingMessages, Cut};
 pub use delivery::{DeliveryObstacle, MovableDelivery};
 pub use diagram::{DiagramHighlights, DragPreview, draw_diagram, word_areas};
 pub use event_cache::{CausalCone, CausalRelation, EventCache, STEPS_PER_CHUNK};
-pub use figure::render_run_svg;
-pub use history::{history_shapes, render_history_svg};
+pub use figure::{render_history_svg, render_run_svg};
 pub use hit::{DiagramHit, NavigationDirection, find_neighbour_event, hit_test};
 pub use id_spaces::id_space_of;
 pub use layout::{CutReordering, DiagramInput, DiagramLayout, LayoutCache};
 pub use markup::shapes_element;
 pub use outline::{placeholder_svg, visible_range};
+pub use picture::{
+    DiagramPicture, HistoryBoard, PictureOptions, directions, draw_history, draw_history_board,
+    draw_run,
+};
 pub use plan::{DiagramPlan, PlanOptions};
 pub use shape::{Point, Primitive, Shape, TextAnchor, value_shape};
 pub use stage::{Selection, StageMotion, describe_link_quality};

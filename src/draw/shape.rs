@@ -2,6 +2,7 @@
 
 use super::stage::Rect;
 use super::style::{ShapeRole, ShapeTone};
+use bivalent_wire::figure::TimeDirection;
 use std::f64::consts::FRAC_1_SQRT_2;
 
 /// A point, in pixels from the left and from the top.
@@ -37,12 +38,44 @@ pub enum Primitive {
     },
 }
 
+impl Primitive {
+    /// Exchanges the axes if time runs down. A text moves, but stays upright.
+    pub(crate) fn turn(&mut self, time: TimeDirection) {
+        match self {
+            Self::Line(a, b) | Self::Box(a, b) => (*a, *b) = (time.turn(*a), time.turn(*b)),
+            Self::Polygon(corners) => corners.iter_mut().for_each(|at| *at = time.turn(*at)),
+            Self::Circle(at, _) | Self::Text { at, .. } => *at = time.turn(*at),
+        }
+    }
+}
+
 /// A primitive with the role and tone that determine its style.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shape {
     pub role: ShapeRole,
     pub tone: ShapeTone,
     pub form: Primitive,
+}
+
+impl Shape {
+    pub(crate) fn plain(role: ShapeRole, form: Primitive) -> Self {
+        Self { role, tone: ShapeTone::Plain, form }
+    }
+}
+
+/// Exchanges the axes of a rectangle if time runs down.
+pub fn turned_area(time: TimeDirection, area: Rect) -> Rect {
+    Rect { min: time.turn(area.min), max: time.turn(area.max) }
+}
+
+/// Returns a check mark on a disc in the colour of a phase.
+pub fn phase_check(phase: u8, (x, y): Point) -> [(ShapeRole, Primitive); 2] {
+    let corners = [(-4.6, 0.6), (-1.3, 3.9), (4.6, -2.2), (3.3, -3.5), (-1.3, 1.3), (-3.3, -0.7)];
+    let check = Primitive::Polygon(corners.map(|(dx, dy)| (x + dx, y + dy)).into());
+    [
+        (ShapeRole::PhaseHead(phase), Primitive::Circle((x, y), 8.0)),
+        (ShapeRole::CursorLabelText, check),
+    ]
 }
 
 /// The badge shapes of proposed values, as corners around a unit circle in thousandths. A circle

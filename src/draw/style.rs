@@ -122,6 +122,12 @@ pub enum ShapeRole {
     ValueOutline(u32),
     /// The line of a process that stores a value.
     ValueLine(u32),
+    /// A pale layer of a value's colour.
+    ValueTint(u32),
+    /// The line from a linearization point to the value that its operation sees.
+    Observation,
+    /// The background of every other captioned band.
+    Band,
     /// The bar of a process that waits.
     WaitingBar,
     /// The box behind the name of a fault, and the bar of an error.
@@ -182,6 +188,8 @@ pub enum ShapeTone {
     Dimmed,
     /// Plain, and appearing at this step of a recording.
     OfStep(u32),
+    /// Plain, and in a recording from the first step until just before the second.
+    During(u32, u32),
     #[default]
     Plain,
     /// In the causal future of the event under the pointer.
@@ -234,9 +242,16 @@ fn plain(role: ShapeRole) -> ShapeStyle {
         ShapeRole::ConflictingHead => filled(PaletteColour::Future),
         ShapeRole::Focused => stroked(PaletteColour::Foreground, 1.8),
         ShapeRole::ValueOutline(value) => {
-            both(PaletteColour::Background, PaletteColour::Value(value), 2.0)
+            both(PaletteColour::Background, PaletteColour::Value(value), 1.6)
         }
-        ShapeRole::ValueLine(value) => filled(PaletteColour::Value(value)),
+        ShapeRole::ValueLine(value) => {
+            ShapeStyle { opacity: 0.5, ..filled(PaletteColour::Value(value)) }
+        }
+        ShapeRole::ValueTint(value) => {
+            ShapeStyle { opacity: 0.2, ..filled(PaletteColour::Value(value)) }
+        }
+        ShapeRole::Observation => dashed(PaletteColour::Highlight, 1.4, (2.0, 3.0)),
+        ShapeRole::Band => ShapeStyle { opacity: 0.6, ..filled(PaletteColour::Wash) },
         ShapeRole::WaitingBar => ShapeStyle {
             dash: Some((3.0, 2.0)),
             ..both(PaletteColour::Wash, PaletteColour::Muted, 1.0)
@@ -308,7 +323,7 @@ fn takes_tint(role: ShapeRole) -> bool {
 pub fn shape_style(role: ShapeRole, tone: ShapeTone) -> ShapeStyle {
     let style = plain(role);
     let tint = match tone {
-        ShapeTone::Plain | ShapeTone::OfStep(_) => return style,
+        ShapeTone::Plain | ShapeTone::OfStep(_) | ShapeTone::During(..) => return style,
         ShapeTone::Dimmed => return ShapeStyle { opacity: style.opacity * 0.6, ..style },
         ShapeTone::Concurrent => return ShapeStyle { opacity: style.opacity * 0.28, ..style },
         ShapeTone::Later => return ShapeStyle { opacity: style.opacity * 0.38, ..style },

@@ -3,11 +3,21 @@
 
 /// Wraps a text into lines of at most `width` pixels at font size `size`.
 pub fn wrap_text(text: &str, size: f64, width: f64) -> Vec<String> {
+    wrap_by(char_width, text, size, width)
+}
+
+/// Wraps a text whose characters have the widths `char_width`, in hundredths of the font size.
+pub(crate) fn wrap_by(
+    char_width: fn(char) -> u32,
+    text: &str,
+    size: f64,
+    width: f64,
+) -> Vec<String> {
     let max_width = (width / size * 100.0) as u32;
     let mut lines = Vec::new();
     let mut line = String::new();
     let mut used = 0;
-    for piece in text.split_whitespace().flat_map(|word| pieces(word, max_width)) {
+    for piece in text.split_whitespace().flat_map(|word| pieces(char_width, word, max_width)) {
         let TextPiece { text, width, is_first } = piece;
         let space = u32::from(is_first && !line.is_empty()) * SPACE;
         if used + space + width > max_width && !line.is_empty() {
@@ -46,7 +56,7 @@ const OPENING: &str = "（《「『【“‘";
 
 /// Splits a word at its break opportunities: around CJK characters, and anywhere in a word that is
 /// wider than a line.
-fn pieces(word: &str, max_width: u32) -> Vec<TextPiece> {
+fn pieces(char_width: fn(char) -> u32, word: &str, max_width: u32) -> Vec<TextPiece> {
     let mut pieces: Vec<TextPiece> = Vec::new();
     let mut before = None;
     for letter in word.chars() {

@@ -203,10 +203,10 @@ impl Session {
         self.run.set_figure(figure);
     }
 
-    /// Calls `look` while the processes have their default names.
+    /// Calls `look` while the processes and values have their default names.
     pub(crate) fn without_names<T>(&mut self, look: impl FnOnce(&mut Self) -> T) -> T {
         let figure = self.run.figure();
-        self.set_figure(Figure { names: Vec::new(), ..figure.clone() });
+        self.set_figure(Figure { names: Vec::new(), values: Vec::new(), ..figure.clone() });
         let seen = look(self);
         self.set_figure(figure);
         seen

@@ -97,22 +97,21 @@ pub fn describe_timeout(p: ProcessId, language: Language) -> String {
 
 /// Labels the invocation or the response of a client's operation. A bar joins the two.
 pub fn operation_label(Output(key, event): Output, language: Language) -> EventLabel {
+    let read = say!(language, "read{key}", "读{key}");
+    let write = |value: Value| {
+        let text = key.0.map_or_else(|| value.to_string(), |key| format!("{key}={value}"));
+        say!(language, "write {text}", "写 {text}")
+    };
+    let (invoked, returned) = (EventLabel::start(""), EventLabel::result(""));
     match event {
-        ReadWriteEvent::InvokeRead => {
-            EventLabel::start(say!(language, "read{key}", "读{key}")).opening(BarTone::Waiting, "")
-        }
+        ReadWriteEvent::InvokeRead => invoked.opening(BarTone::Operation, read),
         ReadWriteEvent::InvokeWrite(value) => {
-            let text = key.0.map_or_else(|| value.to_string(), |key| format!("{key}={value}"));
-            EventLabel::start(say!(language, "write {text}", "写 {text}"))
-                .with_mark(value.0)
-                .opening(BarTone::Waiting, "")
+            invoked.with_mark(value.0).opening(BarTone::Operation, write(value))
         }
         ReadWriteEvent::ReadReturned(value) => {
-            EventLabel::result(format!("→ {value}")).with_mark(value.0).closing()
+            returned.with_mark(value.0).returning(format!("{read} → {value}"))
         }
-        ReadWriteEvent::WriteReturned(_) => {
-            EventLabel::result(say!(language, "done", "完成")).closing()
-        }
+        ReadWriteEvent::WriteReturned(value) => returned.with_mark(value.0).returning(write(value)),
     }
 }
 

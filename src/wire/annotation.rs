@@ -15,6 +15,8 @@ pub struct EventLabel {
     pub tone: LabelTone,
     /// A remark beside the label, which is drawn where it fits.
     pub note: Option<String>,
+    /// An explanation of the text, for the diagram's key: `promises ballot 5`.
+    pub meaning: Option<String>,
     /// The bar that begins or ends at this event.
     pub bar: Option<BarChange>,
     /// True if the label is dropped when the process has had the same one, as in a retransmission.
@@ -58,6 +60,10 @@ impl EventLabel {
         Self { note: Some(note), ..self }
     }
 
+    pub fn with_meaning(self, meaning: String) -> Self {
+        Self { meaning: Some(meaning), ..self }
+    }
+
     pub fn with_milestone(self, title: String) -> Self {
         Self { milestone: Some(title), ..self }
     }
@@ -74,6 +80,16 @@ impl EventLabel {
     /// Begins a bar in the label's colour, which replaces the process's current one.
     pub fn opening(self, tone: BarTone, text: impl Into<String>) -> Self {
         Self { bar: Some(BarChange::Open(tone, text.into())), ..self }
+    }
+
+    /// Ends the bar of an operation, which takes the label's colour and this text.
+    pub fn returning(self, text: String) -> Self {
+        Self { bar: Some(BarChange::Return(text)), ..self }
+    }
+
+    /// True for the invocation or the response of an operation, which its bar shows.
+    pub fn is_operation(&self) -> bool {
+        matches!(self.bar, Some(BarChange::Open(BarTone::Operation, _) | BarChange::Return(_)))
     }
 
     pub fn closing(self) -> Self {
@@ -105,6 +121,8 @@ pub enum BarChange {
     /// Begins a bar with a text, which may be empty.
     Open(BarTone, String),
     Close,
+    /// Ends an operation's bar, and replaces its text by one with the result.
+    Return(String),
 }
 
 /// The state that a bar stands for.
@@ -112,8 +130,10 @@ pub enum BarChange {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum BarTone {
-    /// The process waits, as for a lock, a decision or the end of an operation.
+    /// The process waits, as for a lock or a decision.
     Waiting,
+    /// A client's operation, from its invocation to its response.
+    Operation,
     /// The process holds a resource.
     Holding,
     /// The process's state is wrong.

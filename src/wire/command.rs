@@ -249,10 +249,12 @@ pub enum ExportFormat {
     Edn,
     /// The figure that the link describes, as an SVG that plays without scripts.
     AnimatedSvg,
+    /// The figure's captioned steps as an SVG with the panels (a), (b), (c).
+    Panels,
 }
 
 impl ExportFormat {
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 10] = [
         Self::Html,
         Self::Svg,
         Self::Png,
@@ -262,11 +264,17 @@ impl ExportFormat {
         Self::Json,
         Self::Edn,
         Self::AnimatedSvg,
+        Self::Panels,
     ];
 
     /// True for the image formats, SVG and PNG. Overlay networks can be exported in these too.
     pub fn is_picture(self) -> bool {
         matches!(self, Self::Svg | Self::Png)
+    }
+
+    /// True for the formats that show the figure which the link describes.
+    pub fn is_figure(self) -> bool {
+        matches!(self, Self::AnimatedSvg | Self::Panels)
     }
 
     /// Returns the format's identifier, such as `svg`.
@@ -281,6 +289,7 @@ impl ExportFormat {
             Self::Html => "html",
             Self::Edn => "edn",
             Self::AnimatedSvg => "animated-svg",
+            Self::Panels => "panels",
         }
     }
 
@@ -296,6 +305,7 @@ impl ExportFormat {
             Self::Html => "html",
             Self::Edn => "edn",
             Self::AnimatedSvg => "animated.svg",
+            Self::Panels => "panels.svg",
         }
     }
 
@@ -304,7 +314,7 @@ impl ExportFormat {
         match self {
             Self::Json => "application/json",
             Self::Text | Self::Mermaid | Self::Plantuml | Self::Edn => "text/plain;charset=utf-8",
-            Self::Svg | Self::AnimatedSvg => "image/svg+xml",
+            Self::Svg | Self::AnimatedSvg | Self::Panels => "image/svg+xml",
             Self::Png => "image/png",
             Self::Html => "text/html;charset=utf-8",
         }
@@ -364,7 +374,7 @@ pub struct FigureOptions {
     /// Light or dark colours.
     #[cfg_attr(test, ts(optional, as = "Option<_>"))]
     pub shade: ColourTheme,
-    /// True for a thumbnail, which has no text except names.
+    /// True for a thumbnail, or for an animation in the layout for phones.
     #[cfg_attr(test, ts(optional, as = "Option<_>"))]
     pub small: bool,
     /// The clocks whose timestamps are shown at events.

@@ -2,12 +2,14 @@
 
 use super::route::crosses;
 use super::select::{EventGraph, Selection};
-use super::{DiagramPlan, PlanArrow, PlanNode, STUB_LENGTH, half_size};
+use super::{DiagramPlan, PlanArrow, PlanNode, PlanOptions, STUB_LENGTH};
+use crate::bars;
 use crate::layout::DiagramInput;
 use crate::shape::Point;
 use crate::stage::{Rect, text_width};
 use crate::style::SMALL_FONT_SIZE;
-use bivalent_wire::LabelTone;
+use crate::words::Words;
+use bivalent_wire::{BarChange, LabelTone};
 
 /// The least distance between two events on a line, and between two columns.
 const GAPS: (f64, f64) = (7.0, 12.0);
@@ -15,12 +17,20 @@ const GAPS: (f64, f64) = (7.0, 12.0);
 /// The distances by which a column may move on, to take its arrows clear of labels.
 const PUSHES: [f64; 5] = [0.0, 8.0, 16.0, 24.0, 32.0];
 
+/// The distance along time beyond which two labels cannot touch.
+const MAX_REACH: f64 = 240.0;
+
 /// Returns the selected events of each column.
 ///
 /// An event's column is its longest causal path, also through hidden messages. A timer, request or
 /// fault comes after everything before it, and before everything after it; adjacent ones share a
-/// column.
-fn assign(graph: &EventGraph<'_>, shown: &[bool], processes: usize) -> Vec<Vec<usize>> {
+/// column. No column belongs to two bands.
+fn assign(
+    graph: &EventGraph<'_>,
+    shown: &[bool],
+    processes: usize,
+    bands: &[(u32, f64)],
+) -> Vec<Vec<usize>> {
     let mut columns: Vec<Vec<usize>> = Vec::new();
     // For each event and each process: the first column that can follow it.
     let (mut after, mut free) = (vec![0; shown.len()], vec![0; processes]);
@@ -32,6 +42,10 @@ fn assign(graph: &EventGraph<'_>, shown: &[bool], processes: usize) -> Vec<Vec<u
         if !shown[index] {
             (after[index], free[process]) = (causal, causal);
             continue;
+        }
+        let band = |it: usize| bands.partition_point(|band| band.0 < graph.events[it].node.step);
+        if previous.take_if(|it| band(*it) != band(index)).is_some() {
+            floor = columns.len();
         }
         let is_shared = |other: Option<usize>| {
             other.is_some_and(|it| graph.events[it].node.step == event.node.step)
@@ -54,12 +68,48 @@ fn assign(graph: &EventGraph<'_>, shown: &[bool], processes: usize) -> Vec<Vec<u
     columns
 }
 
-/// Returns half the room that an event needs on its line.
-fn reach(node: &PlanNode) -> f64 {
-    let stamp = node.label.as_ref().filter(|label| label.tone == LabelTone::Clock);
-    let formula = stamp.and_then(|label| label.note.as_ref());
-    let beside = formula.map_or(0.0, |note| (text_width(note, SMALL_FONT_SIZE) * 0.36).min(32.0));
-    half_size(node.label.as_ref()).0.max(beside)
+/// An event that awaits its position.
+struct Unplaced {
+    /// The event's index in the graph.
+    event: usize,
+    node: PlanNode,
+    /// The room that the event needs, if it were at position 0.
+    claim: Rect,
+    /// The room before the event, across all lines, for the long texts of its arrows.
+    lead: f64,
+}
+
+fn share_lines(a: &Rect, b: &Rect) -> bool {
+    a.min.1 < b.max.1 + 2.0 && b.min.1 < a.max.1 + 2.0
+}
+
+/// Splits a column whose labels would touch those of neighbouring lines.
+fn stagger(column: impl Iterator<Item = Unplaced>) -> Vec<Vec<Unplaced>> {
+    let mut parts: Vec<Vec<Unplaced>> = Vec::new();
+    for one in column {
+        match parts
+            .iter_mut()
+            .find(|part| !part.iter().any(|it| share_lines(&it.claim, &one.claim)))
+        {
+            Some(part) => part.push(one),
+            None => parts.push(vec![one]),
+        }
+    }
+    parts
+}
+
+struct Placer<'a> {
+    run: DiagramInput<'a>,
+    graph: &'a EventGraph<'a>,
+    selection: &'a Selection,
+    options: PlanOptions<'a>,
+    plan: DiagramPlan,
+    /// For each event of the graph, the index of its node.
+    indexes: Vec<usize>,
+    /// The room that each node takes.
+    claims: Vec<Rect>,
+    /// For each process with an open bar: where its free part begins, and the length of its text.
+    bars: Vec<Option<(f64, f64)>>,
 }
 
 /// Puts each column as early as its labels and arrows allow.
@@ -67,63 +117,32 @@ pub fn place(
     run: DiagramInput<'_>,
     graph: &EventGraph<'_>,
     selection: &Selection,
-    row_height: f64,
+    options: PlanOptions<'_>,
 ) -> DiagramPlan {
     let processes = run.view.processes.len();
-    let mut plan = DiagramPlan::default();
-    let mut indexes = vec![0; graph.events.len()];
-    let y = |process: u32| run.row(process).unwrap_or(0) as f64 * row_height;
-    let (mut edges, mut position) = (vec![-GAPS.0 - 10.0; processes], -GAPS.1);
-    for column in assign(graph, &selection.events, processes) {
-        let first = plan.nodes.len();
-        for event in &column {
-            indexes[*event] = plan.nodes.len();
-            plan.nodes.push(graph.events[*event].node.clone());
-        }
-        let incoming = column.iter().flat_map(|event| &graph.incoming[*event]);
-        let incoming = incoming.filter(|it| selection.arrows[**it]).map(|it| &graph.arrows[*it]);
-        let tails: Vec<(usize, &PlanArrow)> = incoming.map(|it| (indexes[it.from], it)).collect();
-        let point = |node: &PlanNode| (node.position, y(node.process));
-        let by_labels =
-            plan.nodes[first..].iter().map(|it| edges[it.process as usize] + GAPS.0 + reach(it));
-        let by_arrows = tails.iter().map(|(from, arrow)| {
-            let (x, from) = point(&plan.nodes[*from]);
-            let rows = (from - y(arrow.receiver)).abs() / row_height;
-            x + 22.0 + 3.0 * rows.min(8.0) + if arrow.text.is_some() { 8.0 } else { 0.0 }
-        });
-        let earliest = by_labels.chain(by_arrows).fold(position + GAPS.1, f64::max);
-        let near = first.saturating_sub(3 * processes.min(12))..plan.nodes.len();
-        let cost = |push: &f64| {
-            let centre = |index: usize| -> Point {
-                let (x, y) = point(&plan.nodes[index]);
-                (if index < first { x } else { earliest + push }, y)
-            };
-            let is_blocked = |(from, arrow): &&(usize, &PlanArrow)| {
-                near.clone().any(|index| {
-                    let node = &plan.nodes[index];
-                    let (across, down) = half_size(node.label.as_ref());
-                    let is_end = index == *from || index >= first && node.process == arrow.receiver;
-                    let area = Rect::from_centre(centre(index), across + 1.0, down + 1.0);
-                    !is_end
-                        && down > 5.0
-                        && crosses(centre(*from), (earliest + push, y(arrow.receiver)), area)
-                })
-            };
-            tails.iter().take(24).filter(is_blocked).count() as f64 * 16.0 + push * 0.4
-        };
-        let costs = PUSHES.iter().map(|push| (cost(push), *push));
-        let best = costs
-            .take(if cost(&0.0) > 0.0 { PUSHES.len() } else { 1 })
-            .min_by(|a, b| a.0.total_cmp(&b.0));
-        position = earliest + best.map_or(0.0, |(_, push)| push);
-        for node in &mut plan.nodes[first..] {
-            node.position = position;
-            edges[node.process as usize] = position + reach(node);
+    let drawn = || graph.arrows.iter().zip(&selection.arrows).filter(|it| *it.1).map(|it| it.0);
+    let mut outgoing = vec![Vec::new(); graph.events.len()];
+    drawn().for_each(|arrow| outgoing[arrow.from].push(arrow));
+    let mut placer = Placer {
+        run,
+        graph,
+        selection,
+        options,
+        plan: DiagramPlan::default(),
+        indexes: vec![0; graph.events.len()],
+        claims: Vec::new(),
+        bars: vec![None; processes],
+    };
+    for column in assign(graph, &selection.events, processes, options.bands) {
+        placer.end_bands_before(graph.events[column[0]].node.step);
+        for part in stagger(column.iter().map(|event| placer.measure(*event, &outgoing[*event]))) {
+            placer.add_column(part);
         }
     }
-    let drawn = graph.arrows.iter().zip(&selection.arrows).filter(|(_, is_drawn)| **is_drawn);
-    plan.arrows = drawn
-        .map(|(it, _)| PlanArrow {
+    placer.end_bands_before(u32::MAX);
+    let Placer { mut plan, indexes, bars, .. } = placer;
+    plan.arrows = drawn()
+        .map(|it| PlanArrow {
             from: indexes[it.from],
             to: it.to.map(|to| indexes[to]),
             ..it.clone()
@@ -131,6 +150,127 @@ pub fn place(
         .collect();
     let stubs = plan.arrows.iter().filter(|arrow| arrow.to.is_none());
     let stubs = stubs.map(|arrow| plan.nodes[arrow.from].position + STUB_LENGTH);
-    plan.length = edges.into_iter().chain(stubs).fold(0.0, f64::max);
+    let bars = bars.into_iter().flatten().map(|(start, length)| start + length);
+    plan.length = stubs.chain(bars).fold(plan.length, f64::max);
     plan
+}
+
+impl Placer<'_> {
+    fn y(&self, process: u32) -> f64 {
+        self.run.row(process).unwrap_or(0) as f64 * self.options.row_height
+    }
+
+    fn words_of(&self, arrow: &PlanArrow) -> Option<(Words, bool)> {
+        Some(Words::of_arrow(arrow.text.as_ref()?, self.options.time, self.options.row_height))
+    }
+
+    fn measure(&self, event: usize, outgoing: &[&PlanArrow]) -> Unplaced {
+        let mut node = self.graph.events[event].node.clone();
+        node.measure(self.run, self.options);
+        let y = self.y(node.process);
+        let (mut claim, mut lead) = (node.area((0.0, y)), 0.0_f64);
+        let label = node.label.as_ref().filter(|it| it.tone == LabelTone::Clock);
+        if self.options.time.is_down() {
+            for arrow in outgoing {
+                let Some((words, true)) = self.words_of(arrow) else { continue };
+                let far = y + (2.0 * words.half.0 + 12.0).copysign(self.y(arrow.receiver) - y);
+                (claim.min.1, claim.max.1) = (claim.min.1.min(far), claim.max.1.max(far));
+                lead = lead.max(2.0 * words.half.1 + node.half.0 + 2.0);
+            }
+        } else if let Some(formula) = label.and_then(|label| label.note.as_ref()) {
+            let reach = (text_width(formula, SMALL_FONT_SIZE) * 0.36).min(32.0).max(node.half.0);
+            (claim.min.0, claim.max.0) = (-reach, reach);
+        }
+        Unplaced { event, node, claim, lead }
+    }
+
+    fn end_bands_before(&mut self, step: u32) {
+        let DiagramPlan { band_ends, length, .. } = &mut self.plan;
+        for (_, least) in self.options.bands[band_ends.len()..].iter().take_while(|it| it.0 < step)
+        {
+            *length = (*length + GAPS.0).max(band_ends.last().unwrap_or(&-GAPS.1) + least);
+            band_ends.push(*length);
+        }
+    }
+
+    /// Returns the first position at which an event leaves room for the labels and bars before it.
+    fn after_labels(&self, Unplaced { event, node, claim, lead }: &Unplaced) -> f64 {
+        let recent =
+            self.claims.iter().rev().take_while(|it| it.max.0 > self.plan.length - MAX_REACH);
+        let edges = recent.filter(|it| share_lines(it, claim)).map(|it| it.max.0);
+        let start = self.plan.band_ends.last().copied().unwrap_or(-GAPS.0 - 10.0);
+        let bar = self.bars[node.process as usize].zip(self.graph.events[*event].bars.first());
+        let bar = bar.map(|((start, length), change)| match change {
+            BarChange::Return(text) => start + self.bar_length(text) - GAPS.0,
+            _ => start + length - GAPS.0,
+        });
+        let free = edges.chain(bar).fold(start, f64::max) + GAPS.0 - claim.min.0;
+        if *lead > 0.0 { free.max(self.plan.length + lead) } else { free }
+    }
+
+    fn bar_length(&self, text: &str) -> f64 {
+        bars::text_length(text, self.options.time, self.options.row_height)
+    }
+
+    /// Returns the first position at which an arrow can end, given half the length of its event.
+    fn after_arrow(&self, arrow: &PlanArrow, half: f64) -> f64 {
+        let tail = &self.plan.nodes[self.indexes[arrow.from]];
+        let rows = (self.y(tail.process) - self.y(arrow.receiver)).abs() / self.options.row_height;
+        let slope = 22.0 + 3.0 * rows.min(8.0);
+        tail.position
+            + match (self.words_of(arrow), self.options.time.is_down()) {
+                (None, false) => slope,
+                (Some((_, false)), false) => slope + 8.0,
+                (Some((words, true)), false) => 2.0 * words.half.0 + GAPS.1,
+                (None, true) => slope.max(tail.half.0 + half + 14.0),
+                (Some((_, false)), true) => slope.max(tail.half.0 + half + 28.0),
+                (Some((_, true)), true) => GAPS.1,
+            }
+    }
+
+    /// Returns the number of arrows that would cross a label if the column were at `position`.
+    fn blocked(&self, column: &[Unplaced], arrows: &[(&PlanArrow, f64)], position: f64) -> usize {
+        let point = |node: &PlanNode| -> Point { (node.position, self.y(node.process)) };
+        let near = self.plan.nodes.iter().rev().take(3 * self.bars.len().min(12));
+        let own = column.iter().map(|it| (&it.node, (position, self.y(it.node.process))));
+        let labels = near.map(|it| (it, point(it))).chain(own).filter(|it| it.0.has_box());
+        let is_blocked = |(arrow, _): &&(&PlanArrow, f64)| {
+            let from = point(&self.plan.nodes[self.indexes[arrow.from]]);
+            let to = (position, self.y(arrow.receiver));
+            let mut others = labels.clone().filter(|(_, at)| *at != from && *at != to);
+            others.any(|(node, at)| crosses(from, to, node.area(at).grown_by(1.0)))
+        };
+        arrows.iter().take(24).filter(is_blocked).count()
+    }
+
+    fn add_column(&mut self, column: Vec<Unplaced>) {
+        let Self { graph, selection, .. } = *self;
+        let mut arrows = Vec::new();
+        for one in &column {
+            let drawn = graph.incoming[one.event].iter().filter(|it| selection.arrows[**it]);
+            arrows.extend(drawn.map(|it| (&graph.arrows[*it], one.node.half.0)));
+        }
+        let by_labels = column.iter().map(|it| self.after_labels(it));
+        let by_arrows = arrows.iter().map(|(arrow, half)| self.after_arrow(arrow, *half));
+        let next = self.plan.nodes.last().map_or(0.0, |node| node.position + GAPS.1);
+        let earliest = by_labels.chain(by_arrows).fold(next, f64::max);
+        let cost =
+            |push: f64| self.blocked(&column, &arrows, earliest + push) as f64 * 16.0 + push * 0.4;
+        let pushes = PUSHES.into_iter().take(if cost(0.0) > 0.0 { PUSHES.len() } else { 0 });
+        let best = pushes.map(|push| (cost(push), push)).min_by(|a, b| a.0.total_cmp(&b.0));
+        let position = earliest + best.map_or(0.0, |(_, push)| push);
+        for Unplaced { event, node, claim, .. } in column {
+            let (claim, process) = (claim.translated_by((position, 0.0)), node.process as usize);
+            self.bars[process] = match graph.events[event].bars.last() {
+                Some(BarChange::Open(_, text)) => Some((claim.max.0, self.bar_length(text))),
+                Some(_) => None,
+                None if node.has_box() => self.bars[process].map(|it| (claim.max.0, it.1)),
+                None => self.bars[process],
+            };
+            self.indexes[event] = self.plan.nodes.len();
+            self.plan.length = self.plan.length.max(claim.max.0);
+            self.plan.nodes.push(PlanNode { position, ..node });
+            self.claims.push(claim);
+        }
+    }
 }

@@ -1,10 +1,11 @@
 //! The plan of a labelled diagram: the events and messages that matter, and their positions.
 //!
 //! [`select`] chooses them, [`columns`] spaces them by causality, and [`route`] bends arrows around
-//! labels. [`phases`] arranges one instance of a protocol by the kinds of its messages instead.
-//! Positions along time are in pixels at a zoom of 1.
+//! labels. [`phases`] arranges one instance of a protocol by the kinds of its messages instead,
+//! and [`history`] arranges operations. Positions along time are in pixels at a zoom of 1.
 
 mod columns;
+pub(crate) mod history;
 mod phases;
 mod route;
 mod select;
@@ -12,12 +13,16 @@ mod select;
 pub(crate) use route::crosses;
 pub(crate) use select::main_label;
 
+use crate::bars::{self, Bar};
+use crate::camera::Camera;
 use crate::clocks::Timestamps;
 use crate::layout::{ArrowEnd, DiagramInput};
 use crate::shape::Point;
-use crate::stage::text_width;
+use crate::stage::Rect;
+use crate::words::Words;
+use bivalent_wire::figure::TimeDirection;
 use bivalent_wire::words::Language;
-use bivalent_wire::{DiagramAxis, EventLabel, EventView, LabelTone};
+use bivalent_wire::{BarTone, DiagramAxis, EventLabel, EventView};
 use std::ops::RangeInclusive;
 
 /// The number of steps that a plan covers at most, so that its cost does not grow with the run.
@@ -39,7 +44,12 @@ pub(crate) const STUB_LENGTH: f64 = 30.0;
 #[derive(Clone, Copy)]
 pub struct PlanOptions<'a> {
     pub axis: DiagramAxis,
-    /// The width that the events should fill.
+    pub time: TimeDirection,
+    /// True for a figure, which has a key and no mark for the current step.
+    pub is_figure: bool,
+    /// The last step and the least length of each band of steps.
+    pub bands: &'a [(u32, f64)],
+    /// The length along time that the events should fill.
     pub width: f64,
     pub row_height: f64,
     /// The steps that must be drawn.
@@ -50,6 +60,25 @@ pub struct PlanOptions<'a> {
     pub language: Language,
 }
 
+impl<'a> PlanOptions<'a> {
+    /// Returns the options for a plan that fills a camera's view.
+    pub fn new(camera: &Camera, clocks: &'a Timestamps, language: Language) -> Self {
+        let Camera { axis, time, row_height, .. } = *camera;
+        Self {
+            axis,
+            time,
+            is_figure: false,
+            bands: &[],
+            width: camera.fitting_width(),
+            row_height,
+            focus: &[],
+            clocks,
+            instance: None,
+            language,
+        }
+    }
+}
+
 /// An event that is drawn.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct PlanNode {
@@ -58,6 +87,56 @@ pub struct PlanNode {
     pub position: f64,
     pub label: Option<EventLabel>,
     pub is_focused: bool,
+    /// Half the event's size along time and across the lines.
+    pub half: Point,
+    /// The distance from the line to the label's centre, which keeps the label inside the picture.
+    pub shift: f64,
+    /// True if the bar of an operation stands for the event.
+    pub is_in_bar: bool,
+    /// The phase that the event completes, if a check mark stands for its label.
+    pub completes: Option<u8>,
+}
+
+impl PlanNode {
+    /// Returns the area of the event, given its point on the line.
+    pub fn area(&self, (x, y): Point) -> Rect {
+        Rect::from_centre((x, y + self.shift), self.half.0, self.half.1)
+    }
+
+    /// True if the event is larger than a dot, so that arrows avoid it.
+    pub fn has_box(&self) -> bool {
+        self.half.0 > 5.0
+    }
+
+    /// Sets `half` and `shift`.
+    fn measure(
+        &mut self,
+        run: DiagramInput<'_>,
+        PlanOptions { time, row_height, .. }: PlanOptions<'_>,
+    ) {
+        self.half = match &self.label {
+            _ if self.completes.is_some() => (8.0, 8.0),
+            _ if self.is_in_bar => {
+                (4.5, bars::half_thickness(BarTone::Operation, true, time, row_height))
+            }
+            Some(label) => time.turn(Words::of_label(label, time, row_height).1),
+            None => (4.5, 4.5),
+        };
+        let line = (run.row(self.process).unwrap_or(0) as f64 + 0.5) * row_height;
+        let (reach, all) = (self.half.1 - 1.0, run.cache.rows() as f64 * row_height);
+        self.shift = line.min(all - reach).max(reach) - line;
+    }
+}
+
+/// The instant at which an operation takes effect.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LinearizationPoint {
+    pub process: u32,
+    pub position: f64,
+    /// The line that shows the object's value.
+    pub object: Option<u32>,
+    /// True if the operation sets that value.
+    pub sets: bool,
 }
 
 /// A message that is drawn.
@@ -102,6 +181,11 @@ pub struct DiagramPlan {
     pub nodes: Vec<PlanNode>,
     pub arrows: Vec<PlanArrow>,
     pub length: f64,
+    /// The bars that no event begins: the operations and values of a history.
+    pub bars: Vec<Bar>,
+    pub points: Vec<LinearizationPoint>,
+    /// The position at which each band of steps ends.
+    pub band_ends: Vec<f64>,
     pub headings: Vec<PhaseHeading>,
     /// The instances that a phase figure can show, in the order in which they began.
     pub instances: Vec<String>,
@@ -134,6 +218,21 @@ impl DiagramPlan {
         let index = step.checked_sub(self.first);
         index
             .map_or(0.0, |index| self.positions.get(index as usize).copied().unwrap_or(self.length))
+    }
+
+    /// Returns the last node of each kind of label that has an explanation.
+    pub fn explained(&self) -> Vec<(&PlanNode, &str, &str)> {
+        let mut all: Vec<(&PlanNode, &str, &str)> = Vec::new();
+        for node in &self.nodes {
+            let Some(EventLabel { text, meaning: Some(meaning), .. }) = &node.label else {
+                continue;
+            };
+            match all.iter_mut().find(|it| it.1.split(' ').next() == text.split(' ').next()) {
+                Some(known) => *known = (node, text, meaning),
+                None => all.push((node, text, meaning)),
+            }
+        }
+        all
     }
 
     /// Gives each step that is not drawn the position of its process's latest event, or else of the
@@ -171,7 +270,7 @@ fn by_causality(
     // A run of several hundred steps is either too long in any case, or mostly minor messages.
     let skipped = if events.len() > 200 { 2 } else { 0 };
     for detail in details.into_iter().skip(skipped) {
-        plan = columns::place(run, &graph, &graph.select(detail), options.row_height);
+        plan = columns::place(run, &graph, &graph.select(detail), options);
         let is_cluttered = detail == select::Detail::Unused && plan.arrows.len() > FEW_ARROWS;
         if plan.length <= options.width && !is_cluttered {
             break;
@@ -181,29 +280,16 @@ fn by_causality(
     let (first, last) = (positions().fold(plan.length, f64::min), positions().fold(0.0, f64::max));
     let spare = options.width - plan.length;
     let fits = |by: &f64| (last - first) * (by - 1.0) <= spare;
-    let by = STRETCHES.into_iter().find(fits).unwrap_or(1.0);
+    let by = match (options.is_figure, options.time) {
+        (true, TimeDirection::Down) => 1.0,
+        (true, _) => (1.0 + (spare - 1.0) / (last - first).max(1.0)).clamp(1.0, STRETCHES[0]),
+        (false, _) => STRETCHES.into_iter().find(fits).unwrap_or(1.0),
+    };
+    for end in &mut plan.band_ends {
+        *end += (end.min(last) - first).max(0.0) * (by - 1.0);
+    }
     plan.length += (last - first).max(0.0) * (by - 1.0);
     plan.nodes.iter_mut().for_each(|node| node.position = first + (node.position - first) * by);
     route::bend_arrows(run, &mut plan, options);
     plan
-}
-
-/// Returns the font size of a label.
-pub(crate) fn font_size(label: &EventLabel) -> f64 {
-    match label.tone {
-        LabelTone::Clock if label.text.len() <= 4 => 17.0,
-        LabelTone::Clock => 14.0,
-        _ => 12.0,
-    }
-}
-
-/// Returns half the width and height of an event with this label.
-pub(crate) fn half_size(label: Option<&EventLabel>) -> Point {
-    let Some(label) = label.filter(|it| !it.text.is_empty()) else {
-        let radius = if label.is_some_and(|it| it.mark.is_some()) { 8.0 } else { 4.5 };
-        return (radius, radius);
-    };
-    let size = font_size(label);
-    let down = if size > 14.0 { 17.0 } else { size * 0.5 + 4.5 };
-    ((text_width(&label.text, size) * 0.53 + 6.0).max(down), down)
 }

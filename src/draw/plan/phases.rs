@@ -5,7 +5,7 @@ use super::{DiagramPlan, PhaseHeading, PlanArrow, PlanNode, PlanOptions};
 use crate::layout::{ArrowEnd, DiagramInput};
 use crate::stage::{capitalized, text_width};
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::{EventLabel, EventMessage, EventView, PhaseView, say};
+use bivalent_wire::{EventLabel, EventMessage, EventView, LabelTone, PhaseView, ProcessView, say};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The room after the last column.
@@ -74,24 +74,23 @@ pub fn arrange(
     let (name, figure) = instances.all.get(instance).copied().unwrap_or_default();
     let phases = run.view.phases.get(figure).map_or(&[][..], Vec::as_slice);
     let column = |kind: &str| phases.iter().position(|phase| phase.kind == kind);
-    let headings = headings(run, phases, options.width - END_MARGIN);
+    let headings = headings(run, phases, options);
     let mut figure = Figure { headings: &headings, focus: options.focus, ..Figure::default() };
     let open: BTreeMap<&str, bool> = run.in_transit().map(|it| (it.id.as_str(), it.held)).collect();
     for event in events {
-        for label in &event.labels {
+        for label in event.labels.iter().filter(|it| run.row(it.process).is_some()) {
             let Some((_, kind)) =
                 label.phase.as_ref().filter(|it| instances.includes(name, Some(&it.0)))
             else {
                 continue;
             };
             let node = figure.node(label.process, column(kind).map_or(0, |it| it + 1), event.step);
-            // The columns leave no room for words on a line, so they go beside it.
-            let note = Some(label.text.clone());
-            figure.nodes[node].label =
-                Some(EventLabel { text: String::new(), note, ..label.clone() });
+            figure.nodes[node].label = Some(label.clone());
+            figure.nodes[node].completes =
+                label.meaning.as_ref().and(column(kind)).map(|it| it as u8);
             figure.nodes[node].step = event.step;
         }
-        for message in messages(event).filter(|it| it.from != it.to) {
+        for message in messages(event).filter(|it| it.from != it.to && !run.hides_message(it)) {
             let is_included = instances.includes(name, message.label.instance.as_deref());
             let Some(column) = column(&message.kind).filter(|_| is_included) else { continue };
             let is_received = event.received.as_ref().is_some_and(|it| std::ptr::eq(it, message));
@@ -112,6 +111,18 @@ pub fn arrange(
         &mut arrows,
         &phases.iter().map(|phase| phase.kind.as_str()).collect::<Vec<_>>(),
     );
+    // The columns leave no room for words on a line, so they go into the key or beside the line.
+    let has_checks = options.is_figure && !arrows.iter().any(|it| it.is_conflicting);
+    let mut noted = BTreeSet::new();
+    for node in &mut nodes {
+        node.completes.take_if(|_| !has_checks);
+        if let Some(label) = node.label.as_mut().filter(|_| node.completes.is_none()) {
+            let text = std::mem::take(&mut label.text);
+            let is_new = noted.insert((node.position.to_bits(), text.clone(), label.mark));
+            let is_noted = is_new || label.mark.is_none() || node.is_focused;
+            (label.note, label.meaning) = (is_noted.then_some(text), None);
+        }
+    }
     let differs = |a: &&PlanArrow| arrows.iter().any(|b| a.from == b.from && a.mark != b.mark);
     let first =
         arrows.iter().filter(|it| it.is_conflicting).filter(differs).min_by_key(|it| it.from);
@@ -119,6 +130,11 @@ pub fn arrange(
         let note = say!(options.language, "equivocates", "发出矛盾的消息");
         sender.label = Some(EventLabel::fault("").with_note(note));
     }
+    let position = headings.first().map_or(0.0, |heading| heading.span.1 * 0.4);
+    let faults =
+        run.view.processes.iter().filter(|it| options.is_figure && run.row(it.id).is_some());
+    nodes.extend(faults.filter_map(|it| Some(PlanNode { position, ..fault(it, events)? })));
+    nodes.iter_mut().for_each(|node| node.measure(run, options));
     DiagramPlan {
         nodes,
         arrows,
@@ -130,13 +146,30 @@ pub fn arrange(
     }
 }
 
-/// Divides `width` among the phases, giving each at least the width of its title.
-fn headings(run: DiagramInput<'_>, phases: &[PhaseView], width: f64) -> Vec<PhaseHeading> {
+/// Returns the event that names the fault of a Byzantine or crashed process.
+fn fault(process: &ProcessView, events: &[&EventView]) -> Option<PlanNode> {
+    let is_fault = |it: &&EventLabel| it.process == process.id && it.tone == LabelTone::Fault;
+    let mut latest = events.iter().rev().filter(|_| process.traitor || process.status.is_down());
+    let (step, label) = latest.find_map(|it| Some((it.step, it.labels.iter().find(is_fault)?)))?;
+    let conduct = process.conduct.as_ref().filter(|(_, title)| text_width(title, 12.0) < 60.0);
+    let label = Some(EventLabel::fault(conduct.map_or(&label.text, |(_, title)| title)));
+    Some(PlanNode { step, process: process.id, label, ..PlanNode::default() })
+}
+
+/// Divides the length among the phases, giving each at least the room for its title.
+fn headings(
+    run: DiagramInput<'_>,
+    phases: &[PhaseView],
+    options: PlanOptions<'_>,
+) -> Vec<PhaseHeading> {
+    let width = options.width - END_MARGIN;
     let title = |phase: &PhaseView| {
         let kind = run.view.kinds.iter().find(|(name, _)| *name == phase.kind);
         capitalized(kind.map_or(&phase.kind, |(_, title)| title))
     };
-    let least = |phase: &PhaseView| text_width(&title(phase), 10.0) + 6.0;
+    let least = |phase: &PhaseView| {
+        if options.time.is_down() { 52.0 } else { text_width(&title(phase), 10.0) + 6.0 }
+    };
     let spare =
         (width - phases.iter().map(least).sum::<f64>()).max(0.0) / phases.len().max(1) as f64;
     let mut edge = 0.0;

@@ -1,6 +1,6 @@
 //! Bends the arrows that would cross a label.
 
-use super::{DiagramPlan, PlanArrow, PlanOptions, half_size};
+use super::{DiagramPlan, PlanArrow, PlanOptions};
 use crate::layout::DiagramInput;
 use crate::shape::Point;
 use crate::stage::Rect;
@@ -71,7 +71,7 @@ pub fn bend_arrows(run: DiagramInput<'_>, plan: &mut DiagramPlan, options: PlanO
     for arrow in arrows {
         let Some(end) = arrow.to else { continue };
         let (from, to) = (point(arrow.from), point(end));
-        if (to.0 - now).abs() > 2.0 * options.width {
+        if (to.0 - now).abs() > if options.is_figure { 4.0 } else { 2.0 } * options.width {
             continue;
         }
         // Nodes are in the order of their positions, and no label is wider than this margin.
@@ -80,9 +80,8 @@ pub fn bend_arrows(run: DiagramInput<'_>, plan: &mut DiagramPlan, options: PlanO
         let hull = Rect { min: (from.0, from.1.min(to.1)), max: (to.0, from.1.max(to.1)) };
         let others = (first..last).filter(|index| ![arrow.from, end].contains(index));
         let areas = others.filter_map(|index| {
-            let (across, down) = half_size(nodes[index].label.as_ref());
-            let area = Rect::from_centre(point(index), across + 1.0, down + 1.0);
-            (down > 5.0 && area.intersects(&hull)).then_some(area)
+            let area = nodes[index].area(point(index)).grown_by(1.0);
+            (nodes[index].has_box() && area.intersects(&hull)).then_some(area)
         });
         let areas: Vec<Rect> = areas.collect();
         let hits = |path: &[Point]| {

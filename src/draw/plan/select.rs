@@ -2,7 +2,9 @@
 
 use super::{PlanArrow, PlanNode, PlanOptions};
 use crate::layout::{ArrowEnd, DiagramInput};
-use bivalent_wire::{EventKind, EventLabel, EventMessage, EventView, LabelTone, StatusChange};
+use bivalent_wire::{
+    BarChange, BarTone, EventKind, EventLabel, EventMessage, EventView, LabelTone, StatusChange,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// With more messages in transit than this, only those of the current step are drawn.
@@ -21,6 +23,9 @@ pub enum Detail {
 /// An event of one process.
 pub struct Event<'a> {
     pub node: PlanNode,
+    /// The beginnings and ends of bars at this event, except those of values.
+    pub bars: Vec<&'a BarChange>,
+    is_hidden: bool,
     received: Option<&'a EventMessage>,
     /// True if the event is drawn whatever it leads to.
     is_required: bool,
@@ -41,6 +46,8 @@ pub struct EventGraph<'a> {
     pub arrows: Vec<PlanArrow>,
     /// For each event, the indexes of the arrows that end at it.
     pub incoming: Vec<Vec<usize>>,
+    /// For each arrow, true if a filter hides it. It still orders the events.
+    hidden: Vec<bool>,
 }
 
 /// For each event and each arrow of a graph, true if it is drawn.
@@ -70,6 +77,7 @@ pub fn arrow(message: &EventMessage, from: usize, ended: u32, end: ArrowEnd) -> 
 /// Returns the most important of a process's labels in a step.
 pub fn main_label(event: &EventView, process: u32) -> Option<&EventLabel> {
     let rank = |label: &&EventLabel| match label.tone {
+        _ if label.is_operation() => 0,
         _ if label.text.is_empty() => u8::from(label.mark.is_some()),
         LabelTone::Fault => 4,
         LabelTone::Final => 3,
@@ -88,26 +96,38 @@ fn processes_of(event: &EventView) -> BTreeSet<u32> {
 
 impl<'a> EventGraph<'a> {
     pub fn new(run: DiagramInput<'_>, steps: &[&'a EventView], options: PlanOptions<'_>) -> Self {
-        let mut graph = Self { events: Vec::new(), arrows: Vec::new(), incoming: Vec::new() };
+        let mut graph = Self {
+            events: Vec::new(),
+            arrows: Vec::new(),
+            incoming: Vec::new(),
+            hidden: Vec::new(),
+        };
         let mut senders: BTreeMap<&str, (usize, &EventMessage)> = BTreeMap::new();
         let mut seen = BTreeSet::new();
         let mut waiting: BTreeMap<u32, Vec<usize>> = BTreeMap::new();
-        for &event in steps.iter().filter(|event| !run.hides_event(event)) {
+        for &event in steps {
             let first = graph.events.len();
             let is_focused = options.focus.contains(&event.step);
             let is_stop = run.view.script.stops.iter().any(|stop| stop.step == event.step);
-            let is_required = is_focused
-                || is_stop && event.step > 0
-                || event.step == run.view.step && event.step > 0;
+            let is_marked = !options.is_figure && (is_stop || event.step == run.view.step);
+            let is_required = is_focused || is_marked && event.step > 0;
             for process in processes_of(event) {
                 let own = main_label(event, process).filter(|label| {
                     let is_new = seen.insert((process, label.text.as_str(), label.mark));
                     is_new || is_required || !label.repeats
                 });
                 let label = options.clocks.label(run.events, event, own);
+                let label =
+                    label.filter(|it| it.tone == LabelTone::Clock || !run.hides_event(event));
                 graph.add(
                     event,
-                    PlanNode { step: event.step, process, position: 0.0, label, is_focused },
+                    PlanNode {
+                        step: event.step,
+                        process,
+                        label,
+                        is_focused,
+                        ..PlanNode::default()
+                    },
                     is_required,
                 );
             }
@@ -184,12 +204,55 @@ impl<'a> EventGraph<'a> {
                 arrow.text = Some(stamp.text.clone());
             }
         }
+        graph.apply_filters(run);
+        graph.mark_operations();
         graph
+    }
+
+    fn apply_filters(&mut self, run: DiagramInput<'_>) {
+        for event in &mut self.events {
+            event.is_hidden = run.row(event.node.process).is_none();
+        }
+        let is_hidden = |it: &PlanArrow| {
+            run.hides_kind(&it.kind)
+                || self.events[it.from].is_hidden
+                || run.row(it.receiver).is_none()
+        };
+        self.hidden = self.arrows.iter().map(is_hidden).collect();
+    }
+
+    /// Marks the events within an operation that have no label of their own.
+    fn mark_operations(&mut self) {
+        let mut busy = BTreeSet::new();
+        for Event { node, bars, .. } in &mut self.events {
+            node.is_in_bar = match &node.label {
+                Some(label) if label.is_operation() => true,
+                Some(label) if !label.text.is_empty() || label.mark.is_some() => false,
+                _ => busy.contains(&node.process),
+            };
+            match bars.last() {
+                Some(BarChange::Open(BarTone::Operation, _)) => _ = busy.insert(node.process),
+                Some(_) => _ = busy.remove(&node.process),
+                None => {}
+            }
+        }
     }
 
     fn add(&mut self, event: &'a EventView, node: PlanNode, is_required: bool) -> usize {
         let received = event.received.as_ref();
-        self.events.push(Event { node, received, is_required, is_gathered: false });
+        let own = event.labels.iter().filter(|label| label.process == node.process);
+        let bars = own.filter_map(|label| label.bar.as_ref());
+        let bars = bars.filter(|bar| !matches!(bar, BarChange::Open(BarTone::Value, _)));
+        let crash = (event.turn == Some(StatusChange::Crash)).then_some(&BarChange::Close);
+        let bars = bars.chain(crash).collect();
+        self.events.push(Event {
+            node,
+            bars,
+            is_hidden: false,
+            received,
+            is_required,
+            is_gathered: false,
+        });
         self.incoming.push(Vec::new());
         self.events.len() - 1
     }
@@ -252,14 +315,21 @@ impl<'a> EventGraph<'a> {
     /// Selects backwards: an event stays if it is labelled or required, or if it sends a message to
     /// an event that stays.
     pub fn select(&self, detail: Detail) -> Selection {
-        let stands_alone = |event: &Event<'_>| event.is_required || event.node.label.is_some();
+        let stands_alone = |event: &Event<'_>| {
+            !event.is_hidden && (event.is_required || event.node.label.is_some())
+        };
         let is_crossing =
             |arrow: &PlanArrow| self.events[arrow.from].node.process != arrow.receiver;
         let mut kept: Vec<bool> = self.events.iter().map(stands_alone).collect();
         let mut arrows = vec![false; self.arrows.len()];
         for (index, event) in self.events.iter().enumerate().rev().filter(|(_, it)| !it.is_gathered)
         {
-            let incoming = || self.incoming[index].iter().map(|it| (*it, &self.arrows[*it]));
+            let incoming = || {
+                self.incoming[index]
+                    .iter()
+                    .filter(|it| !self.hidden[**it])
+                    .map(|it| (*it, &self.arrows[*it]))
+            };
             let is_unused = |(_, arrow): (usize, &PlanArrow)| {
                 !arrow.is_minor
                     && is_crossing(arrow)
@@ -280,8 +350,8 @@ impl<'a> EventGraph<'a> {
         for (arrow, _) in self.arrows.iter().zip(&arrows).filter(|(_, is_drawn)| **is_drawn) {
             [arrow.from].into_iter().chain(arrow.to).for_each(|end| events[end] = true);
         }
-        for (arrow, is_drawn) in self.arrows.iter().zip(&mut arrows) {
-            *is_drawn |= arrow.to.is_none() && !arrow.is_minor && events[arrow.from];
+        for (nth, arrow) in self.arrows.iter().enumerate().filter(|(nth, _)| !self.hidden[*nth]) {
+            arrows[nth] |= arrow.to.is_none() && !arrow.is_minor && events[arrow.from];
         }
         Selection { events, arrows }
     }

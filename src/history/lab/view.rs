@@ -6,7 +6,9 @@ use super::{HistoryEditor, HistoryEditorError};
 use crate::RecordedHistory;
 use bivalent_wire::fragment::{PARTIAL_LINK_WARNING, shareable_link};
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
-use bivalent_wire::{ConsistencyVerdictView, HistoryView, OperationView, VerdictStatus};
+use bivalent_wire::{
+    ConsistencyVerdictView, HistoryValue, HistoryView, OperationView, VerdictStatus,
+};
 use bivalent_wire::{phrase, say};
 
 pub(super) const CUSTOM_TITLE: Phrase = phrase!("Your own history", "你画的操作历史");
@@ -36,7 +38,7 @@ impl HistoryEditor {
             Some(imported) => (imported.title(language), imported.description(language)),
             None => (title.say(language).to_owned(), about),
         };
-        let record = self.current.to_recorded();
+        let record = self.with_named_values().unwrap_or_else(|| self.current.to_recorded());
         let imported = self.imported.as_ref();
         let told = |index| imported.and_then(|it| it.describe_operation(index, language));
         let operations =
@@ -68,6 +70,28 @@ impl HistoryEditor {
         };
         self.name_clients(&mut view);
         view
+    }
+
+    /// Returns the history with the author's names in place of its values, unless that could change
+    /// a verdict.
+    fn with_named_values(&self) -> Option<RecordedHistory> {
+        if self.figure.values.is_empty() || self.current.operations.iter().any(|it| it.deed.adds())
+        {
+            return None;
+        }
+        let mut named = self.current.clone();
+        let mut originals = std::collections::BTreeMap::new();
+        let values = named.operations.iter_mut().flat_map(|it| [&mut it.value, &mut it.expected]);
+        for value in values.chain([&mut named.initial]) {
+            let original = value.clone();
+            if let Some(name) = value.number().and_then(|number| self.figure.value_name(number)) {
+                *value = HistoryValue::Text(name.to_owned());
+            }
+            if *originals.entry(value.to_string()).or_insert(original.clone()) != original {
+                return None;
+            }
+        }
+        Some(named.to_recorded())
     }
 
     /// Gives the clients the names that the figure's author chose.

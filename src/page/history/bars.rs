@@ -1,12 +1,11 @@
-//! The bars that represent operations in the history editor. The user can drag a bar or either end,
+//! The buttons that lie over the operations' bars in the editor. The user can drag a bar or either end,
 //! move it with keys, or click bars to propose an order.
 
-use super::form::short_operation_label;
 use crate::components::ValueBadge;
 use crate::context::PageContext;
-use bivalent_wire::{
-    ConsistencyVerdictView, HistoryValue, MAX_CLIENTS, OperationView, object_name,
-};
+use bivalent_draw::Point;
+use bivalent_wire::figure::TimeDirection;
+use bivalent_wire::{ConsistencyVerdictView, HistoryValue, MAX_CLIENTS, OperationView};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::Element;
@@ -29,7 +28,7 @@ pub struct BarDrag {
     part: BarPart,
     /// The pointer position at the start of the drag.
     at: (f64, f64),
-    /// The width of a time unit and the height of a client's line, in pixels.
+    /// The value of [`BarContext::unit`] at the start of the drag.
     unit: (f64, f64),
     original: OperationView,
     /// The text of the operation as last sent to the engine.
@@ -52,26 +51,21 @@ pub struct BarContext<'a> {
     pub check: Option<&'a ConsistencyVerdictView>,
     /// The order of operations that the user is proposing, if any.
     pub proposed: Option<&'a Vec<u32>>,
-    /// True if there are several objects, so that each bar must name its object.
-    pub has_objects: bool,
+    pub time: TimeDirection,
+    /// The length of a time unit and the distance between two clients, in pixels.
+    pub unit: Point,
 }
 
 impl BarContext<'_> {
     pub fn render_bar(&self, place: usize, operation: &OperationView, is_chosen: bool) -> Html {
-        let language = self.page.language;
-        let OperationView { end, deed, value, expected, told, of, .. } = operation;
         let nth = |check: &ConsistencyVerdictView| {
             check.order.iter().position(|it| *it as usize == place)
         };
         let nth = self.check.and_then(nth);
         let is_in_conflict =
             self.check.is_some_and(|check| check.conflict.contains(&(place as u32)));
-        let class = classes!(
-            "lab-bar",
-            end.is_none().then_some("endless"),
-            is_in_conflict.then_some("guilty"),
-            is_chosen.then_some("chosen")
-        );
+        let class =
+            classes!("lab-bar", is_in_conflict.then_some("guilty"), is_chosen.then_some("chosen"));
         let may_return =
             self.check.filter(|_| self.proposed.is_none()).map(|_| &operation.may_return);
         let is_pressed = if self.proposed.is_some() { nth.is_some() } else { is_chosen };
@@ -80,14 +74,9 @@ impl BarContext<'_> {
                 aria-pressed={is_pressed.to_string()} onclick={self.onclick(place)} onkeydown={self.onkey(place, operation)}
                 onpointerdown={self.ondown(place, operation)} onpointermove={self.onmove()} onpointerup={self.onup()}
                 onpointercancel={self.onup()}>
-                <span class="hidden">{ told }</span>
+                <span class="hidden">{ &operation.told }</span>
                 <span class="unsaid" aria-hidden="true">
                     if let Some(nth) = nth { <span class="lab-nth">{ nth + 1 }</span> }
-                    <span class="lab-deed">{ short_operation_label(*deed).say(language) }
-                        if self.has_objects { { " " }<i>{ object_name(*of) }</i> }
-                    </span>
-                    if deed.has_expected() { { render_history_value(expected) }{ "→" } }
-                    if deed.has_value() { { render_history_value(value) } }
                     if let Some(values) = may_return.filter(|values| !values.is_empty()) {
                         <span class="lab-may">{ for values.iter().map(render_history_value) }</span>
                     }
@@ -118,15 +107,19 @@ impl BarContext<'_> {
         let drag = self.drag.clone();
         let was = operation.clone();
         let latest = self.axis_end.now;
+        let Self { time, unit, .. } = *self;
         let keep = self.axis_end.freeze.clone();
         Callback::from(move |event: PointerEvent| {
             let Some(bar) = bar_of(&event) else { return };
-            let Ok(Some(track)) = bar.closest(".lab-track") else { return };
-            let room = track.get_bounding_client_rect();
-            let itself = bar.get_bounding_client_rect();
-            let x = f64::from(event.client_x());
-            let is_long = itself.width() > 3.0 * HANDLE_WIDTH;
-            let part = match (x - itself.left(), itself.right() - x) {
+            let area = bar.get_bounding_client_rect();
+            let (start, length) = if time.is_down() {
+                (area.top(), area.height())
+            } else {
+                (area.left(), area.width())
+            };
+            let at = position(&event, time);
+            let is_long = length > 3.0 * HANDLE_WIDTH;
+            let part = match (at.0 - start, start + length - at.0) {
                 (before, _) if is_long && before < HANDLE_WIDTH => BarPart::Start,
                 (_, after) if is_long && after < HANDLE_WIDTH && was.end.is_some() => BarPart::End,
                 _ => BarPart::Whole,
@@ -134,23 +127,18 @@ impl BarContext<'_> {
             // If the capture fails, dragging still works while the pointer is on the bar.
             let _ = bar.set_pointer_capture(event.pointer_id());
             keep.set(Some(latest));
-            *drag.borrow_mut() = Some(BarDrag {
-                index,
-                part,
-                at: (x, f64::from(event.client_y())),
-                unit: (room.width() / f64::from(latest), room.height()),
-                original: was.clone(),
-                sent: was.text(),
-            });
+            *drag.borrow_mut() =
+                Some(BarDrag { index, part, at, unit, original: was.clone(), sent: was.text() });
         })
     }
 
     fn onmove(&self) -> Callback<PointerEvent> {
+        let time = self.time;
         let drag = self.drag.clone();
         let session = self.page.session.clone();
         Callback::from(move |event: PointerEvent| {
             if let Some(drag) = drag.borrow_mut().as_mut() {
-                let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
+                let (x, y) = position(&event, time);
                 let by = ((x - drag.at.0) / drag.unit.0, (y - drag.at.1) / drag.unit.1);
                 let now =
                     dragged(&drag.original, drag.part, (by.0.round() as i32, by.1.round() as i32));
@@ -177,6 +165,7 @@ impl BarContext<'_> {
     /// The arrow keys move an operation, or with Shift its end. Delete removes it.
     fn onkey(&self, place: usize, operation: &OperationView) -> Callback<KeyboardEvent> {
         let session = self.page.session.clone();
+        let time = self.time;
         let operation = operation.clone();
         let chosen = self.set_selected.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -194,7 +183,7 @@ impl BarContext<'_> {
                 _ => return,
             };
             event.prevent_default();
-            let now = dragged(&operation, part, by);
+            let now = dragged(&operation, part, time.turn(by));
             if now != operation {
                 session.apply_action_text(format!("set.{place}.{}", now.text()));
             }
@@ -203,12 +192,17 @@ impl BarContext<'_> {
 }
 
 /// Renders a value, as a badge if it is a number.
-pub fn render_history_value(value: &HistoryValue) -> Html {
+fn render_history_value(value: &HistoryValue) -> Html {
     match value {
         HistoryValue::Nothing => html! { <span>{ "–" }</span> },
         HistoryValue::Number(number) => html! { <ValueBadge value={*number} /> },
         HistoryValue::Text(text) => html! { <b>{ text }</b> },
     }
+}
+
+/// Returns the pointer's position along time and across the lines.
+fn position(event: &PointerEvent, time: TimeDirection) -> Point {
+    time.turn((f64::from(event.client_x()), f64::from(event.client_y())))
 }
 
 fn bar_of(event: &PointerEvent) -> Option<Element> {

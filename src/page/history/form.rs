@@ -26,7 +26,7 @@ const TO: Phrase = phrase!("until", "结束");
 const UNKNOWN: Phrase = phrase!("unknown", "未知");
 
 /// Returns the short label of an operation kind, as shown on its bar.
-pub fn short_operation_label(op_kind: OperationKind) -> Phrase {
+fn short_operation_label(op_kind: OperationKind) -> Phrase {
     match op_kind {
         OperationKind::Read => phrase!("read", "读"),
         OperationKind::Write => phrase!("write", "写"),

@@ -4,17 +4,20 @@
 mod bars;
 mod form;
 
-use self::bars::{AxisEnd, BarContext, BarDrag, render_history_value};
+use self::bars::{AxisEnd, BarContext, BarDrag};
 use self::form::{OperationForm, add_operation_button, object_select};
-use crate::components::{IconButton, icons};
+use crate::components::{Drawing, IconButton, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
+use crate::platform::viewport::use_element_size;
 use crate::state::IdentityRc;
 use crate::texts;
+use bivalent_draw::stage::Rect;
+use bivalent_draw::{PictureOptions, draw_history_board, shapes_element};
+use bivalent_wire::figure::Figure;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{
-    Command, ConsistencyVerdictView, HistoryValue, HistoryView, ObjectType, OperationView,
-    VerdictStatus, ZoneView,
+    Command, ConsistencyVerdictView, HistoryValue, HistoryView, ObjectType, VerdictStatus,
 };
 use bivalent_wire::{phrase, say};
 use wasm_bindgen::JsCast;
@@ -28,7 +31,6 @@ const WEAKER: Phrase = phrase!(
     "Weaker models: causal consistency and session guarantees",
     "更弱的模型：因果一致性与会话保证"
 );
-const CURRENT: Phrase = phrase!("must be", "此时的值必为");
 const PROPOSE: Phrase = phrase!("Propose an order", "自己排一个顺序");
 const DRAG_HINT: Phrase = phrase!(
     "Drag an operation, or one of its ends. Click it to edit it.",
@@ -45,6 +47,9 @@ const ANSWERS: Phrase = phrase!(
 );
 const CONFLICT_LEGEND: Phrase =
     phrase!("The marked operations contradict each other.", "标出的操作互相矛盾。");
+
+/// The width of the diagram until it has been measured.
+const DEFAULT_WIDTH: f64 = 700.0;
 
 /// The name of the consistency check that tests the order of operations proposed by the user.
 const PROPOSED: &str = "proposed";
@@ -66,20 +71,9 @@ pub fn HistoryEditor(props: &HistoryEditorProps) -> Html {
     let chosen = use_state_eq(|| None::<usize>);
     let asked = use_state_eq(|| None::<String>);
     let picks = use_state_eq(|| !props.view.proposed.is_empty());
-    let held = use_mut_ref(|| None::<BarDrag>);
-    let (room, latest) = use_time_axis(view);
     let is_picking = *picks || !view.proposed.is_empty();
     let check = explained_verdict(view, asked.as_deref(), is_picking).filter(|_| !props.waits);
     let choose = chosen.setter();
-    let line = BarContext {
-        page,
-        axis_end: &latest,
-        drag: &held,
-        set_selected: &choose,
-        check,
-        proposed: is_picking.then_some(&view.proposed),
-        has_objects: view.operations.iter().any(|it| it.of > 0),
-    };
     let propose = {
         let session = page.session.clone();
         let picks = picks.setter();
@@ -106,9 +100,7 @@ pub fn HistoryEditor(props: &HistoryEditorProps) -> Html {
     html! {
         <div class="lab drawn">
             <div class="lab-board">
-                <section ref={room} class="lab-room" aria-label={OPERATIONS.say(language)}>
-                    { rows(view, &line, *chosen, !props.waits) }
-                </section>
+                <Board view={view.clone()} check={check.cloned()} {is_picking} chosen={chosen.clone()} />
                 <div class="lab-tools">
                     { object_select(page, view) }
                     { for view.object.deeds()[..2].iter().map(|kind| add_operation_button(page, view, &choose, *kind)) }
@@ -133,19 +125,57 @@ pub fn HistoryEditor(props: &HistoryEditorProps) -> Html {
     }
 }
 
-/// Positions the operations' bars after each render. Returns their container and the end of the
-/// time axis.
-#[hook]
-fn use_time_axis(view: &IdentityRc<HistoryView>) -> (NodeRef, AxisEnd) {
-    let latest = use_state_eq(|| None::<u32>);
-    // Freeze the time scale during a drag, or the operation would move away from the pointer.
-    let latest = AxisEnd { now: latest.unwrap_or_else(|| axis_end(view)), freeze: latest.setter() };
+#[derive(PartialEq, Properties)]
+struct BoardProps {
+    view: IdentityRc<HistoryView>,
+    /// The verdict whose linearization or conflict is drawn.
+    check: Option<ConsistencyVerdictView>,
+    /// True while the user proposes an order.
+    is_picking: bool,
+    chosen: UseStateHandle<Option<usize>>,
+}
+
+/// The diagram of a history, with a button over each operation.
+#[component]
+fn Board(BoardProps { view, check, is_picking, chosen }: &BoardProps) -> Html {
+    let page = &use_page_context();
+    let drag = use_mut_ref(|| None::<BarDrag>);
     let room = use_node_ref();
-    use_effect_with((view.clone(), latest.now), {
-        let room = room.clone();
-        move |(view, latest)| lay_out(&room, view, *latest)
-    });
-    (room, latest)
+    let (width, _) = use_element_size(&room);
+    let frozen = use_state_eq(|| None::<u32>);
+    // Freeze the time scale during a drag, or the operation would move away from the pointer.
+    let end = AxisEnd { now: frozen.unwrap_or_else(|| axis_end(view)), freeze: frozen.setter() };
+    let figure = Figure::of_link(&view.link);
+    let options = PictureOptions::new(
+        &figure,
+        if width > 0.0 { width } else { DEFAULT_WIDTH },
+        page.language,
+    );
+    let board = draw_history_board(view, check.as_ref(), end.now, &options);
+    use_effect_with((room.clone(), board.bars), |(room, bars)| place_buttons(room, bars));
+    let (picture, set_selected) = (board.picture, &chosen.setter());
+    let context = BarContext {
+        page,
+        axis_end: &end,
+        drag: &drag,
+        set_selected,
+        check: check.as_ref(),
+        proposed: is_picking.then_some(&view.proposed),
+        time: picture.time,
+        unit: board.unit,
+    };
+    let buttons = view.operations.iter().enumerate();
+    let buttons = buttons.map(|(place, it)| context.render_bar(place, it, **chosen == Some(place)));
+    let zones = view.zones.iter().filter(|_| check.is_some());
+    html! {
+        <section ref={room} class="lab-room" data-time={picture.time.name()} aria-label={OPERATIONS.say(page.language)}>
+            <svg height={picture.size.1.to_string()} aria-hidden="true">
+                <Drawing element={shapes_element(&picture.at_step(u32::MAX))} />
+            </svg>
+            <div>{ for buttons }</div>
+            { for zones.map(|zone| html! { <p class="hidden">{ &zone.told }</p> }) }
+        </section>
+    }
 }
 
 /// Returns the verdict whose explanation is drawn on the operations. In order of preference: that
@@ -161,50 +191,6 @@ fn explained_verdict<'a>(
     match is_picking {
         true => named(PROPOSED),
         false => asked.and_then(named).or_else(violated).or(view.lanes.first()),
-    }
-}
-
-/// Renders a row of operation bars for each client. With `shows_zones`, adds a row of the intervals
-/// in which each value must be the current one.
-fn rows(
-    view: &HistoryView,
-    line: &BarContext<'_>,
-    chosen: Option<usize>,
-    shows_zones: bool,
-) -> Html {
-    let language = line.page.language;
-    let clients = view.operations.iter().map(|it| it.client + 1).max().unwrap_or(1);
-    let bar = |(place, operation): (usize, &OperationView)| {
-        line.render_bar(place, operation, chosen == Some(place))
-    };
-    let row = |client: u32| {
-        let all = view.operations.iter().enumerate().filter(|(_, it)| it.client == client);
-        let name = view.clients.get(client as usize).cloned().unwrap_or(client.to_string());
-        html! {
-            <div class="lab-row" key={client}>
-                <span class="lab-client">{ say!(language, "client {name}", "客户端 {name}") }</span>
-                <div class="lab-track">{ for all.map(bar) }</div>
-            </div>
-        }
-    };
-    let zone = |(nth, zone): (usize, &ZoneView)| {
-        html! {
-            <li key={nth} data-zone={nth.to_string()}>
-                <span class="hidden">{ &zone.told }</span>
-                <span aria-hidden="true">{ render_history_value(&zone.value) }</span>
-            </li>
-        }
-    };
-    html! {
-        <>
-            { for (0..clients).map(row) }
-            if !view.zones.is_empty() && shows_zones {
-                <div class="lab-row lab-zones">
-                    <span class="lab-client">{ CURRENT.say(language) }</span>
-                    <ul class="plain lab-track">{ for view.zones.iter().enumerate().map(zone) }</ul>
-                </div>
-            }
-        </>
     }
 }
 
@@ -254,22 +240,18 @@ fn initial_state_text(view: &HistoryView, language: Language) -> String {
     }
 }
 
-/// Positions each bar by its times. The content security policy forbids `style` attributes.
-fn lay_out(room: &NodeRef, view: &HistoryView, latest: u32) {
+/// Puts each operation's button over its bar. The content security policy forbids `style` attributes.
+fn place_buttons(room: &NodeRef, bars: &[Rect]) {
     let Some(room) = room.cast::<Element>() else { return };
-    let part = |time: u32| format!("{:.2}%", f64::from(time) * 100.0 / f64::from(latest));
-    let place = |what: &str, nth: usize, start: u32, end: u32| {
-        let bar = room.query_selector(&format!("[data-{what}=\"{nth}\"]"));
-        if let Some(bar) = bar.ok().flatten().and_then(|bar| bar.dyn_into::<HtmlElement>().ok()) {
-            browser::set_style(&bar, "left", &part(start));
-            browser::set_style(&bar, "width", &part(end.saturating_sub(start)));
+    for (nth, bar) in bars.iter().enumerate() {
+        let button = room.query_selector(&format!("[data-place=\"{nth}\"]")).ok().flatten();
+        let Some(button) = button.and_then(|it| it.dyn_into::<HtmlElement>().ok()) else {
+            continue;
+        };
+        let ((x, y), (width, height)) = (bar.centre(), bar.size());
+        for (name, pixels) in [("left", x), ("top", y), ("width", width), ("height", height)] {
+            browser::set_style(&button, name, &format!("{pixels:.1}px"));
         }
-    };
-    for (nth, OperationView { start, end, .. }) in view.operations.iter().enumerate() {
-        place("place", nth, *start, end.unwrap_or(latest));
-    }
-    for (nth, ZoneView { from, to, .. }) in view.zones.iter().enumerate() {
-        place("zone", nth, *from, *to);
     }
 }
 

@@ -22,7 +22,10 @@ pub fn export_animation(
     theme: ColourTheme,
     language: Language,
 ) -> Result<ExportedFile, ExportError> {
-    let film = Film::record(link, language)?;
+    animate(&Film::record(link, language)?, theme)
+}
+
+pub(super) fn animate(film: &Film, theme: ColourTheme) -> Result<ExportedFile, ExportError> {
     let mut animation = Animation { stops: film.stops().collect(), ..Animation::default() };
     for index in 0..film.frame_count() {
         let frame = film.frame(index, theme);

@@ -174,12 +174,6 @@ impl StageRecorder {
         shown.map(|(_, one)| (id(one.message_index), whole(one))).collect()
     }
 
-    /// Interns a group of elements that are interned already, and returns its index.
-    pub fn intern_group(&mut self, children: Vec<usize>) -> usize {
-        let next = self.nodes.len();
-        *self.nodes.entry(("g", Vec::new(), String::new(), children)).or_insert(next)
-    }
-
     /// Interns an element and returns its index.
     pub fn intern(&mut self, element: SvgElement) -> usize {
         let SvgElement { name, attributes, text, children, .. } = element;

@@ -135,8 +135,8 @@ pub fn export(
             FileContent::Text(sequence::render_plantuml(&RunReport::of(session, language)))
         }
         ExportFormat::Html => FileContent::Text(figure::render_report(session, figure, language)),
-        ExportFormat::AnimatedSvg => {
-            return export_animation(&session.link().write(), figure.shade, language);
+        ExportFormat::AnimatedSvg | ExportFormat::Panels => {
+            return export_figure(&session.link().write(), format, figure, language);
         }
         ExportFormat::Edn => {
             let history = session.history();
@@ -160,6 +160,26 @@ pub fn export(
     Ok(ExportedFile { name, media: format.media().to_owned(), content, remark: None })
 }
 
+/// Exports the figure that a link describes, as panels or else as an animation.
+///
+/// # Errors
+/// Returns an error if the link cannot be opened or an animation would exceed 20 MB.
+pub fn export_figure(
+    link: &str,
+    format: ExportFormat,
+    options: FigureOptions,
+    language: Language,
+) -> Result<ExportedFile, ExportError> {
+    let film = Film::record(link, language)?;
+    match format {
+        ExportFormat::Panels => Ok(film.panels_file(options.shade)),
+        _ => animation::animate(
+            &if options.small { film.into_narrow() } else { film },
+            options.shade,
+        ),
+    }
+}
+
 /// Exports an overlay network as an image or an animation.
 ///
 /// # Errors
@@ -172,8 +192,8 @@ pub fn export_overlay(
     language: Language,
     raster: Option<&Rasterizer>,
 ) -> Result<ExportedFile, ExportError> {
-    if format == ExportFormat::AnimatedSvg {
-        return export_animation(&overlay.link().write(), figure.shade, language);
+    if format.is_figure() {
+        return export_figure(&overlay.link().write(), format, figure, language);
     }
     if !format.is_picture() {
         return Err(ExportError::OnlyPictures);
@@ -198,8 +218,8 @@ pub fn export_history(
     raster: Option<&Rasterizer>,
 ) -> Result<ExportedFile, ExportError> {
     let view = lab.view(language);
-    if format == ExportFormat::AnimatedSvg {
-        return export_animation(&view.link, figure.shade, language);
+    if format.is_figure() {
+        return export_figure(&view.link, format, figure, language);
     }
     let name = format!("{}.{}", history_file_stem(&view), format.extension());
     if format == ExportFormat::Edn {

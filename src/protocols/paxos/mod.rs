@@ -341,8 +341,14 @@ impl ProtocolText for Paxos {
         }
     }
 
-    fn labels(&self, step: &Step<'_, PaxosProcess>, language: Language) -> Vec<EventLabel> {
-        picture::labels(step, language)
+    fn labels_in_run<'a>(
+        &self,
+        step: &Step<'a, PaxosProcess>,
+        earlier: impl Iterator<Item = Step<'a, PaxosProcess>>,
+        _: &dyn GlobalState<PaxosProcess>,
+        language: Language,
+    ) -> Vec<EventLabel> {
+        picture::labels(step, earlier, language)
     }
 
     fn arrow_label(&self, message: &Message, language: Language) -> ArrowLabel {

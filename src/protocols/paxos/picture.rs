@@ -16,16 +16,30 @@ use std::collections::BTreeMap;
 const PROMISE: u32 = 0;
 const VOTE: u32 = 1;
 
-pub fn labels(step: &Step<'_, PaxosProcess>, language: Language) -> Vec<EventLabel> {
+/// The number of earlier steps that are searched for the promises behind a proposal.
+const SEARCHED_STEPS: usize = 512;
+
+pub fn labels<'a>(
+    step: &Step<'a, PaxosProcess>,
+    earlier: impl Iterator<Item = Step<'a, PaxosProcess>>,
+    language: Language,
+) -> Vec<EventLabel> {
     let p = step.process;
     let output = |output: &&ConsensusEvent| match **output {
         ConsensusEvent::Proposed(value) => {
             let name = value_text(value);
             EventLabel::start(say!(language, "wants {name}", "想提出 {name}")).with_mark(value.0)
         }
-        ConsensusEvent::Voted { ballot, value } => EventLabel::new(value_text(value))
-            .with_mark(value.0)
-            .with_note(say!(language, "vote in {ballot}", "第 {ballot} 轮投票")),
+        ConsensusEvent::Voted { ballot, value } => {
+            let name = value_text(value);
+            EventLabel::new(say!(language, "A {ballot} {name}", "接受 {ballot} {name}"))
+                .with_mark(value.0)
+                .with_meaning(say!(
+                    language,
+                    "accepts {name} in ballot {ballot}",
+                    "在第 {ballot} 轮接受 {name}"
+                ))
+        }
         ConsensusEvent::Decided { value, .. } => {
             let name = value_text(value);
             EventLabel::result(say!(language, "decides {name}", "决定 {name}")).with_mark(value.0)
@@ -44,22 +58,40 @@ pub fn labels(step: &Step<'_, PaxosProcess>, language: Language) -> Vec<EventLab
             _ => label,
         }
     });
-    step.outputs.iter().map(output).chain(begun).collect()
+    let answered = match step.messages().next() {
+        Some(Message::Promise(ballot, _)) => {
+            Some(EventLabel::new(say!(language, "P {ballot}", "承诺 {ballot}")).with_meaning(say!(
+                language,
+                "promises ballot {ballot}",
+                "对第 {ballot} 轮作出承诺"
+            )))
+        }
+        Some(Message::Accept(ballot, value)) => {
+            let reports = |it: &Step<'_, PaxosProcess>| {
+                matches!(it.received(), Some((_, Message::Promise(promised, Some(vote))))
+                    if promised == ballot && vote.value == *value)
+            };
+            let name = value_text(*value);
+            let note = match reports(step) || earlier.take(SEARCHED_STEPS).any(|it| reports(&it)) {
+                true => say!(language, "adopts {name}", "沿用 {name}"),
+                false => say!(language, "proposes {name}", "提出 {name}"),
+            };
+            Some(EventLabel::default().with_note(note))
+        }
+        _ => None,
+    };
+    step.outputs.iter().map(output).chain(begun).chain(answered).collect()
 }
 
 pub fn arrow_label(message: &Message, language: Language) -> ArrowLabel {
     match *message {
-        Message::Prepare(ballot) => {
-            ArrowLabel::new(say!(language, "prepare {ballot}", "准备 {ballot}")).in_instance(ballot)
+        Message::Prepare(ballot) | Message::Accept(ballot, _) => {
+            ArrowLabel::default().in_instance(ballot)
         }
         Message::Promise(ballot, vote) => {
             let text = vote.map(|vote| value_text(vote.value));
             let text = text.map(|name| say!(language, "voted {name}", "投过 {name}"));
             ArrowLabel { text, ..ArrowLabel::default() }.in_instance(ballot)
-        }
-        Message::Accept(ballot, value) => {
-            let name = value_text(value);
-            ArrowLabel::new(say!(language, "accept {name}", "接受 {name}")).in_instance(ballot)
         }
         Message::Accepted(ballot, _) | Message::Chosen(ballot, ..) => {
             ArrowLabel::default().in_instance(ballot).minor()

@@ -112,12 +112,14 @@ fn label(step: &Step<'_, PbftProcess>, output: &Output, language: Language) -> O
                 .repeating()
         }
         Output::Prepared(view, sequence, digest) => {
-            let label =
-                EventLabel::new(say!(language, "prepared", "已准备")).with_mark(colour(digest));
+            let label = EventLabel::new(say!(language, "prepared", "已准备"))
+                .with_mark(colour(digest))
+                .with_meaning(say!(language, "a quorum agrees on the order", "法定人数认可此顺序"));
             in_slot(label, (view, sequence), "prepare", language)
         }
         Output::Event(ReplicationEvent::Executed { sequence, .. }) => {
-            let label = EventLabel::result(say!(language, "executed", "已执行"));
+            let label = EventLabel::result(say!(language, "executed", "已执行"))
+                .with_meaning(say!(language, "a quorum has committed", "法定人数已提交"));
             let own = vote.filter(|vote| vote.sequence == sequence);
             let label = label.with_mark(own.and_then(|vote| colour(vote.digest)));
             match vote {

@@ -53,16 +53,8 @@ pub fn labels<'a>(
     };
     let (invoked, returned): (Vec<&Output>, Vec<&Output>) =
         step.outputs.iter().copied().partition(is_invocation);
-    let mut labels = Vec::new();
-    for output in invoked {
-        let label = operation_label(*output, language);
-        let queries = sends(|body| *body == Body::Query);
-        labels.push(if queries {
-            label.opening(BarTone::Waiting, say!(language, "query", "查询"))
-        } else {
-            label
-        });
-    }
+    let mut labels: Vec<EventLabel> =
+        invoked.into_iter().map(|output| operation_label(*output, language)).collect();
     let written = returned.iter().find_map(|Output(key, event)| match event {
         ReadWriteEvent::WriteReturned(value) if step.has_persisted => Some((*key, *value)),
         _ => None,
@@ -71,14 +63,10 @@ pub fn labels<'a>(
     labels.extend(kept.map(|(key, value)| lane(key, value)));
     if sends(|body| matches!(body, Body::Update(_))) && !is_retry && returned.is_empty() {
         let mut outputs = earlier.filter(|it| it.process == step.process).flat_map(|it| it.outputs);
-        let label = match outputs.next() {
-            Some(Output(_, ReadWriteEvent::InvokeWrite(value))) => EventLabel::default()
-                .with_mark(value.0)
-                .opening(BarTone::Waiting, say!(language, "store", "写入")),
-            _ => EventLabel::default()
-                .opening(BarTone::Waiting, say!(language, "write back", "写回")),
-        };
-        labels.push(label);
+        if matches!(outputs.next(), Some(Output(_, ReadWriteEvent::InvokeRead))) {
+            let label = labels.pop().unwrap_or_default();
+            labels.push(label.with_note(say!(language, "writes back", "写回")));
+        }
     }
     labels.extend(returned.into_iter().map(|output| operation_label(*output, language)));
     labels
@@ -88,7 +76,7 @@ pub fn arrow_label(message: &Message, language: Language) -> ArrowLabel {
     let label = match message.body {
         Body::QueryReply(version) => {
             let value = version.value;
-            ArrowLabel::new(say!(language, "has {value}", "值为 {value}"))
+            ArrowLabel::new(say!(language, "value {value}", "值为 {value}"))
         }
         Body::Update(_) => ArrowLabel::default(),
         Body::Query | Body::UpdateAck => ArrowLabel::default().minor(),

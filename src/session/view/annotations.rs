@@ -5,7 +5,9 @@ use bivalent_engine::run::{LogReader, Protocol, ProtocolText, TimeMachine};
 use bivalent_engine::sim::{Action, Event, ProcessId, RecoveredState};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::words::Language;
-use bivalent_wire::{EventLabel, EventView, GridView, PhaseView, RoleKind, StatusChange, say};
+use bivalent_wire::{
+    EventKind, EventLabel, EventView, GridView, PhaseView, RoleKind, StatusChange, say,
+};
 
 /// The number of latest steps from which a grid is made.
 const GRID_STEPS: u32 = 2000;
@@ -29,6 +31,14 @@ pub(super) fn labels(
     let fault = |process: u32, text: String| EventLabel { process, ..EventLabel::fault(text) };
     if let Some((process, turn)) = event.process.zip(event.turn) {
         labels.push(fault(process, describe_turn(log, event.step, turn, language)));
+    }
+    if let Some(Event::Intervention(action)) = log.step_record(event.step).map(|it| &it.event) {
+        labels.extend(match **action {
+            _ if event.kind == EventKind::Refused => None,
+            Action::Mute(p) => Some(fault(p.0, say!(language, "cannot send", "无法发送"))),
+            Action::Deafen(p) => Some(fault(p.0, say!(language, "cannot receive", "无法接收"))),
+            _ => None,
+        });
     }
     labels.extend(event.turned.iter().map(|p| fault(*p, say!(language, "Byzantine", "拜占庭"))));
     labels.extend(

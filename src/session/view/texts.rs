@@ -44,7 +44,7 @@ impl Texts for (String, String) {
 
 impl Texts for BarChange {
     fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
-        if let Self::Open(_, text) = self {
+        if let Self::Open(_, text) | Self::Return(text) = self {
             visit(text);
         }
     }
@@ -113,7 +113,7 @@ texts! {
     IdRegion [title] first;
     EventView [text received sends ignored labels]
         step time kind process decided proposed causes lamport clock reading turn cut_off turned;
-    EventLabel [text note bar milestone phase] process mark tone repeats;
+    EventLabel [text note meaning bar milestone phase] process mark tone repeats;
     ArrowLabel [text instance related] is_minor;
     GridView [rows groups] title corner links key placeholder;
     GridRow [name about] process role status byzantine leads markers;

@@ -41,6 +41,8 @@ pub struct CaptionProps {
     /// The causal past and future of the hovered event.
     pub cone: Rc<Option<CausalCone>>,
     pub timestamps: Rc<Timestamps>,
+    /// The key: labels with their meanings.
+    pub meanings: Vec<(String, String)>,
     /// True below a phase figure.
     pub has_phases: bool,
     /// The description of the cut (a line that splits the events into past and future), if one is
@@ -84,7 +86,10 @@ pub fn Caption(props: &CaptionProps) -> Html {
         };
         let hint = hint.say(language);
         return html! {
-            <div class="diagram-caption"><p id="diagram-caption" class="quiet">{ hint }</p></div>
+            <div class="diagram-caption">
+                { for props.meanings.iter().map(|(text, meaning)| html! { <p class="diagram-key"><b>{ text }</b>{ " " }{ meaning }</p> }) }
+                <p id="diagram-caption" class="quiet" title={hint}>{ hint }</p>
+            </div>
         };
     };
     let arrives = props.events.get(&cone.step).is_some_and(|event| event.received.is_some());

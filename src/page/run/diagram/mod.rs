@@ -1,37 +1,40 @@
 //! The space-time diagram: a line per process and an arrow per message, with time running to the
-//! right.
+//! right or down.
 //!
 //! A [`DiagramCanvas`] paints it on a canvas and handles pointer, wheel and keyboard input. The buttons,
 //! the caption and the arrow menu are ordinary components.
 
 mod arrow;
 mod caption;
+pub mod filters;
 mod scene;
 
 use self::arrow::ArrowMenu;
 use self::caption::Caption;
+use self::filters::ViewMenu;
 use self::scene::{DiagramCanvas, DiagramData};
 use crate::components::{IconButton, icons};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::theme::Theme;
 use crate::platform::touch::use_touch_drag;
-use crate::platform::viewport::{use_element_size, use_resolved_theme};
+use crate::platform::viewport::{use_element_size, use_is_narrow_layout, use_resolved_theme};
 use crate::state::{IdentityRc, PropertyHighlight};
 use crate::texts;
 use bivalent_draw::{
     Camera, CausalCone, CrossingMessages, Cut, DiagramInput, DiagramPlan, EventCache, LayoutCache,
-    MovableDelivery, PlanOptions, RunExtent, Timestamps, id_space_of,
+    MovableDelivery, PlanOptions, RunExtent, Timestamps, directions,
 };
+use bivalent_wire::figure::{Figure, TimeDirection};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{DiagramAxis, RunView, ShownClocks};
+use bivalent_wire::{Command, DiagramAxis, RunView, ShownClocks};
 use yew::prelude::*;
 
 const BY_LAMPORT: Phrase = phrase!("Lamport", "Lamport");
 const ABOUT_ORDER: Phrase = phrase!(
-    "In step order: every cause is to the left of its effect",
-    "按步骤顺序：每个原因都在其结果的左边"
+    "In step order: every cause comes before its effect",
+    "按步骤顺序：每个原因都在其结果之前"
 );
 const ABOUT_LAMPORT: Phrase = phrase!(
     "By Lamport timestamp: one more than the largest among its causes",
@@ -105,6 +108,15 @@ pub struct DiagramProps {
     /// True to draw one instance of the protocol by its phases.
     #[prop_or_default]
     pub has_phases: bool,
+    /// True to lay the diagram out as a figure.
+    #[prop_or_default]
+    pub is_figure: bool,
+    /// The direction of time, which overrides that of the link.
+    #[prop_or_default]
+    pub time: Option<TimeDirection>,
+    /// The last step that the run shares with its original. Steps up to it are dimmed.
+    #[prop_or_default]
+    pub fork: Option<u32>,
 }
 
 #[component]
@@ -127,7 +139,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     };
     let chosen = use_state_eq(|| None::<String>);
     let events = props.log.clone();
-    let hides_maintenance = use_state_eq(|| false);
+    let (figure, set_figure) = use_figure(&props.view);
     let cone = use_memo((events.clone(), props.hovered_step), |(events, pointed)| {
         let step = pointed.filter(|step| events.contains_step(step))?;
         Some(CausalCone::new(events, step))
@@ -142,24 +154,36 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let timestamps = use_memo((events.clone(), rows, *clocks), |(events, rows, clocks)| {
         Timestamps::new(events, *rows, *clocks)
     });
-    let choices = (*hides_maintenance, shown_axis, (*instance).clone(), *clocks, language);
+    let time = props.time.or(figure.time);
+    let choices = (figure.hidden.clone(), time, shown_axis, (*instance).clone(), *clocks, language);
     let inputs = (props.view.clone(), events.clone(), props.focus.clone(), size, choices);
-    let index = use_memo(inputs, |(view, events, focus, ..)| {
-        let mut cache = LayoutCache::new(view, events);
-        cache.hides_maintenance = *hides_maintenance;
-        let mut camera = Camera::new(shown_axis, size, rows, RunExtent::default());
-        camera.fit_names(&view.processes);
-        let options = PlanOptions {
-            axis: shown_axis,
-            width: camera.fitting_width(),
-            row_height: camera.row_height,
-            focus,
-            clocks: &timestamps,
-            instance: instance.as_deref(),
-            language,
+    let planned = use_memo(inputs, |(view, events, focus, ..)| {
+        let cache = LayoutCache::new(view, events).hiding(&figure.hidden);
+        let arrange = |time: TimeDirection| {
+            let mut camera =
+                Camera::directed(shown_axis, time, size, cache.rows(), RunExtent::default());
+            camera.fit_names(&view.processes);
+            let options = PlanOptions {
+                focus,
+                instance: instance.as_deref(),
+                is_figure: props.is_figure,
+                ..PlanOptions::new(&camera, &timestamps, language)
+            };
+            let cache = cache.clone().planned(view, events, options);
+            (cache.plan.length <= options.width + 1.0, std::rc::Rc::new(cache), time)
         };
-        cache.planned(view, events, options)
+        // Unless the user asks, time runs down only where there is more room for it.
+        let stays_across =
+            shown_axis.shows_all() || size.1 < size.0 * if props.is_figure { 0.6 } else { 0.9 };
+        let time = time.or(stays_across.then_some(TimeDirection::Across));
+        let (time, other) = directions(time, size.0, cache.rows());
+        let tried = arrange(time);
+        other.filter(|_| props.is_figure && !tried.0).map_or(tried, arrange)
     });
+    let (_, index, time) = (*planned).clone();
+    let explained = index.plan.explained().into_iter();
+    let meanings: Vec<_> =
+        explained.map(|(_, text, meaning)| (text.to_owned(), meaning.to_owned())).collect();
     // The figure that the user chose gives way to that of a new stop.
     use_effect_with(props.focus.clone(), {
         let instance = instance.setter();
@@ -208,6 +232,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         language,
         shade,
         size,
+        time,
+        fork: props.fork,
         axis: shown_axis,
         focus: props.focus.clone(),
         view: props.view.clone(),
@@ -226,21 +252,21 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     use_touch_drag(&room, move || touched.is_dragging_part());
     let showing = scene.clone();
     use_effect(move || showing.set_data(shown));
+    let is_narrow = use_is_narrow_layout();
+    let mut tools = (!props.has_phases).then(|| {
+        html! { <>{ clock_toggles(page, &clocks, &cut, behind) }{ zoom_buttons(language, &scene) }</> }
+    });
+    let in_menu = tools.take_if(|_| is_narrow);
     let summary = summary(language, &props.view, events.len());
     html! {
         <section class="panel diagram" aria-label={texts::DIAGRAM_TITLE.say(language)}>
             <header class="panel-head">
                 <h2>{ texts::DIAGRAM_TITLE.say(language) }</h2>
+                <ViewMenu view={props.view.clone()} {figure} {time} tools={in_menu} onchange={set_figure} />
                 if let Some(figures) = figures { { figures } } else {
                     { axes(language, &axis, shown_axis) }
                 }
-                if id_space_of(&props.view).is_some_and(|space| !space.maintenance.is_empty()) {
-                    { maintenance_toggle(language, &hides_maintenance) }
-                }
-                if !props.has_phases {
-                    { clock_toggles(page, &clocks, &cut, behind) }
-                    { zoom_buttons(language, &scene) }
-                }
+                { tools }
             </header>
             <div ref={room} class="diagram-room" tabindex="0" role="application"
                 aria-label={texts::DIAGRAM_TITLE.say(language)} aria-describedby="diagram-how diagram-caption"
@@ -255,10 +281,31 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                         onclose={scene.on_close_menu()} />
                 }
             </div>
-            <Caption view={props.view.clone()} events={events.clone()} {cone} {timestamps} has_phases={props.has_phases} cut={told} {bend} go={scene.on_seek()}
+            <Caption view={props.view.clone()} events={events.clone()} {cone} {timestamps} {meanings} has_phases={props.has_phases} cut={told} {bend} go={scene.on_seek()}
                 carry={scene.on_select_delivery()} />
         </section>
     }
+}
+
+/// Returns the figure in the run's link, and a callback that replaces it.
+#[hook]
+fn use_figure(view: &IdentityRc<RunView>) -> (Figure, Callback<Figure>) {
+    let session = use_page_context().session;
+    let linked = use_memo(view.link.clone(), |link| Figure::of_link(link));
+    // A change applies at once, because the next click may come before the engine's answer.
+    let figure = use_state_eq(|| (*linked).clone());
+    use_effect_with(linked, {
+        let figure = figure.setter();
+        move |linked| figure.set((**linked).clone())
+    });
+    let (set, view) = (figure.setter(), view.clone());
+    let onchange = Callback::from(move |next: Figure| {
+        let next = Figure { captions: view.notes.clone(), ..next };
+        let (parameter, value) = (Figure::PARAMETER.to_owned(), next.fields().join("&"));
+        session.send_request(Command::Set { parameter, value });
+        set.set(next);
+    });
+    ((*figure).clone(), onchange)
 }
 
 /// Returns the diagram's description for screen readers.
@@ -326,17 +373,6 @@ fn axes(language: Language, axis: &UseStateHandle<DiagramAxis>, shown: DiagramAx
                 </button>
             }
             { for all.into_iter().filter(|_| shown.shows_all()).map(choice) }
-        </div>
-    }
-}
-
-fn maintenance_toggle(language: Language, is_hidden: &UseStateHandle<bool>) -> Html {
-    let (set, now) = (is_hidden.setter(), **is_hidden);
-    html! {
-        <div class="axes">
-            <button type="button" class="chip" aria-pressed={now.to_string()} onclick={move |_| set.set(!now)}>
-                { say!(language, "Hide maintenance", "隐藏维护消息") }
-            </button>
         </div>
     }
 }

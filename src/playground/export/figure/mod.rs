@@ -39,6 +39,8 @@ pub struct Film {
     /// The index of the frame that stands for the whole figure.
     pub poster: usize,
     language: Language,
+    /// The author's sentence below the title.
+    about: Option<String>,
     /// The titles of the injected bugs.
     bugs: Vec<String>,
     /// The step of the first frame.
@@ -137,7 +139,7 @@ impl Film {
 
     /// Returns the width and height of every frame, in pixels.
     pub fn size(&self) -> (u32, u32) {
-        (WIDTHS[0], still::height(self))
+        still::size(self, &self.layouts[0])
     }
 
     /// Renders a frame. An index beyond the end gives the last frame.
@@ -149,7 +151,7 @@ impl Film {
         let least = if index == last { LOOP_PAUSE_MS } else { 0 };
         FigureFrame {
             step: self.first + index as u32,
-            svg: still::render(self, index, theme),
+            svg: still::render(self, &self.layouts[0], index, theme),
             caption: self.caption_at(index).1.to_owned(),
             duration: (self.moments[index].duration + pause).max(least),
         }
@@ -157,7 +159,31 @@ impl Film {
 
     /// Returns the picture that is shown in print, in feeds and until the player has loaded.
     pub fn poster_file(&self, theme: ColourTheme) -> ExportedFile {
-        self.file(ExportFormat::Svg, still::render(self, self.poster, theme))
+        self.file(ExportFormat::Svg, still::render(self, &self.layouts[0], self.poster, theme))
+    }
+
+    /// Returns the poster for a phone.
+    pub fn narrow_poster_file(&self, theme: ColourTheme) -> ExportedFile {
+        let svg = still::render(self, self.narrowest(), self.poster, theme);
+        ExportedFile {
+            name: format!("{}.narrow.svg", self.name),
+            ..self.file(ExportFormat::Svg, svg)
+        }
+    }
+
+    /// Returns the figure with only its layout for a phone, which its frames then show.
+    pub fn into_narrow(mut self) -> Self {
+        self.layouts.drain(..self.layouts.len() - 1);
+        Self { name: format!("{}.narrow", self.name), ..self }
+    }
+
+    /// Returns the captioned steps as the panels (a), (b), (c) of one picture.
+    pub fn panels_file(&self, theme: ColourTheme) -> ExportedFile {
+        self.file(ExportFormat::Panels, still::render_panels(self, self.narrowest(), theme))
+    }
+
+    fn narrowest(&self) -> &Layout {
+        &self.layouts[self.layouts.len() - 1]
     }
 
     /// Returns the self-contained web page that plays the figure.

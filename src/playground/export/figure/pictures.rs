@@ -1,27 +1,26 @@
 //! Draws each view of a run as the frames of a figure.
 
-use super::super::film::{MOVING_LAYER, StageDelta, StageRecorder};
-use super::{Layout, WIDTHS};
-use crate::Session;
+use super::super::film::{StageDelta, StageRecorder};
+use super::{Layout, MAX_STEPS, WIDTHS};
+use crate::{Session, recent_events};
 use bivalent_draw::stage::{GraphOptions, draw_graph};
 use bivalent_draw::stage::{
     GridOptions, GridPicture, QuorumPicture, SvgElement, draw_grid, draw_log_grid, draw_quorums,
     round_to_tenths,
 };
 use bivalent_draw::{
-    Camera, DiagramHighlights, DiagramInput, EventCache, LayoutCache, PlanOptions, Point,
-    RunExtent, Shape, ShapeRole, ShapeTone, Timestamps, draw_diagram, history_shapes,
+    DiagramPicture, EventCache, PictureOptions, Point, Shape, ShapeTone, draw_history, draw_run,
     shapes_element,
 };
 use bivalent_history::lab::HistoryEditor;
+use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
-use bivalent_wire::{DiagramAxis, EventView, HistoryView, ProgramView, QuorumSystem, RunView};
+use bivalent_wire::{DiagramAxis, HistoryView, ProgramView, QuorumSystem, RunView};
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 
-/// The space that stays visible after the current event of a diagram that scrolls.
-const DIAGRAM_PADDING: f64 = 72.0;
 /// The height that the caption and the verdicts take from the picture on a phone.
 const PHONE_TEXT_HEIGHT: u32 = 44;
 /// The number of states that the search for valencies may visit for one frame.
@@ -34,31 +33,76 @@ pub struct Canvas {
     recorder: StageRecorder,
     size: (u32, u32),
     deltas: Vec<StageDelta>,
+    /// The choices for a picture that is drawn anew at each step.
+    figure: Figure,
 }
 
 /// Returns the height of a run's picture.
-pub fn height(view: ViewKind, run: &RunView) -> u32 {
+fn height(view: ViewKind, run: &RunView) -> u32 {
     let processes = run.processes.len() as u32;
     match view {
-        ViewKind::Phases => (84 + processes * 52).min(640),
-        ViewKind::Diagram => (52 + processes * if processes <= 4 { 60 } else { 46 }).min(640),
-        // The canvas grows to the height of the grid.
-        ViewKind::Log | ViewKind::Grid | ViewKind::Quorums => 0,
+        // The canvas grows to the height of these pictures.
+        ViewKind::Diagram
+        | ViewKind::Phases
+        | ViewKind::History
+        | ViewKind::Log
+        | ViewKind::Grid
+        | ViewKind::Quorums => 0,
         ViewKind::Game => 480,
         ViewKind::Program => CODE_LINES * CODE_LINE_HEIGHT + 8,
-        ViewKind::History => history_of(run, Language::English).as_ref().map_or(0, history_height),
         _ if run.overlay.is_some() => (400 + 6 * processes).min(600),
         _ => (270 + 20 * processes).min(560),
     }
 }
 
-pub fn history_height(history: &HistoryView) -> u32 {
-    let clients = history.operations.iter().map(|it| it.client + 1).max().unwrap_or(1);
-    56 * (clients + 1) + PHONE_TEXT_HEIGHT
+/// Returns the canvases for the steps from `first` to that of `run`, at which `session` is. A diagram
+/// already has all its frames.
+pub fn run_canvases(
+    session: &mut Session,
+    run: &RunView,
+    view: ViewKind,
+    first: u32,
+    options: PictureOptions<'_>,
+) -> [Canvas; 2] {
+    let language = options.language;
+    let mut canvases = canvases(height(view, run), language);
+    if let ViewKind::Diagram | ViewKind::Phases = view {
+        let axis = if view == ViewKind::Phases { DiagramAxis::Phase } else { DiagramAxis::Causal };
+        let events: EventCache =
+            recent_events(session, MAX_STEPS + 1, language).into_iter().collect();
+        for canvas in &mut canvases {
+            let options = PictureOptions { axis, width: canvas.size().0, ..options };
+            canvas.diagram(&draw_run(run, &events, &options), first..=run.step);
+        }
+    } else if view == ViewKind::History
+        && let Some(history) = history_of(run, language)
+    {
+        for canvas in &mut canvases {
+            let whole =
+                draw_history(&history, &PictureOptions { width: canvas.size().0, ..options });
+            canvas.figure =
+                Figure { time: Some(whole.time), properties: None, ..options.figure.clone() };
+        }
+    }
+    canvases
+}
+
+/// Returns the canvases with the frames of a history's steps.
+pub fn history_canvases(
+    history: &HistoryView,
+    figure: &Figure,
+    steps: RangeInclusive<u32>,
+    language: Language,
+) -> [Canvas; 2] {
+    canvases(0, language).map(|mut canvas| {
+        let options = PictureOptions::new(figure, canvas.size().0, language);
+        canvas.diagram(&draw_history(history, &options), steps.clone());
+        canvas
+    })
 }
 
 /// Returns a canvas for each of [`WIDTHS`].
-pub fn canvases(height: u32, language: Language) -> [Canvas; 2] {
+fn canvases(height: u32, language: Language) -> [Canvas; 2] {
     let [wide, narrow] = WIDTHS;
     [(wide, height), (narrow, height.saturating_sub(PHONE_TEXT_HEIGHT))]
         .map(|size| Canvas::new(size, language))
@@ -132,8 +176,11 @@ pub fn draw_step(
             }
             ViewKind::Program => canvas.still(group(program.map(|it| draw_code(it, size)))),
             ViewKind::History => {
-                let shapes = history.iter().map(|it| history_shapes(it, it, size));
-                canvas.still(group(shapes.map(|shapes| shapes_element(&shapes))));
+                let options = PictureOptions::new(&canvas.figure, size.0, language);
+                let picture = history.as_ref().map(|history| draw_history(history, &options));
+                canvas.size.1 =
+                    canvas.size.1.max(picture.as_ref().map_or(0, |it| it.size.1 as u32));
+                canvas.still(group(picture.map(|it| shapes_element(&it.at_step(u32::MAX)))));
             }
             _ => {
                 let delta = canvas.recorder.record(network.clone(), process);
@@ -145,7 +192,12 @@ pub fn draw_step(
 
 impl Canvas {
     pub fn new(size: (u32, u32), language: Language) -> Self {
-        Self { recorder: StageRecorder::new(size, language), size, deltas: Vec::new() }
+        Self {
+            recorder: StageRecorder::new(size, language),
+            size,
+            deltas: Vec::new(),
+            figure: Figure::default(),
+        }
     }
 
     pub fn size(&self) -> Point {
@@ -158,87 +210,33 @@ impl Canvas {
         self.deltas.push(StageDelta { parts, moves: Vec::new() });
     }
 
-    /// Adds the frames from step `first` to the current step of `run`. The diagram is drawn once.
-    /// Each frame adds the shapes of its step, and the diagram scrolls under the process names.
-    pub fn diagram(
-        &mut self,
-        run: &RunView,
-        events: &[EventView],
-        first: u32,
-        axis: DiagramAxis,
-        language: Language,
-    ) {
-        let (width, height) = self.size();
-        let cache: EventCache = events.iter().cloned().collect();
-        let rows = run.processes.len();
-        let clocks = Timestamps::new(&cache, rows, run.clocks);
-        let mut camera = Camera::new(axis, (width, height), rows, RunExtent::default());
-        camera.margins.row_height_range.0 = 3.0;
-        camera.resize((width, height), rows);
-        camera.fit_names(&run.processes);
-        camera.margins.names += 12.0;
-        let options = PlanOptions {
-            axis,
-            width: camera.fitting_width() - 12.0,
-            row_height: camera.row_height,
-            focus: &[],
-            clocks: &clocks,
-            instance: None,
-            language,
-        };
-        let mut layout = LayoutCache::new(run, &cache);
-        layout.planned_steps = events.first().map_or(0, |event| event.step)..=run.step;
-        let layout = layout.planned(run, &cache, options);
-        camera.size.0 += (layout.plan.length - options.width).max(0.0);
-        let input = DiagramInput { view: run, events: &cache, cache: &layout, reordering: None };
-        let highlights = DiagramHighlights {
-            clocks: Some(&clocks),
-            hide_timestamps: run.clocks.hidden,
-            is_recorded: true,
-            ..DiagramHighlights::default()
-        };
-        let shapes = draw_diagram(input, &camera, &highlights);
-        let margin = shapes.iter().rposition(|shape| shape.role == ShapeRole::Margin);
-        let (body, margin) = shapes.split_at(margin.unwrap_or(shapes.len()));
-        let mut by_step: BTreeMap<u32, Vec<Shape>> = BTreeMap::new();
-        for shape in body {
-            let step =
-                if let ShapeTone::OfStep(step) = shape.tone { step.max(first) } else { first };
-            by_step
-                .entry(step)
-                .or_default()
-                .push(Shape { tone: ShapeTone::Plain, ..shape.clone() });
-        }
-        let mut edges = vec![0.0];
-        for step in 0..=run.step - first {
-            let reached = edges[step as usize];
-            edges.push(camera.axis_to_x(layout.plan.position(first + step)).max(reached));
-        }
-        // The position of the body, in tenths of a pixel.
-        let offset = |step: u32| {
-            let edge = edges.get((step - first + 1) as usize).filter(|_| step < run.step);
-            let right = edge.map_or(camera.size.0, |edge| edge + DIAGRAM_PADDING);
-            ((width - right.clamp(width, camera.size.0)) * 10.0).round() as i64
-        };
-        let mut drawn = Vec::new();
-        for step in first..=run.step {
-            let mut parts = Vec::new();
-            if let Some(shapes) = by_step.get(&step) {
-                drawn.push(self.recorder.intern(shapes_element(shapes)));
-                parts.push((
-                    MOVING_LAYER,
-                    "body".to_owned(),
-                    Some(self.recorder.intern_group(drawn.clone())),
-                ));
+    /// Adds a frame for each step, with the shapes that appear and disappear at it.
+    fn diagram(&mut self, picture: &DiagramPicture, steps: RangeInclusive<u32>) {
+        self.size.1 = picture.size.1 as u32;
+        let first = *steps.start();
+        self.deltas = steps.map(|_| StageDelta { parts: Vec::new(), moves: Vec::new() }).collect();
+        let frame = |step: u32| step.saturating_sub(first) as usize;
+        let count = self.deltas.len();
+        for (layer, shapes) in picture.layers().into_iter().enumerate() {
+            let mut by_frames: BTreeMap<(usize, usize), Vec<Shape>> = BTreeMap::new();
+            for shape in shapes {
+                let (frames, tone) = match shape.tone {
+                    ShapeTone::OfStep(step) => ((frame(step), count), ShapeTone::Plain),
+                    ShapeTone::During(from, to) => {
+                        ((frame(from), frame(to).min(count)), ShapeTone::Plain)
+                    }
+                    tone => ((0, count), tone),
+                };
+                by_frames.entry(frames).or_default().push(Shape { tone, ..shape.clone() });
             }
-            if step == first {
-                parts.push(self.part(MOVING_LAYER, "names", shapes_element(margin)));
+            for ((from, to), shapes) in by_frames.into_iter().filter(|((from, to), _)| from < to) {
+                let name = format!("{from}-{to}");
+                let part = self.part(layer, &name, shapes_element(&shapes));
+                self.deltas[from].parts.push(part);
+                if let Some(delta) = self.deltas.get_mut(to) {
+                    delta.parts.push((layer, name, None));
+                }
             }
-            let moves = vec![
-                ("body".to_owned(), [offset(step), 0, offset(step + 1), 0]),
-                ("names".to_owned(), [0; 4]),
-            ];
-            self.deltas.push(StageDelta { parts, moves });
         }
     }
 

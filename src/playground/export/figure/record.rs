@@ -3,9 +3,9 @@
 use super::super::{ExportError, MAX_NODES, single_line};
 use super::pictures::{self, Canvas};
 use super::{Film, FilmError, Layout, MAX_STEPS, Moment, WIDTHS};
-use crate::{Document, Session, recent_events};
+use crate::{Document, Session};
+use bivalent_draw::PictureOptions;
 use bivalent_draw::stage::draw_large_ring;
-use bivalent_draw::{history_shapes, shapes_element};
 use bivalent_engine::check::PropertyVerdict;
 use bivalent_overlay::open::OverlaySession;
 use bivalent_wire::figure::Figure;
@@ -14,8 +14,7 @@ use bivalent_wire::overlay::{OverlayView, RouteView};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Language, clip, concat_spaced};
 use bivalent_wire::{
-    DiagramAxis, HistoryView, NextStep, PropertyStatus, RunView, SeededBug, StepNote,
-    VerdictStatus, say,
+    HistoryView, NextStep, PropertyStatus, RunView, SeededBug, StepNote, VerdictStatus, say,
 };
 use sha2::{Digest, Sha256};
 
@@ -90,6 +89,7 @@ fn film(recording: Recording, figure: &Figure, language: Language) -> Film {
         name: subject,
         title: single_line(&title),
         description: String::new(),
+        about: figure.about.clone(),
         looping: figure.looping,
         poster: figure.poster.map_or(last, |step| index(step).unwrap_or(0).min(last)),
         language,
@@ -113,8 +113,7 @@ fn describe(film: &Film, view: ViewKind) -> String {
     let verdicts = film.moments[film.poster].verdicts.iter().map(|(status, text)| {
         // The picture marks these two verdicts on a named property by an icon alone.
         let verdict = status.title().say(language);
-        let is_named = !text.starts_with(|c: char| c.is_ascii_digit());
-        match is_named && matches!(status, VerdictStatus::Holds | VerdictStatus::Pending) {
+        match matches!(status, VerdictStatus::Holds | VerdictStatus::Pending) {
             true => say!(language, "{text}: {verdict}", "{text}：{verdict}"),
             false => text.clone(),
         }
@@ -173,23 +172,14 @@ fn record_run(
     let end = figure.to.unwrap_or_else(|| default_end(session, figure, language));
     session.seek(end);
     let (first, _) = range(figure, session.at())?;
-    let mut whole = session.view(language);
+    let whole = session.view(language);
     check_properties(figure, &whole.lanes)?;
     let view = figure.view.unwrap_or_else(|| ViewKind::default_for(&whole));
     if !view.is_available(&whole) {
         return Err(FilmError::View(view));
     }
-    let height = pictures::height(view, &whole);
-    let mut canvases = pictures::canvases(height, language);
-    if let ViewKind::Diagram | ViewKind::Phases = view {
-        let axis = if view == ViewKind::Phases { DiagramAxis::Phase } else { DiagramAxis::Causal };
-        // Earlier events are the tails of arrows that end in the figure.
-        let events = recent_events(session, 2 * MAX_STEPS, language);
-        whole.steps = whole.step;
-        canvases
-            .iter_mut()
-            .for_each(|canvas| canvas.diagram(&whole, &events, first, axis, language));
-    }
+    let options = PictureOptions::new(figure, 0.0, language);
+    let canvases = pictures::run_canvases(session, &whole, view, first, options);
     let replay = Replay { figure, view, first, language };
     Ok(replay.record(session, whole, canvases.into(), &mut |_| {}))
 }
@@ -283,19 +273,16 @@ fn record_history(
     }
     let count = whole.operations.len() as u32;
     let (first, last) = range(figure, count)?;
-    let height = pictures::history_height(whole);
-    let mut canvases = pictures::canvases(height, language);
+    let canvases = pictures::history_canvases(whole, figure, first..=last, language);
     let mut operations = whole.operations.clone();
     operations.sort_by_key(|operation| operation.start);
     let mut moments = Vec::new();
     for step in first..=last {
-        let operations = operations[..step as usize].to_vec();
+        let operations = &operations[..step as usize];
         let text = operations.last().map_or(&whole.about, |operation| &operation.told);
         let mut moment =
             Moment { duration: SLOW_FRAME_MS, text: text.clone(), ..Moment::default() };
-        let mut shown = HistoryView { operations, lanes: Vec::new(), ..whole.clone() };
         if step == count {
-            shown = whole.clone();
             moment.verdicts = figure.summarize(&properties, language);
             let mut all = whole.lanes.iter().filter(|verdict| figure.shows(&verdict.name));
             if let Some(violated) = all.find(|verdict| verdict.status == VerdictStatus::Violated) {
@@ -303,9 +290,6 @@ fn record_history(
             }
         }
         moments.push(moment);
-        for canvas in &mut canvases {
-            canvas.still(shapes_element(&history_shapes(whole, &shown, canvas.size())));
-        }
     }
     Ok(Recording {
         subject: "history".to_owned(),

@@ -1,39 +1,108 @@
-//! Renders one frame of a figure as a standalone SVG that needs no CSS.
+//! Renders one frame of a figure, or a strip of its stops, as a standalone SVG that needs no CSS.
 
 use super::super::film::MOVING_LAYER;
 use super::cascade::Cascade;
 use super::style::{SCENE_STYLES, colours, language_tag};
-use super::{Film, Layout, WIDTHS};
-use bivalent_draw::stage::round_to_tenths;
-use bivalent_draw::{escape_markup as escape, max_text_width, wrap_text};
+use super::{Film, Layout};
+use bivalent_draw::stage::{round_to_tenths, sentence_case, text_width};
+use bivalent_draw::{Point, escape_markup as escape, wrap_text};
 use bivalent_wire::{ColourTheme, Stop, VerdictStatus};
+use std::collections::BTreeMap;
 
-const WIDTH: f64 = WIDTHS[0] as f64;
-const PADDING: f64 = 24.0;
-/// The heights of the title, of a line of the caption, and of the row of controls.
-const HEAD: u32 = 40;
-const LINE: u32 = 21;
-const BAR: u32 = 56;
+/// The heights of a line of text, of a row of verdicts, and of the progress bar.
+const LINE: f64 = 21.0;
+const VERDICT_ROW: f64 = 26.0;
+const BAR: f64 = 44.0;
+const TITLE_FONT_SIZE: f64 = 16.0;
 const CAPTION_FONT_SIZE: f64 = 15.0;
+const SMALL_FONT_SIZE: f64 = 13.0;
+const BOLD: &str = " font-weight=\"600\"";
 /// The room for a caption's letter.
 const LETTER_WIDTH: f64 = 30.0;
-/// The maximum number of lines for the text of a step. An author's caption is never cut.
-const MAX_EVENT_LINES: usize = 3;
+/// The maximum number of characters that are kept of the text of a step. A caption is never cut.
+const MAX_EVENT_CHARS: f64 = 200.0;
+/// The maximum number of panels in a row.
+const MAX_COLUMNS: usize = 4;
 
-pub fn height(film: &Film) -> u32 {
-    HEAD + film.layouts[0].size.1 + LINE * caption_lines(film) as u32 + 16 + BAR
+/// A line of the heading: its text, font size, colour and further attributes.
+type HeadingLine = (String, f64, &'static str, &'static str);
+
+/// The places of a figure's texts. They are the same in all frames.
+struct Frame {
+    width: f64,
+    padding: f64,
+    heading: Vec<HeadingLine>,
+    /// The top of the verdicts; `None` if they stand beside the title.
+    verdicts_top: Option<f64>,
+    picture_top: f64,
+    caption_lines: usize,
 }
 
-/// Returns the number of lines that every frame reserves for its caption.
-fn caption_lines(film: &Film) -> usize {
-    let lines = |text: &str| wrap(text).len();
-    let events = film.moments.iter().take(film.captions.first().map_or(usize::MAX, |it| it.0));
-    let events = events.map(|moment| lines(&moment.text).min(MAX_EVENT_LINES));
-    film.captions.iter().map(|(_, text)| lines(text)).chain(events).fold(2, usize::max)
+impl Frame {
+    fn new(film: &Film, width: u32) -> Self {
+        let width = f64::from(width);
+        let padding = if width < 500.0 { 14.0 } else { 24.0 };
+        let room = width - 2.0 * padding;
+        let title = [(&film.title, TITLE_FONT_SIZE, "ink", BOLD)].into_iter();
+        let about = film.about.iter().map(|text| (text, SMALL_FONT_SIZE, "quiet", ""));
+        let bugs = film.bugs.iter().map(|text| (text, SMALL_FONT_SIZE, "violated", ""));
+        let mut heading = Vec::new();
+        for (text, size, colour, more) in title.chain(about).chain(bugs) {
+            heading.extend(
+                wrap_text(text, size, room).into_iter().map(|line| (line, size, colour, more)),
+            );
+        }
+        let below = 14.0 + LINE * heading.len() as f64;
+        let beside = room - text_width(&film.title, TITLE_FONT_SIZE * 1.15);
+        let is_beside = film.moments.iter().all(|it| verdicts_width(&it.verdicts) <= beside);
+        let rows = film.moments.iter().filter_map(|it| flow(&it.verdicts, room).pop());
+        let verdicts =
+            rows.filter(|_| !is_beside).map(|(_, y)| y + VERDICT_ROW).fold(0.0, f64::max);
+        let mut frame = Self {
+            width,
+            padding,
+            heading,
+            verdicts_top: (!is_beside).then_some(below),
+            picture_top: below + verdicts + 4.0,
+            caption_lines: 0,
+        };
+        let most = (MAX_EVENT_CHARS * CAPTION_FONT_SIZE * 0.6 / room).ceil() as usize;
+        let events = film.moments.iter().take(film.captions.first().map_or(usize::MAX, |it| it.0));
+        let events = events.map(|moment| frame.wrap(&moment.text).len().min(most));
+        let captions = film.captions.iter().map(|(_, text)| frame.wrap(text).len());
+        frame.caption_lines = captions.chain(events).fold(1, usize::max);
+        frame
+    }
+
+    fn wrap(&self, caption: &str) -> Vec<String> {
+        wrap_text(caption, CAPTION_FONT_SIZE, self.width - self.padding - LETTER_WIDTH)
+    }
+
+    fn height(&self, layout: &Layout) -> f64 {
+        self.picture_top + f64::from(layout.size.1) + LINE * self.caption_lines as f64 + 16.0 + BAR
+    }
 }
 
-fn wrap(text: &str) -> Vec<String> {
-    wrap_text(text, CAPTION_FONT_SIZE, WIDTH - 2.0 * PADDING - LETTER_WIDTH)
+fn verdicts_width(verdicts: &[(VerdictStatus, String)]) -> f64 {
+    verdicts.iter().map(|(_, text)| 32.0 + text_width(text, SMALL_FONT_SIZE * 1.06)).sum()
+}
+
+/// Returns the top left corner of each verdict, in rows of at most `width`.
+fn flow(verdicts: &[(VerdictStatus, String)], width: f64) -> Vec<Point> {
+    let (mut x, mut y) = (0.0, 0.0);
+    let place = |own: f64| {
+        if x > 0.0 && x + own > width + 12.0 {
+            (x, y) = (0.0, y + VERDICT_ROW);
+        }
+        x += own;
+        (x - own, y)
+    };
+    verdicts.chunks(1).map(verdicts_width).map(place).collect()
+}
+
+/// Returns the width and height of every frame.
+pub fn size(film: &Film, layout: &Layout) -> (u32, u32) {
+    (layout.size.0, Frame::new(film, layout.size.0).height(layout) as u32)
 }
 
 /// Returns the first `count` of `lines`, with an ellipsis if there are more.
@@ -45,32 +114,62 @@ fn clamp(mut lines: Vec<String>, count: usize) -> Vec<String> {
     lines
 }
 
-pub fn render(film: &Film, index: usize, theme: ColourTheme) -> String {
-    let sheet = format!("{}:root{{--paper:var(--sheet)}}{SCENE_STYLES}", colours(theme));
-    let mut still = Still { film, index, cascade: Cascade::parse(&sheet), svg: String::new() };
-    let (width, height) = film.size();
-    let [sheet, rule] = ["sheet", "rule"].map(|name| still.cascade.colour(name));
-    still.svg = format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
-         height=\"{height}\" role=\"img\" lang=\"{}\" font-family=\"system-ui, sans-serif\">\n\
-         <title>{}</title>\n<desc>{}</desc>\n<path fill=\"{sheet}\" d=\"M0 0H{width}V{height}H0z\"/>\n",
-        language_tag(film.language),
-        escape(&film.title),
-        escape(&film.description),
-    );
-    still.picture(&film.layouts[0]);
-    still.title();
-    still.caption(f64::from(HEAD + film.layouts[0].size.1));
-    let top = height - BAR;
+pub fn render(film: &Film, layout: &Layout, index: usize, theme: ColourTheme) -> String {
+    let frame = Frame::new(film, layout.size.0);
+    let Frame { width, padding, picture_top, .. } = frame;
+    let height = frame.height(layout);
+    let mut still = Still::new(film, index, theme);
+    still.picture(layout, (0.0, picture_top));
+    still.heading(&frame);
+    let beside = (width - padding + 10.0 - verdicts_width(&film.moments[index].verdicts), 11.0);
+    still.verdicts(frame.verdicts_top.map_or(beside, |top| (padding, top)), width - 2.0 * padding);
+    let top = picture_top + f64::from(layout.size.1);
+    let number = film.caption_at(index).0;
+    if let Some(number) = number {
+        still.stop((padding + 10.0, top + 15.0), number, true);
+    }
+    still.caption(&frame, (padding + number.map_or(0.0, |_| LETTER_WIDTH), top));
     still.svg += &format!(
-        "<path fill=\"none\" stroke=\"{rule}\" d=\"M0 {top}.5H{width}M.5 .5H{}.5V{}.5H.5z\"/>\n",
-        width - 1,
-        height - 1
+        "<path fill=\"none\" stroke=\"{}\" d=\"M0 {}.5H{width}M.5 .5H{}.5V{}.5H.5z\"/>\n",
+        still.cascade.colour("rule"),
+        height - BAR,
+        width - 1.0,
+        height - 1.0
     );
-    let middle = f64::from(top + BAR / 2);
-    let right = still.verdicts(middle);
-    still.track(right, middle);
-    still.svg + "</svg>\n"
+    still.track(&frame, height - BAR / 2.0);
+    still.finish((width, height))
+}
+
+/// Renders a panel for each caption, or for the poster if there is none.
+pub fn render_panels(film: &Film, layout: &Layout, theme: ColourTheme) -> String {
+    let stops: Vec<usize> =
+        film.stops().chain(film.captions.is_empty().then_some(film.poster)).collect();
+    let columns = stops.len().div_ceil(stops.len().div_ceil(MAX_COLUMNS));
+    let panel = Frame::new(film, layout.size.0);
+    let Frame { width, padding, .. } = panel;
+    let whole = Frame { padding, ..Frame::new(film, layout.size.0 * columns as u32) };
+    let mut still = Still::new(film, 0, theme);
+    still.heading(&whole);
+    let mut bottom = 22.0 + LINE * whole.heading.len() as f64;
+    let mut top = bottom;
+    for (nth, index) in stops.into_iter().enumerate() {
+        let left = (nth % columns) as f64 * width;
+        top = if left == 0.0 { bottom } else { top };
+        still.index = index;
+        still.picture(layout, (left, top));
+        let y = top + f64::from(layout.size.1);
+        still.text(
+            (left + padding, y + 20.0),
+            CAPTION_FONT_SIZE,
+            "ink",
+            BOLD,
+            &format!("({})", Stop::letter(nth)),
+        );
+        let y = still.caption(&panel, (left + padding + LETTER_WIDTH, y));
+        bottom =
+            bottom.max(still.verdicts((left + padding, y + 8.0), width - 2.0 * padding) + 16.0);
+    }
+    still.finish((whole.width, bottom))
 }
 
 struct Still<'a> {
@@ -80,30 +179,43 @@ struct Still<'a> {
     svg: String,
 }
 
-impl Still<'_> {
-    fn picture(&mut self, layout: &Layout) {
-        let mut parts: Vec<(usize, &str, usize)> = Vec::new();
-        let deltas = &layout.deltas[..=self.index];
-        for (layer, name, node) in deltas.iter().flat_map(|delta| &delta.parts) {
-            parts.retain(|part| (part.0, part.1) != (*layer, name));
-            parts.extend(node.map(|node| (*layer, name.as_str(), node)));
+impl<'a> Still<'a> {
+    fn new(film: &'a Film, index: usize, theme: ColourTheme) -> Self {
+        let sheet = format!("{}:root{{--paper:var(--sheet)}}{SCENE_STYLES}", colours(theme));
+        Self { film, index, cascade: Cascade::parse(&sheet), svg: String::new() }
+    }
+
+    fn finish(self, (width, height): Point) -> String {
+        format!(
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
+             height=\"{height}\" role=\"img\" lang=\"{}\" font-family=\"system-ui, sans-serif\">\n\
+             <title>{}</title>\n<desc>{}</desc>\n<path fill=\"{}\" d=\"M0 0H{width}V{height}H0z\"/>\n{}</svg>\n",
+            language_tag(self.film.language),
+            escape(&self.film.title),
+            escape(&self.film.description),
+            self.cascade.colour("sheet"),
+            self.svg,
+        )
+    }
+
+    fn picture(&mut self, layout: &Layout, (left, top): Point) {
+        let mut parts = BTreeMap::new();
+        let changes = layout.deltas[..=self.index].iter().flat_map(|delta| &delta.parts);
+        for (nth, (layer, name, _)) in changes.clone().enumerate() {
+            parts.insert((layer, name), nth);
         }
+        let latest =
+            changes.enumerate().filter(|(nth, (layer, name, _))| parts[&(layer, name)] == *nth);
+        let latest: Vec<_> =
+            latest.filter_map(|(_, (layer, name, node))| Some((*layer, name, (*node)?))).collect();
         for layer in 0..=MOVING_LAYER {
-            for (_, name, node) in parts.iter().filter(|part| part.0 == layer) {
-                let (x, y) =
-                    if layer == MOVING_LAYER { self.position(layout, name) } else { (0, 0) };
-                let [x, y] =
-                    [x, y + i64::from(HEAD) * 10].map(|it| round_to_tenths(it as f64 / 10.0));
-                let mut part = String::new();
-                self.cascade.write(&layout.nodes, *node, layout.class, &mut part);
-                let place = format!("transform=\"translate({x} {y})\"");
-                // An animation stores equal lines once, so a scrolling diagram has its own line.
-                self.svg += &match layer == MOVING_LAYER && layout.class.is_empty() {
-                    true => format!(
-                        "<defs><g id=\"{name}\">{part}</g></defs>\n<use href=\"#{name}\" {place}/>\n"
-                    ),
-                    false => format!("<g {place}>{part}</g>\n"),
-                };
+            for (_, name, node) in latest.iter().filter(|part| part.0 == layer) {
+                let moves = layer == MOVING_LAYER && !layout.class.is_empty();
+                let (x, y) = if moves { self.position(layout, name) } else { (0, 0) };
+                let [x, y] = [left + x as f64 / 10.0, top + y as f64 / 10.0].map(round_to_tenths);
+                self.svg += &format!("<g transform=\"translate({x} {y})\">");
+                self.cascade.write(&layout.nodes, *node, layout.class, &mut self.svg);
+                self.svg += "</g>\n";
             }
         }
     }
@@ -118,75 +230,62 @@ impl Still<'_> {
             None => (0, 0),
             Some((1.., [_, _, x, y])) => (x, y),
             // A message that was just sent would otherwise cover its sender.
-            Some((_, [x, y, to_x, to_y])) if !layout.class.is_empty() => {
-                ((x + to_x) / 2, (y + to_y) / 2)
-            }
-            Some((_, [x, y, ..])) => (x, y),
+            Some((_, [x, y, to_x, to_y])) => ((x + to_x) / 2, (y + to_y) / 2),
         }
     }
 
-    fn title(&mut self) {
-        let Film { title, bugs, .. } = self.film;
-        let width = WIDTH - 2.0 * PADDING;
-        let lines = [(title.clone(), "quiet"), (bugs.join(" · "), "violated")];
-        for ((text, colour), y) in
-            lines.iter().zip(if bugs.is_empty() { [26.0; 2] } else { [19.0, 35.0] })
-        {
-            for line in clamp(wrap_text(text, 13.0, width), 1) {
-                self.text((PADDING, y), 13.0, colour, "", &line);
-            }
-        }
-    }
-
-    fn caption(&mut self, top: f64) {
-        let (number, text) = self.film.caption_at(self.index);
-        if let Some(number) = number {
-            self.stop((PADDING + 10.0, top + 15.0), number, true);
-        }
-        let left = PADDING + number.map_or(0.0, |_| LETTER_WIDTH);
-        for (row, line) in (0..).zip(clamp(wrap(text), caption_lines(self.film))) {
+    fn heading(&mut self, frame: &Frame) {
+        for (row, (text, size, colour, attributes)) in (0..).zip(&frame.heading) {
             self.text(
-                (left, top + 20.0 + f64::from(row * LINE)),
-                CAPTION_FONT_SIZE,
-                "ink",
-                "",
-                &line,
+                (frame.padding, 29.0 + LINE * f64::from(row)),
+                *size,
+                colour,
+                attributes,
+                text,
             );
         }
     }
 
-    /// Draws the verdicts, and returns the x coordinate at which the widest of any frame begin.
-    fn verdicts(&mut self, y: f64) -> f64 {
-        let width = |text: &str, size| 32.0 + max_text_width(text, size) * 0.95;
-        let total = |verdicts: &[(VerdictStatus, String)], size| {
-            verdicts.iter().map(|(_, text)| width(text, size)).sum::<f64>()
-        };
-        let widest =
-            |size| self.film.moments.iter().map(|it| total(&it.verdicts, size)).fold(0.0, f64::max);
-        let size = [14.0, 12.0].into_iter().find(|size| widest(*size) < 480.0).unwrap_or(10.0);
-        let left = WIDTH - 12.0 - widest(size);
-        let mut x = left.max(PADDING);
-        for (status, text) in &self.film.moments[self.index].verdicts {
+    /// Draws the caption, and returns the y coordinate of its bottom.
+    fn caption(&mut self, frame: &Frame, (left, mut y): Point) -> f64 {
+        for line in clamp(frame.wrap(self.film.caption_at(self.index).1), frame.caption_lines) {
+            y += LINE;
+            self.text((left, y - 1.0), CAPTION_FONT_SIZE, "ink", "", &line);
+        }
+        y
+    }
+
+    /// Draws the verdicts, and returns the y coordinate of their bottom.
+    fn verdicts(&mut self, (left, top): Point, width: f64) -> f64 {
+        let verdicts = &self.film.moments[self.index].verdicts;
+        let mut bottom = top;
+        for ((status, text), (x, y)) in verdicts.iter().zip(flow(verdicts, width)) {
             let (colour, icon) = icon(*status);
-            let top = y - 8.0;
             self.svg += &format!(
-                "<path transform=\"translate({} {top})\" d=\"{icon}\" fill=\"none\" stroke=\"{}\" \
+                "<path transform=\"translate({} {})\" d=\"{icon}\" fill=\"none\" stroke=\"{}\" \
                  stroke-width=\"2\" stroke-linecap=\"round\" stroke-linejoin=\"round\"/>\n",
-                round_to_tenths(x),
+                round_to_tenths(left + x),
+                top + y + 5.0,
                 self.cascade.colour(colour),
             );
-            let colour = if colour == "violated" { colour } else { "ink" };
-            self.text((x + 21.0, y + size * 0.35), size, colour, "", text);
-            x += width(text, size);
+            let (colour, weight) = if colour == "violated" { (colour, BOLD) } else { ("ink", "") };
+            self.text(
+                (left + x + 20.0, top + y + 18.0),
+                SMALL_FONT_SIZE,
+                colour,
+                weight,
+                &sentence_case(text),
+            );
+            bottom = top + y + VERDICT_ROW;
         }
-        left
+        bottom
     }
 
     /// Draws the progress bar with a lettered stop for each caption.
-    fn track(&mut self, right: f64, y: f64) {
-        let (left, length) = (PADDING + 10.0, right - PADDING - 40.0);
+    fn track(&mut self, frame: &Frame, y: f64) {
+        let (left, length) = (frame.padding + 10.0, frame.width - 2.0 * frame.padding - 20.0);
         let last = self.film.frame_count() - 1;
-        if last == 0 || length < 40.0 {
+        if last == 0 {
             return;
         }
         let x = |index: usize| left + length * index as f64 / last as f64;

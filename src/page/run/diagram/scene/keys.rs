@@ -28,6 +28,13 @@ impl DiagramCanvas {
         if self.handle_draw_key(key) {
             return true;
         }
+        let key = match (self.0.borrow().time().is_down(), key) {
+            (true, "ArrowUp") => "ArrowLeft",
+            (true, "ArrowDown") => "ArrowRight",
+            (true, "ArrowLeft") => "ArrowUp",
+            (true, "ArrowRight") => "ArrowDown",
+            _ => key,
+        };
         match key {
             "+" | "=" => self.zoom(ZOOM_STEP),
             "-" => self.zoom(1.0 / ZOOM_STEP),

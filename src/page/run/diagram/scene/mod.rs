@@ -16,6 +16,7 @@ use bivalent_draw::{
     DiagramPlan, DragPreview, EventCache, LayoutCache, MovableDelivery, Point, RunExtent,
     Timestamps, draw_diagram,
 };
+use bivalent_wire::figure::TimeDirection;
 use bivalent_wire::words::Language;
 use bivalent_wire::{ColourTheme, DiagramAxis, RunView};
 use std::cell::RefCell;
@@ -35,6 +36,9 @@ pub struct DiagramData {
     pub shade: ColourTheme,
     pub size: Point,
     pub axis: DiagramAxis,
+    pub time: TimeDirection,
+    /// The last step that the run shares with its original.
+    pub fork: Option<u32>,
     /// The steps in focus.
     pub focus: Vec<u32>,
     pub view: IdentityRc<RunView>,
@@ -216,6 +220,10 @@ impl CanvasState {
         self.data.as_ref().map(DiagramData::run)
     }
 
+    fn time(&self) -> TimeDirection {
+        self.camera.map(|camera| camera.time).unwrap_or_default()
+    }
+
     fn current_position(&self) -> f64 {
         match (self.run(), &self.camera) {
             (Some(run), Some(camera)) => run.current_position(camera.axis),
@@ -252,20 +260,24 @@ impl CanvasState {
         let before = self.data.replace(data);
         let Some(data) = &self.data else { return };
         let run = data.run();
-        let rows = data.view.processes.len();
+        let rows = data.index.rows();
         let axis = data.axis;
         let extent = run.extent(axis);
         if data.size.0 < 1.0 || data.size.1 < 1.0 {
             return;
         }
         // A plan has its own margins and scale.
-        self.camera.take_if(|it| it.axis != axis && !(it.axis.shows_all() && axis.shows_all()));
+        self.camera.take_if(|it| {
+            it.time != data.time || it.axis != axis && !(it.axis.shows_all() && axis.shows_all())
+        });
         let is_new = self.camera.is_none();
-        let camera = self.camera.get_or_insert_with(|| Camera::new(axis, data.size, rows, extent));
-        if (camera.size, camera.rows) != (data.size, rows) {
+        let camera = self
+            .camera
+            .get_or_insert_with(|| Camera::directed(axis, data.time, data.size, rows, extent));
+        if (camera.size, camera.rows) != (data.time.turn(data.size), rows) {
             // While the user draws, the lines must not move under the pointer.
             let resize = if data.view.by_hand { Camera::resize_in_place } else { Camera::resize };
-            resize(camera, data.size, rows);
+            resize(camera, data.time.turn(data.size), rows);
         }
         camera.fit_names(&data.view.processes);
         let length = |data: &DiagramData| data.view.script.length;
@@ -323,6 +335,7 @@ impl CanvasState {
             cone: data.cone.as_ref().as_ref().filter(|_| self.ghost.is_none()),
             witness_steps: &data.witness,
             focus: &data.focus,
+            fork: data.fork,
             is_recorded: false,
             selected: data.selected_message.as_deref(),
             drag_preview: self.ghost.as_ref(),
@@ -332,7 +345,7 @@ impl CanvasState {
             show_current_step: true,
         };
         let shapes = draw_diagram(data.run(), camera, &marks);
-        canvas::paint(&canvas, camera.size, &shapes, data.shade);
+        canvas::paint(&canvas, camera.time.turn(camera.size), &shapes, data.shade);
         self.place_menu();
         self.write_data_attributes(&canvas);
         self.session.request_events(EventConsumer::Diagram, vec![self.visible_steps()]);
@@ -358,10 +371,13 @@ impl CanvasState {
         let (first, last) = self.visible_steps();
         let lit: Vec<String> = data.witness.iter().map(ToString::to_string).collect();
         let nodes = DiagramLayout::new(data.run(), camera).visible_nodes();
-        let nodes: Vec<String> =
-            nodes.map(|(it, (x, y))| format!("{}:{x:.0}:{y:.0}", it.step)).collect();
+        let nodes: Vec<String> = nodes
+            .map(|(it, at)| (it, camera.time.turn(at)))
+            .map(|(it, (x, y))| format!("{}:{x:.0}:{y:.0}", it.step))
+            .collect();
         let facts = [
             ("data-nodes", nodes.join(" ")),
+            ("data-time", camera.time.name().to_owned()),
             ("data-lit", lit.join(" ")),
             ("data-steps", format!("{first}-{last}")),
             ("data-origin", format!("{:.2}", camera.axis_to_x(0.0))),
@@ -391,11 +407,12 @@ impl CanvasState {
         let unit = delivery.arrival.and_then(|step| run.step_axis_position(camera.axis, step));
         let x = camera.axis_to_x(unit.unwrap_or_else(|| run.current_position(camera.axis)));
         let y = run.row(delivery.to).map_or(0.0, |row| camera.row_to_y(row));
+        let (x, y) = camera.time.turn((x, y));
         let width = f64::from(menu.offset_width());
         let height = f64::from(menu.offset_height());
-        let left = (x + 18.0).min(camera.size.0 - width - 8.0).max(camera.margins.names);
+        let left = (x + 18.0).min(data.size.0 - width - 8.0).max(camera.margins.names);
         // Keep the menu off the process's line.
-        let is_low = y + 16.0 + height > camera.size.1;
+        let is_low = y + 16.0 + height > data.size.1;
         let top = if is_low { y - 16.0 - height } else { y + 16.0 };
         browser::set_style(&menu, "left", &format!("{left:.0}px"));
         browser::set_style(&menu, "top", &format!("{top:.0}px"));

@@ -85,6 +85,8 @@ impl DiagramCanvas {
             scene.update_camera(|camera, extent| {
                 if event.ctrl_key() || event.meta_key() {
                     camera.zoom((1.0 - dy * WHEEL_ZOOM_RATE).clamp(0.5, 2.0), x, extent);
+                } else if camera.time.is_down() {
+                    camera.pan((dy, dx), extent);
                 } else if event.shift_key() || dx != 0.0 || camera.fits_in_height() {
                     camera.pan((if dx == 0.0 { dy } else { dx }, 0.0), extent);
                 } else {
@@ -266,10 +268,14 @@ impl DiagramCanvas {
 }
 
 impl CanvasState {
+    /// Returns the pointer's position along time and across the lines.
     fn point(&self, event: &MouseEvent) -> Point {
         self.canvas.cast::<Element>().map_or((0.0, 0.0), |canvas| {
             let rect = canvas.get_bounding_client_rect();
-            (f64::from(event.client_x()) - rect.left(), f64::from(event.client_y()) - rect.top())
+            self.time().turn((
+                f64::from(event.client_x()) - rect.left(),
+                f64::from(event.client_y()) - rect.top(),
+            ))
         })
     }
 
@@ -295,6 +301,7 @@ impl CanvasState {
     fn set_cursor(&self, hit: &Option<DiagramHit>, is_on_name: bool) {
         let shape = match hit {
             _ if is_on_name => "pointer",
+            Some(DiagramHit::Tip(_)) if self.time().is_down() => "ns-resize",
             Some(DiagramHit::Tip(_)) => "ew-resize",
             Some(_) => "pointer",
             None if self.can_draw_messages() => "crosshair",

@@ -1,46 +1,30 @@
 //! Lamport's space-time diagram: a line per process and an arrow per message, with time running to
-//! the right.
+//! the right or down.
+//!
+//! Lines and arrows are laid out with time along x, and turned as they are added. Words stay upright.
 
-use super::annotations::{Annotations, PlacedLabel};
-use super::bars::{Bar, visible_bars};
-use super::camera::{Camera, Margins};
+mod margins;
+mod wording;
+
+use super::bars::{Bar, BarResult, half_thickness, visible_bars};
+use super::camera::Camera;
 use super::clocks::Timestamps;
 use super::cut::Cut;
 use super::event_cache::{CausalCone, CausalRelation};
 use super::layout::{ArrowEnd, DiagramInput, DiagramLayout, MessageArrow};
-use super::plan::main_label;
 use super::shape::{
-    Point, Primitive, Shape, TextAnchor, arrowhead_shape, cross, diamond, end_bar_shape,
-    jagged_outline, lerp, parallel_line, point_before_end, rounded_box, square, triangle,
-    unit_direction, value_shape, zigzag,
+    Point, Primitive, Shape, arrowhead_shape, cross, diamond, end_bar_shape, lerp, parallel_line,
+    point_before_end, square, triangle, unit_direction, value_shape, zigzag,
 };
-use super::stage::{Rect, capitalized, text_width};
-use super::style::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
-use super::wrap::max_text_width;
+use super::stage::Rect;
+use super::style::{ShapeRole, ShapeTone};
+use super::words::Words;
 use bivalent_wire::compact::CompactSort;
-use bivalent_wire::{DiagramAxis, EventKind, EventView, LabelTone, ProcessView, StatusChange};
+use bivalent_wire::{BarTone, DiagramAxis, EventKind, EventView, StatusChange};
 use std::collections::BTreeMap;
-
-/// The font size of process names.
-const NAME_FONT_SIZE: f64 = 13.0;
 
 /// The amplitude of the zigzag that marks Byzantine processes and forged messages.
 const ZIGZAG_SIZE: f64 = 2.4;
-
-/// The minimum row height at which timestamps are drawn.
-const MIN_TIMESTAMP_ROW_HEIGHT: f64 = 20.0;
-
-/// The minimum row height at which message names fit between the timestamps of two lines.
-const ROOMY_ROW_HEIGHT: f64 = 64.0;
-
-/// The radius of the circle around a process's name.
-const NAME_RADIUS: f64 = 14.0;
-
-/// The placeholder for a hidden timestamp.
-const HIDDEN: &str = "?";
-
-/// The minimum distance between two axis labels.
-const MIN_AXIS_LABEL_GAP: f64 = 76.0;
 
 /// The highlights and optional layers of a space-time diagram.
 #[derive(Clone, Copy, Debug, Default)]
@@ -51,6 +35,8 @@ pub struct DiagramHighlights<'a> {
     pub witness_steps: &'a [u32],
     /// The steps in focus. If there are any, all others are dimmed.
     pub focus: &'a [u32],
+    /// The last step that an alternative shares with its original. Up to it, all but evidence is dimmed.
+    pub fork: Option<u32>,
     /// True to give each shape the step at which it appears, for a recording.
     pub is_recorded: bool,
     /// The ID of the selected message.
@@ -90,7 +76,7 @@ pub fn draw_diagram(
     camera: &Camera,
     marks: &DiagramHighlights<'_>,
 ) -> Vec<Shape> {
-    paint(run, camera, marks).0
+    paint(run, camera, marks).shapes
 }
 
 /// Returns the areas of the words that [`draw_diagram`] draws between the margins.
@@ -99,27 +85,43 @@ pub fn word_areas(
     camera: &Camera,
     marks: &DiagramHighlights<'_>,
 ) -> Vec<Rect> {
-    paint(run, camera, marks).1
+    paint(run, camera, marks).word_areas
 }
 
-fn paint(
+/// A drawn diagram, in the coordinates of the screen.
+pub(crate) struct Painting {
+    pub shapes: Vec<Shape>,
+    /// The indexes of the shapes at which the bars, the arrows and the words begin.
+    pub layers: [usize; 3],
+    pub word_areas: Vec<Rect>,
+}
+
+pub(crate) fn paint(
     run: DiagramInput<'_>,
     camera: &Camera,
     marks: &DiagramHighlights<'_>,
-) -> (Vec<Shape>, Vec<Rect>) {
+) -> Painting {
     let layout = DiagramLayout::new(run, camera);
     let mut drawing = DiagramPainter { layout, marks, shapes: Vec::new() };
     drawing.blocked_area();
     drawing.process_lines();
-    let bars = drawing.bars();
+    drawing.phase_rules();
+    let bars = visible_bars(layout, drawing.end());
+    let mut layers = [0; 3];
+    drawing.bars(&bars, true);
+    layers[0] = drawing.shapes.len();
+    drawing.bars(&bars, false);
+    layers[1] = drawing.shapes.len();
     let arrows = drawing.message_arrows();
     drawing.events();
-    let areas = drawing.annotate(&arrows, &bars);
+    let lines = drawing.points();
+    layers[2] = drawing.shapes.len();
+    let word_areas = drawing.annotate(&arrows, &bars, lines);
     drawing.timestamps();
     drawing.cut();
     drawing.drag_preview();
     drawing.margins();
-    (drawing.shapes, areas)
+    Painting { shapes: drawing.shapes, layers, word_areas }
 }
 
 struct DiagramPainter<'a> {
@@ -136,14 +138,22 @@ enum LineState {
     Paused,
 }
 
-fn text(role: ShapeRole, at: Point, text: String, size: f64, anchor: TextAnchor) -> Shape {
-    let form = Primitive::Text { at, text, size, anchor, bold: false };
-    Shape { role, tone: ShapeTone::Plain, form }
-}
-
 impl<'a> DiagramPainter<'a> {
     fn add(&mut self, role: ShapeRole, form: Primitive) {
-        self.shapes.push(Shape { role, tone: ShapeTone::Plain, form });
+        self.extend([Shape::plain(role, form)]);
+    }
+
+    /// Adds shapes whose x axis is time.
+    fn extend(&mut self, shapes: impl IntoIterator<Item = Shape>) {
+        for mut shape in shapes {
+            shape.form.turn(self.camera().time);
+            self.shapes.push(shape);
+        }
+    }
+
+    /// Adds words around a point on the screen.
+    fn write(&mut self, role: ShapeRole, words: &Words, at: Point) {
+        self.shapes.extend(words.centred(at).map(|form| Shape::plain(role, form)));
     }
 
     fn camera(&self) -> &'a Camera {
@@ -169,7 +179,10 @@ impl<'a> DiagramPainter<'a> {
     fn tone(&self, began: u32, ended: u32) -> ShapeTone {
         let Some(cone) = self.marks.cone else {
             let is_later = self.marks.show_current_step && ended > self.layout.run.view.step;
+            let is_shared = self.marks.fork.is_some_and(|fork| ended <= fork)
+                && !self.marks.witness_steps.contains(&ended);
             return match self.marks.focus {
+                _ if is_shared && !is_later => ShapeTone::Dimmed,
                 _ if self.marks.is_recorded => ShapeTone::OfStep(ended),
                 _ if is_later => ShapeTone::Later,
                 focus if focus.is_empty() || focus.contains(&ended) => ShapeTone::Plain,
@@ -200,155 +213,60 @@ impl<'a> DiagramPainter<'a> {
         if self.layout.plan().is_some() { (end + 8.0).max(self.right() - 6.0) } else { end }
     }
 
-    /// Returns the visible labels. While every step has a timestamp, there is room only for faults.
-    fn labels(&self) -> Vec<PlacedLabel<'a>> {
-        let layout = self.layout;
-        if layout.plan().is_some() {
-            let labelled = layout.visible_nodes().filter_map(|(node, at)| {
-                let tone = self.tone_in_focus(node.step, node.step, node.is_focused);
-                Some(PlacedLabel { step: node.step, at, label: node.label.as_ref()?, tone })
-            });
-            return labelled.collect();
+    /// Returns the looks that a bar has in turn: without and with its result.
+    fn bar_looks<'b>(&self, bar: &'b Bar) -> Vec<(Option<&'b BarResult>, ShapeTone)> {
+        let tone = |step: u32| match self.tone(step, step) {
+            tone @ (ShapeTone::Later | ShapeTone::OfStep(_)) => tone,
+            _ => ShapeTone::Plain,
+        };
+        match bar.result.as_ref().map(|it| (it, tone(it.step))) {
+            Some((result, last @ ShapeTone::OfStep(step))) if step > bar.step => {
+                vec![(None, ShapeTone::During(bar.step, step)), (Some(result), last)]
+            }
+            Some((result, last)) if last == tone(bar.step) => vec![(Some(result), last)],
+            _ => vec![(None, tone(bar.step))],
         }
-        let mut labels = Vec::new();
-        for event in layout.visible_events() {
-            let is_main = |label| main_label(event, label).map(|it| (label, it));
-            let mut processes: Vec<u32> = event.labels.iter().map(|label| label.process).collect();
-            processes.dedup();
-            for (process, label) in processes.into_iter().filter_map(is_main) {
-                let is_drawn = !layout.detail.is_zoomed_out || label.tone == LabelTone::Final;
-                let y = layout
-                    .process_y(process)
-                    .filter(|_| is_drawn && label.tone != LabelTone::Clock);
-                let (step, tone) = (event.step, self.tone(event.step, event.step));
-                labels.extend(y.map(|y| PlacedLabel {
-                    step,
-                    at: (layout.event_x(event), y),
-                    label,
+    }
+
+    /// Draws the bars of values, or else all others.
+    fn bars(&mut self, bars: &[(Bar, Rect)], of_values: bool) {
+        for (bar, area) in bars.iter().filter(|it| (it.0.tone == BarTone::Value) == of_values) {
+            for (result, tone) in self.bar_looks(bar) {
+                self.extend(bar.roles(result).map(|role| Shape {
+                    role,
                     tone,
+                    form: bar.outline(*area),
                 }));
             }
         }
-        labels
     }
 
-    /// Draws all words on and between the lines, the most important first. Returns their areas.
-    fn annotate(
-        &mut self,
-        arrows: &[(MessageArrow<'a>, ShapeTone)],
-        bars: &[Bar<'_>],
-    ) -> Vec<Rect> {
-        let (layout, marks) = (self.layout, self.marks);
-        let has_timestamps = layout.plan().is_none()
-            && (marks.clocks.is_some_and(Timestamps::is_any_shown)
-                || layout.visible_events().any(|it| it.clock.is_some()));
-        let pointed = marks.cone.map(|cone| cone.step);
-        let is_hidden = |it: &PlacedLabel<'_>| {
-            marks.hide_timestamps && it.label.tone == LabelTone::Clock && pointed != Some(it.step)
-        };
-        let mut words = Annotations::new(layout, arrows);
-        words.headings();
-        let labels = self.labels();
-        let mut sizes = BTreeMap::new();
-        for placed in &labels {
-            let text = match placed.label.text.as_str() {
-                _ if has_timestamps => "",
-                _ if is_hidden(placed) => HIDDEN,
-                text => text,
-            };
-            sizes.extend(words.label(placed, text).map(|half| (placed.step, half)));
-        }
-        let size =
-            |step: u32| sizes.get(&step).copied().unwrap_or((layout.detail.dot, layout.detail.dot));
-        for (_, at) in layout.visible_nodes().filter(|(node, _)| {
-            node.label
-                .as_ref()
-                .is_some_and(|it| it.text.is_empty() && (it.mark.is_some() || it.note.is_some()))
-        }) {
-            words.keep_clear(at, 7.0);
-        }
-        let stops =
-            layout.run.view.script.stops.iter().enumerate().filter(|_| marks.show_current_step);
-        let mut titles = Vec::new();
-        for (nth, stop) in stops {
-            let (Some(at), tone) = (self.point_of(stop.step), self.tone(stop.step, stop.step))
-            else {
-                continue;
-            };
-            let is_titled =
-                marks.focus.contains(&stop.step) || layout.plan().is_none() && !has_timestamps;
-            titles.extend(
-                words
-                    .stop(nth, stop, at, tone)
-                    .filter(|_| is_titled)
-                    .map(|at| (at, &stop.title, tone)),
-            );
-        }
-        for (at, title, tone) in titles {
-            words.remark(at, (9.0, 8.0), title, ShapeRole::Label, tone);
-        }
-        // The note of the event in question comes first, in case there is no room for all.
-        let asked = pointed.unwrap_or(layout.run.view.step);
-        for is_asked in [true, false] {
-            for placed in
-                labels.iter().filter(|it| (it.step == asked) == is_asked && !is_hidden(it))
-            {
-                let is_drawn = !has_timestamps
-                    && (placed.tone != ShapeTone::Dimmed
-                        || placed.label.text.is_empty()
-                        || placed.label.tone == LabelTone::Clock);
-                let role = if placed.label.text.is_empty() && placed.label.tone == LabelTone::Fault
-                {
-                    ShapeRole::Warning
-                } else if is_asked && marks.show_current_step {
-                    ShapeRole::Label
+    /// Draws the linearization points, each with a line to the value of its object. Returns the lines.
+    fn points(&mut self) -> Vec<(Point, Point)> {
+        let (layout, camera) = (self.layout, self.camera());
+        let half = |tone| half_thickness(tone, true, camera.time, camera.row_height);
+        let tone = self.tone(layout.run.view.step, layout.run.view.step);
+        let mut lines = Vec::new();
+        for point in layout.plan().into_iter().flat_map(|plan| &plan.points) {
+            let Some(y) = layout.process_y(point.process) else { continue };
+            let at = (camera.axis_to_x(point.position), y + half(BarTone::Operation));
+            if let Some(y) = point.object.and_then(|line| layout.process_y(line)) {
+                let (role, side) = if point.sets {
+                    (ShapeRole::Cursor, 1.0)
                 } else {
-                    ShapeRole::Note
+                    (ShapeRole::Observation, -1.0)
                 };
-                if let Some(note) = placed.label.note.as_ref().filter(|_| is_drawn) {
-                    words.remark(placed.at, size(placed.step), note, role, placed.tone);
-                }
+                let end = (at.0, y + side * half(BarTone::Value));
+                self.extend([Shape { role, tone, form: Primitive::Line(at, end) }]);
+                lines.push((camera.time.turn(at), camera.time.turn(end)));
             }
+            self.extend([Shape {
+                role: ShapeRole::CursorLabel,
+                tone,
+                form: Primitive::Circle(at, 4.0),
+            }]);
         }
-        for bar in bars.iter().filter(|_| !has_timestamps) {
-            words.bar_text(bar, self.bar_tone(bar));
-        }
-        if !has_timestamps || self.camera().row_height >= ROOMY_ROW_HEIGHT {
-            words.arrow_labels(arrows, marks.hide_timestamps);
-        }
-        let areas = words.taken.iter().map(|area| area.grown_by(-1.0)).collect();
-        self.shapes.extend(words.into_shapes());
-        self.rings(&size);
-        areas
-    }
-
-    /// Returns the position of a step's event, if it is drawn.
-    fn point_of(&self, step: u32) -> Option<Point> {
-        match self.layout.plan() {
-            Some(_) => self
-                .layout
-                .visible_nodes()
-                .filter(|(node, _)| node.step == step)
-                .last()
-                .map(|(_, at)| at),
-            None => self.layout.run.events.get(&step).map(|event| self.layout.event_point(event)),
-        }
-    }
-
-    fn bar_tone(&self, bar: &Bar<'_>) -> ShapeTone {
-        match self.tone(bar.step, bar.step) {
-            tone @ (ShapeTone::Later | ShapeTone::OfStep(_)) => tone,
-            _ => ShapeTone::Plain,
-        }
-    }
-
-    fn bars(&mut self) -> Vec<Bar<'a>> {
-        let bars = visible_bars(self.layout, self.end());
-        for bar in &bars {
-            let (role, form) = bar.shape(self.camera().row_height);
-            self.shapes.push(Shape { role, tone: self.bar_tone(bar), form });
-        }
-        bars
+        lines
     }
 
     // Process lines.
@@ -500,7 +418,7 @@ impl<'a> DiagramPainter<'a> {
             }
         }
         arrows.compact_sort_by_key(|shape: &Shape| (shape.tone, shape.role));
-        self.shapes.append(&mut arrows);
+        self.extend(arrows);
         drawn
     }
 
@@ -570,8 +488,10 @@ impl<'a> DiagramPainter<'a> {
         if let Some(mark) =
             arrow.mark.filter(|_| detail.spacing >= 14.0 && self.layout.plan().is_none())
         {
-            let at = lerp(from, end, 0.5);
-            to.push(Shape { role: ShapeRole::Value(mark), tone, form: value_shape(mark, at, 3.6) });
+            let time = self.camera().time;
+            let mut form = value_shape(mark, time.turn(lerp(from, end, 0.5)), 3.6);
+            form.turn(time);
+            to.push(Shape { role: ShapeRole::Value(mark), tone, form });
         }
     }
 
@@ -593,17 +513,21 @@ impl<'a> DiagramPainter<'a> {
         }
     }
 
+    fn phase_rules(&mut self) {
+        for heading in self.layout.plan().into_iter().flat_map(|plan| &plan.headings) {
+            let x = self.camera().axis_to_x(heading.span.1);
+            self.add(
+                ShapeRole::Rule,
+                Primitive::Line((x, self.camera().margins.above), (x, self.plot_bottom())),
+            );
+        }
+    }
+
     /// Draws the events of the plan as dots, which their labels then cover.
     fn nodes(&mut self) {
         let layout = self.layout;
-        for heading in layout.plan().into_iter().flat_map(|plan| &plan.headings) {
-            let x = self.camera().axis_to_x(heading.span.1);
-            let line = Primitive::Line((x, self.camera().margins.above), (x, self.plot_bottom()));
-            self.shapes
-                .insert(0, Shape { role: ShapeRole::Rule, tone: ShapeTone::Plain, form: line });
-        }
         let mut dots = Vec::new();
-        for (node, at) in layout.visible_nodes() {
+        for (node, at) in layout.visible_nodes().filter(|(node, _)| !node.is_in_bar) {
             let tone = self.tone_in_focus(node.step, node.step, node.is_focused);
             let is_ignored =
                 layout.run.events.get(&node.step).is_some_and(|it| it.ignored.is_some());
@@ -617,7 +541,7 @@ impl<'a> DiagramPainter<'a> {
             dots.push(Shape { role, tone, form: Primitive::Circle(at, radius) });
         }
         dots.compact_sort_by_key(|shape| (shape.tone, shape.role));
-        self.shapes.append(&mut dots);
+        self.extend(dots);
     }
 
     /// Draws events as ticks when zoomed out. Events less than a pixel apart merge.
@@ -637,11 +561,11 @@ impl<'a> DiagramPainter<'a> {
             for (from, to) in spans {
                 let corner = (from - 0.5, y - high * 0.5);
                 let sides = (to - from + 1.0, high);
-                self.shapes.push(Shape {
+                self.extend([Shape {
                     role: ShapeRole::Tick,
                     tone,
                     form: Primitive::Box(corner, sides),
-                });
+                }]);
             }
         }
     }
@@ -664,90 +588,7 @@ impl<'a> DiagramPainter<'a> {
             }
         }
         dots.compact_sort_by_key(|shape| (shape.tone, shape.role));
-        self.shapes.append(&mut dots);
-    }
-
-    /// Draws rings around the hovered event, the current event and the events that are evidence for
-    /// a property's verdict.
-    fn rings(&mut self, half_size: &dyn Fn(u32) -> Point) {
-        let now = self.marks.show_current_step.then_some(self.layout.run.view.step);
-        let pointed = self.marks.cone.map(|cone| cone.step);
-        let lit = self.marks.witness_steps.iter().map(|step| (ShapeRole::Witness, *step, 6.5));
-        let rings = now.iter().chain(&pointed).map(|step| (ShapeRole::Hovered, *step, 5.0));
-        for (role, step, margin) in
-            lit.chain(rings).filter(|(_, step, _)| *step > 0).collect::<Vec<_>>()
-        {
-            let (across, down) = half_size(step);
-            if let Some(at) = self.point_of(step) {
-                self.add(
-                    role,
-                    rounded_box(
-                        Rect::from_centre(at, across, down).grown_by(margin),
-                        down + margin,
-                    ),
-                );
-            }
-        }
-    }
-
-    /// Draws each event's timestamp, from the selected clocks or the protocol's own, on the side of
-    /// the line away from its arrow.
-    fn timestamps(&mut self) {
-        let (layout, dot) = (self.layout, self.layout.detail.dot);
-        if layout.plan().is_some()
-            || layout.detail.is_zoomed_out
-            || self.camera().row_height < MIN_TIMESTAMP_ROW_HEIGHT
-        {
-            return;
-        }
-        // Stay within half a row, and clear the ring of the current event if possible.
-        let gap = (self.camera().row_height * 0.5 - dot - 8.0).clamp(2.0, 7.0);
-        let pointed = self.marks.cone.map(|cone| cone.step);
-        // The right edge of the last label, by line and side. If two labels overlap, the first
-        // wins.
-        let mut ends: BTreeMap<(u32, bool), f64> = BTreeMap::new();
-        for event in layout.visible_events() {
-            let chosen = self.marks.clocks.and_then(|clocks| clocks.format_label(event));
-            let is_chosen = chosen.is_some();
-            let clock = chosen.or_else(|| event.clock.map(|clock| clock.to_string()));
-            let Some((clock, process)) = clock.zip(event.process) else { continue };
-            let is_hidden = self.marks.hide_timestamps && pointed != Some(event.step);
-            let number = if is_hidden { HIDDEN.to_owned() } else { clock };
-            let (x, y) = layout.event_point(event);
-            let half = max_text_width(&number, SMALL_FONT_SIZE) * 0.5;
-            let other = event.received.as_ref().map(|message| message.from);
-            let other = other.or_else(|| event.sends.first().map(|message| message.to));
-            let is_arrow_above =
-                other.and_then(|other| layout.process_y(other)).is_some_and(|other| other < y);
-            let mut fits = |is_below: bool| {
-                // The protocol's own timestamps are short and never switch sides.
-                let end = ends.entry((process, is_below && is_chosen)).or_insert(f64::MIN);
-                let fits = x - half >= *end + 2.0;
-                if fits {
-                    *end = x + half;
-                }
-                fits
-            };
-            let is_below = match fits(is_arrow_above) {
-                true => is_arrow_above,
-                false if is_chosen && fits(!is_arrow_above) => !is_arrow_above,
-                false => continue,
-            };
-            let below = (y + dot + gap + 8.0).min(self.plot_bottom() - 2.0);
-            let y = if is_below { below } else { y - dot - gap };
-            let form = Primitive::Text {
-                at: (x, y),
-                text: number,
-                size: SMALL_FONT_SIZE,
-                anchor: TextAnchor::Middle,
-                bold: true,
-            };
-            self.shapes.push(Shape {
-                role: ShapeRole::Label,
-                tone: self.tone(event.step, event.step),
-                form,
-            });
-        }
+        self.extend(dots);
     }
 
     /// Draws the cut across all process lines, and marks the messages received before it but sent
@@ -806,145 +647,12 @@ impl<'a> DiagramPainter<'a> {
         }
         let is_low = to + 22.0 > self.plot_bottom();
         let y = if is_low || from > to { to - 12.0 } else { to + 20.0 };
-        let is_right = ghost.x > self.right() - 220.0;
-        let (anchor, x) = if is_right {
-            (TextAnchor::End, ghost.x - 8.0)
-        } else {
-            (TextAnchor::Start, ghost.x + 8.0)
-        };
-        self.shapes.push(text(ShapeRole::Label, (x, y), ghost.label.clone(), 12.0, anchor));
-    }
-
-    // Margins and axis.
-
-    fn margins(&mut self) {
-        let right = self.right();
-        let floor = self.plot_bottom();
-        let bottom = self.camera().size.1;
-        self.add(ShapeRole::Margin, Primitive::Box((0.0, floor), (right, bottom - floor)));
-        if bottom - floor > SMALL_FONT_SIZE {
-            self.add(ShapeRole::Rule, Primitive::Line((self.left(), floor), (right, floor)));
-            self.axis_labels();
-        }
-        if self.marks.show_current_step && self.layout.plan().is_none() {
-            self.cursor_label();
-        }
-        self.add(ShapeRole::Margin, Primitive::Box((0.0, 0.0), (self.left(), bottom)));
-        let size = NAME_FONT_SIZE.min(self.left() * 0.42);
-        if self.camera().row_height < size {
-            return;
-        }
-        for process in &self.layout.run.view.processes {
-            let Some(y) = self.layout.process_y(process.id) else { continue };
-            let has_circle = self.camera().row_height > 2.0 * NAME_RADIUS + 2.0
-                && self.layout.run.view.overlay.is_none()
-                && self.left() >= Margins::DEFAULT.names
-                && max_text_width(&process.name, 12.0) < 1.7 * NAME_RADIUS;
-            if y > 0.0 && y < floor && has_circle {
-                let has_role = self.camera().shows_roles(&self.layout.run.view.processes);
-                let x = if has_role { self.left() * 0.5 } else { self.left() - NAME_RADIUS - 6.0 };
-                self.circled_name(process, (x, y));
-                if let Some(role) =
-                    process.role.as_ref().filter(|_| has_role && self.camera().row_height > 46.0)
-                {
-                    let title = capitalized(&role.title);
-                    let size = ((self.left() - 2.0) / text_width(&title, 1.0)).min(SMALL_FONT_SIZE);
-                    self.shapes.push(text(
-                        ShapeRole::AxisLabel,
-                        (x, y + 28.0),
-                        title,
-                        size,
-                        TextAnchor::Middle,
-                    ));
-                }
-            } else if y > 0.0 && y < floor {
-                let at = (self.left() - size * 0.6, y + size * 0.34);
-                if process.traitor {
-                    let middle = (at.0 - process.name.chars().count() as f64 * size * 0.3, y);
-                    self.add(ShapeRole::Byzantine, jagged_outline(middle, size * 1.05));
-                }
-                self.shapes.push(text(
-                    ShapeRole::Name,
-                    at,
-                    process.name.clone(),
-                    size,
-                    TextAnchor::End,
-                ));
-            }
-        }
-    }
-
-    /// Draws a name as on the stage: in a circle, which is filled for the current leader.
-    fn circled_name(&mut self, process: &ProcessView, at: Point) {
-        let leads = self.marks.show_current_step && process.is_leader();
-        let is_down = self.marks.show_current_step && process.status.is_down();
-        let outline = match process.traitor {
-            true => jagged_outline(at, NAME_RADIUS * 1.15),
-            false => Primitive::Circle(at, NAME_RADIUS),
-        };
-        let (body, ink) = match (leads, process.traitor) {
-            (true, _) => (ShapeRole::Name, ShapeRole::CursorLabelText),
-            (false, true) => (ShapeRole::Byzantine, ShapeRole::Name),
-            _ if is_down => (ShapeRole::NoteMarker, ShapeRole::AxisLabel),
-            _ => (ShapeRole::NameCircle, ShapeRole::Name),
-        };
-        if leads && process.traitor {
-            self.add(ShapeRole::Byzantine, outline.clone());
-        }
-        self.add(body, outline);
-        let (at, text) = ((at.0, at.1 + 4.2), process.name.clone());
-        self.add(
-            ink,
-            Primitive::Text { at, text, size: 12.0, anchor: TextAnchor::Middle, bold: true },
-        );
-    }
-
-    fn axis_labels(&mut self) {
-        let camera = self.camera();
-        let step = round_step(MIN_AXIS_LABEL_GAP / camera.scale, camera.axis);
-        let (from, to) = camera.visible_axis_range();
-        let floor = self.plot_bottom();
-        let first = (from.max(0.0) / step).ceil() as u64;
-        let last =
-            (to.min(self.layout.run.end_position(camera.axis)) / step).floor().max(0.0) as u64;
-        for nth in first..=last.min(first + 1000) {
-            let unit = nth as f64 * step;
-            let x = camera.axis_to_x(unit);
-            self.add(ShapeRole::Rule, Primitive::Line((x, floor), (x, floor + 4.0)));
-            let at = (x, floor + 15.0);
-            let number = format_axis_label(unit, camera.axis);
-            self.shapes.push(text(
-                ShapeRole::AxisLabel,
-                at,
-                number,
-                SMALL_FONT_SIZE,
-                TextAnchor::Middle,
-            ));
-        }
-    }
-
-    /// Draws the label of the current step on the axis.
-    fn cursor_label(&mut self) {
-        let x = self.layout.current_x();
-        let floor = self.plot_bottom();
-        let name = format_axis_label(
-            self.layout.run.current_position(self.camera().axis),
-            self.camera().axis,
-        );
-        let wide = name.chars().count() as f64 * 6.6 + 10.0;
-        let left = x - wide * 0.5;
-        if left + wide < self.left() || left > self.right() {
-            return;
-        }
-        self.add(ShapeRole::CursorLabel, Primitive::Box((left, floor + 2.0), (wide, 17.0)));
-        let at = (x, floor + 15.0);
-        self.shapes.push(text(
-            ShapeRole::CursorLabelText,
-            at,
-            name,
-            SMALL_FONT_SIZE,
-            TextAnchor::Middle,
-        ));
+        let time = self.camera().time;
+        let (x, y) = if time.is_down() { (to, ghost.x + 20.0) } else { (ghost.x, y - 4.0) };
+        let width = time.turn(self.camera().size).0;
+        let words = Words::new(&ghost.label, 12.0, false, width - 60.0);
+        let half = words.half.0 + 8.0;
+        self.write(ShapeRole::Label, &words, ((x + half).min(width - half), y));
     }
 }
 
@@ -983,49 +691,5 @@ fn event_symbol(
         (_, EventKind::Lost) => add(ShapeRole::Dot, Primitive::Circle(at, radius * 0.4)),
         _ if event.ignored.is_some() => add(ShapeRole::Hollow, Primitive::Circle(at, radius * 0.9)),
         _ => add(ShapeRole::Dot, Primitive::Circle(at, radius)),
-    }
-}
-
-/// Returns the smallest round tick interval that is at least `least` units.
-fn round_step(least: f64, axis: DiagramAxis) -> f64 {
-    let smallest = if axis == DiagramAxis::Time { 100.0 } else { 1.0 };
-    let mut step: f64 = smallest;
-    for factor in [2.0, 2.5, 2.0].into_iter().cycle() {
-        if step >= least || step > 1e15 {
-            break;
-        }
-        // 1, 2, 5, 10, 20, 50, ...
-        step *= factor;
-    }
-    step
-}
-
-/// Formats an axis position compactly.
-fn format_axis_label(unit: f64, axis: DiagramAxis) -> String {
-    if axis != DiagramAxis::Time {
-        return format!("{}", unit.round() as i64);
-    }
-    // Truncate instead of rounding, as everywhere else that a time is displayed.
-    let tenths = unit.round() as i64 / 100;
-    match (tenths / 10, tenths % 10) {
-        (ms, 0) => format!("{ms} ms"),
-        (ms, tenth) => format!("{ms}.{tenth} ms"),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn axis_ticks_are_round_numbers() {
-        let steps: Vec<f64> = [0.3, 1.5, 3.0, 7.0, 11.0, 49.0, 51.0]
-            .map(|least| round_step(least, DiagramAxis::Order))
-            .into();
-        assert_eq!(steps, [1.0, 2.0, 5.0, 10.0, 20.0, 50.0, 100.0]);
-        assert_eq!(format_axis_label(1500.0, DiagramAxis::Time), "1.5 ms");
-        assert_eq!(format_axis_label(20_000.0, DiagramAxis::Time), "20 ms");
-        assert_eq!(format_axis_label(255_381.0, DiagramAxis::Time), "255.3 ms");
-        assert_eq!(format_axis_label(41.0, DiagramAxis::Lamport), "41");
     }
 }

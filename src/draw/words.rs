@@ -1,0 +1,99 @@
+//! Measures and wraps the texts of a diagram. They stay upright in either direction of time, so
+//! their sizes are a width and a height on the screen.
+
+use super::shape::{Point, Primitive, TextAnchor};
+use super::stage::{Rect, sentence_case, text_width};
+use super::style::SMALL_FONT_SIZE;
+use super::wrap::wrap_by;
+use bivalent_wire::figure::TimeDirection;
+use bivalent_wire::{EventLabel, LabelTone};
+
+/// The width up to which a word is never broken, in multiples of the font size.
+const MAX_WORD_WIDTH: f64 = 9.0;
+
+/// The width up to which the text of an arrow lies on the arrow, and not beside it.
+const MAX_PILL_WIDTH: f64 = 92.0;
+
+/// A text in one or more lines.
+#[derive(Clone, Debug)]
+pub struct Words {
+    lines: Vec<String>,
+    pub size: f64,
+    bold: bool,
+    /// Half the width and height.
+    pub half: Point,
+}
+
+impl Words {
+    /// Wraps a text to `width`, which a single word may exceed.
+    pub fn new(text: &str, size: f64, bold: bool, width: f64) -> Self {
+        let em = if bold { size * 1.06 } else { size };
+        let lines = if text_width(text, em) <= width {
+            vec![text.to_owned()]
+        } else {
+            let words = text.split(|c: char| c == ' ' || c >= '\u{2e80}');
+            let longest = words.map(|word| text_width(word, em) + 1.0).fold(em, f64::max);
+            let measure = |c: char| text_width(c.encode_utf8(&mut [0; 4]), 100.0) as u32;
+            wrap_by(measure, text, em, width.max(longest.min(MAX_WORD_WIDTH * em)))
+        };
+        let widest = lines.iter().map(|line| text_width(line, em)).fold(0.0, f64::max);
+        let half = (widest / 2.0, lines.len() as f64 * (size + 3.0) / 2.0);
+        Self { lines, size, bold, half }
+    }
+
+    pub fn line(text: &str, size: f64, bold: bool) -> Self {
+        Self::new(text, size, bold, f64::MAX)
+    }
+
+    /// Returns the words of an event's label, and half the size of its box.
+    pub fn of_label(label: &EventLabel, time: TimeDirection, row_height: f64) -> (Self, Point) {
+        let is_tight = time.is_down() && row_height < 80.0;
+        let size = match label.tone {
+            LabelTone::Clock if label.text.len() <= 4 => 17.0,
+            LabelTone::Clock if !is_tight => 14.0,
+            _ if is_tight => SMALL_FONT_SIZE,
+            _ => 12.0,
+        };
+        let width = if time.is_down() { (row_height * 1.1).max(84.0) } else { 170.0 };
+        let words = Self::new(&label.text, size, true, width);
+        let down = match label.mark {
+            Some(_) if label.text.is_empty() => return (words, (8.0, 8.0)),
+            None if label.text.is_empty() => return (words, (4.5, 4.5)),
+            _ if size > 14.0 => 16.0,
+            _ => words.half.1 + 3.0,
+        };
+        let across = (words.half.0 + if is_tight { 4.0 } else { 5.5 }).max(down);
+        (words, (across, down))
+    }
+
+    /// Returns the words of an arrow, and true if they are too long to lie on it.
+    pub fn of_arrow(text: &str, time: TimeDirection, row_height: f64) -> (Self, bool) {
+        if text_width(text, SMALL_FONT_SIZE) <= MAX_PILL_WIDTH {
+            return (Self::line(&sentence_case(text), SMALL_FONT_SIZE, is_timestamp(text)), false);
+        }
+        let width = if time.is_down() { (row_height - 24.0).max(72.0) } else { 170.0 };
+        (Self::new(text, SMALL_FONT_SIZE, false, width), true)
+    }
+
+    /// Returns the area of the words around a centre.
+    pub fn area(&self, centre: Point) -> Rect {
+        Rect::from_centre(centre, self.half.0 + 2.0, self.half.1)
+    }
+
+    pub fn centred(&self, at: Point) -> impl Iterator<Item = Primitive> {
+        self.anchored(at, TextAnchor::Middle)
+    }
+
+    /// Returns the lines, aligned at `x` and centred on `y`.
+    pub fn anchored(&self, (x, y): Point, anchor: TextAnchor) -> impl Iterator<Item = Primitive> {
+        let Self { size, bold, half, .. } = *self;
+        self.lines.iter().enumerate().map(move |(nth, line)| {
+            let at = (x, y - half.1 + (nth as f64 + 0.5) * (size + 3.0) + size * 0.35);
+            Primitive::Text { at, text: line.clone(), size, anchor, bold }
+        })
+    }
+}
+
+pub fn is_timestamp(text: &str) -> bool {
+    text.starts_with(|c: char| c.is_ascii_digit() || c == '(')
+}

@@ -1,0 +1,87 @@
+//! The choice of the processes and the kinds of message that the diagram shows.
+
+use crate::components::Popover;
+use crate::context::use_page_context;
+use crate::state::IdentityRc;
+use bivalent_draw::id_space_of;
+use bivalent_wire::figure::{Figure, TimeDirection};
+use bivalent_wire::{RunView, say};
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct FiltersProps {
+    pub view: IdentityRc<RunView>,
+    pub figure: Figure,
+    pub onchange: Callback<Figure>,
+}
+
+/// A checkbox for each process and each kind of message.
+#[component]
+pub fn Filters(FiltersProps { view, figure, onchange }: &FiltersProps) -> Html {
+    let language = use_page_context().language;
+    let is_shown = |item: &String| !figure.hidden.contains(item);
+    let checkbox = |items: &[String], title: &str, is_last: bool| {
+        let checked = items.iter().any(is_shown);
+        let mut next = figure.clone();
+        items.iter().for_each(|item| next.set_hidden(item, checked));
+        let onchange = onchange.reform(move |_| next.clone());
+        html! { <label><input type="checkbox" {checked} disabled={checked && is_last} {onchange} />{ title }</label> }
+    };
+    let processes = view.processes.iter().map(|it| (format!("p{}", it.id), &it.name));
+    let is_last = processes.clone().filter(|(item, _)| is_shown(item)).count() == 1;
+    let maintenance = id_space_of(view).map(|space| &space.maintenance).filter(|it| !it.is_empty());
+    html! {
+        <div class="diagram-filters">
+            <fieldset>
+                <legend>{ say!(language, "Processes", "进程") }</legend>
+                { for processes.map(|(item, name)| checkbox(&[item], name, is_last)) }
+            </fieldset>
+            <fieldset>
+                <legend>{ say!(language, "Messages", "消息") }</legend>
+                { maintenance.map(|kinds| checkbox(kinds, &say!(language, "all maintenance", "所有维护消息"), false)) }
+                { for view.kinds.iter().map(|(kind, title)| checkbox(std::slice::from_ref(kind), title, false)) }
+            </fieldset>
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct ViewMenuProps {
+    pub view: IdentityRc<RunView>,
+    pub figure: Figure,
+    /// The direction in which time now runs.
+    pub time: TimeDirection,
+    /// Further tools, for which the diagram's header has no room.
+    pub tools: Option<Html>,
+    pub onchange: Callback<Figure>,
+}
+
+/// The menu with the direction of time and the filters.
+#[component]
+pub fn ViewMenu(ViewMenuProps { view, figure, time, tools, onchange }: &ViewMenuProps) -> Html {
+    let language = use_page_context().language;
+    let is_open = use_state_eq(|| false);
+    let open = is_open.setter();
+    let label = match figure.hidden.len() {
+        0 => say!(language, "View", "视图"),
+        count => say!(language, "View: {count} hidden", "视图：已隐藏 {count} 项"),
+    };
+    let direction = |own: TimeDirection, title: String| {
+        let next = Figure { time: Some(own), ..figure.clone() };
+        let onclick = onchange.reform(move |_| next.clone());
+        html! { <button type="button" class="chip" aria-pressed={(own == *time).to_string()} {onclick}>{ title }</button> }
+    };
+    html! {
+        <Popover icon={Html::default()} {label} class="chip view-menu" is_open={*is_open} ontoggle={move |it| open.set(it)}>
+            <div class="diagram-filters">
+                <fieldset>
+                    <legend>{ say!(language, "Time", "时间方向") }</legend>
+                    { direction(TimeDirection::Across, say!(language, "Across", "向右")) }
+                    { direction(TimeDirection::Down, say!(language, "Down", "向下")) }
+                </fieldset>
+                if let Some(tools) = tools { <fieldset>{ tools.clone() }</fieldset> }
+            </div>
+            <Filters view={view.clone()} figure={figure.clone()} {onchange} />
+        </Popover>
+    }
+}
