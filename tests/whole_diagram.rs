@@ -92,7 +92,7 @@ fn time_runs_down_on_a_phone_or_if_labels_do_not_fit() {
 fn ballots_values_and_results_are_written_in_both_directions() {
     for width in [360.0, 700.0] {
         let paxos = draw(&load(PAXOS, English), width);
-        let words = ["P 1", "A 1 X", "wants Y", "Voted X", "adopts X", "accepts X in ballot 5"];
+        let words = ["P 1", "A 1 X", "wants Y", "value in a message", "adopts X", "accepts X in ballot 5"];
         assert_eq!(words.map(|it| count(&paxos, it)), [3, 3, 1, 1, 1, 1], "{width}");
         let quorum = draw(&load(QUORUM, English), width);
         assert_eq!(
@@ -137,7 +137,6 @@ fn long_texts_of_arrows_are_whole() {
     let delivered = run.1.iter().filter(|event| event.received.is_some()).count();
     for width in [360.0, 700.0] {
         let picture = draw(&run, width);
-        dump(&picture, "long");
         assert_whole(&picture, text);
         assert!(delivered > 5 && count(&picture, text) == delivered, "{width}: {delivered}");
     }
@@ -151,7 +150,6 @@ fn every_band_has_its_caption_and_starts_after_the_previous_one() {
     );
     for width in [360.0, 490.0, 1080.0] {
         let picture = draw(&run, width);
-        dump(&picture, "bands");
         assert!(run.0.notes.iter().all(|note| count(&picture, &note.text) == 1), "{width}");
         assert!(["a", "A 1 X", "b", "c"].map(|it| time_of(&picture, it)).is_sorted(), "{width}");
     }
@@ -199,27 +197,4 @@ fn strip_has_a_panel_for_each_caption() {
     let counts = [">(a)<", ">(b)<", ">(c)<", ">wants X<", ">wants Y<", "<x>"]
         .map(|it| svg.matches(it).count());
     assert_eq!(counts, [1, 1, 0, 2, 1, 0]);
-}
-
-fn dump(p: &DiagramPicture, name: &str) {
-    fn w(e: &bivalent::draw::stage::SvgElement) -> String {
-        format!(
-            "<{} {}>{}{}</{}>",
-            e.name,
-            e.attributes.iter().map(|(a, b)| format!("{a}='{b}' ")).collect::<String>(),
-            e.text,
-            e.children.iter().map(w).collect::<String>(),
-            e.name
-        )
-    }
-    std::fs::write(
-        format!("/tmp/diagram/o/{name}{}.svg", p.size.0),
-        format!(
-            "<svg width='{}' height='{}'>{}</svg>",
-            p.size.0,
-            p.size.1,
-            w(&bivalent::draw::shapes_element(&p.at_step(999)))
-        ),
-    )
-    .unwrap();
 }

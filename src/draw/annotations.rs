@@ -11,7 +11,7 @@ use super::shape::{
 };
 use super::stage::{Rect, text_width};
 use super::style::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
-use super::words::{Words, is_timestamp};
+use super::words::{Words, is_timestamp, is_token};
 use bivalent_wire::{BarTone, EventLabel, LabelTone, Stop, StopKind};
 
 /// The minimum distance between two process lines at which words are drawn.
@@ -98,6 +98,12 @@ impl<'a> Annotations<'a> {
         words.centred(at).for_each(|line| self.add(2, role, tone, line));
     }
 
+    /// Adds a background, which keeps lines from striking words through.
+    fn clear(&mut self, area: Rect, tone: ShapeTone) {
+        let opaque = if matches!(tone, ShapeTone::OfStep(_)) { tone } else { ShapeTone::Plain };
+        self.add(0, ShapeRole::Margin, opaque, rounded_box(area.grown_by(-1.0), 3.0));
+    }
+
     /// Adds a box with a text. The background keeps lines from showing through a dimmed box.
     fn add_box(
         &mut self,
@@ -129,6 +135,7 @@ impl<'a> Annotations<'a> {
         let free = areas.filter(|area| plot.contains(area) && self.is_free(area));
         let crossings = |area: &Rect| {
             self.lines.iter().filter(|(a, b)| crosses(*a, *b, *area)).count()
+                + self.taken.iter().filter(|it| it.intersects(&area.grown_by(8.0))).count()
                 + 6 * self.obstacles.iter().filter(|it| it.intersects(area)).count()
         };
         let area = free.min_by_key(crossings)?;
@@ -236,9 +243,7 @@ impl<'a> Annotations<'a> {
         let straight = around(&line);
         let others = around(&wrapped).into_iter().filter(|_| is_down);
         if let Some(area) = self.reserve(&mut straight.iter().copied().chain(others)) {
-            // A background keeps lines from striking the words through.
-            let opaque = if matches!(tone, ShapeTone::OfStep(_)) { tone } else { ShapeTone::Plain };
-            self.add(0, ShapeRole::Margin, opaque, rounded_box(area.grown_by(-1.0), 3.0));
+            self.clear(area, tone);
             self.write(
                 if straight.contains(&area) { &line } else { &wrapped },
                 area.centre(),
@@ -321,7 +326,9 @@ impl<'a> Annotations<'a> {
     /// Labels one arrow of each broadcast.
     pub fn arrow_labels(&mut self, arrows: &[(MessageArrow<'a>, ShapeTone)], is_hidden: bool) {
         let labelled = arrows.iter().filter(|(arrow, tone)| {
-            arrow.text.is_some_and(|text| *tone != ShapeTone::Dimmed || is_timestamp(text))
+            arrow.text.is_some_and(|text| {
+                *tone != ShapeTone::Dimmed || is_timestamp(text) || is_token(text)
+            })
         });
         let mut broadcasts: Vec<Vec<&(MessageArrow<'a>, ShapeTone)>> = Vec::new();
         for one in labelled {
@@ -350,10 +357,14 @@ impl<'a> Annotations<'a> {
             let tone =
                 spots.iter().find(|(_, it)| *it == area).map_or(ShapeTone::Plain, |(it, _)| it.1);
             if is_long {
+                self.clear(area, tone);
                 self.write(&words, area.centre(), ShapeRole::Label, tone);
                 continue;
             }
             let roles = match broadcast[0].0.mark {
+                Some(value) if is_token(text) => {
+                    (ShapeRole::Value(value), ShapeRole::Number(value))
+                }
                 Some(value) => (ShapeRole::ValueOutline(value), ShapeRole::Name),
                 None => (ShapeRole::NameBox, ShapeRole::Name),
             };

@@ -53,8 +53,14 @@ pub fn words(text: &str, time: TimeDirection, row_height: f64) -> Words {
     if !time.is_down() {
         return Words::line(text, 12.0, true);
     }
-    let width = 2.0 * half_thickness(BarTone::Operation, true, time, row_height) - 4.0;
-    Words::new(text, if width < 56.0 { SMALL_FONT_SIZE } else { 12.0 }, true, width)
+    let width = 2.0 * half_thickness(BarTone::Operation, true, time, row_height) - 10.0;
+    // An arrow stays on the line of its result.
+    Words::new(
+        &text.replace("→ ", "→"),
+        if width < 50.0 { SMALL_FONT_SIZE } else { 12.0 },
+        true,
+        width,
+    )
 }
 
 /// Returns the length that a text needs on a bar.

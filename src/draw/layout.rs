@@ -112,10 +112,20 @@ impl LayoutCache {
                 .and_then(|it| it.role.as_ref())
                 .is_some_and(|it| it.kind == RoleKind::Client)
         };
+        let initial = events.get(&0).map_or(&[][..], |start| &start.labels);
+        let replicas = || initial.iter().filter(|it| it.bar.is_some()).map(|it| it.process);
+        let is_client =
+            |p: &u32| is_client(p) || replicas().count() > 0 && replicas().all(|it| it != *p);
         if !view.phases.is_empty() {
             let (clients, servers): (Vec<u32>, Vec<u32>) =
                 self.order.iter().partition(|p| is_client(p));
             self.set_order([clients, servers].concat());
+        } else if options.is_figure && self.order.iter().filter(|p| is_client(p)).count() > 1 {
+            // With the servers between them, the arrows of clients cross fewer bars.
+            let mut order = self.order.clone();
+            let first = order.iter().position(is_client).unwrap_or(0);
+            order[..=first].rotate_right(1);
+            self.set_order(order);
         }
         self.plan = DiagramPlan::new(
             DiagramInput { view, events, cache: &self, reordering: None },

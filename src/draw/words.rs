@@ -27,7 +27,7 @@ pub struct Words {
 impl Words {
     /// Wraps a text to `width`, which a single word may exceed.
     pub fn new(text: &str, size: f64, bold: bool, width: f64) -> Self {
-        let em = if bold { size * 1.06 } else { size };
+        let em = if bold { size * 1.11 } else { size };
         let lines = if text_width(text, em) <= width {
             vec![text.to_owned()]
         } else {
@@ -69,7 +69,9 @@ impl Words {
     /// Returns the words of an arrow, and true if they are too long to lie on it.
     pub fn of_arrow(text: &str, time: TimeDirection, row_height: f64) -> (Self, bool) {
         if text_width(text, SMALL_FONT_SIZE) <= MAX_PILL_WIDTH {
-            return (Self::line(&sentence_case(text), SMALL_FONT_SIZE, is_timestamp(text)), false);
+            let is_data = is_timestamp(text) || is_token(text);
+            let text = if is_data { text.to_owned() } else { sentence_case(text) };
+            return (Self::line(&text, SMALL_FONT_SIZE, is_data), false);
         }
         let width = if time.is_down() { (row_height - 24.0).max(72.0) } else { 170.0 };
         (Self::new(text, SMALL_FONT_SIZE, false, width), true)
@@ -92,6 +94,11 @@ impl Words {
             Primitive::Text { at, text: line.clone(), size, anchor, bold }
         })
     }
+}
+
+/// True if the text of an arrow is short enough for the symbol of its value.
+pub fn is_token(text: &str) -> bool {
+    text_width(text, SMALL_FONT_SIZE) < 15.0
 }
 
 pub fn is_timestamp(text: &str) -> bool {

@@ -318,3 +318,19 @@ test("the phase figure shows one sequence number at a time", async (t) => {
   await name("View 0, sequence number 1");
   await accessible(page);
 });
+
+test("the View menu turns time downwards and hides a process, and the link keeps both", async (t) => {
+  const { open } = await chromium(t);
+  const page = await labelled(open, "#v1/lamport?n=3&name=happened-before&at=12", 12);
+  const lines = async () => new Set([...(await nodes(page)).values()].map(({ x }) => x)).size;
+  await page.locator(".view-menu").click();
+  await page.getByRole("button", { name: "Down", exact: true }).click();
+  await until(async () => (await lines()) === 3, "three vertical lines");
+  await page.getByRole("checkbox", { name: "p1" }).uncheck();
+  await until(async () => (await lines()) === 2, "two vertical lines");
+  await page.keyboard.press("Escape");
+  const [target, { x, y }] = [...(await nodes(page))].findLast(([at]) => at < 12);
+  await page.mouse.click(x, y);
+  await until(async () => (await step(page)) === target, "the step of the clicked event");
+  await until(async () => (await fragment(page)).includes("fig-hide=p1&fig-time=down"), "the link");
+});

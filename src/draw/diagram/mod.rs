@@ -328,6 +328,10 @@ impl<'a> DiagramPainter<'a> {
     /// Returns the x coordinate at which each Byzantine process became Byzantine.
     fn byzantine_onsets(&self) -> BTreeMap<u32, f64> {
         let mut since = BTreeMap::new();
+        if self.camera().axis == DiagramAxis::Phase && self.marks.is_recorded {
+            let byzantine = self.layout.run.view.processes.iter().filter(|it| it.traitor);
+            since.extend(byzantine.map(|process| (process.id, 0.0)));
+        }
         for event in self.status_events() {
             for process in &event.turned {
                 since.entry(*process).or_insert(self.layout.event_x(event));

@@ -7,7 +7,7 @@ use crate::shape::{
 };
 use crate::stage::{Rect, capitalized};
 use crate::style::ShapeRole;
-use crate::words::Words;
+use crate::words::{Words, is_token};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{LabelTone, phrase, say};
 
@@ -54,11 +54,7 @@ pub fn of_run(
     }
     let mut labels = plan.nodes.iter().filter_map(|node| node.label.as_ref());
     if let Some(label) = labels.find(|it| it.tone == LabelTone::Clock && !run.view.clocks.hidden) {
-        let meaning = say!(
-            language,
-            "timestamp of an event; a message carries its sender’s",
-            "事件的时间戳；消息携带发送时的时间戳"
-        );
+        let meaning = say!(language, "timestamp of an event or a message", "事件或消息的时间戳");
         key.push((Symbol::Text(label.text.clone()), meaning));
     }
     let phases =
@@ -70,6 +66,13 @@ pub fn of_run(
         key.extend(
             kind.map(|(_, title)| (Symbol::Shape(ShapeRole::PhaseArrow(nth)), capitalized(title))),
         );
+    }
+    let tokens = plan.arrows.iter().filter(|it| it.text.as_deref().is_some_and(is_token));
+    if let Some(value) = tokens.filter_map(|arrow| arrow.mark).max() {
+        key.push((
+            Symbol::Shape(ShapeRole::Value(value)),
+            say!(language, "value in a message", "消息携带的值"),
+        ));
     }
     let roles = || picture.shapes[..picture.layers[2]].iter().map(|shape| shape.role);
     let stored = roles().find(|role| matches!(role, ShapeRole::ValueLine(_)));
@@ -94,6 +97,9 @@ fn sample(role: ShapeRole, (x, y): Point) -> Vec<(ShapeRole, Primitive)> {
     let line = Primitive::Line(from, to);
     match role {
         ShapeRole::PhaseHead(phase) => phase_check(phase, (x, y)).into(),
+        ShapeRole::Value(_) => {
+            vec![(ShapeRole::Arrow, line), (role, Primitive::Circle((x, y), 5.0))]
+        }
         ShapeRole::Loss => vec![(ShapeRole::Arrow, line), (role, end_bar_shape(from, to, 5.0))],
         ShapeRole::Byzantine => zigzag(from, to, 2.4).into_iter().map(|it| (role, it)).collect(),
         ShapeRole::Hollow | ShapeRole::CursorLabel => vec![(role, Primitive::Circle((x, y), 4.0))],
@@ -112,7 +118,7 @@ pub fn append(picture: &mut DiagramPicture, entries: Vec<Entry>, padding: f64) {
     let right = picture.size.0 - padding;
     let (mut x, mut top) = (padding, picture.size.1 + 4.0);
     for (symbol, meaning) in entries {
-        let indent = 6.0
+        let indent = 8.0
             + match &symbol {
                 Symbol::Shape(_) => SYMBOL_WIDTH,
                 Symbol::Text(text) => 2.0 * Words::line(text, FONT_SIZE, true).half.0,
@@ -135,6 +141,6 @@ pub fn append(picture: &mut DiagramPicture, entries: Vec<Entry>, padding: f64) {
         forms.extend(lines.map(|line| (ShapeRole::AxisLabel, line)));
         picture.shapes.extend(forms.into_iter().map(|(role, form)| Shape::plain(role, form)));
         picture.size.1 = picture.size.1.max(top + 2.0 * words.half.1 + 5.0).ceil();
-        x += width + 16.0;
+        x += width * 1.04 + 14.0;
     }
 }

@@ -34,6 +34,9 @@ const WINDOW_STRIDE: u32 = 256;
 /// The factors by which a short run is stretched. With few of them, events rarely move.
 const STRETCHES: [f64; 8] = [4.0, 3.2, 2.5, 2.0, 1.6, 1.3, 1.15, 1.0];
 
+/// The factor by which a figure that runs down is stretched at most.
+const MAX_STRETCH_DOWN: f64 = 1.5;
+
 /// With more arrows than this, deliveries that lead to nothing are left out.
 const FEW_ARROWS: usize = 14;
 
@@ -280,10 +283,10 @@ fn by_causality(
     let (first, last) = (positions().fold(plan.length, f64::min), positions().fold(0.0, f64::max));
     let spare = options.width - plan.length;
     let fits = |by: &f64| (last - first) * (by - 1.0) <= spare;
-    let by = match (options.is_figure, options.time) {
-        (true, TimeDirection::Down) => 1.0,
-        (true, _) => (1.0 + (spare - 1.0) / (last - first).max(1.0)).clamp(1.0, STRETCHES[0]),
-        (false, _) => STRETCHES.into_iter().find(fits).unwrap_or(1.0),
+    let most = if options.time.is_down() { MAX_STRETCH_DOWN } else { STRETCHES[0] };
+    let by = match options.is_figure {
+        true => (1.0 + (spare - 1.0) / (last - first).max(1.0)).clamp(1.0, most),
+        false => STRETCHES.into_iter().find(fits).unwrap_or(1.0),
     };
     for end in &mut plan.band_ends {
         *end += (end.min(last) - first).max(0.0) * (by - 1.0);

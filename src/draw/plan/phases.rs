@@ -115,6 +115,13 @@ pub fn arrange(
     let has_checks = options.is_figure && !arrows.iter().any(|it| it.is_conflicting);
     let mut noted = BTreeSet::new();
     for node in &mut nodes {
+        // The progress of a Byzantine process counts for nothing.
+        if node.completes.is_some()
+            && has_checks
+            && run.view.process(node.process).is_some_and(|it| it.traitor)
+        {
+            (node.label, node.completes) = (None, None);
+        }
         node.completes.take_if(|_| !has_checks);
         if let Some(label) = node.label.as_mut().filter(|_| node.completes.is_none()) {
             let text = std::mem::take(&mut label.text);

@@ -195,13 +195,18 @@ impl<'a> EventGraph<'a> {
             }
         }
         for arrow in &mut graph.arrows {
+            // An initial value has a colour on its line, but none in messages.
+            let mut initial = steps.iter().take(1).flat_map(|event| &event.labels);
+            arrow.mark = arrow
+                .mark
+                .or_else(|| initial.find(|it| Some(&it.text) == arrow.text.as_ref())?.mark);
             let stamp = graph.events[arrow.from]
                 .node
                 .label
                 .as_ref()
                 .filter(|it| it.tone == LabelTone::Clock);
             if let Some(stamp) = stamp.filter(|_| options.clocks.is_any_shown()) {
-                arrow.text = Some(stamp.text.clone());
+                (arrow.text, arrow.mark) = (Some(stamp.text.clone()), None);
             }
         }
         graph.apply_filters(run);

@@ -83,14 +83,13 @@ pub fn labels<'a>(
     step.outputs.iter().map(output).chain(begun).chain(answered).collect()
 }
 
-pub fn arrow_label(message: &Message, language: Language) -> ArrowLabel {
+pub fn arrow_label(message: &Message, _: Language) -> ArrowLabel {
     match *message {
         Message::Prepare(ballot) | Message::Accept(ballot, _) => {
             ArrowLabel::default().in_instance(ballot)
         }
         Message::Promise(ballot, vote) => {
             let text = vote.map(|vote| value_text(vote.value));
-            let text = text.map(|name| say!(language, "voted {name}", "投过 {name}"));
             ArrowLabel { text, ..ArrowLabel::default() }.in_instance(ballot)
         }
         Message::Accepted(ballot, _) | Message::Chosen(ballot, ..) => {

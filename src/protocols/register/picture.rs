@@ -72,12 +72,9 @@ pub fn labels<'a>(
     labels
 }
 
-pub fn arrow_label(message: &Message, language: Language) -> ArrowLabel {
+pub fn arrow_label(message: &Message, _: Language) -> ArrowLabel {
     let label = match message.body {
-        Body::QueryReply(version) => {
-            let value = version.value;
-            ArrowLabel::new(say!(language, "value {value}", "值为 {value}"))
-        }
+        Body::QueryReply(version) => ArrowLabel::new(version.value.to_string()),
         Body::Update(_) => ArrowLabel::default(),
         Body::Query | Body::UpdateAck => ArrowLabel::default().minor(),
     };

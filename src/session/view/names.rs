@@ -84,10 +84,14 @@ impl Names<'_> {
 
     /// Like [`Self::apply`], and also renames the labels that consist of a value's number.
     pub fn apply_to_events(&self, events: &mut Vec<EventView>) {
-        for label in events.iter_mut().flat_map(|event| &mut event.labels) {
-            let value = label.mark.filter(|mark| label.text.parse() == Ok(*mark));
-            if let Some(name) = value.and_then(|value| self.figure.value_name(value)) {
-                name.clone_into(&mut label.text);
+        for EventView { labels, received, sends, .. } in events.iter_mut() {
+            let messages = received.iter_mut().chain(sends);
+            let arrows = messages.filter_map(|it| Some((it.label.text.as_mut()?, it.mark.unwrap_or(0))));
+            let labels = labels.iter_mut().filter_map(|it| Some((&mut it.text, it.mark?)));
+            for (text, value) in labels.chain(arrows) {
+                if let Some(name) = self.figure.value_name(value).filter(|_| *text == value.to_string()) {
+                    name.clone_into(text);
+                }
             }
         }
         self.apply(events);

@@ -84,7 +84,8 @@ impl Frame {
 }
 
 fn verdicts_width(verdicts: &[(VerdictStatus, String)]) -> f64 {
-    verdicts.iter().map(|(_, text)| 32.0 + text_width(text, SMALL_FONT_SIZE * 1.06)).sum()
+    let weight = |status| if icon(status).0 == "violated" { 1.22 } else { 1.06 };
+    verdicts.iter().map(|(status, text)| 32.0 + text_width(text, SMALL_FONT_SIZE * weight(*status))).sum()
 }
 
 /// Returns the top left corner of each verdict, in rows of at most `width`.
