@@ -39,6 +39,9 @@
   /** The height of a figure without the attribute `height`. www/style/embed.css has the same formula. */
   const DEFAULT_HEIGHT = "calc(clamp(272px, 58cqi, 380px) + 184px)";
 
+  /** The greatest width at which a figure has its layout for phones. */
+  const NARROW = 529;
+
   /** The distance from the viewport beyond which a figure releases its frames. */
   const FAR = "300%";
 
@@ -61,8 +64,8 @@
     :not(.there) > .engine, :not(.plays) > .player { position: absolute; inset: 0; opacity: 0; pointer-events: none; }
     :is(.there, .plays) slot, :not(.coming) > progress { display: none; }
     progress { position: absolute; z-index: 1; top: 0; left: 14px; width: calc(100% - 28px); height: 8px; accent-color: #7a5cd0; }
-    /* The end of this transition signals that the page's theme has changed. */
-    .probe { position: absolute; transition: color 1ms; }
+    /* The end of this transition signals that the page's theme or the reserved height has changed. */
+    .probe { position: absolute; transition: color 1ms, opacity 1ms; }
     ::slotted(img) { max-width: 100%; height: auto; }
     @media print {
       .place { min-height: 0 !important; break-inside: avoid; }
@@ -98,7 +101,7 @@
   }
 
   class BivalentRun extends HTMLElement {
-    static observedAttributes = ["src", "home", "player", "label", "width", ...SETTINGS];
+    static observedAttributes = ["src", "home", "player", "label", "width", "narrow-height", ...SETTINGS];
 
     #place = document.createElement("div");
     #sheet = new CSSStyleSheet();
@@ -111,7 +114,7 @@
     #observers = [];
     #hear = (event) => this.#heard(event);
 
-    /** The light player's frame, and its state: `step`, and whether the steps are those of a run. */
+    /** The light player's frame, and its state: `step`, `track` (0 or a what-if), and whether the steps are those of a run. */
     #player = null;
     #played = null;
     #isPlayerBroken = false;
@@ -142,7 +145,7 @@
     #adoptFallback() {
       this.#place.toggleAttribute("data-fallback", this.childElementCount > 0);
       // The element's style sheet does not reach a picture inside a link.
-      for (const { style } of this.querySelectorAll("a > img")) Object.assign(style, { maxWidth: "100%", height: "auto" });
+      for (const { style } of this.querySelectorAll("a > img, a > picture > img")) Object.assign(style, { maxWidth: "100%", height: "auto" });
     }
 
     /** Passes properties that were set before the upgrade to the accessors that they hide. */
@@ -160,7 +163,15 @@
     #applySize() {
       const width = this.width ? `${this.width}px` : "none";
       const height = this.height ? `${this.height}px` : DEFAULT_HEIGHT;
-      this.#sheet.replaceSync(`${STYLE} :host { max-width: ${width}; } .place { --height: ${height}; }`);
+      const narrow = this.#height("narrow-height");
+      const onPhones = narrow ? `@container (max-width: ${NARROW}px) { .place { --height: ${narrow}px; } .probe { opacity: 0; } }` : "";
+      this.#sheet.replaceSync(`${STYLE} :host { max-width: ${width}; } .place { --height: ${height}; } ${onPhones}`);
+    }
+
+    /** @param {string} attribute */
+    #height(attribute) {
+      const height = Number(this.getAttribute(attribute));
+      return height > 0 ? Math.min(Math.max(height, LOWEST), HIGHEST) : null;
     }
 
     connectedCallback() {
@@ -178,9 +189,9 @@
 
     attributeChangedCallback(name, before, after) {
       if (before === after) return;
-      if (name === "width" || name === "height") this.#applySize();
+      if (name === "width" || name.endsWith("height")) this.#applySize();
       if (name === "label") for (const frame of [this.#frame, this.#player]) frame?.setAttribute("title", this.label);
-      else if (SETTINGS.includes(name)) this.#sendSettings();
+      else if (SETTINGS.includes(name) || name === "narrow-height") this.#sendSettings();
       else if (name !== "width") {
         const hadEngine = Boolean(this.#ready);
         const hadPlayer = Boolean(this.#player);
@@ -218,8 +229,7 @@
 
     /** The height to reserve, in pixels; null for a height that depends on the width. */
     get height() {
-      const height = Number(this.getAttribute("height"));
-      return height > 0 ? Math.min(Math.max(height, LOWEST), HIGHEST) : null;
+      return this.#height("height");
     }
     set height(value) {
       if (value === null) this.removeAttribute("height");
@@ -302,7 +312,8 @@
       if (language) settings.lang = language;
       const { color } = getComputedStyle(this.#probe);
       if (this.theme === "auto" && color) settings.theme = lightness(color) > 0.55 ? "dark" : "light";
-      if (this.height) settings.height = String(this.height);
+      const height = (this.clientWidth <= NARROW && this.#height("narrow-height")) || this.height;
+      if (height) settings.height = String(height);
       else delete settings.height;
       if (this.#isResuming) delete settings.autoplay;
       return settings;
@@ -418,13 +429,17 @@
     #playerHappened(name, detail) {
       if (name === "ready") {
         this.#sendSettings();
+        if (this.#played?.track) this.#tellPlayer("track", this.#played.track);
         if (this.autoplay && !this.#played?.isPaused) this.#tellPlayer("play");
         else if (this.#played?.hasMoved) this.#tellPlayer("seek", this.#played.step);
         this.#played ??= { step: detail?.step, isRun: detail?.isRun };
         this.#place.classList.add("plays");
       } else if (!this.#place.classList.contains("plays")) return;
-      else if (name === "try" && !this.readonly) this.start();
-      else if (name === "key" && !this.#passKey(detail)) this.#tellPlayer("key", detail);
+      else if (name === "track") this.#played.track = detail;
+      else if (name === "try" && !this.readonly) {
+        this.#played.isTrying = true;
+        this.start();
+      } else if (name === "key" && !this.#passKey(detail)) this.#tellPlayer("key", detail);
       else if (name === "step" || name === "stop") {
         Object.assign(this.#played, { step: detail?.step, hasMoved: true, isPaused: name === "stop" });
         this.dispatchEvent(new CustomEvent(name, { detail }));
@@ -465,11 +480,12 @@
     /** Brings a new engine to the state that the reader last saw. */
     async #resume() {
       const frame = this.#frame;
-      const { step, isRun } = this.#played ?? {};
+      const { step, isRun, isTrying, track } = this.#played ?? {};
       const isReturn = Boolean(this.#saved);
       if (isReturn) await this.#send("restore", this.#saved).catch(() => {});
+      else if (isTrying) await this.#send("invite").catch(() => {});
       // Without a step to seek, the call still waits until the link is open.
-      else await this.#send(isRun ? "seek" : "save", step).catch(() => {});
+      else await this.#send(isRun && !track ? "seek" : "save", step).catch(() => {});
       if (frame !== this.#frame) return;
       this.#isResuming = false;
       this.#saved = null;

@@ -32,6 +32,7 @@ const CALLS = {
   view: () => text("look"),
   link: nothing,
   settings,
+  invite: nothing,
   save: nothing,
   restore: saved,
   key: repeatKey,

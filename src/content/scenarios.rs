@@ -45,6 +45,8 @@ pub struct Scenario {
     pub scenes: Vec<Scene>,
     #[serde(default, rename = "stop")]
     pub stops: Vec<Stop>,
+    #[serde(default, rename = "what-if")]
+    pub what_ifs: Vec<WhatIf>,
 }
 
 /// Parameters in link syntax: `n=3&bug=no-raise`.
@@ -120,6 +122,36 @@ pub struct Stop {
     /// The steps that are highlighted at this stop.
     #[serde(default)]
     pub focus: Vec<u32>,
+}
+
+/// An alternative to a scenario. It becomes a `WhatIfSpec`.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct WhatIf {
+    pub question: Text,
+    pub answer: Text,
+    /// The number of steps that it shares with the scenario.
+    pub fork: u32,
+    #[serde(default)]
+    pub settings: Settings,
+    /// The interventions that replace the scenario's after the fork.
+    #[serde(rename = "do")]
+    pub interventions: Option<LinkText>,
+    pub until: u32,
+    /// What the answer claims, as a condition. Only the tests read it.
+    pub check: NonEmpty,
+}
+
+impl WhatIf {
+    fn to_rust(&self) -> String {
+        let Self { question, answer, fork, settings, interventions, until, .. } = self;
+        let mut changes = settings.0.clone();
+        changes.extend(interventions.iter().map(|it| ("do".to_owned(), it.0.clone())));
+        format!(
+            "bivalent_engine::run::WhatIfSpec {{ question: {question}, answer: {answer}, \
+             fork: {fork}, changes: &{changes:?}, until: {until} }}"
+        )
+    }
 }
 
 /// The variants of `ViewKind` that a stop can open.
@@ -220,10 +252,12 @@ impl Scenarios {
                  focus: &{focus:?} }}"
             )
         }));
+        let what_ifs = slice(scenario.what_ifs.iter().map(WhatIf::to_rust));
         format!(
             "ScenarioSpec {{ name: {name:?}, title: {title}, about: {about}, idea: {idea}, \
              program: {program:?}, run: {run}, expect: {expect}, control: {control}, \
-             counterpart: {counterpart:?}, scenes: {scenes}, captions: {captions} }}"
+             counterpart: {counterpart:?}, scenes: {scenes}, captions: {captions}, \
+             what_ifs: {what_ifs} }}"
         )
     }
 }
@@ -263,13 +297,16 @@ pub struct LargeScenarios(pub Scenarios);
 
 impl Content for LargeScenarios {
     fn validate(&self) -> Result<(), String> {
-        for Scenario { name, program, until, control, counterpart, stops, .. } in &self.0.all {
+        for Scenario { name, program, until, control, counterpart, stops, what_ifs, .. } in
+            &self.0.all
+        {
             let used = [
                 ("program", program.is_some()),
                 ("until", *until > 0),
                 ("control", control.is_some()),
                 ("counterpart", counterpart.is_some()),
                 ("stop", !stops.is_empty()),
+                ("what-if", !what_ifs.is_empty()),
             ];
             if let Some((key, _)) = used.iter().find(|(_, is_used)| *is_used) {
                 return Err(format!("scenario `{name}`: a large overlay has no `{key}`"));

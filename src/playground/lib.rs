@@ -12,6 +12,7 @@ pub mod handover;
 mod opened;
 pub mod parts;
 mod session;
+mod what_if;
 pub mod worker;
 
 pub use bivalent_engine::run::MAX_STEPS;

@@ -112,6 +112,11 @@ impl Session {
         self.run.seek(step);
     }
 
+    /// Moves to a step. [`Session::intervene`] then keeps all later interventions.
+    pub(crate) fn rewind(&mut self, step: u32) {
+        self.run.rewind(step);
+    }
+
     /// Applies user actions given as text, such as `crash.0`, on a new branch of the run.
     ///
     /// # Errors

@@ -6,11 +6,14 @@
 
 use crate::export::{Rasterizer, export, export_history, export_overlay, link_svg, session_svg};
 use crate::parts::OVERLAYS;
-use crate::{Condition, Document, Link, OpenError, Session, failure_table_row, gallery, task};
+use crate::{
+    Condition, Document, Link, OpenError, Session, failure_table_row, gallery, task, what_if,
+};
 use bivalent_protocols::own::compile_errors;
 use bivalent_wire::fragment::LinkEncoding;
 use bivalent_wire::overlay::OverlayCommand;
 use bivalent_wire::say;
+use bivalent_wire::what_if::WhatIfCommand;
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{Answer, Command, ExportFormat, FigureOptions, LogUpdate, Request, Response};
 use std::rc::Rc;
@@ -134,12 +137,15 @@ impl Worker {
             }
             Command::Export { format, figure } => self.export(format, figure),
             Command::Figure { shade, language: wanted, step } => {
-                let link = self.opened()?.link(LinkEncoding::Readable);
+                let link = self.link()?;
                 let film = crate::export::Film::record(&link, wanted);
                 let film = film.map_err(|error| error.explain(language))?;
                 Ok(Answer::Figure(Box::new(film.files(shade, step))))
             }
             Command::At { step, query } => self.query_at(step, *query),
+            Command::WhatIf(WhatIfCommand::Record { original }) => {
+                what_if::record(&original, &self.link()?, language).map(Answer::WhatIf)
+            }
 
             command => self.execute_basic(command),
         }
@@ -224,6 +230,14 @@ impl Worker {
                 compared.map_err(|error| error.explain(language))
             }
 
+            Command::WhatIf(WhatIfCommand::List { end }) => {
+                what_if::list(&self.link()?, end, language).map(Answer::Alternatives)
+            }
+            Command::WhatIf(WhatIfCommand::Invite { end }) => {
+                Ok(Answer::Invitation(Box::new(what_if::invite(&self.link()?, end, language)?)))
+            }
+            Command::WhatIf(WhatIfCommand::Rewind { step }) => self.update(|run| run.rewind(step)),
+
             Command::Overlay(command) => self.query_overlay(command),
 
             Command::Fail { .. }
@@ -240,6 +254,7 @@ impl Worker {
             | Command::Draw { .. }
             | Command::Export { .. }
             | Command::Figure { .. }
+            | Command::WhatIf(WhatIfCommand::Record { .. })
             | Command::At { .. } => Err(NOT_LINKED.to_owned()),
         }
     }
@@ -277,7 +292,7 @@ impl Worker {
                 "`at` 的查询必须是 `link`、`export` 或 `figure`"
             ));
         }
-        let link = self.opened()?.link(LinkEncoding::Readable);
+        let link = self.link()?;
         let opened = Document::open(&link).map_err(|error| error.explain(language))?;
         let mut copy = Self { opened: Some(opened), language, raster: self.raster.clone() };
         copy.run()?.seek(step);
@@ -322,6 +337,10 @@ impl Worker {
     fn replace_opened(&mut self, opened: Result<Document, OpenError>) -> Result<Answer, String> {
         self.opened = Some(opened.map_err(|error| error.explain(self.language))?);
         self.view()
+    }
+
+    fn link(&mut self) -> Result<String, String> {
+        Ok(self.opened()?.link(LinkEncoding::Readable))
     }
 
     fn view(&mut self) -> Result<Answer, String> {

@@ -248,11 +248,16 @@ fn to_scenario_json(link: &Link) -> ScenarioJson {
     let changed = scenario.changed();
     let figure = scenario.figure.fields();
     let figure = figure.iter().filter_map(|field| field.split_once('='));
-    let parameters = changed.iter().map(|(name, value)| (*name, value.as_str())).chain(figure);
+    let mut parameters = BTreeMap::<String, String>::new();
+    for (name, value) in changed.iter().map(|(name, value)| (*name, value.as_str())).chain(figure) {
+        // Only `fig-if` is repeated.
+        let joined = parameters.get(name).map_or(value.to_owned(), |it| format!("{it}&{value}"));
+        parameters.insert(name.to_owned(), joined);
+    }
     let note = |(step, text): (&u32, &String)| StepNote { step: *step, text: text.clone() };
     ScenarioJson {
         protocol: scenario.protocol.to_owned(),
-        parameters: parameters.map(|(name, value)| (name.to_owned(), value.to_owned())).collect(),
+        parameters,
         name: scenario.name.clone(),
         r#do: scenario.interventions.iter().map(ToString::to_string).collect(),
         at: scenario.at,

@@ -104,6 +104,12 @@ pub enum Answer {
         /// The error message.
         message: String,
     },
+    /// The what-ifs with their outcomes.
+    Alternatives(super::what_if::Alternatives),
+    /// The point at which a reader takes over.
+    Invitation(Box<super::what_if::Invitation>),
+    /// A recorded what-if.
+    WhatIf(super::what_if::WhatIf),
 }
 
 /// An exported file.

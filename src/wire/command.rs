@@ -2,6 +2,7 @@
 
 use super::explore::{FaultBudget, SearchAssumptions, SearchRound, SearchTarget};
 use super::overlay::OverlayCommand;
+use crate::what_if::WhatIfCommand;
 use crate::words::Language;
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -224,6 +225,8 @@ pub enum Command {
     /// Answers a `link`, `export` or `figure` command as if the run were at another step. The open
     /// run is unchanged.
     At { step: u32, query: Box<Command> },
+    /// A command about alternatives to the open run or history.
+    WhatIf(WhatIfCommand),
 }
 
 /// The format of an exported file.
@@ -357,6 +360,11 @@ impl Command {
                 | Self::Export { .. }
                 | Self::Figure { .. }
                 | Self::At { .. }
+                | Self::WhatIf(
+                    WhatIfCommand::List { .. }
+                        | WhatIfCommand::Invite { .. }
+                        | WhatIfCommand::Record { .. }
+                )
                 | Self::List
                 | Self::Look
         )

@@ -11,6 +11,7 @@
 //!       / "fig-loop=" ( "0" / "1" )
 //!       / "fig-pause=" ( seconds / "wait" )  ; at each caption
 //!       / "fig-show=" [ property *( "," property ) ]
+//!       / "fig-if=" [ what-if ]              ; repeatable; see `crate::what_if`
 //!       / "notes=" step ":" text *( ";" step ":" text )  ; the captions, percent-encoded
 //! ```
 //!
@@ -19,6 +20,7 @@
 use crate::fragment::LinkFragment;
 use crate::presentation::ViewKind;
 use crate::property::{is_assumption, main_properties};
+use crate::what_if::{MAX_WHAT_IFS, WhatIf};
 use crate::words::{Language, LocalizedError, Phrase, clip};
 use crate::{
     ExportedFile, PropertyStatus, RunView, StepNote, Stop, StopKind, VerdictStatus, phrase, say,
@@ -229,6 +231,8 @@ pub struct Figure {
     pub properties: Option<Vec<String>>,
     /// The captions, in the order of their steps. An open run keeps them as its notes instead.
     pub captions: Vec<StepNote>,
+    /// The what-ifs; `None` for those of the built-in scenario.
+    pub what_ifs: Option<Vec<WhatIf>>,
 }
 
 /// An invalid field of a figure.
@@ -276,9 +280,13 @@ const SOME_CAPTIONS: Phrase = phrase!(
     "at most 100 captions STEP:TEXT of at most 500 characters, separated by semicolons",
     "用分号分隔的说明文字“步数:文字”（最多 100 条，每条最多 500 个字符）"
 );
+const WHAT_IFS: Phrase = phrase!(
+    "QUESTION/STEP/FIELD=VALUE, such as Why/4/do=crash.0/at=20, and given at most 4 times",
+    "“问题/步数/字段=值”的形式（最多出现 4 次），例如 Why/4/do=crash.0/at=20"
+);
 const A_FIELD: Phrase = phrase!(
-    "view, names, title, about, values, hide, time, from, to, poster, loop, pause or show",
-    "以下之一：view、names、title、about、values、hide、time、from、to、poster、loop、pause、show"
+    "view, names, title, about, values, hide, time, if, from, to, poster, loop, pause or show",
+    "以下之一：view、names、title、about、values、hide、time、if、from、to、poster、loop、pause、show"
 );
 
 /// Replaces each word that consists of `prefix` and a number by the name of that number, if any.
@@ -385,6 +393,15 @@ impl Figure {
             "fig-show" => {
                 self.properties = Some(parse_list(text, 100).ok_or_else(|| invalid(&PROPERTIES))?);
             }
+            "fig-if" => {
+                let mut all = self.what_ifs.clone().unwrap_or_default();
+                // A run file has each key once, so it joins the values.
+                for text in text.split_terminator('&') {
+                    let what_if = WhatIf::parse(text).filter(|_| all.len() < MAX_WHAT_IFS);
+                    all.push(what_if.ok_or_else(|| invalid(&WHAT_IFS))?);
+                }
+                self.what_ifs = Some(all);
+            }
             CAPTIONS => {
                 self.captions = parse_captions(text).ok_or_else(|| invalid(&SOME_CAPTIONS))?;
             }
@@ -424,12 +441,14 @@ impl Figure {
             ("fig-poster", number(self.poster)),
             ("fig-pause", pause),
             ("fig-show", self.properties.as_deref().map(list)),
+            ("fig-if", self.what_ifs.as_ref().filter(|all| all.is_empty()).map(|_| String::new())),
             ("fig-loop", self.looping.then(|| "1".to_owned())),
             (CAPTIONS, (!captions.is_empty()).then(|| captions.join(";"))),
         ];
         values
             .iter()
             .filter_map(|(key, value)| Some(format!("{key}={}", value.as_ref()?)))
+            .chain(self.what_ifs.iter().flatten().map(|what_if| format!("fig-if={what_if}")))
             .collect()
     }
 
@@ -538,19 +557,25 @@ pub struct FigureFiles {
     pub preview: String,
     /// The first step, the step of the picture, and the last step.
     pub steps: (u32, u32, u32),
+    /// The still picture for phones.
+    pub narrow_poster: ExportedFile,
+    /// The height that the player needs in an article and on a phone, in pixels.
+    pub heights: (u32, u32),
+    /// The what-ifs that the player offers.
+    pub what_ifs: Vec<crate::what_if::Alternative>,
 }
 
-fn encode(text: &str) -> String {
+pub(crate) fn encode(text: &str) -> String {
     utf8_percent_encode(text, NON_ALPHANUMERIC).to_string()
 }
 
 /// Decodes one line of at most `most` characters.
-fn decode(text: &str, most: usize) -> Option<String> {
+pub(crate) fn decode(text: &str, most: usize) -> Option<String> {
     let text = percent_decode_str(text).decode_utf8().ok()?;
     (text.chars().count() <= most).then(|| text.replace(char::is_control, " ").trim().to_owned())
 }
 
-fn parse_number(text: &str, most: u32) -> Option<u32> {
+pub(crate) fn parse_number(text: &str, most: u32) -> Option<u32> {
     text.parse().ok().filter(|number| *number <= most)
 }
 

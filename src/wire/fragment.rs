@@ -130,6 +130,11 @@ impl LinkFragment {
             && !self.fields().any(|(key, _)| matches!(key, "n" | "ids"))
     }
 
+    /// Returns the value of a field.
+    pub fn field(&self, key: &str) -> Option<&str> {
+        self.fields().find(|field| field.0 == key).map(|field| field.1)
+    }
+
     /// Returns the fields as (key, value) pairs.
     pub fn fields(&self) -> impl Iterator<Item = (&str, &str)> {
         let (_, fields) = self.body.split_once('?').unwrap_or_default();

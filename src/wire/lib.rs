@@ -49,6 +49,7 @@ mod text;
 mod typescript;
 mod valence;
 mod view;
+pub mod what_if;
 pub mod widening;
 pub mod words;
 mod worksheet;

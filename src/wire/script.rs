@@ -20,6 +20,12 @@ pub struct ScriptView {
     pub allow_restarts: Option<String>,
     /// True if the user has changed the run since it was opened from a link.
     pub is_changed: bool,
+    /// True if the last intervention completes the violation, as in a run that a search has found.
+    #[serde(default)]
+    pub is_counterexample: bool,
+    /// The what-ifs of the built-in scenario, unless the run differs from it.
+    #[serde(default)]
+    pub what_ifs: Vec<crate::what_if::WhatIf>,
 }
 
 impl ScriptView {

@@ -21,6 +21,19 @@ pub struct ScenarioSpec {
     pub counterpart: Option<(&'static str, &'static str)>,
     pub scenes: &'static [(u32, Phrase)],
     pub captions: &'static [Caption],
+    pub what_ifs: &'static [WhatIfSpec],
+}
+
+/// An alternative to a built-in scenario.
+#[derive(Clone, Copy, Debug)]
+pub struct WhatIfSpec {
+    pub question: Phrase,
+    pub answer: Phrase,
+    /// The number of steps that it shares with the scenario.
+    pub fork: u32,
+    /// The link fields that differ.
+    pub changes: &'static [(&'static str, &'static str)],
+    pub until: u32,
 }
 
 /// The parameters and interventions of a run, written as in a link.
@@ -68,6 +81,7 @@ pub struct BuiltInScenario {
     /// empty, they are compared after their last steps.
     pub scenes: &'static [(u32, Phrase)],
     pub captions: &'static [Caption],
+    pub what_ifs: &'static [WhatIfSpec],
 }
 
 impl BuiltInScenario {
@@ -84,6 +98,7 @@ impl BuiltInScenario {
             counterpart: spec.counterpart,
             scenes: spec.scenes,
             captions: spec.captions,
+            what_ifs: spec.what_ifs,
         }
     }
 

@@ -29,7 +29,7 @@ pub use bivalent_wire::intervention::{
     Intervention, InterventionError, action_verb_list, format_actions, letter_for_verb,
     verb_for_letter,
 };
-pub use built_in::{BuiltInScenario, Caption, RunSpec, ScenarioSpec};
+pub use built_in::{BuiltInScenario, Caption, RunSpec, ScenarioSpec, WhatIfSpec};
 pub use cause::{Cause, KeyStep, Restarts, Trace, Transfer};
 pub use changes::{describe_changed_parameters, title_with_changes};
 pub use fault_injection::random_faults;

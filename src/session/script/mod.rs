@@ -5,9 +5,10 @@
 mod milestones;
 mod stops;
 mod violation;
+mod what_ifs;
 
 use crate::OpenRun;
-use bivalent_engine::run::{Caption, Protocol, ProtocolText, Scenario, TimeMachine};
+use bivalent_engine::run::{Caption, Protocol, ProtocolText, Scenario, TimeMachine, WhatIfSpec};
 use bivalent_engine::sim::{Action, CrashSemantics, Recovery};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::words::Language;
@@ -29,6 +30,7 @@ pub(crate) struct Script {
     actions: Vec<Action>,
     /// The built-in scenario that the run started from.
     built_in: Option<Scenario>,
+    what_ifs: &'static [WhatIfSpec],
     /// The step up to which the scenario or link plans the run; 0 if it does not.
     length: u32,
     /// The branch that was opened from a link, until the page is reloaded.
@@ -47,6 +49,7 @@ impl Script {
         // A title that is a full sentence invites the user to act, so playback must not pause.
         let scripted = built_in.as_ref().filter(|one| !one.title.en.ends_with('.'));
         let length = scripted.map_or(0, |one| one.scenario.at);
+        let what_ifs = built_in.as_ref().map_or(&[][..], |one| one.what_ifs);
         let built_in = built_in.map(|one| one.scenario);
         let original = built_in.as_ref().map_or(&[][..], |one| &one.interventions);
         let added = opened.interventions.iter().rfind(|one| !original.contains(one));
@@ -54,7 +57,15 @@ impl Script {
         let later = opened.interventions.iter().filter(|one| one.step > opened.at);
         let actions = original.iter().chain(later).map(|one| one.action.clone()).collect();
         let milestones = Milestones::default();
-        Self { actions, built_in, length, opened_branch: branch, cached: None, milestones }
+        Self {
+            actions,
+            built_in,
+            what_ifs,
+            length,
+            opened_branch: branch,
+            cached: None,
+            milestones,
+        }
     }
 
     pub(crate) fn contains(&self, action: &Action) -> bool {
@@ -63,6 +74,14 @@ impl Script {
 }
 
 impl OpenRun {
+    /// Goes to a step, and makes all interventions part of the script, so that they outlast an
+    /// earlier one by the user.
+    pub fn rewind(&mut self, step: u32) {
+        let all = self.scenario().interventions.iter();
+        self.script.actions = all.map(|one| one.action.clone()).collect();
+        self.seek(step);
+    }
+
     /// Returns the script of the current branch. `grid` is that of the current step.
     pub(crate) fn script_view(
         &mut self,
@@ -96,6 +115,7 @@ impl OpenRun {
                 stops::insert(&mut view.stops, stop.clone());
             }
         }
+        view.what_ifs = self.built_in_what_ifs(language);
         view.is_changed = self.tree.can_undo() && self.script.opened_branch != Some(branch);
         view
     }
@@ -140,7 +160,7 @@ impl OpenRun {
         let violation = Violation::find(&machine, last_own);
         // A counterexample ends with its violation.
         if let Some(step) = violation.map(|it| it.step).filter(|step| Some(*step) == last_own) {
-            view.length = step;
+            (view.length, view.is_counterexample) = (step, true);
         }
         let mut key_steps = Vec::new();
         if let Some(violation) = violation {

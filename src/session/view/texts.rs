@@ -99,7 +99,7 @@ texts! {
     SummarySectionView [title answer lines];
     SummaryLineView [text] who mark;
     TimeSeriesView [title promised] points bound since series;
-    ScriptView [faults stops violation] length allow_restarts is_changed;
+    ScriptView [faults stops violation] length allow_restarts is_changed is_counterexample what_ifs;
     ScriptedFault [title] step kind;
     ViolationView [cause explanation] step property;
     IdSpaceView [nodes regions route spread]

@@ -12,6 +12,7 @@ mod report;
 pub(super) mod ring;
 mod still;
 mod style;
+mod what_if;
 
 pub use report::render_report;
 
@@ -19,6 +20,7 @@ use super::ExportError;
 use super::film::{StageDelta, SvgNode};
 use bivalent_wire::figure::{CaptionPause, FigureFiles, LOOP_PAUSE_MS};
 use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::what_if::Alternative;
 use bivalent_wire::words::{Language, LocalizedError};
 use bivalent_wire::{ColourTheme, ExportFormat, ExportedFile, FileContent, VerdictStatus};
 use serde::Serialize;
@@ -53,6 +55,8 @@ pub struct Film {
     moments: Vec<Moment>,
     /// The picture at each width, the widest first.
     layouts: Vec<Layout>,
+    /// The what-ifs, each with its own frames.
+    what_ifs: Vec<(Alternative, Film)>,
 }
 
 /// One frame of a figure.
@@ -100,6 +104,9 @@ pub enum FilmError {
     Property { name: String, known: String },
     #[error("this overlay network takes too long to simulate: choose fewer nodes or actions")]
     Work,
+    /// A what-if cannot be played, for the given reason.
+    #[error("{0}")]
+    WhatIf(String),
 }
 
 impl LocalizedError for FilmError {
@@ -113,6 +120,7 @@ impl LocalizedError for FilmError {
                 format!("插图最多 {MAX_STEPS} 步，而这里有 {steps} 步：请缩短范围")
             }
             Self::Property { name, known } => format!("没有性质 `{name}`；可用的有：{known}"),
+            Self::WhatIf(why) => why.clone(),
             Self::Work => "模拟这个覆盖网络耗时过长：请减少节点或操作".to_owned(),
         }
     }
@@ -124,7 +132,8 @@ impl Film {
     /// # Errors
     /// Returns an error if the link cannot be opened, or its figure does not fit the run.
     pub fn record(link: &str, language: Language) -> Result<Self, ExportError> {
-        record::record(link, language)
+        let film = record::record(link, language, None)?;
+        Ok(Self { what_ifs: what_if::record_all(link, &film)?, ..film })
     }
 
     /// Returns the number of frames, which is at least one.
@@ -202,6 +211,9 @@ impl Film {
             size: self.size(),
             preview: self.frame(preview, theme).svg,
             steps: (self.first, step(self.poster), step(self.frame_count() - 1)),
+            narrow_poster: self.poster_file(theme),
+            heights: page::heights(self),
+            what_ifs: self.what_ifs.iter().map(|(what_if, _)| what_if.clone()).collect(),
         }
     }
 

@@ -3,19 +3,21 @@
 //! Its content security policy allows only its own script and style sheet, and no request.
 
 use super::style::{SCENE_STYLES, colours, language_tag};
-use super::{Film, Layout, Moment, still};
+use super::{Film, Layout, Moment, WIDTHS, still};
 use base64ct::{Base64, Encoding};
-use bivalent_draw::escape_markup as escape;
+use bivalent_draw::{escape_markup as escape, max_text_width, wrap_text};
 use bivalent_wire::figure::{CaptionPause, LOOP_PAUSE_MS};
+use bivalent_wire::what_if::{Alternative, BACK_TO_ORIGINAL, ComparedEnding, NOW, ORIGINAL};
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{ColourTheme, VerdictStatus, phrase};
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 
-const SCRIPT: &str = concat!(include_str!("../film.js"), include_str!("player.js"));
+const SCRIPT: &str =
+    concat!(include_str!("../film.js"), include_str!("player.js"), include_str!("page.js"));
 pub const STYLES: &str = include_str!("player.css");
 
-const LABELS: [Phrase; 7] = [
+const LABELS: [Phrase; 10] = [
     phrase!("Play", "播放"),
     phrase!("Pause", "暂停"),
     phrase!("Timeline", "时间轴"),
@@ -23,19 +25,35 @@ const LABELS: [Phrase; 7] = [
     phrase!("Try it yourself", "动手试试"),
     phrase!("Loading…", "正在加载…"),
     phrase!("Could not load. Try again", "加载失败，重试"),
+    ORIGINAL,
+    NOW,
+    BACK_TO_ORIGINAL,
 ];
 
 /// The data that `player.js` reads.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct PlayerData<'a> {
-    labels: [&'static str; 7],
+    labels: [&'static str; 10],
     /// Each verdict with its title and icon.
     verdicts: [(VerdictStatus, &'static str, &'static str); 5],
+    is_run: bool,
+    /// The original, and then its what-ifs.
+    tracks: Vec<Track<'a>>,
+}
+
+/// The frames of the original or of a what-if.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Track<'a> {
+    title: &'a str,
+    bugs: String,
     description: &'a str,
     first: u32,
     poster: usize,
-    is_run: bool,
+    /// The last frame that a what-if shares with the original.
+    fork: Option<usize>,
+    endings: &'a [ComparedEnding],
     /// The pause before the figure restarts, in milliseconds; `None` if it does not loop.
     loop_pause: Option<u32>,
     /// Each caption's frame, text and pause in milliseconds. No pause means waiting for the reader.
@@ -78,6 +96,7 @@ impl Page {
         let [title, heading, bugs, description] =
             [&self.title, &film.title, &film.bugs.join(" · "), &film.description]
                 .map(|it| escape(it));
+        let (height, narrow_height) = heights(film);
         let data = json_script("figure", &player_data(film));
         format!(
             "<!doctype html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n\
@@ -85,7 +104,8 @@ impl Page {
              script-src '{script_hash}'; style-src '{sheet_hash}'; base-uri 'none'; form-action 'none'\">\n\
              <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
              {meta}\n<title>{title}</title>\n<style>{sheet}</style>\n</head>\n<body>\n\
-             <main aria-label=\"{heading}\"><header><h1>{heading}</h1><p>{bugs}</p>{header}</header>\
+             <main aria-label=\"{heading}\" data-height=\"{height}\" data-narrow-height=\"{narrow_height}\">\
+             <header><h1>{heading}</h1><p>{bugs}</p>{header}</header>\
              <noscript>{description}</noscript></main>\n\
              {after}{data}<script>{script}</script>\n</body>\n</html>\n",
             language_tag(film.language),
@@ -108,18 +128,57 @@ fn csp_hash(text: &str) -> String {
 fn player_data(film: &Film) -> PlayerData<'_> {
     use VerdictStatus::{Holds, Impossible, Pending, Unknown, Violated};
     let language = film.language;
-    let pause = |text| (film.pause != CaptionPause::Wait).then(|| film.pause.duration(text));
+    let what_ifs = film.what_ifs.iter().map(|(alternative, film)| track(film, Some(alternative)));
     PlayerData {
         labels: LABELS.map(|label| label.say(language)),
         verdicts: [Holds, Pending, Violated, Impossible, Unknown]
             .map(|status| (status, status.title().say(language), still::icon(status).1)),
+        is_run: film.is_run,
+        tracks: [track(film, None)].into_iter().chain(what_ifs).collect(),
+    }
+}
+
+fn track<'a>(film: &'a Film, alternative: Option<&'a Alternative>) -> Track<'a> {
+    let pause = |text| (film.pause != CaptionPause::Wait).then(|| film.pause.duration(text));
+    let frame = |step: u32| (step.saturating_sub(film.first) as usize).min(film.frame_count() - 1);
+    Track {
+        title: &film.title,
+        bugs: film.bugs.join(" · "),
         description: &film.description,
         first: film.first,
         poster: film.poster,
-        is_run: film.is_run,
+        fork: alternative.map(|it| frame(it.what_if.fork)),
+        endings: alternative.map_or(&[], |it| &it.endings),
         loop_pause: film.looping.then_some(LOOP_PAUSE_MS),
         captions: film.captions.iter().map(|(at, text)| (*at, &**text, pause(&**text))).collect(),
         moments: &film.moments,
         layouts: &film.layouts,
     }
+}
+
+/// Returns the height of the player in an article and on a phone. The numbers follow `player.css`.
+/// Texts are estimated, and the picture is scaled to the room that they leave.
+pub fn heights(film: &Film) -> (u32, u32) {
+    let films = || [film].into_iter().chain(film.what_ifs.iter().map(|(_, film)| film));
+    let height = |index: usize| {
+        let is_narrow = index > 0;
+        let width = f64::from(WIDTHS[index]) - if is_narrow { 28.0 } else { 48.0 };
+        let lines = |text: &str, indent: f64| wrap_text(text, 14.0, width - indent).len() as u32;
+        let picture =
+            films().filter_map(|it| Some(it.layouts.get(index)?.size.1)).fold(0, u32::max);
+        let captions = films().flat_map(|it| &it.captions).map(|(_, text)| lines(text, 30.0));
+        let indent = if is_narrow { 0.0 } else { 220.0 };
+        let row = |it: &ComparedEnding| lines(&it.text, indent) + u32::from(is_narrow);
+        let comparisons = film.what_ifs.iter().map(|(it, _)| it.endings.iter().map(row).sum());
+        let text = captions.chain(comparisons).fold(2 + u32::from(is_narrow), u32::max);
+        let questions: f64 = films().skip(1).map(|it| max_text_width(&it.title, 13.0) + 56.0).sum();
+        let buttons = match film.what_ifs.len() as u32 {
+            count if is_narrow || count == 0 => count,
+            _ => ((questions + 100.0) / width).ceil() as u32,
+        };
+        let bugs = films().map(|it| lines(&it.bugs.join(" · "), 0.0)).fold(0, u32::max);
+        let head = if is_narrow { 80 } else { 52 };
+        head + 16 * bugs + picture + 21 * text + 16 + 48 * buttons + 56
+    };
+    (height(0), height(1))
 }

@@ -1,24 +1,37 @@
 // @ts-check
-// Plays the figure that is recorded in this page. Inside <bivalent-run>, it exchanges messages with
-// the element. Nothing is fetched, and no text becomes markup.
+// Plays a recorded figure and its what-ifs. Nothing is fetched, and no text becomes markup.
+
+/**
+ * @typedef {[string, string]} Verdict
+ * @typedef {{ time: number, duration: number, text: string, verdicts: Verdict[] }} Moment
+ * @typedef {{
+ *   title: string, bugs: string, description: string, first: number, poster: number, fork: number | null,
+ *   endings: { text: string, verdict: Verdict | null }[], loopPause: number | null,
+ *   captions: [number, string, number | null][], moments: Moment[], layouts: Layout[],
+ * }} Track
+ * @typedef {{ labels: string[], verdicts: [string, string, string][], isRun: boolean, tracks: Track[] }} RecordedFigure
+ */
+
+/**
+ * Builds the player in `main`, which has a header with a heading and a paragraph.
+ * @param {HTMLElement} main
+ * @param {RecordedFigure} figure
+ * @param {(event: string, detail?: any) => void} tell receives the player's events
+ */
 // oxlint-disable-next-line no-unused-vars
-const player = (() => {
-  /**
-   * @typedef {{ time: number, duration: number, text: string, verdicts: [string, string][] }} Moment
-   * @type {{
-   *   labels: string[], verdicts: [string, string, string][], description: string, first: number,
-   *   poster: number, isRun: boolean, loopPause: number | null,
-   *   captions: [number, string, number | null][], moments: Moment[], layouts: Layout[],
-   * }}
-   */
-  const figure = JSON.parse(document.getElementById("figure")?.textContent ?? "");
-  const { captions, moments, first } = figure;
-  const [PLAY, PAUSE, TIMELINE, POSITION, TRY, LOADING, FAILED] = figure.labels;
-  const last = moments.length - 1;
+function createPlayer(main, figure, tell) {
+  const { tracks } = figure;
+  const [PLAY, PAUSE, TIMELINE, POSITION, TRY, LOADING, FAILED, ORIGINAL, NOW, BACK] = figure.labels;
+  const FORK_ICON = "M2 13h12M3 13c4 0 3-8 10-8M10.5 2.5 13 5l-2.5 2.5";
+  const BACK_ICON = "M6 3 3 6l3 3M3 6h6.5a3.5 3.5 0 0 1 0 7H7";
+  const WIDEST_NARROW = 529;
   /** The fraction of a step at which the stage rests. At 0, a message would cover its sender. */
-  const REST = figure.layouts[0].class ? 0.5 : 0;
+  const REST = tracks[0].layouts[0].class ? 0.5 : 0;
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
-  const narrow = matchMedia("(max-width: 529px)");
+
+  let [track] = tracks;
+  let { captions, moments, first } = track;
+  let last = moments.length - 1;
 
   /** @type {(name: string, attributes?: Record<string, string>, children?: (Node | string)[]) => HTMLElement} */
   const html = (name, attributes = {}, children = []) => fill(document.createElement(name), attributes, children);
@@ -30,32 +43,49 @@ const player = (() => {
   /** @type {(element: HTMLElement, frame: number) => void} */
   const place = (element, frame) => element.style.setProperty("--at", `${(100 * frame) / Math.max(last, 1)}%`);
 
-  const picture = html("div", { class: "picture", role: "img", "aria-label": figure.description });
+  /** @param {Verdict} verdict */
+  function chip([status, text]) {
+    const [, title = "", data = ""] = figure.verdicts.find(([name]) => name === status) ?? [];
+    return html("span", { class: `chip ${status}` }, [icon(data, { role: "img", "aria-label": title }), html("span", {}, [text])]);
+  }
+
+  /** @param {Track} compared */
+  function comparison({ endings }) {
+    const rows = endings.map(({ text, verdict }, row) => [html("b", {}, [row ? NOW : ORIGINAL]), html("p", {}, [text]), verdict ? chip(verdict) : html("span")]);
+    return html("div", { class: "endings" }, rows.flat());
+  }
+
+  /**
+   * Shows one of the children that share a cell. The others keep the cell's size constant.
+   * @type {(cell: Element, shown: Element | undefined) => void}
+   */
+  const reveal = (cell, shown) => [...cell.children].forEach((child) => child.classList.toggle("shown", child === shown));
+
+  const [heading, bugs] = main.querySelectorAll("header > *");
+  const picture = html("div", { class: "picture", role: "img" });
   const event = html("p", { class: "event" });
-  const texts = captions.map(([, text], number) => html("p", {}, [stop(number), text]));
-  const caption = html("div", { class: "captions", "aria-live": "polite" }, [event, ...texts]);
+  const texts = tracks.map((it) => it.captions.map(([, text], number) => html("p", {}, [stop(number), text])));
+  const comparisons = tracks.map(comparison);
+  const caption = html("div", { class: "captions", "aria-live": "polite" }, [event, ...texts.flat(), ...comparisons.slice(1)]);
+  const choices = tracks.map(({ title }, index) => html("button", { class: index ? "what-if" : "back" }, index ? [icon(FORK_ICON), title] : [icon(BACK_ICON), html("span", {}, [BACK])]));
+  const whatIfs = html("div", { class: "what-ifs" }, tracks.length > 1 ? [...choices.slice(1), choices[0]] : []);
   const playButton = html("button", { class: "play" });
-  const slider = fill(document.createElement("input"), { type: "range", max: `${last}`, "aria-label": TIMELINE });
-  const stops = captions.map((_, number) => stop(number));
-  stops.forEach((element, number) => place(element, captions[number][0]));
-  const timeline = html("div", { class: "timeline" }, [...stops, slider]);
+  const slider = fill(document.createElement("input"), { type: "range", "aria-label": TIMELINE });
+  const timeline = html("div", { class: "timeline" });
   const tryButton = html("button", { class: "try", hidden: "" }, [TRY]);
+  /** @type {HTMLElement[]} */
+  let stops = [];
 
   /** @type {Map<string, HTMLElement>} */
   const verdictLines = new Map();
-  for (const { verdicts } of moments) {
-    if (verdictLines.has(String(verdicts))) continue;
-    const items = verdicts.map(([status, text]) => {
-      const [, title = "", data = ""] = figure.verdicts.find(([name]) => name === status) ?? [];
-      return html("span", { class: status }, [icon(data, { role: "img", "aria-label": title }), text]);
-    });
-    verdictLines.set(String(verdicts), html("p", {}, items));
+  for (const { verdicts } of tracks.flatMap((it) => it.moments)) {
+    if (!verdictLines.has(String(verdicts))) verdictLines.set(String(verdicts), html("p", {}, verdicts.map(chip)));
   }
   const verdicts = html("div", { class: "verdicts" }, [...verdictLines.values()]);
-  document.querySelector("main")?.append(picture, caption, playButton, timeline, verdicts, tryButton);
+  main.append(verdicts, picture, caption, whatIfs, playButton, timeline, tryButton);
 
   /** The playback position: a frame, plus the fraction of the way to the next one. */
-  let at = figure.poster;
+  let at = 0;
   let shownFrame = -1;
   let isPlaying = false;
   let hasMoved = false;
@@ -66,22 +96,45 @@ const player = (() => {
   let request = 0;
   /** @type {ReturnType<typeof createStage>} */
   let stage;
+  /** @type {Layout | undefined} */
+  let shownLayout;
   /** The settings of a page that extends the player. Playback ends at the frames in `halts`. */
   const options = { speed: 1, halts: new Set(), onFrame: () => {} };
-
-  /** @type {(event: string, detail?: unknown) => void} */
-  const tell = (event, detail) => {
-    if (parent !== window) parent.postMessage({ bivalent: 1, event, detail }, "*");
-  };
 
   function position() {
     const { time, text, duration } = moments[shownFrame];
     return { step: first + shownFrame, steps: first + last, time, over: duration === 0, happened: text };
   }
 
+  /**
+   * Shows the poster of the original (0) or of a what-if.
+   * @param {number} index
+   */
+  function select(index) {
+    track = tracks[index];
+    ({ captions, moments, first } = track);
+    [last, at, hold, shownFrame, hasMoved] = [moments.length - 1, track.poster, 0, -1, false];
+    heading.textContent = track.title;
+    bugs.textContent = track.bugs;
+    picture.setAttribute("aria-label", track.description);
+    choices.slice(1).forEach((button, nth) => button.setAttribute("aria-pressed", `${nth + 1 === index}`));
+    main.classList.toggle("forked", index > 0);
+    stops = captions.map((_, number) => stop(number));
+    if (track.fork !== null) stops.push(html("span", { class: "stop fork" }, [icon(FORK_ICON)]));
+    stops.forEach((element, number) => place(element, captions[number]?.[0] ?? track.fork));
+    timeline.replaceChildren(...stops, fill(slider, { max: `${last}` }));
+    tell("track", index);
+    layOut();
+    setPlaying(false);
+  }
+
   function layOut() {
-    stage = createStage(figure.layouts[narrow.matches ? figure.layouts.length - 1 : 0]);
-    picture.replaceChildren(stage.element);
+    const isNarrow = main.clientWidth <= WIDEST_NARROW;
+    const layout = track.layouts[isNarrow ? track.layouts.length - 1 : 0];
+    if (layout !== shownLayout) {
+      [shownLayout, stage] = [layout, createStage(layout)];
+      picture.replaceChildren(stage.element);
+    }
     show();
   }
 
@@ -93,11 +146,14 @@ const player = (() => {
     shownFrame = frame;
     slider.value = `${frame}`;
     slider.setAttribute("aria-valuetext", POSITION.replace("{step}", `${first + frame}`).replace("{last}", `${first + last}`));
-    const current = captions.findLastIndex(([start]) => start <= frame);
+    // The original's captions say nothing about the steps after the fork.
+    const since = track.fork !== null && frame > track.fork ? track.fork : -1;
+    const current = captions.findLastIndex(([start]) => since < start && start <= frame);
+    const index = tracks.indexOf(track);
     event.textContent = current < 0 ? moments[frame].text : "";
-    [event, ...texts].forEach((element, index) => element.classList.toggle("shown", index === current + 1));
+    reveal(caption, index > 0 && frame === last ? comparisons[index] : (texts[index][current] ?? event));
+    reveal(verdicts, verdictLines.get(String(moments[frame].verdicts)));
     stops.forEach((element, number) => element.classList.toggle("now", number === current));
-    for (const [key, line] of verdictLines) line.classList.toggle("shown", key === String(moments[frame].verdicts));
     if (caption.scrollHeight > caption.clientHeight) caption.tabIndex = 0;
     tell("step", position());
     options.onFrame();
@@ -135,13 +191,16 @@ const player = (() => {
     [at, hold] = [frame, pause ?? 0];
     if (options.halts.has(frame)) return false;
     if (frame < last) return pause !== null || frame === 0;
-    hold = Math.max(hold, figure.loopPause ?? 0);
-    return figure.loopPause !== null && pause !== null;
+    hold = Math.max(hold, track.loopPause ?? 0);
+    return track.loopPause !== null && pause !== null;
   }
 
   function play() {
     if (last === 0) return;
-    if (!hasMoved || at >= last) arrive(0);
+    if (!hasMoved || at >= last) {
+      if (track.fork === null || track.fork === last) arrive(0);
+      else [at, hold] = [track.fork, 0];
+    }
     if (Number.isInteger(at) && hold <= 0) at += REST;
     hasMoved = true;
     show();
@@ -173,29 +232,35 @@ const player = (() => {
     seek(shownFrame);
     tell("try");
   });
-  narrow.addEventListener("change", layOut);
-  new IntersectionObserver((entries) => {
-    isVisible = entries.at(-1)?.isIntersecting ?? false;
-    schedule();
-  }).observe(document.body);
-
-  // A slide deck around the figure keeps its keys. The slider keeps the arrows.
-  addEventListener("keydown", (press) => {
-    const isPage = press.key.startsWith("Page");
-    if (!isPage && (!press.key.startsWith("Arrow") || press.target === slider)) return;
-    if (press.target === slider) press.preventDefault();
-    tell("key", { key: press.key, keyCode: press.keyCode, shiftKey: press.shiftKey });
-  });
+  choices.forEach((button, index) =>
+    button.addEventListener("click", () => {
+      // The button that leads back is about to be hidden.
+      if (index === 0) choices[tracks.indexOf(track)].focus();
+      select(track === tracks[index] ? 0 : index);
+      if (track.fork !== null) calls.play(null);
+    }),
+  );
+  const observers = [
+    new ResizeObserver(layOut),
+    new IntersectionObserver((entries) => {
+      isVisible = entries.at(-1)?.isIntersecting ?? false;
+      schedule();
+    }),
+  ];
+  for (const observer of observers) observer.observe(main);
 
   /** @type {Record<string, (argument: any) => void>} */
   const calls = {
-    settings({ theme, controls, readonly }) {
-      document.documentElement.classList.toggle("dark", theme === "dark");
+    settings({ controls, readonly }) {
+      whatIfs.hidden = controls === "none";
       playButton.hidden = timeline.hidden = controls === "none" || last === 0;
       tryButton.hidden = Boolean(readonly);
     },
     play() {
       if (!reducedMotion.matches) play();
+    },
+    track(index) {
+      if (Number.isInteger(index) && tracks[index]) select(index);
     },
     seek(step) {
       if (Number.isInteger(step)) seek(step - first);
@@ -207,13 +272,12 @@ const player = (() => {
       tryButton.textContent = state === "failed" ? FAILED : LOADING;
     },
   };
-  addEventListener("message", ({ data, source }) => {
-    if (source === parent && data?.bivalent === 1 && Object.hasOwn(calls, data.call)) calls[data.call](data.argument);
-  });
 
-  calls.settings({ theme: matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light", readonly: true });
-  layOut();
-  setPlaying(false);
-  tell("ready", { isRun: figure.isRun, step: first + shownFrame });
-  return { options, position, seek, first, playButton, timeline };
-})();
+  function destroy() {
+    cancelAnimationFrame(request);
+    for (const observer of observers) observer.disconnect();
+  }
+
+  select(0);
+  return { options, position, seek, first, playButton, timeline, slider, calls, destroy };
+}

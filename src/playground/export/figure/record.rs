@@ -41,7 +41,8 @@ struct Recording {
     layouts: Vec<Layout>,
 }
 
-pub fn record(link: &str, language: Language) -> Result<Film, ExportError> {
+/// Records a link without its what-ifs. `fork` is given if the link is that of a what-if.
+pub fn record(link: &str, language: Language, fork: Option<u32>) -> Result<Film, ExportError> {
     let figure = Figure::of_link(link);
     let mut document = Document::open(link)?;
     // The same figure gets the same file name, however its link is written.
@@ -51,7 +52,7 @@ pub fn record(link: &str, language: Language) -> Result<Film, ExportError> {
         .finalize();
     let is_run = matches!(document, Document::Run(_));
     let recording = match &mut document {
-        Document::Run(session) => record_run(session, &figure, language)?,
+        Document::Run(session) => record_run(session, &figure, fork, language)?,
         Document::Overlay(overlay) => record_overlay(overlay, &figure, language)?,
         Document::Lab(editor) => record_history(&editor.view(language), &figure, language)?,
     };
@@ -87,7 +88,7 @@ fn film(recording: Recording, figure: &Figure, language: Language) -> Film {
     };
     let mut film = Film {
         name: subject,
-        title: single_line(&title),
+        title: single_line(figure.title.as_ref().unwrap_or(&title)),
         description: String::new(),
         about: figure.about.clone(),
         looping: figure.looping,
@@ -100,6 +101,7 @@ fn film(recording: Recording, figure: &Figure, language: Language) -> Film {
         captions: captions.iter().filter_map(caption).collect(),
         moments,
         layouts,
+        what_ifs: Vec::new(),
     };
     film.description = describe(&film, view);
     film
@@ -167,6 +169,7 @@ fn default_end(session: &mut Session, figure: &Figure, language: Language) -> u3
 fn record_run(
     session: &mut Session,
     figure: &Figure,
+    _fork: Option<u32>,
     language: Language,
 ) -> Result<Recording, FilmError> {
     let end = figure.to.unwrap_or_else(|| default_end(session, figure, language));
@@ -214,7 +217,11 @@ impl Replay<'_> {
                 time: network.now,
                 duration: network.coming.as_ref().map_or(0, NextStep::duration),
                 text: single_line(&event.text),
-                verdicts: figure.summarize(&titled(&verdicts, &whole.lanes, language), language),
+                verdicts: figure.verdicts(
+                    &titled(&verdicts, &whole.lanes, language),
+                    &whole.main_properties,
+                    language,
+                ),
             });
             pictures::draw_step(&mut canvases, view, session, &network, event.process, language);
         }

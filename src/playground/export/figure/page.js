@@ -1,0 +1,35 @@
+// @ts-check
+// Starts the player of the figure that is recorded in this page. Inside <bivalent-run>, it exchanges
+// messages with the element.
+// oxlint-disable-next-line no-unused-vars
+const player = (() => {
+  /** @type {RecordedFigure} */
+  const figure = JSON.parse(document.getElementById("figure")?.textContent ?? "");
+  /** @type {(event: string, detail?: unknown) => void} */
+  const tell = (event, detail) => {
+    if (parent !== window) parent.postMessage({ bivalent: 1, event, detail }, "*");
+  };
+  const started = createPlayer(/** @type {HTMLElement} */ (document.querySelector("main")), figure, tell);
+  const { calls, slider } = started;
+
+  // A slide deck around the figure keeps its keys. The slider keeps the arrows.
+  addEventListener("keydown", (press) => {
+    const isPage = press.key.startsWith("Page");
+    if (!isPage && (!press.key.startsWith("Arrow") || press.target === slider)) return;
+    if (press.target === slider) press.preventDefault();
+    tell("key", { key: press.key, keyCode: press.keyCode, shiftKey: press.shiftKey });
+  });
+
+  /** @type {(name: string, argument: any) => void} */
+  function call(name, argument) {
+    if (name === "settings") document.documentElement.classList.toggle("dark", argument.theme === "dark");
+    calls[name](argument);
+  }
+  addEventListener("message", ({ data, source }) => {
+    if (source === parent && data?.bivalent === 1 && Object.hasOwn(calls, data.call)) call(data.call, data.argument);
+  });
+
+  call("settings", { theme: matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light", readonly: true });
+  tell("ready", { isRun: figure.isRun, step: started.position().step });
+  return started;
+})();

@@ -1,0 +1,27 @@
+//! Records the what-ifs of a figure, so that they play without the engine.
+
+use super::{ExportError, Film, FilmError, record};
+use crate::what_if;
+use bivalent_wire::figure::Figure;
+use bivalent_wire::what_if::Alternative;
+
+pub fn record_all(link: &str, original: &Film) -> Result<Vec<(Alternative, Film)>, ExportError> {
+    if !original.is_run && Figure::of_link(link).what_ifs.is_none_or(|all| all.is_empty()) {
+        return Ok(Vec::new());
+    }
+    let end = original.first + original.frame_count() as u32 - 1;
+    let alternatives = what_if::list(link, end, original.language).map_err(FilmError::WhatIf)?;
+    let record = |alternative: Alternative| {
+        let fork = alternative.what_if.fork;
+        let mut film = record::record(&alternative.link, original.language, Some(fork))?;
+        let (forked, last) = (fork.saturating_sub(film.first) as usize, film.frame_count() - 1);
+        // The comparison takes the place of a caption at the last step.
+        film.captions.retain(|(frame, _)| forked < *frame && *frame < last);
+        let shared = original.captions.iter().filter(|(frame, _)| *frame <= forked.min(last));
+        if film.first == original.first {
+            film.captions.splice(..0, shared.cloned());
+        }
+        Ok((alternative, film))
+    };
+    alternatives.all.into_iter().map(record).collect()
+}

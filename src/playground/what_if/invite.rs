@@ -1,0 +1,125 @@
+//! Chooses the step at which a reader takes over a run, and the interventions to offer.
+
+use super::{EXTRA_STEPS, list, open, wording};
+use crate::{Link, Session};
+use bivalent_engine::run::Intervention;
+use bivalent_engine::sim::{Action, MessageId, ProcessId};
+use bivalent_wire::figure::Figure;
+use bivalent_wire::what_if::{Alternative, Ending, Invitation, Offer};
+use bivalent_wire::words::Language;
+
+const MAX_OFFERS: usize = 2;
+/// The number of deliveries whose message and receiver are tried as targets.
+const MAX_TARGETS: usize = 6;
+/// The length of a run above which offers are not compared by their effects.
+const MAX_TRIED_STEPS: u32 = 500;
+
+/// Rewinds to the earliest fork, else to just before the first fault, else to the start. The offers
+/// are the what-ifs' first faults, or else faults that change the ending.
+pub(crate) fn invite(link: &str, end: u32, language: Language) -> Result<Invitation, String> {
+    let figure = Figure::of_link(link);
+    let alternatives = list(link, end, language).unwrap_or_default().all;
+    let mut document = open(link, language)?;
+    let run = document.run(language)?;
+    run.seek(end);
+    let whole = run.view(language);
+    let original = Ending::of_run(&whole, &figure, language);
+    let shown = figure.from.unwrap_or(0).min(whole.step)..whole.step;
+    let forks = alternatives.iter().map(|it| it.what_if.fork).filter(|it| shown.contains(it));
+    let mut faults = whole.script.faults.iter().map(|fault| fault.step.saturating_sub(1));
+    let step = forks.min().or_else(|| faults.find(|it| shown.contains(it))).unwrap_or(shown.start);
+    let until = alternatives.iter().map(|it| it.end).fold(whole.step + EXTRA_STEPS, u32::max);
+
+    let mut offers = Vec::new();
+    for alternative in &alternatives {
+        add(&mut offers, first_fault(run, alternative, language));
+    }
+    if offers.is_empty() {
+        let candidates = candidates(run, step, whole.step, language);
+        let is_short = until <= MAX_TRIED_STEPS;
+        let effects: Vec<_> = (candidates.iter())
+            .map(|it| is_short.then(|| effect(run, it, until, &figure, language)).flatten())
+            .collect();
+        for wanted in [Some(Effect::Verdict), Some(Effect::Summary), None] {
+            for (offer, _) in candidates.iter().zip(&effects).filter(|(_, it)| **it == wanted) {
+                add(&mut offers, Some(offer.clone()));
+            }
+        }
+    }
+    offers.truncate(MAX_OFFERS);
+    Ok(Invitation { step, until, offers, original })
+}
+
+fn add(offers: &mut Vec<Offer>, offer: Option<Offer>) {
+    offers.extend(offer.filter(|new| offers.iter().all(|old| old.label != new.label)));
+}
+
+/// Offers `action` after `step`, if it is a fault that is possible there and that the run lacks.
+fn offer(run: &mut Session, step: u32, action: &Action, language: Language) -> Option<Offer> {
+    run.seek(step);
+    let act = action.to_string();
+    run.possible(&act).ok()?;
+    let (label, _) = wording::fault(action, &run.network_view(language), language)?;
+    let is_planned = |it: &Intervention| it.step == step + 1 && it.action == *action;
+    (!run.link().scenario.interventions.iter().any(is_planned)).then_some(Offer {
+        label,
+        step,
+        act,
+    })
+}
+
+/// Offers the fault with which a what-if begins, or to hold the message that it postpones.
+fn first_fault(run: &mut Session, alternative: &Alternative, language: Language) -> Option<Offer> {
+    let (ours, theirs) = (run.link().scenario, Link::read(&alternative.link).ok()?.scenario);
+    let step = ours.parts_from(&theirs)?.checked_sub(1)?;
+    let [ours, theirs] = [&ours, &theirs]
+        .map(|it| it.interventions.iter().find(|it| it.step == step + 1).map(|it| &it.action));
+    theirs.and_then(|action| offer(run, step, action, language)).or_else(|| match ours? {
+        Action::Deliver(id) => offer(run, step, &Action::Hold(*id), language),
+        _ => None,
+    })
+}
+
+/// Offers to crash the receiver, and to drop the message, of each of the next deliveries.
+fn candidates(run: &mut Session, from: u32, to: u32, language: Language) -> Vec<Offer> {
+    let events = run.events(from + 1, to.min(from + MAX_TRIED_STEPS) + 1, language).events;
+    let deliveries = events.iter().filter_map(|it| Some((it.step, it.received.as_ref()?)));
+    let mut offers = Vec::new();
+    for (step, message) in deliveries.filter(|(_, it)| it.from != it.to).take(MAX_TARGETS) {
+        let drop = MessageId::parse(&message.id).map(Action::Drop);
+        for action in [Action::Crash(ProcessId(message.to))].into_iter().chain(drop) {
+            add(&mut offers, offer(run, step - 1, &action, language));
+        }
+    }
+    offers
+}
+
+/// The part of an ending that an intervention changes.
+#[derive(Clone, Copy, PartialEq)]
+enum Effect {
+    Verdict,
+    Summary,
+}
+
+fn effect(
+    run: &mut Session,
+    offer: &Offer,
+    until: u32,
+    figure: &Figure,
+    language: Language,
+) -> Option<Effect> {
+    let ending = |run: &mut Session| {
+        run.seek(until);
+        Ending::of_run(&run.view(language), figure, language)
+    };
+    run.rewind(offer.step);
+    run.intervene(&offer.act).ok()?;
+    let changed = ending(run);
+    run.undo();
+    let unchanged = ending(run);
+    let [before, after] = unchanged.compare(&changed);
+    match before.verdict == after.verdict {
+        true => (unchanged.summary != changed.summary).then_some(Effect::Summary),
+        false => Some(Effect::Verdict),
+    }
+}

@@ -1,0 +1,79 @@
+//! Plays the what-ifs of a run or history, and compares their endings with the original's.
+//!
+//! All work is done on copies, so the open document does not change.
+
+mod invite;
+mod record;
+mod wording;
+
+pub(crate) use invite::invite;
+pub(crate) use record::record;
+
+use crate::Document;
+use bivalent_wire::figure::Figure;
+use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
+use bivalent_wire::what_if::{Alternative, Alternatives, Ending, WhatIf};
+use bivalent_wire::words::{Language, LocalizedError, Phrase};
+use bivalent_wire::{Answer, phrase, say};
+
+const NO_STEPS: Phrase = phrase!(
+    "a large overlay network has no what-ifs: use a small one, such as #v1/pastry?n=12",
+    "大规模覆盖网络不支持假设情形：请改用小规模网络，例如 #v1/pastry?n=12"
+);
+
+/// The number of steps by which a changed run may outlast the original, to get over a timeout.
+const EXTRA_STEPS: u32 = 30;
+
+fn open(link: &str, language: Language) -> Result<Document, String> {
+    if read(link, language)?.is_large_overlay() {
+        return Err(NO_STEPS.say(language).to_owned());
+    }
+    Document::open(link).map_err(|error| error.explain(language))
+}
+
+fn read(link: &str, language: Language) -> Result<LinkFragment, String> {
+    LinkFragment::read(link).map_err(|error| error.explain(language))
+}
+
+fn ending(document: &mut Document, figure: &Figure, language: Language) -> Ending {
+    match document.look(language) {
+        Answer::View(run) => Ending::of_run(&run, figure, language),
+        Answer::Lab(history) => Ending::of_history(&history, figure),
+        _ => Ending::default(),
+    }
+}
+
+/// Plays the what-ifs of a link, whose run ends at step `end`.
+pub(crate) fn list(link: &str, end: u32, language: Language) -> Result<Alternatives, String> {
+    let figure = Figure::of_link(link);
+    let mut document = open(link, language)?;
+    if let Ok(run) = document.run(language) {
+        run.seek(end);
+    }
+    let what_ifs = offered(&document.look(language), &figure);
+    let original = document.link(LinkEncoding::Readable);
+    let fields = read(&original, language)?;
+    let before = ending(&mut document, &figure, language);
+    let mut all = Vec::new();
+    for what_if in what_ifs {
+        let (link, question) = (what_if.link(&fields), &what_if.question);
+        let mut changed = open(&link, language).map_err(|why| {
+            say!(language, "“{question}” cannot be played: {why}", "无法播放“{question}”：{why}")
+        })?;
+        let mut endings = before.compare(&ending(&mut changed, &figure, language));
+        let end = changed.run(language).map_or(0, |run| run.at());
+        if let Some(answer) = Figure::of_link(&link).captions.pop().filter(|it| it.step >= end) {
+            endings[1].text = answer.text;
+        }
+        all.push(Alternative { what_if, link, end, endings });
+    }
+    Ok(Alternatives { original, all })
+}
+
+/// Returns the what-ifs of a figure, or else those of its scenario if it shows all of that.
+fn offered(view: &Answer, figure: &Figure) -> Vec<WhatIf> {
+    figure.what_ifs.clone().unwrap_or_else(|| match view {
+        Answer::View(run) if run.step >= run.script.length => run.script.what_ifs.clone(),
+        _ => Vec::new(),
+    })
+}

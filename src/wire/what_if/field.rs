@@ -1,0 +1,130 @@
+//! The link field `fig-if`, which describes an alternative by its differences from the original.
+//!
+//! ```text
+//! what-if = question "/" fork *( "/" key "=" value )  ; the question is percent-encoded
+//! ```
+//!
+//! Each field replaces the original's, and an empty value removes it. The exception is `do`, which
+//! replaces only the interventions after the fork.
+
+use crate::figure::{MAX_STEP, MAX_TITLE_CHARS, decode, encode, parse_number};
+use crate::fragment::{self, LinkEncoding, LinkFragment};
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+/// The maximum number of what-ifs in a link.
+pub const MAX_WHAT_IFS: usize = 4;
+const MAX_CHANGES: usize = 100;
+
+/// The fields that describe only the original.
+const NOT_INHERITED: [&str; 8] =
+    ["d", "notes", "fig-if", "fig-title", "fig-about", "fig-to", "fig-poster", "fig-loop"];
+
+/// An alternative to a run or history.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct WhatIf {
+    pub question: String,
+    /// The number of steps that it shares with the original.
+    pub fork: u32,
+    /// The link fields that differ, as (key, value).
+    pub changes: Vec<(String, String)>,
+}
+
+impl WhatIf {
+    /// Parses the value of a `fig-if` field.
+    pub fn parse(text: &str) -> Option<Self> {
+        let mut parts = text.split('/');
+        let question = decode(parts.next()?, MAX_TITLE_CHARS).filter(|it| !it.is_empty())?;
+        let fork = parse_number(parts.next()?, MAX_STEP)?;
+        let mut changes = Vec::new();
+        for part in parts {
+            let (key, value) = part.split_once('=')?;
+            if !is_changeable(key) || changes.len() == MAX_CHANGES {
+                return None;
+            }
+            changes.push((key.to_owned(), value.to_owned()));
+        }
+        (!changes.is_empty()).then_some(Self { question, fork, changes })
+    }
+
+    /// Returns the differences between two readable links that share `fork` steps.
+    pub fn between(
+        original: &LinkFragment,
+        changed: &LinkFragment,
+        fork: u32,
+        question: &str,
+    ) -> Self {
+        let removed = original.fields().filter(|(key, _)| changed.field(key).is_none());
+        let mut changes = Vec::new();
+        for (key, value) in changed.fields().chain(removed.map(|(key, _)| (key, ""))) {
+            let before = original.field(key).unwrap_or_default();
+            let value = match key {
+                _ if !is_changeable(key) || (value == before && key != "at") => continue,
+                "do" => entries(value, &|step, _| step > fork),
+                "notes" => entries(value, &|step, note| {
+                    step > fork && before.split(';').all(|old| old != note)
+                }),
+                _ => value.to_owned(),
+            };
+            changes.push((key.to_owned(), value));
+        }
+        Self { question: question.chars().take(MAX_TITLE_CHARS).collect(), fork, changes }
+    }
+
+    /// Returns the link of the alternative, whose title is the question. `original` is readable.
+    pub fn link(&self, original: &LinkFragment) -> String {
+        let mut fields = vec![("fig-title", encode(&self.question))];
+        for (key, value) in original.fields() {
+            let hides_fork = key == "fig-from" && parse_number(value, self.fork).is_none();
+            if !NOT_INHERITED.contains(&key) && !hides_fork {
+                fields.push((key, value.to_owned()));
+            }
+        }
+        for (key, value) in &self.changes {
+            let value = match key.as_str() {
+                "do" => self.interventions(original.field("do").unwrap_or_default(), value),
+                _ => value.clone(),
+            };
+            // The order stays, because a program's code must precede its parameters.
+            match fields.iter().position(|field| field.0 == key) {
+                Some(index) if value.is_empty() => drop(fields.remove(index)),
+                Some(index) => fields[index].1 = value,
+                None if value.is_empty() => {}
+                None => fields.push((key, value)),
+            }
+        }
+        let fields: Vec<_> = fields.iter().map(|(key, value)| format!("{key}={value}")).collect();
+        fragment::write(LinkEncoding::Readable, original.name(), &fields)
+    }
+
+    /// Joins the original's interventions up to the fork with the `own` ones after it.
+    fn interventions(&self, original: &str, own: &str) -> String {
+        let shared = entries(original, &|step, _| step <= self.fork);
+        let has_step = own.is_empty() || own.starts_with(|c: char| c.is_ascii_digit());
+        let step = if has_step { String::new() } else { format!("{}:", self.fork + 1) };
+        format!("{shared};{step}{own}").trim_matches(';').to_owned()
+    }
+}
+
+impl fmt::Display for WhatIf {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}/{}", encode(&self.question), self.fork)?;
+        self.changes.iter().try_for_each(|(key, value)| write!(f, "/{key}={value}"))
+    }
+}
+
+fn is_changeable(key: &str) -> bool {
+    !key.starts_with("fig-") && !["", "d", "ask"].contains(&key)
+}
+
+/// Returns the entries of a readable `do` or `notes` field that `keep` accepts, given their steps.
+fn entries(field: &str, keep: &dyn Fn(u32, &str) -> bool) -> String {
+    let mut step = 0_u32;
+    let kept = field.split_terminator(';').filter(|entry| {
+        let given = entry.split_once(':').and_then(|(step, _)| step.parse().ok());
+        step = given.unwrap_or(step.saturating_add(1));
+        keep(step, entry)
+    });
+    kept.collect::<Vec<_>>().join(";")
+}
