@@ -145,7 +145,8 @@
     #adoptFallback() {
       this.#place.toggleAttribute("data-fallback", this.childElementCount > 0);
       // The element's style sheet does not reach a picture inside a link.
-      for (const { style } of this.querySelectorAll("a > img, a > picture > img")) Object.assign(style, { maxWidth: "100%", height: "auto" });
+      for (const { style } of this.querySelectorAll("a > img")) Object.assign(style, { maxWidth: "100%", height: "auto" });
+      for (const { style } of this.querySelectorAll("picture > img")) Object.assign(style, { display: "block", maxHeight: "var(--height)" });
     }
 
     /** Passes properties that were set before the upgrade to the accessors that they hide. */

@@ -67,6 +67,7 @@ mod valency;
 mod variants;
 mod verdicts;
 mod view_size;
+mod what_ifs;
 mod whole_diagram;
 mod wording;
 mod worker;

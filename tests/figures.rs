@@ -11,19 +11,19 @@ const FIELDS: &str = "fig-view=diagram&fig-names=Alice,%E5%8C%97%E4%BA%AC&fig-fr
                       &fig-poster=7&fig-pause=3&fig-show=agreement&fig-loop=1&notes=4:Look\
                       &fig-title=A%26B&fig-about=Why&fig-values=1:a%2Cb&fig-hide=chosen&fig-time=down";
 
-fn ask(worker: &mut Worker, command: Command) -> Answer {
+pub fn ask(worker: &mut Worker, command: Command) -> Answer {
     let mut answer = Answer::Nothing;
     worker.handle(Request { id: 0, command, lacks: None }, &mut |it| answer = it.answer);
     answer
 }
 
-fn open(link: &str) -> (Worker, Answer) {
+pub fn open(link: &str) -> (Worker, Answer) {
     let mut worker = Worker::default();
     let answer = ask(&mut worker, Command::Open { link: link.to_owned() });
     (worker, answer)
 }
 
-fn run(answer: Answer) -> RunView {
+pub fn run(answer: Answer) -> RunView {
     match answer {
         Answer::View(view) => *view,
         other => panic!("{other:?}"),

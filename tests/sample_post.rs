@@ -126,6 +126,7 @@ fn both_languages_have_the_same_seventeen_figures() {
     let untranslated = |(id, link): (String, String)| {
         let (fields, notes) = link.split_once("&notes=").expect("captions");
         let fields = fields.split('&').filter(|field| !field.starts_with("fig-names="));
+        let fields = fields.map(|field| field.split_once('/').map_or(field, |(_, run)| run));
         let steps = notes.split(';').filter_map(|note| note.split(':').next());
         format!("{id} {:?}", fields.chain(steps).collect::<Vec<_>>())
     };
@@ -183,7 +184,7 @@ fn readers_can_break_the_overlays_as_the_captions_say() {
         let (run, _) = link.split_once(last).expect("the figure has this intervention");
         format!("{run}{last};{more}")
     };
-    let detour = changed("pastry", "lookup.2332", "crash.7");
+    let detour = changed("pastry", "lookup.2332", "3:crash.7");
     assert!(holds(&detour, Some(60), "delivered(lookup to p9) = 1 and correct-delivery is holds"));
     let gap = changed("pastry", "lookup.2332", "crash.7;crash.8");
     assert!(holds(&gap, Some(60), "delivered(lookup to p9) = 0 and correct-delivery is violated"));

@@ -18,7 +18,7 @@ fn scenarios() -> Vec<(String, ScenarioView)> {
     named.collect()
 }
 
-fn built_in(name: &str) -> Box<Session> {
+pub fn built_in(name: &str) -> Box<Session> {
     let (_, scenario) = scenarios().into_iter().find(|(it, _)| it == name).expect(name);
     open(&scenario.link).expect("a built-in link opens")
 }
@@ -30,7 +30,7 @@ fn stops(view: &RunView) -> Vec<(u32, &str)> {
 
 /// Evaluates a clause of the lessons' condition language, or one of these:
 /// `at p0`, `says TEXT`, `all hold`, `leader p0`, `terms p0 1 1 2`, `committed p0 2`.
-fn holds(clause: &str, session: &mut Session) -> Result<bool, Box<dyn Error>> {
+pub fn holds(clause: &str, session: &mut Session) -> Result<bool, Box<dyn Error>> {
     if let Some(clause) = clause.strip_prefix("not ") {
         return Ok(!holds(clause, session)?);
     }

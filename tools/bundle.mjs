@@ -106,10 +106,12 @@ const table = Object.keys(small).length > 0 ? JSON.parse(readFileSync("target/le
 const sources = execFileSync(process.execPath, ["tools/inputs.mjs", "sources"], { encoding: "utf8" });
 const version = sources.slice(0, 12);
 const editor = await bundle("editor", "www/editor.js");
+const player = ["film.js", "figure/player.js"].map((name) => readFileSync(`src/playground/export/${name}`, "utf8"));
+const preview = await bundle("preview", "www/preview.js", { banner: { js: player.join("") } });
 // A development build has the JSON translator inside the page; see src/web/json.rs.
 const json = isRelease ? (await program("json", "www/program.js")).script : "";
 const programs = { ENGINE: engine, SMALL_PROGRAMS: small, ENGINE_TABLE: table, JSON_PROGRAM: json, RASTER: raster };
-const start = { ...programs, EDITOR: `./${editor}`, PAGE_VERSION: version, DEVELOPMENT: !isRelease, PLAY: isPlay };
+const start = { ...programs, EDITOR: `./${editor}`, PREVIEW: `./${preview}`, PAGE_VERSION: version, DEVELOPMENT: !isRelease, PLAY: isPlay };
 const withoutHome = template.replace(/<!-- home -->[^]*<!-- \/home -->/, "");
 await page("embed.html", withoutHome, "frame");
 await page("index.html", template.replace("<!-- titles.json -->", titlesBlock), "page");

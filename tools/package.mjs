@@ -19,7 +19,7 @@ const archive = `bivalent-site-${version}.tar.gz`;
 
 for (const folder of [site, npm]) rmSync(folder, { recursive: true, force: true });
 cpSync(dist, site, { recursive: true, filter: (path) => !OPTIONAL.test(relative(dist, path)) });
-removePreviewTags();
+keepPreviewImage();
 execFileSync("tar", ["-czf", archive, "bivalent"], { cwd: out });
 
 cpSync("embed", npm, { recursive: true });
@@ -39,12 +39,16 @@ for (const file of [archive, `${name}-${version}.tgz`]) {
   console.log(`${join(out, file)}: ${(statSync(join(out, file)).size / 1e6).toFixed(1)} MB`);
 }
 
-/** Removes the page's tags for its preview image, so that Share offers no previews either. */
-function removePreviewTags() {
+/** Moves the page's own preview image out of previews/. Share then offers no preview pages. */
+function keepPreviewImage() {
   const [page, worker] = [join(site, "index.html"), join(site, "sw.js")];
   const hash = () => createHash("sha256").update(readFileSync(page)).digest("base64");
   const before = hash();
-  writeFileSync(page, readFileSync(page, "utf8").replace(/<meta property="og:image[^>]*>\n?/g, ""));
+  const html = readFileSync(page, "utf8");
+  const image = /previews\/[\w-]+\.png/.exec(html)?.[0];
+  if (!image) return;
+  cpSync(join(dist, image), join(site, "preview.png"));
+  writeFileSync(page, html.replace(image, "preview.png"));
   // The service worker checks the integrity of each file that it stores.
   writeFileSync(worker, readFileSync(worker, "utf8").replaceAll(before, hash()));
 }

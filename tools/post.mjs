@@ -5,12 +5,12 @@
 //   node tools/post.mjs FOLDER
 
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 const [folder] = process.argv.slice(2);
 if (!folder) throw new Error("node tools/post.mjs FOLDER");
-const { BIVALENT } = process.env;
+const { BIVALENT, BIVALENT_HOST } = process.env;
 const [program, ...options] = BIVALENT ? [BIVALENT] : ["cargo", "run", "--quiet", "--locked", "--bin", "bivalent", "--"];
 mkdirSync(join(folder, "figures"), { recursive: true });
 
@@ -35,14 +35,15 @@ function complete(attributes) {
     writeFileSync(join(folder, file), text);
     return text;
   };
-  write(`${stem}.html`, "player");
+  const player = write(`${stem}.html`, "player");
+  const heights = ["height", "narrow-height"].map((name) => `${name}="${attribute(player, `data-${name}`)}"`).join(" ");
   write(`${stem}.dark.svg`, "poster", "--theme", "dark");
   const poster = write(`${stem}.svg`, "poster");
   const [width, height] = ["width", "height"].map((name) => attribute(poster, name));
   const description = /<desc>([^<]+)</.exec(poster)?.[1];
   if (!description) throw new Error(`${stem}.svg has no description`);
   const link = encodeURI(source);
-  return `<bivalent-run${attributes.replace(source, () => link)} player="${stem}.html" height="${height}">
+  return `<bivalent-run${attributes.replace(source, () => link)} player="${stem}.html" ${heights}>
           <a href="../?lang=${language}${link}"><picture>
             <source srcset="${stem}.dark.svg" media="(prefers-color-scheme: dark)" />
             <img src="${stem}.svg" width="${width}" height="${height}" alt="${description}" loading="lazy" />
@@ -50,8 +51,21 @@ function complete(attributes) {
         </bivalent-run>`;
 }
 
+/**
+ * Adds the tags from which chat programs make a preview of a page.
+ * @param {string} html
+ */
+function withPreview(html) {
+  const base = BIVALENT_HOST ? `${BIVALENT_HOST.replace(/\/$/, "")}/post/` : "";
+  const [title, description] = [/<title>([^<]*)/, /name="description" content="([^"]*)/].map((pattern) => pattern.exec(html)?.[1]);
+  const tags = Object.entries({ type: "article", title, description, image: `${base}preview.png` });
+  const lines = tags.map(([name, content]) => `<meta property="og:${name}" content="${content}" />`);
+  return html.replace("</title>", (end) => [end, ...lines, '<meta name="twitter:card" content="summary_large_image" />'].join("\n    "));
+}
+
+copyFileSync(join(folder, "../previews/paxos-vote-amnesia.png"), join(folder, "preview.png"));
 for (const page of ["index.html", "zh-Hans.html"]) {
   const path = join(folder, page);
-  const html = readFileSync(path, "utf8");
+  const html = withPreview(readFileSync(path, "utf8"));
   writeFileSync(path, html.replace(/<bivalent-run([^>]*)><\/bivalent-run>/g, (_, attributes) => complete(attributes)));
 }

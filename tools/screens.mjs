@@ -131,8 +131,8 @@ export const SCREENS = [
     click(".ask-answer input[type=checkbox]"), see(".ask-form .link-field")] },
   { name: "share-task", link: RUN, steps: [press("s"), part(1), click(".ask-form .segment, .ask-form button >> nth=1"),
     see(".ask-ticks")] },
-  { name: "share-embed", link: RUN, steps: [press("s"), part(2), see(".snippet > .deed")] },
-  { name: "share-file", link: RUN, steps: [press("s"), part(3), see(".export-preview img")] },
+  { name: "share-embed", link: RUN, steps: [press("s"), click(".share-figure button"), see(".figure-preview .picture")] },
+  { name: "share-file", link: RUN, steps: [press("s"), part(2), see(".export-preview img")] },
   { name: "keys", link: RUN, steps: [press("?")], height: 1600 },
   { name: "branches", link: RUN, steps: [press("b")] },
   { name: "compared", link: RUN, steps: [crash, press("b"), click(".branch .chip"), see(".compared")] },
@@ -141,7 +141,8 @@ export const SCREENS = [
   { name: "explored", link: "#v1/raft?n=3&bug=forget-vote", steps: [press("e"), see(".violation")] },
   { name: "excluded", link: "#v1/attempts?n=2&rule=two-phase", steps: [press("e"), see(".explore .deed.primary")] },
   { name: "note", link: RUN, steps: [press("n"), fill("dialog textarea", "p1 is behind, 它落后了")] },
-  { name: "noted", link: `${RUN}&notes=43:p1%20is%20behind` },
+  { name: "noted", link: `?tab=play${RUN}&notes=43:p1%20is%20behind` },
+  { name: "story", link: `${RUN}&notes=43:p1%20is%20behind`, steps: [see(".story-picture > *")] },
 
   // Lessons
   { name: "lesson-question", link: "?lesson=paxos&beat=2" },

@@ -154,6 +154,8 @@ globalThis.bivalentPage = Object.freeze({
       console.info(error);
     }
   },
+  /** Calls a function of www/preview.js. */
+  preview: (name, argument) => import(address(PREVIEW).href).then((preview) => preview[name](argument), console.info),
   /** Starts a worker that makes a GIF; see www/raster.js. Only a release build has one. */
   gifEncoder: () => (RASTER ? new Worker(address(RASTER), { type: "module", name: "gif" }) : null),
   isUpdateWaiting,

@@ -10,6 +10,7 @@ use crate::platform::viewport::use_is_narrow_layout;
 use crate::platform::{browser, focus};
 use crate::run::announcer::Narrator;
 use crate::session::{SessionHandle, import};
+use crate::share::recording_bar;
 use crate::shell::dialogs::ActiveDialog;
 use crate::shell::engine_error::EngineFailureAlert;
 use crate::shell::header::{Header, Location};
@@ -20,6 +21,7 @@ use crate::shell::side_panel::SidePanel;
 use crate::shell::toast::render_error_toast;
 use crate::shell::update::UpdateBanner;
 use crate::state::{Document, LayoutAction, LayoutState, PageState};
+use crate::story::StoryPage;
 use wasm_bindgen::{JsCast, closure::Closure};
 use yew::prelude::*;
 
@@ -70,15 +72,21 @@ pub fn App() -> Html {
     }
     let session = page.session.clone();
     let content = document(&page, &state);
+    let recording = state.figure.recording.as_ref().map(|it| recording_bar(&page, it));
     let light = move |_: MouseEvent| session.dispatch(LayoutAction::Blackout(false));
     html! {
         <ContextProvider<PageContext> context={page}>
-            <Header theme={state.theme} location={Location::of(&state)} />
+            if state.figure.is_story {
+                <StoryPage key={state.figure.opened} state={(*state).clone()} />
+            } else {
+                <Header theme={state.theme} location={Location::of(&state)} />
+            }
+            { recording }
             <UpdateBanner />
             <TermDefinition />
             if state.shows_home() {
                 <HomePage state={(*state).clone()} />
-            } else {
+            } else if !state.figure.is_story {
                 <main class={classes!("frame", state.layout.is_presenting().then_some("presenting"))}>
                     <SidePanel state={(*state).clone()} />
                     <>{ content }</>

@@ -20,11 +20,13 @@
 //! | `search` | the search for counterexamples |
 //! | `run` | the views of a simulation run |
 //! | `history` | the editor for histories of operations |
+//! | `figure` | the picture, playback and what-ifs of a figure |
 //! | `share` | links, embed snippets, exported files |
 //! | `course` | lessons, questions, exercises, worksheets |
 //! | `overlay` | the views of an overlay network |
 //! | `home` | the home page |
 //! | `shell` | header, layout, dialogs, keyboard shortcuts |
+//! | `story` | the page of a link that tells a story |
 //! | `app` | the root component of the page |
 //! | `embed` | the root component of an embed |
 //! | `tests` | tests that span several modules |
@@ -34,6 +36,7 @@ mod components;
 mod context;
 mod course;
 mod embed;
+mod figure;
 mod gallery;
 mod glossary;
 mod history;
@@ -47,6 +50,7 @@ mod session;
 mod share;
 mod shell;
 mod state;
+mod story;
 #[cfg(test)]
 mod tests;
 mod texts;

@@ -37,11 +37,13 @@ pub const MAX_CAPTION_CHARS: usize = 500;
 /// The maximum number of names, of captions and of properties.
 pub const MAX_ENTRIES: usize = 100;
 /// The largest value that can have a name.
-const MAX_NAMED_VALUE: u32 = 999;
+pub const MAX_NAMED_VALUE: u32 = 999;
 /// The number of properties that a figure names unless its author chooses them.
 const DEFAULT_VERDICTS: usize = 3;
 const MAX_PAUSE_SECONDS: u32 = 60;
 pub const MAX_STEP: u32 = 200_000;
+/// The length of a figure whose link names no end and whose run has none.
+pub const DEFAULT_STEPS: u32 = 200;
 /// The time for which a looping figure shows its last step, in milliseconds.
 pub const LOOP_PAUSE_MS: u32 = 2000;
 const CAPTIONS: &str = "notes";
@@ -450,6 +452,11 @@ impl Figure {
             .filter_map(|(key, value)| Some(format!("{key}={}", value.as_ref()?)))
             .chain(self.what_ifs.iter().flatten().map(|what_if| format!("fig-if={what_if}")))
             .collect()
+    }
+
+    /// True if a link with this figure opens as a story.
+    pub fn tells_a_story(&self) -> bool {
+        self.title.is_some() || !self.captions.is_empty()
     }
 
     /// Sets the caption at a step. An empty text removes it.

@@ -33,7 +33,7 @@ const KINDS = [
 ];
 
 /** The parts of the share sheet that open on demand, by their places. */
-const [NOTE, , , FILE, OPEN] = [0, 1, 2, 3, 4];
+const [NOTE, , FILE, OPEN] = [0, 1, 2, 3];
 
 /** Opens the share sheet, and a part of it. */
 const sheet = async (page, part = FILE) => {
@@ -72,7 +72,7 @@ const choose = (page, kind) =>
 test("the page and the command write the same bytes, in both languages and both themes", async (t) => {
   const { open } = await chromium(t);
   for (const [language, theme] of LOOKS) {
-    const page = await open(`?lang=${language}${NOTED}`, { theme });
+    const page = await open(`?lang=${language}&tab=play${NOTED}`, { theme });
     await sheet(page);
     for (const [kind, format] of KINDS.filter(([, format]) => format)) {
       await choose(page, kind);
@@ -90,7 +90,7 @@ test("animations can be cancelled and made again, and equal the command's", asyn
   const { open } = await chromium(t);
   let allow;
   const allowed = new Promise((resolve) => (allow = resolve));
-  const page = await open(`?lang=en${figure}`, {
+  const page = await open(`?lang=en&tab=play${figure}`, {
     before: (page) => page.context().route("**/raster*.wasm", (route) => allowed.then(() => route.continue()).catch(() => {})),
   });
   await sheet(page);
@@ -117,7 +117,7 @@ test("animations can be cancelled and made again, and equal the command's", asyn
 test("the stage is saved as it is seen, with its styles and without what only the page needs", async (t) => {
   const { open } = await chromium(t);
   for (const link of [RUN, "#v1/paxos?n=50&proposers=6&at=30"]) {
-    const page = await open(link);
+    const page = await open(`?tab=play${link}`);
     await sheet(page);
     await choose(page, "Stage (SVG)");
     const svg = await download(page);
@@ -141,7 +141,7 @@ test("the stage is saved as it is seen, with its styles and without what only th
 test("a PNG has the same bytes in Firefox too", async (t) => {
   const { open } = await firefox(t);
   for (const [language, theme] of LOOKS) {
-    const page = await open(`?lang=${language}${NOTED}`);
+    const page = await open(`?lang=${language}&tab=play${NOTED}`);
     await page.waitForSelector('[data-process="0"]');
     await page.evaluate(() => {
       const make = URL.createObjectURL;
@@ -168,7 +168,7 @@ test("what draws in pixels comes once somebody asks for a PNG, and trouble is to
   const { open } = await chromium(t);
   let comes = false;
   const asked = [];
-  const page = await open(`?lang=en${NOTED}`, {
+  const page = await open(`?lang=en&tab=play${NOTED}`, {
     before: (page) =>
       page.context().route("**/raster*", (route) => {
         asked.push(route.request().url());
@@ -246,7 +246,7 @@ test("a file that is none is told in words, in both languages, and the run stays
     ["en", [["{", /truncated or changed/], ["{}", /not a Bivalent run/], ['{"format":"bivalent-run","version":7}', /version 7/]]],
     ["zh-Hans", [["{", /截断或改动/], ["{}", /不是 Bivalent 的运行文件/], ['{"format":"bivalent-run","version":7}', /版本是 7/]]],
   ]) {
-    const page = await open(`?lang=${language}${RUN}`);
+    const page = await open(`?lang=${language}&tab=play${RUN}`);
     await sheet(page, OPEN);
     const before = await digest(page);
     for (const [text, words] of cases) {
@@ -261,7 +261,7 @@ test("a file that is none is told in words, in both languages, and the run stays
 
 test("the link is offered in both forms with its length, and a note goes with it", async (t) => {
   const { open } = await chromium(t);
-  const page = await open(RUN);
+  const page = await open(`?tab=play${RUN}`);
   await sheet(page, NOTE);
   const field = page.locator(".link-field");
   await until(async () => (await field.inputValue()).includes("#v1/"), "the readable form");
@@ -274,7 +274,7 @@ test("the link is offered in both forms with its length, and a note goes with it
   await until(async () => (await field.inputValue()).includes("#v1z/"), "the packed form");
   const packed = await field.inputValue();
   const shown = await digest(page);
-  const there = await open(packed.slice(packed.indexOf("#")));
+  const there = await open(`?tab=play${new URL(packed).hash}`);
   await there.locator(".note", { hasText: "look at p1 <here>" }).first().waitFor();
   await sheet(there, NOTE);
   assert.equal(await digest(there), shown, "the same run at the same step");
@@ -282,7 +282,7 @@ test("the link is offered in both forms with its length, and a note goes with it
 
 test("a link is handed over to other programs where the browser can", async (t) => {
   const { open } = await chromium(t);
-  const page = await open(RUN, {
+  const page = await open(`?tab=play${RUN}`, {
     before: (page) =>
       page.addInitScript(() => {
         navigator.share = async (data) => {
@@ -294,47 +294,6 @@ test("a link is handed over to other programs where the browser can", async (t) 
   await page.getByRole("button", { name: "Share…" }).click();
   const handed = await until(() => page.evaluate(() => globalThis.handed), "what was handed over");
   assert.equal(handed.url, await page.locator(".link-field").inputValue());
-});
-
-test("the lines for somebody's own page show the run there, and its picture is saved beside them", async (t) => {
-  const { open, url } = await chromium(t);
-  const page = await open("#v1/paxos?n=3&at=12&notes=12:%22%3Cb%3E");
-  await sheet(page, 2);
-  await page.getByLabel("Colours").selectOption({ label: "dark" });
-  await page.getByLabel("Width").selectOption({ label: "at most 480 pixels" });
-  await page.locator(".share summary", { hasText: "Add a note" }).click();
-  await page.locator("#share-note").fill('"<i>');
-  await page.getByRole("button", { name: "Save the note" }).click();
-  await until(async () => (await page.getByLabel("Caption from step 12 on").inputValue()) === '"<i>', "the note as a caption");
-  await page.getByLabel("Caption from step 12 on").fill('"<b>');
-  await page.getByLabel("Names, separated by commas").fill("Ann, 北京");
-  await page.getByRole("spinbutton", { name: "First step" }).fill("2");
-  await page.getByLabel("Caption from step 12 on").waitFor();
-  await page.getByLabel("Step to preview").fill("5");
-  await page.getByLabel("Caption from step 5 on").fill("{{ Look }}");
-  const preview = async () => decodeURIComponent(await page.locator(".figure-preview img").getAttribute("src"));
-  await until(async () => /北京[^]*\{\{ Look/.test(await preview()), "the preview");
-  const text = await page.getByLabel("Embed code").inputValue();
-  assert.match(text, /fig-names=Ann,%E5%8C%97%E4%BA%AC&amp;fig-from=2/);
-  assert.doesNotMatch(text, /<script|\{\{/);
-  const files = { "page.html": (await page.getByLabel("Add this line once").inputValue()) + text };
-  for (const name of ["Download the picture", "Download the player"]) {
-    const coming = page.waitForEvent("download");
-    await page.getByRole("button", { name }).click();
-    const file = await coming;
-    assert.ok(text.includes(`${file.suggestedFilename()}"`), text);
-    files[file.suggestedFilename()] = readFileSync(await file.path(), "utf8");
-  }
-
-  await page.route("**/somebodys/**", (route) => {
-    const name = route.request().url().split("/").at(-1);
-    return route.fulfill({ contentType: name.endsWith(".svg") ? "image/svg+xml" : "text/html;charset=utf-8", body: files[name] });
-  });
-  await page.goto(`${url}somebodys/page.html`);
-  const run = page.locator("bivalent-run");
-  await page.frameLocator("bivalent-run .plays .player").locator("html.dark .captions .shown", { hasText: '"<b>' }).waitFor();
-  assert.equal(await run.evaluate((run) => run.clientWidth), 480);
-  assert.equal(await run.evaluate((run) => run.view().then((view) => view.notes[1].text)), '"<b>');
 });
 
 test("of an overlay there is a picture, as a file and in the lines for somebody's page", async (t) => {

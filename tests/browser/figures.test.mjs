@@ -69,7 +69,7 @@ test("a figure of 200 steps plays after at most 80 kB", async (t) => {
 });
 
 for (const where of ["another site", "a local file"]) {
-  test(`a figure on ${where} plays without the engine, which then takes over at the same step`, async (t) => {
+  test(`a figure on ${where} plays without the engine, which then takes over before the first fault`, async (t) => {
     const { open, asked, folder, height } = await article(t, `${PAXOS}&fig-from=4&fig-to=8`, { strict: where === "another site" });
     const page = await open(where === "a local file" ? pathToFileURL(join(folder, "article.html")).href : "article.html");
     await nextStop(page);
@@ -80,8 +80,8 @@ for (const where of ["another site", "a local file"]) {
     assert.deepEqual(asked, ["embed.js"]);
 
     await player(page).getByRole("button", { name: "Try it yourself" }).click();
-    await engine(page).locator(".embed-happened", { hasText: "Ann crashes." }).waitFor();
-    assert.equal((await view(page)).step, 7);
+    await engine(page).locator(".embed-turn button").first().waitFor();
+    assert.equal((await view(page)).step, 5);
     assert.equal(await page.locator("bivalent-run").evaluate((run) => run.clientHeight), height);
 
     await engine(page).locator('[data-process="1"] .body-of').click();
@@ -94,6 +94,7 @@ for (const where of ["another site", "a local file"]) {
     const back = engine(page).getByRole("button", { name: "Back to the author’s run" });
     await back.click();
     await back.waitFor({ state: "detached" });
+    await page.evaluate(() => document.querySelector("bivalent-run").seek(7));
     assert.deepEqual((await view(page)).processes.map(({ name, status }) => `${name} ${status}`), ["Ann crashed", "Bo up", "Cy up"]);
 
     await nextStop(page);

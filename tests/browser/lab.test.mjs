@@ -124,7 +124,7 @@ test("a recorded history opens by dropping its file, with queues as well", async
 test("what a store answered in a run is opened as bars", async (t) => {
   const { open } = await chromium(t);
   const page = await open(
-    "#v1/register?n=3&operations=1&bug=own-copy&do=fire.0-1;next.0-1;next.1-1;next.0-3;next.1-2;fire.2-1&at=6",
+    "?tab=play#v1/register?n=3&operations=1&bug=own-copy&do=fire.0-1;next.0-1;next.1-1;next.0-3;next.1-2;fire.2-1&at=6",
   );
   await page.getByRole("button", { name: "linearizability violated" }).click();
   await page.getByRole("link", { name: "View and edit the history of operations" }).click();

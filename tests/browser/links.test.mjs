@@ -101,7 +101,7 @@ test("Firefox opens a link where it was shared, and says what is wrong with a da
     ["#v1/paxos?n=3&seed=7&do=3:crash.0&at=14&notes=14:look", 14, /look/],
     ["#v1/paxos?n=3&seed=7&do=3:crash.0;9:recovver.0&at=30", 3, /incomplete.*up to step 3/],
   ]) {
-    const page = await open(`?lang=en${hash}`);
+    const page = await open(`?lang=en&tab=play${hash}`);
     await until(async () => (await where(page)) === step, `step ${step}`);
     const told = () => page.evaluate(() => [...document.querySelectorAll(".note, .warning")].map((it) => it.textContent).join());
     await until(async () => words.test(await told()), String(words));

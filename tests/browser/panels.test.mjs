@@ -280,7 +280,7 @@ test("a note is written, read at its step, changed, and removed", async (t) => {
   await page.getByRole("button", { name: "Save" }).click();
   await says(page.locator(".notices .note"), /Here <b>both<\/b> have begun/);
   await rewritten(page, /notes=|v1z/);
-  const second = await opened(open, await fragment(page));
+  const second = await opened(open, `?tab=play${await fragment(page)}`);
   await says(second.locator(".notices .note"), /Here <b>both<\/b> have begun/);
   await page.keyboard.press("n");
   const written = dialog(page).locator("textarea");

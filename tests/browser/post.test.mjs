@@ -68,6 +68,10 @@ test("the archive and the npm package contain a site that embeds figures and ope
   assert.deepEqual(files.filter((path) => /^previews\/|\.(br|gz)$/.test(path)), []);
   const [index, worker] = ["index.html", "sw.js"].map((name) => readFileSync(join(out, "bivalent", name), "utf8"));
   assert.doesNotMatch(index, /previews\//);
+  for (const folder of ["", "post/"]) {
+    assert.match(readFileSync(join(out, "bivalent", folder, "index.html"), "utf8"), /"og:image" content="[^"]*preview\.png"/);
+    assert.ok(files.includes(`${folder}preview.png`));
+  }
   assert.ok(worker.includes(createHash("sha256").update(index).digest("base64")), "the page can be stored for offline use");
 
   const { open } = await chromium(t, { root: join(out, "bivalent"), base: "/blog/bivalent/" });

@@ -1,11 +1,13 @@
-// Embeds and files show the whole run, whatever step is shown when they are made.
+// The composer of figures, the steps that embeds and files include, and links that open as stories.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { command } from "./command.mjs";
 import { opened, step, stepIs } from "./story.mjs";
 import { chromium, until } from "./support.mjs";
+import { weblog } from "./weblog.mjs";
 
 /** Opens a section of Share at step 2 of a built-in scenario. Returns the page and the scenario's length. */
 async function share(t, section) {
@@ -15,21 +17,22 @@ async function share(t, section) {
   assert.ok(script.length > 2);
   await stepIs(page, 2);
   await page.keyboard.press("s");
-  await page.locator(".share summary", { hasText: section }).click();
+  await page.locator(".share :is(summary, .share-figure button)", { hasText: section }).click();
   return { page, length: script.length };
 }
 
 test("an embed has the whole scenario, unless its author chooses less", async (t) => {
-  const { page, length } = await share(t, "Embed");
+  const { page, length } = await share(t, "Figure");
   const code = page.getByLabel("Embed code");
   const endsAt = async (last) => {
     await page.locator(`.figure-preview [type=range][max="${last}"]`).waitFor();
     await until(async () => new RegExp(`src="[^"]*at=${last}\\b`).test(await code.inputValue()), `code for step ${last}`);
   };
   await endsAt(length);
-  assert.match(await page.locator(".share .link-field").first().inputValue(), /at=2\b/, "the link stays");
+  assert.match(await page.evaluate(() => bivalent.link()), /at=2\b/, "the link stays");
   await page.getByRole("button", { name: "Only to step 2" }).click();
   await endsAt(2);
+  await page.locator(".composer summary").last().click();
   await page.getByLabel("Last step").fill("5");
   await endsAt(5);
   assert.equal(await step(page), 2);
@@ -52,4 +55,86 @@ test("a file has the whole scenario, unless its author chooses less", async (t) 
   await choose("JSON");
   await choose("Only to step 2");
   assert.equal(JSON.parse(await download("step2.bivalent.json")).step, 2);
+});
+
+/** Unpacks the files that the directory of an uncompressed ZIP archive lists. */
+function unzip(zip, folder) {
+  for (let entry = zip.readUInt32LE(zip.length - 6); entry < zip.length - 22; entry += 46 + zip.readUInt16LE(entry + 28)) {
+    const name = zip.toString("ascii", entry + 46, entry + 46 + zip.readUInt16LE(entry + 28));
+    const start = zip.readUInt32LE(entry + 42) + 30 + name.length;
+    writeFileSync(join(folder, name), zip.subarray(start, start + zip.readUInt32LE(entry + 24)));
+  }
+}
+
+test("a composed figure plays its recorded what-if on another site without the engine", async (t) => {
+  const { open, home, asked, folder } = await weblog(t);
+  const page = await open(`${home.url}#v1/commit?n=3&at=6`, { reducedMotion: "reduce" });
+  const press = (name) => page.getByRole("button", { name, exact: true }).click();
+  await press("Share");
+  await press("Figure");
+  await page.getByLabel("Title", { exact: true }).fill('"<b> {{ Commit }}');
+  await page.getByLabel("Names").fill("Ann, 北京");
+  await page.locator(".figure-preview .picture", { hasText: "北京" }).waitFor();
+  await page.locator(".figure-preview").getByRole("slider").fill("2");
+  await page.getByLabel("Add a caption at step 2").fill("<i>Both vote");
+  await page.keyboard.press("Enter");
+  await page.locator(".figure-preview .shown", { hasText: "<i>Both vote" }).waitFor();
+  await press("Record a what-if");
+  await stepIs(page, 2);
+  await page.evaluate(() => bivalent.command({ intervene: { act: "crash.0" } }));
+  await press("Done");
+  assert.equal(await page.getByLabel("Question 1").inputValue(), "What if Ann crashes?");
+  await page.locator(".composer summary").last().click();
+  await page.getByRole("combobox", { name: "Colours" }).selectOption({ label: "dark" });
+  await page.getByLabel("Width").selectOption({ label: "at most 480 pixels" });
+  const [archive] = await Promise.all([page.waitForEvent("download"), press("Download the files")]);
+  unzip(readFileSync(await archive.path()), folder);
+  const code = await page.getByLabel("Embed code").inputValue();
+  assert.doesNotMatch(code, /<b>|\{\{/);
+  writeFileSync(join(folder, "article.html"), `<!doctype html><meta charset="utf-8"><link rel="icon" href="icon.svg">${code}`);
+  await page.close();
+
+  const plain = await open("article.html", { scripts: false, viewport: { width: 390, height: 844 } });
+  assert.equal((await plain.locator("img").boundingBox()).width, 390 - 16);
+
+  asked.length = 0;
+  const article = await open("article.html", { reducedMotion: "reduce" });
+  const [player, engine] = [".plays .player", ".there .engine"].map((frame) => article.frameLocator(frame));
+  await player.locator(".dark h1", { hasText: '"<b> {{ Commit }}' }).waitFor();
+  const box = await article.locator("bivalent-run").boundingBox();
+  assert.equal(box.width, 480);
+  await player.getByRole("button", { name: "What if Ann crashes?" }).click();
+  assert.deepEqual(await player.locator(".endings.shown .chip").evaluateAll((all) => all.map((it) => it.className)), ["chip holds", "chip pending"]);
+  assert.deepEqual(asked.filter((name) => name.includes("wasm")), []);
+
+  await player.getByRole("button", { name: "Try it yourself" }).click();
+  await engine.getByRole("button", { name: "Crash Ann" }).click();
+  await engine.locator(".endings .is-pending").first().waitFor();
+  assert.deepEqual(await article.locator("bivalent-run").boundingBox(), box);
+});
+
+test("a link with captions opens as a story at its step, and the workbench is one click away", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/commit?n=3&name=all-yes&at=4&notes=2:%3Cb%3EVotes;6:Done", { reducedMotion: "reduce" });
+  const story = page.locator(".story", { hasText: "<b>Votes" });
+  await story.waitFor();
+  await page.getByRole("button", { name: "Open in the playground" }).click();
+  await stepIs(page, 4);
+  await page.goBack();
+  await story.waitFor();
+  await page.getByRole("button", { name: "What if the coordinator crashes?" }).click();
+  await page.locator(".endings", { hasText: "neither commit nor abort" }).waitFor();
+  await page.reload();
+  await story.waitFor();
+  await page.getByRole("button", { name: "Open in the playground" }).click();
+  await page.reload();
+  await stepIs(page, 4);
+});
+
+test("the link of a counterexample opens as a story about its violation", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/register?n=3&operations=1&bug=own-copy&do=fire.0-1;next.0-1;next.1-1;next.0-3;next.1-2;fire.2-1&at=6");
+  await page.locator(".story .figure-verdict.is-violated").waitFor();
+  const { script } = await page.evaluate(() => bivalent.view());
+  assert.equal(await page.locator(".story-head p").innerText(), script.violation.explanation);
 });

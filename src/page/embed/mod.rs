@@ -4,14 +4,14 @@
 //! The host page configures it through the URL, which `embed/embed.js` writes. Playback pauses
 //! while the embed is out of view.
 
-mod picture;
-mod playback;
 mod run;
+mod turn;
 
-use self::playback::use_figure_playback;
 use crate::components::icons;
 use crate::context::PageContext;
 use crate::course::question::render_question_panel;
+use crate::figure::playback::use_figure_playback;
+use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
 use crate::history::HistoryEditor;
 use crate::overlay::embedded::{self, EmbeddedRing};
 use crate::platform::browser;
@@ -23,11 +23,12 @@ use crate::shell::keyboard;
 use crate::shell::preferences::{apply_preferences, preferred_language};
 use crate::shell::seeded_bugs::SeededBugList;
 use crate::state::overlay::OverlayState;
-use crate::state::{Document, PageAction, PageState, current_branch_id};
+use crate::state::{Document, PageAction, PageState, Version};
 use crate::{script, texts};
-use bivalent_wire::figure::Figure;
+use bivalent_wire::figure::{CaptionPause, Figure};
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Command, SeededBug, phrase};
+use bivalent_wire::{SeededBug, phrase};
+use std::rc::Rc;
 use yew::prelude::*;
 
 const OPEN_FULL_VERSION: Phrase = phrase!("Open full version", "打开完整版");
@@ -129,8 +130,21 @@ pub fn Embed() -> Html {
     if first_version.borrow().is_none() {
         first_version.borrow_mut().clone_from(&version);
     }
-    let is_authors = version == *first_version.borrow();
-    let playback = use_figure_playback(&session, &state, is_authors.then(|| figure.clone()));
+    let is_authors = state.figure.what_if.is_none() && version == *first_version.borrow();
+    // A reader who has taken over is shown the outcome where the invitation ends.
+    let until = state.figure.invitation.as_ref().map(|invitation| invitation.until);
+    let to = until.filter(|until| state.run_view().is_some_and(|view| view.steps <= *until));
+    let own =
+        to.map(|to| Figure { to: Some(to), pause: CaptionPause::Seconds(0), ..Figure::default() });
+    let played = if is_authors { Some(figure.clone()) } else { own.map(Rc::new) };
+    let playback = use_figure_playback(&session, &state, played);
+    script::use_stop_event(playback.is_running, state.run_view());
+    use_effect_with((), {
+        let playback = playback.clone();
+        move |()| {
+            browser::add_permanent_listener(script::PAUSE_EVENT, move |_: Event| playback.stop())
+        }
+    });
     let shows_network = use_state_eq(|| false);
 
     let in_view = use_in_view(&place);
@@ -204,32 +218,6 @@ pub fn Embed() -> Html {
     }
 }
 
-/// Identifies the state of a document apart from its current step.
-#[derive(Clone, PartialEq)]
-enum Version {
-    /// The id of a run's branch.
-    Branch(u32),
-    Link(String),
-}
-
-impl Version {
-    fn of(document: &Document) -> Self {
-        match document {
-            Document::Run(view) => Self::Branch(current_branch_id(view)),
-            _ => Self::Link(document.scenario_url().clone()),
-        }
-    }
-
-    /// Returns the document to this version. A run keeps the reader's branches.
-    fn restore(&self, session: &SessionHandle) {
-        session.dispatch(PageAction::ResetSelection);
-        session.execute_command(match self {
-            Self::Branch(branch) => Command::Branch { branch: *branch },
-            Self::Link(link) => Command::Open { link: link.clone() },
-        });
-    }
-}
-
 /// The input of every part of an embed.
 #[derive(Clone, Copy)]
 struct EmbedContext<'a> {
@@ -259,19 +247,33 @@ impl EmbedParts {
         let language = state.language;
         // A question or task has its own way to start again.
         let first = first.filter(|_| !embed.is_authors && state.course.open_question.is_none());
-        let back = first.map(|version| {
+        let question = state.figure.alternative().map(|it| &it.what_if.question);
+        let title =
+            question.or(embed.figure.title.as_ref()).map_or(document.title(), String::as_str);
+        let start = state.figure.invitation.as_ref().map(|invitation| invitation.step);
+        let has_what_ifs = start.is_none()
+            && options.controls != EmbedControls::None
+            && (embed.is_authors || question.is_some());
+        let back = first.filter(|_| question.is_none()).map(|version| {
             let session = embed.session.clone();
-            let onclick = Callback::from(move |_: MouseEvent| version.restore(&session));
+            let onclick = Callback::from(move |_: MouseEvent| {
+                session.dispatch(PageAction::ResetSelection);
+                session.execute_command(version.restore());
+                start.inspect(|step| session.seek(*step));
+            });
             html! { <button type="button" class="chip embed-back" {onclick}>{ BACK_TO_AUTHOR.say(language) }</button> }
         });
+        // The reader has seen the story already.
+        let query =
+            if embed.figure.tells_a_story() || question.is_some() { "?tab=play" } else { "" };
         let full = OPEN_FULL_VERSION.say(language);
         html! {
             <>
                 <div class="embed-head">
-                    <p class="embed-title">{ document.title() }</p>
+                    <p class="embed-title">{ title }</p>
                     { back }
                     { self.tabs }
-                    <a class="tool in-full" href={browser::page_url() + document.scenario_url()} target="_blank"
+                    <a class="tool in-full" href={browser::page_url() + query + document.scenario_url()} target="_blank"
                         rel="noopener" title={full} aria-label={full}>{ icons::maximize() }</a>
                 </div>
                 // The seeded bugs may give away the answer.
@@ -279,7 +281,8 @@ impl EmbedParts {
                     <SeededBugList rules={self.bugs} restorable={!options.readonly} />
                 }
                 <div class="embed-hands" inert={options.readonly}>{ self.picture }</div>
-                { self.caption }
+                { what_if_comparison(state).unwrap_or(self.caption) }
+                if has_what_ifs { { what_if_buttons(embed.session, state) } }
                 { for self.warnings.iter().map(|warning| html! { <p class="warning">{ warning }</p> }) }
                 <footer class="embed-bar" role="group" aria-label={texts::TIMELINE_LABEL.say(language)}>
                     { self.controls }

@@ -1,9 +1,10 @@
 //! The parts of an embedded run: its picture, caption, verdicts and controls.
 
-use super::picture::render_picture;
-use super::playback::{FigurePlayback, end};
-use super::{EmbedContext, EmbedControls, EmbedParts};
+use super::{EmbedContext, EmbedControls, EmbedParts, turn};
 use crate::components::{IconButton, Tabs, icons, speed_select};
+use crate::figure::picture::render_picture;
+use crate::figure::playback::{FigurePlayback, end};
+use crate::figure::verdict_chip;
 use crate::run::properties::PropertyList;
 use crate::state::{IdentityRc, PropertyHighlight, SelectionAction};
 use crate::texts;
@@ -57,9 +58,10 @@ pub fn run_parts(
                 view.lanes.retain(|property| figure.shows(&property.name));
                 html! { <PropertyList view={IdentityRc::new(view)} {highlight} /> }
             }
+            _ if let Some(caption) = turn::caption(embed, view) => caption,
             (_, Some(index)) => html! {
                 <p class="embed-happened" tabindex="0">
-                    <span class="embed-stop" aria-hidden="true">{ Stop::letter(index).to_string() }</span>
+                    <span class="figure-stop" aria-hidden="true">{ Stop::letter(index).to_string() }</span>
                     { &captions[index].text }
                 </p>
             },
@@ -93,13 +95,10 @@ fn verdicts(embed: &EmbedContext<'_>, view: &RunView, is_open: bool) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| {
         session.dispatch(SelectionAction::SetHighlight(highlight.clone()));
     });
-    let item = |(status, text): (VerdictStatus, String)| {
-        html! { <span class={format!("is-{status}")}>{ icons::verdict(status) }{ text }{ " " }</span> }
-    };
     html! {
         <button type="button" class="tool embed-verdicts" aria-expanded={is_open.to_string()} {onclick}
             title={texts::PROPERTIES_TITLE.say(language)}>
-            { for embed.figure.summarize(&view.lanes, language).into_iter().map(item) }
+            { for embed.figure.verdicts(&view.lanes, &view.main_properties, language).into_iter().map(verdict_chip) }
         </button>
     }
 }

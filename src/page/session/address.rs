@@ -5,7 +5,9 @@ use super::catalog::ALGORITHM;
 use super::{SessionHandle, layout, lesson};
 use crate::platform::browser;
 use crate::state::reading::lesson_from_url;
-use crate::state::{CourseAction, LayoutAction, NavigationAction, OpenLesson, SideTab};
+use crate::state::{
+    CourseAction, FigureAction, LayoutAction, NavigationAction, OpenLesson, SideTab,
+};
 use bivalent_wire::{Answer, Command};
 use std::cell::{Cell, RefCell};
 
@@ -55,6 +57,8 @@ pub(super) struct UrlState {
     entry: Cell<u32>,
     /// True if the current history entry is the home page's.
     is_home: Cell<bool>,
+    /// True once a story has led to the workbench, whose entry may have the same link.
+    pub has_left_story: Cell<bool>,
 }
 
 impl SessionHandle {
@@ -88,6 +92,10 @@ impl SessionHandle {
         let state = self.state();
         // While a question is open, the URL stays that of the question, so a reload restarts it.
         if state.course.open_question.is_some() || link == *self.address.fallback_link.borrow() {
+            return;
+        }
+        // A story keeps the link that was shared.
+        if state.figure.is_story {
             return;
         }
         // The worker is about to hold another document, which must not be saved under this link.
@@ -132,7 +140,7 @@ impl SessionHandle {
     /// Updates the address bar after the user has selected a tab or left the home page.
     pub fn write_tab_address(&self) {
         let state = self.state();
-        let is_busy = self.client.borrow().is_opening_document();
+        let is_busy = self.client.borrow().is_opening_document() || state.figure.is_story;
         let is_free = state.reading_tab().is_none() && !state.navigation.is_home && !is_busy;
         let Some(link) = state.scenario_url().filter(|_| is_free) else { return };
         // Back returns to the home page.
@@ -153,11 +161,20 @@ impl SessionHandle {
         }
     }
 
-    /// Decides whether the document that `answer` opens is shown as the home page.
+    /// Decides whether the document that `answer` opens is shown as the home page or as a story.
     pub(super) fn update_home(&self, answer: &Answer, is_default_run: bool) {
         if !matches!(answer, Answer::Error { .. }) {
             self.set_home(is_default_run);
+            match is_default_run {
+                true => self.dispatch(FigureAction::Story(false)),
+                false => self.update_story(answer),
+            }
         }
+    }
+
+    /// True if the address asks for the home page or for a tab of the workbench.
+    pub(super) fn address_names_a_view(&self) -> bool {
+        [HOME, TAB].into_iter().any(|name| browser::query_parameter(name).is_some())
     }
 
     fn set_home(&self, is_default_run: bool) {
@@ -271,6 +288,9 @@ impl SessionHandle {
 
     /// Assigns a number to the page's first browser history entry.
     pub(super) fn begin_history(&self) {
+        if browser::history_entry().is_none() {
+            self.note_arrival();
+        }
         let entry = browser::history_entry().unwrap_or_default();
         self.address.entry.set(entry);
         browser::replace_url(&browser::url_with_changes(&[], &browser::url_fragment()), entry);
@@ -284,6 +304,7 @@ impl SessionHandle {
             self.address.entry.set(next);
             let address = browser::url_with_changes(&NO_LESSON, &browser::url_fragment());
             browser::replace_url(&address, next);
+            self.note_arrival();
             return self.open_url();
         };
         self.address.entry.set(now);
@@ -311,7 +332,12 @@ impl SessionHandle {
             return;
         }
         let fragment = browser::url_fragment();
-        if state.course.open_lesson.is_none() && fragment == *self.address.written.borrow() {
+        let is_story =
+            state.figure.is_story || self.address.has_left_story.get() && self.is_arrival();
+        if state.course.open_lesson.is_none()
+            && !is_story
+            && fragment == *self.address.written.borrow()
+        {
             self.set_home(fragment.is_empty());
         } else {
             self.dispatch(CourseAction::SetLesson(None));

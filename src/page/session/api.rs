@@ -64,6 +64,16 @@ fn handle_call(session: &SessionHandle, call: &str, argument: &JsValue, reply: S
         "save" if session.state().course.open_question.is_some() => {
             return reply.reject_with("an open question cannot be saved");
         }
+        "save" if session.state().figure.what_if.is_some() => {
+            return reply.reject_with("an open what-if cannot be saved");
+        }
+        "invite" => {
+            // The worker answers in order, so the link is open when this answer arrives.
+            let opened = session.clone();
+            return session.send_request_quietly(Command::Keep, move |_| {
+                opened.invite(move |answer| reply.settle(answer));
+            });
+        }
         "save" => {
             return session.send_request_quietly(Command::Keep, move |answer| match answer {
                 Answer::Kept(kept) => reply.resolve_with(&kept.into()),

@@ -13,6 +13,8 @@ mod opening;
 mod overlay;
 mod player;
 mod saved_runs;
+mod story;
+mod what_if;
 
 use self::address::UrlState;
 use self::overlay::OverlayBatchSizer;
@@ -54,6 +56,8 @@ pub struct PageSession {
     player: RefCell<Player>,
     fetcher: RefCell<EventFetcher>,
     address: UrlState,
+    /// The history entry and link with which the user arrived, in case storage is blocked.
+    arrival: RefCell<Option<String>>,
     /// The branch trees of recent runs, saved in the browser, including that of the open run.
     saved_runs: RefCell<SavedRuns>,
     driver: OverlayBatchSizer,
@@ -89,6 +93,7 @@ impl SessionHandle {
             player: RefCell::default(),
             fetcher: RefCell::default(),
             address: UrlState::default(),
+            arrival: RefCell::default(),
             saved_runs: RefCell::new(SavedRuns::load()),
             driver: OverlayBatchSizer::default(),
         }));

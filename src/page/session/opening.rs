@@ -5,7 +5,9 @@ use super::catalog::{ALGORITHM, bare_name};
 use super::{SessionHandle, api, lesson};
 use crate::platform::browser;
 use crate::state::worksheet::OpenWorksheet;
-use crate::state::{CourseAction, LayoutAction, OpenQuestion, PageAction, QuestionStart};
+use crate::state::{
+    CourseAction, FigureAction, LayoutAction, OpenQuestion, PageAction, QuestionStart,
+};
 use bivalent_wire::fragment::{self, LinkEncoding, LinkFragment};
 use bivalent_wire::phrase;
 use bivalent_wire::words::{LocalizedError, Phrase};
@@ -68,7 +70,7 @@ impl SessionHandle {
             return self.open_scenario_url(DEFAULT_SCENARIO_URL, false);
         }
         let saved = self.saved_runs.borrow().branch_tree(&fragment).map(str::to_owned);
-        match saved {
+        match saved.filter(|_| !self.has_written_story()) {
             Some(saved) => self.restore(saved, fragment),
             None => self.open_scenario_url(&fragment, false),
         }
@@ -283,6 +285,7 @@ impl SessionHandle {
         self.pause();
         self.player.borrow_mut().prepare_for_open(autoplay);
         self.cancel_run_until();
+        self.dispatch(FigureAction::Leave);
         self.dispatch(CourseAction::SetQuestion(None));
         self.dispatch(PageAction::ResetSelection);
     }

@@ -187,11 +187,13 @@ impl SessionHandle {
         });
     }
 
-    /// Returns the next step at which the script pauses playback. It does not pause in an embed or
-    /// on the way to a destination.
+    /// Returns the next step at which the script pauses playback. It does not pause in an embed, in
+    /// a story or on the way to a destination.
     fn next_pause(&self) -> Option<u32> {
         let state = self.state();
-        let is_free = !browser::is_embedded() && !self.player.borrow().has_destination();
+        let is_free = !browser::is_embedded()
+            && !state.figure.is_story
+            && !self.player.borrow().has_destination();
         let script = state.script().filter(|script| is_free && script.length > 0)?;
         script.next_pause(state.run_view()?.step)
     }

@@ -4,7 +4,6 @@
 //! makes the animated SVG, and the raster program converts that to a GIF.
 
 use super::exports::ExportResult;
-use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::platform::client::WorkerConnection;
 use bivalent_wire::figure::GifSummary;
@@ -38,8 +37,8 @@ pub fn use_animation(
     link: &AttrValue,
     format: Option<AnimationFormat>,
     shade: ColourTheme,
+    language: Language,
 ) -> (ExportResult, Option<u32>) {
-    let language = use_page_context().language;
     let file = use_state_eq(ExportResult::default);
     let percent = use_state_eq(|| None);
     use_effect_with((link.clone(), format, shade, language), {

@@ -93,8 +93,8 @@ const KINDS: [ExportKind; 12] = [
         source: Source::Figure(AnimationFormat::Gif),
         title: phrase!("GIF", "GIF"),
         about: phrase!(
-            "The figure as an animation, with the view, names and captions set under Embed. For sites that allow no scripts.",
-            "插图的动画，使用“嵌入”中设置的视图、名字和说明文字。适合不允许脚本的网站。"
+            "The figure as an animation, with the view, names and captions set under Figure. For sites that allow no scripts.",
+            "插图的动画，使用“插图”中设置的视图、名字和说明文字。适合不允许脚本的网站。"
         ),
     },
     ExportKind {
@@ -277,6 +277,7 @@ pub fn ExportPanel(props: &ExportPanelProps) -> Html {
         extent.link.as_ref().unwrap_or(&given.link),
         animation.filter(|_| extent.link.is_some()),
         shade,
+        language,
     );
     let made = match source {
         Source::Document => of_run,

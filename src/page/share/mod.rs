@@ -1,23 +1,26 @@
 //! The share dialog: shares whatever is open as a URL, question, embed or file, and opens files.
 
 mod animation;
+mod archive;
 mod composer;
 mod content;
 mod exports;
 mod extent;
+mod picture;
 mod snapshot;
 mod snippet;
 
-use self::composer::FigureComposer;
+pub use self::composer::{FigureComposer, recording_bar};
 pub use self::content::ShareTarget;
 use self::exports::ExportPanel;
-use crate::components::{Collapsible, LinkField, use_field_value};
+use self::picture::LinkPicture;
+use crate::components::{Collapsible, LinkField, icons, use_field_value};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::session::import;
-use crate::state::IdentityRc;
 use crate::state::outcome::violation_share_text;
+use crate::state::{Dialog, IdentityRc, LayoutAction};
 use crate::texts;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
@@ -40,7 +43,11 @@ const NOTE_SAVED: Phrase = phrase!("The note is now part of the link.", "备注�
 const SAVE_NOTE: Phrase = phrase!("Save the note", "保存备注");
 const NOTE: Phrase = phrase!("Add a note", "添加备注");
 const ASK: Phrase = phrase!("Make this a question", "把它变成一道题");
-const EMBED: Phrase = phrase!("Embed", "嵌入");
+pub const FIGURE_TITLE: Phrase = phrase!("Figure", "插图");
+const FIGURE_ABOUT: Phrase = phrase!(
+    "Add a title, captions and what-ifs. Then embed it, make a GIF, or send it as a story.",
+    "添加标题、说明文字和假设情形，然后嵌入网页、生成 GIF，或者以图文讲解的形式发送。"
+);
 const FILE: Phrase = phrase!("Download a file", "下载文件");
 const OPEN: Phrase = phrase!("Open a file", "打开文件");
 const OPEN_ABOUT: Phrase = phrase!(
@@ -70,20 +77,28 @@ pub struct SharePanelProps {
     pub authoring: Html,
 }
 
-/// The content of the share dialog: the scenario URL, then collapsible sections for notes,
-/// questions, embedding and files.
+/// The content of the share dialog: the scenario URL, the way to the composer, and collapsible
+/// sections for notes, questions and files.
 #[component]
 pub fn SharePanel(props: &SharePanelProps) -> Html {
     let SharePanelProps { theme, given, authoring } = props;
-    let language = use_page_context().language;
+    let page = use_page_context();
+    let language = page.language;
+    let compose = move |_| {
+        page.session.pause();
+        page.session.dispatch(LayoutAction::OpenDialog(Dialog::Figure));
+    };
     html! {
         <div class="share">
             <ShareLink given={given.clone()} />
+            <p class="share-figure">
+                <button type="button" class="deed what-if" onclick={compose}>{ FIGURE_TITLE.say(language) }{ icons::step_forward() }</button>
+                { FIGURE_ABOUT.say(language) }
+            </p>
             if let Some(view) = &given.run {
                 <Collapsible title={NOTE.say(language)}><InlineNoteForm view={view.clone()} /></Collapsible>
             }
             <Collapsible title={ASK.say(language)}>{ authoring.clone() }</Collapsible>
-            <Collapsible title={EMBED.say(language)}><FigureComposer given={given.clone()} /></Collapsible>
             <Collapsible title={FILE.say(language)}><ExportPanel theme={*theme} given={given.clone()} /></Collapsible>
             <Collapsible title={OPEN.say(language)}><OpenFileForm /></Collapsible>
         </div>
@@ -133,6 +148,7 @@ fn ShareLink(props: &ShareLinkProps) -> Html {
             <p>{ ABOUT.say(language) }</p>
             <LinkField {title} {address} />
             <div class="share-facts">
+                <LinkPicture step={None} />
                 <span class="chips" role="group" aria-label={FORM.say(language)}>
                     { form(READABLE, false) }{ form(PACKED, true) }
                 </span>
@@ -156,7 +172,7 @@ fn ShareLink(props: &ShareLinkProps) -> Html {
 
 /// True if this copy of the app has link-preview pages. The packaged site has none.
 fn has_previews() -> bool {
-    browser::has_element("meta[property='og:image']")
+    browser::has_element("meta[property='og:image'][content*='previews/']")
 }
 
 /// Returns the path of a scenario's link-preview page, which the build generates.

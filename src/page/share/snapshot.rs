@@ -118,7 +118,7 @@ fn background(window: &Window, document: &Document) -> Option<String> {
 }
 
 /// Rasterizes SVG text to a PNG.
-async fn rasterize(svg: &str) -> Option<Vec<u8>> {
+pub async fn rasterize(svg: &str) -> Option<Vec<u8>> {
     let image = HtmlImageElement::new().ok()?;
     image.set_src(&files::svg_data_url(svg));
     JsFuture::from(image.decode()).await.ok()?;

@@ -1,6 +1,8 @@
 //! Generates the code that puts a figure into another page.
 
+use bivalent_wire::ColourTheme;
 use bivalent_wire::figure::FigureFiles;
+use bivalent_wire::words::Language;
 
 /// The options of an embed that belong to the page around it, not to the figure.
 #[derive(Clone, Copy, PartialEq)]
@@ -14,6 +16,15 @@ pub struct EmbedAttributes {
 }
 
 impl EmbedAttributes {
+    /// Returns the colours of the figure's pictures.
+    pub fn shade(self) -> ColourTheme {
+        if self.theme == "dark" { ColourTheme::Dark } else { ColourTheme::Light }
+    }
+
+    pub fn language(self) -> Language {
+        if self.language == "en" { Language::English } else { Language::Chinese }
+    }
+
     /// Returns the options that differ from their defaults. A flag has an empty value.
     fn pairs(self) -> impl Iterator<Item = (&'static str, &'static str)> {
         let all = [
@@ -39,14 +50,14 @@ pub struct Snippet<'a> {
 }
 
 impl Snippet<'_> {
-    /// Returns the line that a page needs once, however many figures it has.
-    pub fn script(&self) -> String {
-        format!("<script src=\"{}embed.js\" async></script>", escape(self.home))
+    /// Returns the script and the element. A page may repeat the script for each figure.
+    pub fn block(&self) -> String {
+        format!("<script src=\"{}embed.js\" async></script>\n{}", escape(self.home), self.element())
     }
 
     /// Returns the lines of one figure. Markdown keeps them together because they start with
     /// `<div>` and have no blank line.
-    pub fn element(&self) -> String {
+    fn element(&self) -> String {
         let [home, link, title] = [self.home, self.link, self.title].map(escape);
         let mut attributes = String::new();
         let width = Some(("width", self.attributes.width)).filter(|(_, width)| !width.is_empty());
@@ -57,13 +68,17 @@ impl Snippet<'_> {
             };
         }
         let mut fallback = String::new();
-        if let Some(FigureFiles { poster, player, description, size: (width, height), .. }) =
+        if let Some(FigureFiles { poster, narrow_poster, player, description, heights, .. }) =
             self.files
         {
-            attributes += &format!(" player=\"{}\" height=\"{height}\"", player.name);
+            let (name, (height, narrow)) = (&player.name, heights);
+            attributes +=
+                &format!(" player=\"{name}\" height=\"{height}\" narrow-height=\"{narrow}\"");
+            // Unlike a style, the attribute `width` survives feed readers and strict policies.
             fallback = format!(
-                "\n  <a href=\"{home}{link}\"><img src=\"./{}\" width=\"{width}\" \
-                 height=\"{height}\" alt=\"{}\"></a>\n",
+                "\n  <a href=\"{home}{link}\"><picture><source media=\"(max-width: 529px)\" \
+                 srcset=\"./{}\"><img src=\"./{}\" width=\"100%\" alt=\"{}\"></picture></a>\n",
+                narrow_poster.name,
                 poster.name,
                 escape(description),
             );
@@ -81,19 +96,23 @@ impl Snippet<'_> {
             self.attributes.pairs().map(|(name, value)| format!("{name}={value}")).collect();
         let query = query.join("&amp;");
         let width = if self.attributes.width.is_empty() { "100%" } else { self.attributes.width };
-        let height = self.files.map_or(0, |files| files.size.1).max(540);
+        let height = self.files.map_or(0, |files| files.heights.0).max(540);
         format!(
             "<iframe src=\"{home}embed.html?{query}{link}\" title=\"{title}\" width=\"{width}\" \
              height=\"{height}\" frameborder=\"0\" loading=\"lazy\"></iframe>"
         )
     }
 
-    /// Returns Markdown for a picture that links to the run.
+    /// Returns Markdown for a GIF that links to the run.
     pub fn markdown(&self) -> String {
         let Self { home, link, title, files, .. } = self;
         match files {
             Some(FigureFiles { description, poster, .. }) => {
-                format!("[![{}](./{})]({home}{link})", escape(description), poster.name)
+                format!(
+                    "[![{}](./{})]({home}{link})",
+                    escape(description),
+                    poster.name.replace(".svg", ".gif")
+                )
             }
             None => format!("[{}]({home}{link})", escape(title)),
         }
@@ -136,6 +155,9 @@ mod tests {
             size: (700, 480),
             preview: String::new(),
             steps: (0, 4, 4),
+            narrow_poster: file("duel.narrow.svg"),
+            heights: (480, 600),
+            what_ifs: Vec::new(),
         };
         let snippet = Snippet {
             home: "https://bivalent.example/",
@@ -155,13 +177,14 @@ mod tests {
         let element = format!(
             "<div><bivalent-run src=\"#v1/paxos?n=3&amp;at=4\" label=\"&#34;Duel&#34; &#60;b&#62;\" \
              lang=\"zh-Hans\" theme=\"dark\" autoplay width=\"640\" player=\"duel.html\" \
-             height=\"480\">\n  <a href=\"https://bivalent.example/#v1/paxos?n=3&amp;at=4\">\
-             <img src=\"./duel.svg\" width=\"700\" height=\"480\" alt=\"{alt}\"></a>\n\
+             height=\"480\" narrow-height=\"600\">\n  <a href=\"https://bivalent.example/#v1/paxos?n=3&amp;at=4\">\
+             <picture><source media=\"(max-width: 529px)\" srcset=\"./duel.narrow.svg\">\
+             <img src=\"./duel.svg\" width=\"100%\" alt=\"{alt}\"></picture></a>\n\
              </bivalent-run></div>"
         );
         assert_eq!(snippet.element(), element);
         let markdown =
-            format!("[![{alt}](./duel.svg)](https://bivalent.example/#v1/paxos?n=3&at=4)");
+            format!("[![{alt}](./duel.gif)](https://bivalent.example/#v1/paxos?n=3&at=4)");
         assert_eq!(snippet.markdown(), markdown);
         let frame = "embed.html?lang=zh-Hans&amp;theme=dark&amp;autoplay=#v1/paxos?n=3&amp;at=4\"";
         assert!(snippet.iframe().contains(frame), "{}", snippet.iframe());

@@ -16,7 +16,7 @@ use crate::run::note::NoteForm;
 use crate::run::side_by_side::{self, ProtocolComparison};
 use crate::run::until::UntilForm;
 use crate::session::SessionHandle;
-use crate::share::{SharePanel, ShareTarget};
+use crate::share::{FIGURE_TITLE, FigureComposer, SharePanel, ShareTarget};
 use crate::state::{Dialog, Document, LayoutAction, PageState};
 use crate::{components, texts};
 use bivalent_draw::id_space_of;
@@ -91,6 +91,10 @@ fn title_and_content(
             let given = ShareTarget::from_page_state(state)?;
             let authoring = html! { <QuestionForm given={given.clone()} /> };
             (texts::SHARE_LABEL, html! { <SharePanel {theme} {given} {authoring} /> })
+        }
+        Dialog::Figure => {
+            let given = ShareTarget::from_page_state(state)?;
+            (FIGURE_TITLE, html! { <FigureComposer {theme} {given} /> })
         }
         Dialog::Branches => {
             let comparison = state.comparison.clone();

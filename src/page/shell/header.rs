@@ -215,7 +215,7 @@ fn dialog_button(page: &PageContext, icon: Html, label: Phrase, dialog: Dialog) 
     html! { <IconButton {icon} label={label.say(page.language)} worded={true} {onclick} /> }
 }
 
-fn language_button(session: &SessionHandle, language: Language) -> Html {
+pub fn language_button(session: &SessionHandle, language: Language) -> Html {
     let other = match language {
         Language::English => Language::Chinese,
         Language::Chinese => Language::English,

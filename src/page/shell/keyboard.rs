@@ -87,6 +87,10 @@ fn handle_key(session: &SessionHandle, event: &KeyboardEvent) -> bool {
     if state.layout.dialog.is_some() || event.alt_key() || is_handled_by_target(event) {
         return false;
     }
+    // The keys scroll a story.
+    if state.figure.is_story {
+        return false;
+    }
     if event.ctrl_key() || event.meta_key() {
         return handle_undo_redo(session, event);
     }

@@ -10,6 +10,7 @@ use crate::context::{PageContext, use_page_context};
 use crate::course::exercises::AlgorithmExercises;
 use crate::course::lesson::{LessonPanel, LessonSubject};
 use crate::course::question::render_question_panel;
+use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
 use crate::gallery::bugs::{BugList, injected_bugs};
 use crate::gallery::lessons::AlgorithmLessons;
 use crate::gallery::scenarios::ScenarioList;
@@ -108,6 +109,8 @@ fn below_play(page: &PageContext, state: &PageState) -> Html {
     let document = state.document.as_ref().filter(|_| !state.course.has_unanswered_question());
     html! {
         <>
+            { what_if_buttons(&page.session, state) }
+            { what_if_comparison(state) }
             if let Some(view) = game.cloned() {
                 <GameCommentary {view} game={state.game.clone()} />
             } else if let Some(view) = run.cloned() {

@@ -16,6 +16,8 @@ pub enum Dialog {
     /// The parameters of the scenario.
     Setup,
     Share,
+    /// The composer of figures.
+    Figure,
     Help,
     Branches,
     RunUntil,

@@ -4,6 +4,7 @@
 mod course;
 mod document;
 pub mod event_log;
+mod figure;
 mod focus;
 mod game;
 mod layout;
@@ -21,6 +22,7 @@ pub mod worksheet;
 
 pub use self::course::{CourseAction, CourseState};
 pub use self::document::Document;
+pub use self::figure::{FigureAction, FigureState, Recording, Version};
 pub use self::game::{GameAction, GameState};
 pub use self::layout::{Dialog, LayoutAction, LayoutState, Pane, SideTab};
 pub use self::navigation::{NavigationAction, NavigationState};
@@ -76,6 +78,7 @@ pub struct PageState {
     pub playback: PlaybackState,
     pub course: CourseState,
     pub game: GameState,
+    pub figure: FigureState,
     pub navigation: NavigationState,
     /// The catalogue of built-in protocols and scenarios, once loaded.
     pub gallery: Option<IdentityRc<Gallery>>,
@@ -110,6 +113,7 @@ pub enum PageAction {
     Playback(PlaybackAction),
     Course(CourseAction),
     Game(GameAction),
+    Figure(FigureAction),
     /// Sets a new view of the run, and applies the changes to its event log.
     View(IdentityRc<RunView>, Option<LogUpdate>),
     /// Applies the worker's response about the overlay network.
@@ -172,6 +176,12 @@ impl From<CourseAction> for PageAction {
     }
 }
 
+impl From<FigureAction> for PageAction {
+    fn from(action: FigureAction) -> Self {
+        Self::Figure(action)
+    }
+}
+
 impl From<NavigationAction> for PageAction {
     fn from(action: NavigationAction) -> Self {
         Self::Navigation(action)
@@ -190,6 +200,7 @@ impl PageState {
             playback: PlaybackState::default(),
             course: CourseState::from_url(),
             game: GameState::default(),
+            figure: FigureState::default(),
             navigation: NavigationState::new(),
             gallery: None,
             log: IdentityRc::new(EventCache::default()),
@@ -397,6 +408,9 @@ impl Reducible for PageState {
                     state.layout.chosen.retain(|panel| *panel != ViewKind::Inspector);
                 }
                 news.into_iter().for_each(|news| state.apply_log_update(news));
+                if state.figure.is_story && view.step == view.steps {
+                    state.figure.whole = Some(view.clone());
+                }
                 state.document = Some(Document::Run(view));
                 state.refusals.clear();
             }
@@ -416,6 +430,7 @@ impl Reducible for PageState {
             PageAction::SetComparison(comparison) => {
                 state.comparison = Some(IdentityRc::new(*comparison))
             }
+            PageAction::Figure(action) => state.figure.apply(action),
             PageAction::Game(action) => state.game.apply(action),
             PageAction::Matrix(matrix) => state.matrix = Some(IdentityRc::new(matrix)),
             PageAction::Found(branch, finding) => {

@@ -109,7 +109,8 @@ impl WhatIf {
 
 impl fmt::Display for WhatIf {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}/{}", encode(&self.question), self.fork)?;
+        let question = if self.question.trim().is_empty() { "?" } else { &self.question };
+        write!(f, "{}/{}", encode(question), self.fork)?;
         self.changes.iter().try_for_each(|(key, value)| write!(f, "/{key}={value}"))
     }
 }

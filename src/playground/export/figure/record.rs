@@ -8,7 +8,7 @@ use bivalent_draw::PictureOptions;
 use bivalent_draw::stage::draw_large_ring;
 use bivalent_engine::check::PropertyVerdict;
 use bivalent_overlay::open::OverlaySession;
-use bivalent_wire::figure::Figure;
+use bivalent_wire::figure::{DEFAULT_STEPS, Figure};
 use bivalent_wire::node_names::NodeNames;
 use bivalent_wire::overlay::{OverlayView, RouteView};
 use bivalent_wire::presentation::ViewKind;
@@ -18,8 +18,6 @@ use bivalent_wire::{
 };
 use sha2::{Digest, Sha256};
 
-/// The length of a figure whose link names no end and whose run has none.
-const DEFAULT_STEPS: u32 = 200;
 /// The time for which a hop or an operation is shown, in milliseconds.
 const SLOW_FRAME_MS: u32 = 2000;
 /// The number of frames that show how a membership event spreads.

@@ -1,7 +1,6 @@
 //! Plays the author's figure: its range of steps, the pauses at its captions, and its loop.
 
 use crate::platform::browser;
-use crate::script::{PAUSE_EVENT, use_stop_event};
 use crate::session::SessionHandle;
 use crate::state::PageState;
 use bivalent_wire::figure::{CaptionPause, Figure, LOOP_PAUSE_MS};
@@ -82,7 +81,7 @@ pub fn end(figure: &Figure, view: &RunView) -> Option<u32> {
     figure.to.or((figure.looping && planned > figure.from.unwrap_or(0)).then_some(planned))
 }
 
-/// Controls the playback of an embedded run. `figure` is `None` once the reader has intervened.
+/// Controls the playback of an embed or a story. `figure` is `None` once the reader has intervened.
 #[hook]
 pub fn use_figure_playback(
     session: &SessionHandle,
@@ -97,10 +96,9 @@ pub fn use_figure_playback(
         set_holding: is_holding.setter(),
         holds: use_memo((), |()| Cell::new(0)),
     };
-    use_stop_event(playback.is_running, state.run_view());
     use_effect_with((), {
         let playback = playback.clone();
-        move |()| browser::add_permanent_listener(PAUSE_EVENT, move |_: Event| playback.stop())
+        move |()| move || playback.cancel_hold()
     });
     let previous = use_memo((), |()| Cell::new((0, false)));
     let view = state.run_view().cloned();

@@ -1,0 +1,82 @@
+//! The buttons that open what-ifs, and the comparison of their endings with the original's.
+
+use super::verdict_chip;
+use crate::components::icons;
+use crate::platform::browser;
+use crate::session::SessionHandle;
+use crate::state::{Document, PageState};
+use bivalent_wire::what_if::{BACK_TO_ORIGINAL, ComparedEnding, NOW, ORIGINAL};
+use bivalent_wire::words::{Language, Phrase};
+use yew::prelude::*;
+
+/// Returns the questions of the open document, or of its original.
+fn questions(state: &PageState) -> Vec<String> {
+    if let Some((alternatives, _)) = &state.figure.what_if {
+        return alternatives.all.iter().map(|it| it.what_if.question.clone()).collect();
+    }
+    let figure = state.open_figure();
+    let script = state.script().filter(|script| state.figure_end(&figure) >= script.length);
+    let all = figure.what_ifs.as_ref().or(script.map(|script| &script.what_ifs));
+    all.into_iter().flatten().map(|what_if| what_if.question.clone()).collect()
+}
+
+/// A button for each what-if. Lessons and questions have none, because they would give answers away.
+pub fn what_if_buttons(session: &SessionHandle, state: &PageState) -> Html {
+    let questions = questions(state);
+    if questions.is_empty() || state.reading_tab().is_some() || state.figure.recording.is_some() {
+        return Html::default();
+    }
+    let open = state.figure.what_if.as_ref().map(|(_, index)| *index);
+    let button = |(index, question): (usize, String)| {
+        let (session, is_open) = (session.clone(), open == Some(index));
+        let onclick =
+            move |_| if is_open { session.close_what_if() } else { session.open_what_if(index) };
+        html! {
+            <button type="button" class="deed what-if" aria-pressed={is_open.to_string()} {onclick}>
+                { icons::branches() }{ question }
+            </button>
+        }
+    };
+    let closing = session.clone();
+    let close = move |_| {
+        browser::focus(".what-if[aria-pressed=true]");
+        closing.close_what_if();
+    };
+    html! {
+        <div class="what-ifs">
+            { for questions.into_iter().enumerate().map(button) }
+            if open.is_some() {
+                <button type="button" class="tool" onclick={close}>
+                    { icons::undo() }{ BACK_TO_ORIGINAL.say(state.language) }
+                </button>
+            }
+        </div>
+    }
+}
+
+/// The comparison of the open what-if with its original, once it has played to its end unchanged.
+pub fn what_if_comparison(state: &PageState) -> Option<Html> {
+    let alternative = state.figure.alternative()?;
+    let has_ended = match state.document.as_ref()? {
+        Document::Run(view) => view.step == alternative.end && !view.script.is_changed,
+        Document::History(view) => !view.can_undo,
+        Document::Overlay(_) => false,
+    };
+    has_ended.then(|| comparison(&alternative.endings, state.language))
+}
+
+pub fn comparison(endings: &[ComparedEnding; 2], language: Language) -> Html {
+    let row = |(label, ComparedEnding { text, verdict }): (&Phrase, &ComparedEnding)| {
+        let status = verdict.as_ref().map(|(status, _)| status.title().say(language));
+        html! {
+            <>
+                <b>{ label.say(language) }</b>
+                <p>{ text }</p>
+                <span>{ verdict.clone().map(verdict_chip) }<span class="hidden">{ status }</span></span>
+            </>
+        }
+    };
+    html! {
+        <div class="endings" role="status" tabindex="0">{ for [ORIGINAL, NOW].iter().zip(endings).map(row) }</div>
+    }
+}

@@ -1,0 +1,115 @@
+//! Opens what-ifs, lets a reader take over a figure, and records an author's what-if.
+
+use super::SessionHandle;
+use crate::platform::browser;
+use crate::state::{Dialog, FigureAction, IdentityRc, LayoutAction, PageAction, Recording};
+use bivalent_wire::figure::Figure;
+use bivalent_wire::what_if::{Alternatives, Offer, WhatIfCommand};
+use bivalent_wire::{Answer, Command};
+
+impl SessionHandle {
+    /// Opens a what-if in place of the original, and plays it from its fork.
+    pub fn open_what_if(&self, index: usize) {
+        let state = self.state();
+        if let Some((alternatives, _)) = &state.figure.what_if {
+            return self.open_alternative(alternatives.clone(), index);
+        }
+        self.pause();
+        let list = WhatIfCommand::List { end: state.figure_end(&state.open_figure()) };
+        let session = self.clone();
+        self.send_request_then(Command::WhatIf(list), move |answer| {
+            if let Answer::Alternatives(alternatives) = answer {
+                session.open_alternative(IdentityRc::new(alternatives.clone()), index);
+            }
+        });
+    }
+
+    fn open_alternative(&self, alternatives: IdentityRc<Alternatives>, index: usize) {
+        let Some(alternative) = alternatives.all.get(index).cloned() else { return };
+        self.open_in_place(alternative.link, Some((alternatives, index)));
+        if alternative.what_if.fork < alternative.end && !browser::prefers_reduced_motion() {
+            self.replay(alternative.what_if.fork, alternative.end);
+        }
+    }
+
+    /// Returns from a what-if to its original.
+    pub fn close_what_if(&self) {
+        let Some((alternatives, _)) = self.state().figure.what_if.clone() else { return };
+        let embedded = browser::is_embedded().then(browser::url_fragment);
+        self.open_in_place(embedded.unwrap_or_else(|| alternatives.original.clone()), None);
+    }
+
+    /// Opens a link. In the workbench, Back returns to the previous run with its branches.
+    fn open_in_place(&self, link: String, what_if: Option<(IdentityRc<Alternatives>, usize)>) {
+        if !browser::is_embedded() && !self.state().figure.is_story {
+            self.push_run(&link);
+        }
+        self.player.borrow_mut().prepare_for_open(false);
+        let (session, open) = (self.clone(), Command::Mend { link });
+        self.prepare(&open);
+        self.send_request_then(open, move |_| session.dispatch(FigureAction::WhatIf(what_if)));
+    }
+
+    /// Rewinds the open run to where an intervention matters, and then calls `done`.
+    pub(super) fn invite(&self, done: impl FnOnce(&Answer) + 'static) {
+        let state = self.state();
+        if state.run_view().is_none() || state.course.open_question.is_some() {
+            return done(&Answer::Nothing);
+        }
+        let (session, end) = (self.clone(), state.figure_end(&state.open_figure()));
+        // The diagram shows only the steps that have been simulated.
+        self.send_request(Command::Seek { step: end });
+        self.send_request_then(Command::WhatIf(WhatIfCommand::Invite { end }), move |answer| {
+            let Answer::Invitation(invitation) = answer else { return done(answer) };
+            session.dispatch(FigureAction::Invite(IdentityRc::new((**invitation).clone())));
+            let rewind = WhatIfCommand::Rewind { step: invitation.step };
+            session.send_request_then(Command::WhatIf(rewind), done);
+        });
+    }
+
+    /// Applies an offered intervention, and plays on to step `until`.
+    pub fn accept_offer(&self, offer: &Offer, until: u32) {
+        self.execute_command(Command::WhatIf(WhatIfCommand::Rewind { step: offer.step }));
+        self.send_request(Command::Intervene { act: offer.act.clone() });
+        let session = self.clone();
+        self.send_request_then(Command::Look, move |_| session.play_to(until));
+    }
+
+    /// Shows the workbench at `step`, where the author makes the changes of a what-if.
+    pub fn start_recording(&self, recording: Recording, step: u32) {
+        if recording.step.is_some() {
+            self.execute_command(Command::WhatIf(WhatIfCommand::Rewind { step }));
+        }
+        self.dispatch(FigureAction::Record(Some(Box::new(recording))));
+        self.dispatch(LayoutAction::Close);
+    }
+
+    /// Adds the author's changes to the original's figure as a what-if.
+    pub fn finish_recording(&self, mut recording: Recording) {
+        self.pause();
+        let record = WhatIfCommand::Record { original: recording.original.clone() };
+        let session = self.clone();
+        self.send_request_then(Command::WhatIf(record), move |answer| {
+            if let Answer::WhatIf(what_if) = answer {
+                recording.figure.what_ifs.get_or_insert_default().push(what_if.clone());
+                session.stop_recording(&recording);
+            }
+        });
+    }
+
+    /// Returns to the original and to the composer.
+    pub fn stop_recording(&self, Recording { version, step, figure, .. }: &Recording) {
+        self.dispatch(FigureAction::Record(None));
+        self.dispatch(PageAction::ResetSelection);
+        self.execute_command(version.restore());
+        if let Some(step) = *step {
+            self.send_request(Command::Seek { step });
+        }
+        let (parameter, value) = (Figure::PARAMETER.to_owned(), figure.fields().join("&"));
+        self.send_request(Command::Set { parameter, value });
+        let session = self.clone();
+        self.send_request_then(Command::Look, move |_| {
+            session.dispatch(LayoutAction::OpenDialog(Dialog::Figure));
+        });
+    }
+}

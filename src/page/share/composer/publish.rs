@@ -1,0 +1,145 @@
+//! The places where an author publishes a figure, each with its download or its code.
+
+use crate::components::{CopyField, LinkField, Tabs};
+use crate::context::use_page_context;
+use crate::platform::{browser, files};
+use crate::share::animation::{AnimationFormat, use_animation};
+use crate::share::archive::zip;
+use crate::share::picture::LinkPicture;
+use crate::share::snippet::{EmbedAttributes, Snippet};
+use crate::state::IdentityRc;
+use bivalent_wire::figure::FigureFiles;
+use bivalent_wire::words::Phrase;
+use bivalent_wire::{ExportedFile, phrase};
+use yew::prelude::*;
+
+const WHERE: Phrase = phrase!("Where to publish", "发布到哪里");
+const CODE: Phrase = phrase!("Embed code", "嵌入代码");
+const COPY: Phrase = phrase!("Copy the code", "复制代码");
+const COPY_MARKDOWN: Phrase = phrase!("Copy the Markdown", "复制 Markdown");
+const SAVE_FILES: Phrase = phrase!("Download the files", "下载文件包");
+const SAVE_GIF: Phrase = phrase!("Download the GIF", "下载 GIF");
+const SAVE_PANELS: Phrase = phrase!("Download the panels", "下载分图");
+const OPEN: Phrase = phrase!("See it as the recipient", "以接收者的视角查看");
+
+#[derive(Clone, Copy, PartialEq)]
+enum Place {
+    Site,
+    Frame,
+    Gif,
+    Print,
+    Chat,
+}
+
+/// Each place with its name and its instructions.
+const PLACES: [(Place, Phrase, Phrase); 5] = [
+    (
+        Place::Site,
+        phrase!("Your own site", "自己的网站"),
+        phrase!(
+            "Paste the code, and unpack the files beside your page. Repeat both after a change.",
+            "粘贴代码，并把文件包解压到网页旁边。修改之后，两者都要更新。"
+        ),
+    ),
+    (
+        Place::Frame,
+        phrase!("Wiki or course", "Wiki 或课程平台"),
+        phrase!(
+            "An iframe needs no script or files, but loads the simulator before it plays.",
+            "iframe 不需要脚本和文件，但要先加载模拟器才能播放。"
+        ),
+    ),
+    (
+        Place::Gif,
+        phrase!("GitHub, Medium", "公众号、知乎、GitHub"),
+        phrase!(
+            "For sites that allow no scripts. The Markdown links the GIF to the run and its what-ifs.",
+            "适用于不允许脚本的网站。这段 Markdown 把 GIF 链接到这次运行及其假设情形。"
+        ),
+    ),
+    (
+        Place::Print,
+        phrase!("Print, slides", "印刷、幻灯片"),
+        phrase!("An SVG with one panel for each caption.", "一张 SVG，每条说明文字对应一幅分图。"),
+    ),
+    (
+        Place::Chat,
+        phrase!("Chat, mail", "聊天、邮件"),
+        phrase!(
+            "With a title or captions, the link opens as a story.",
+            "带有标题或说明文字的链接会以图文讲解的形式打开。"
+        ),
+    ),
+];
+
+#[derive(PartialEq, Properties)]
+pub struct PublishProps {
+    /// The link at the figure's last step, which is `step` unless it is the current one.
+    pub link: AttrValue,
+    pub step: Option<u32>,
+    pub title: AttrValue,
+    pub attributes: EmbedAttributes,
+    pub files: Option<IdentityRc<FigureFiles>>,
+    /// True while the link or the files lag behind the form.
+    pub is_stale: bool,
+}
+
+#[component]
+pub fn Publish(props: &PublishProps) -> Html {
+    let PublishProps { link, step, title, attributes, files, is_stale } = props;
+    let language = use_page_context().language;
+    let open = use_state_eq(|| 0);
+    let (place, _, about) = PLACES[*open];
+    let format = match place {
+        Place::Gif if !is_stale => Some(AnimationFormat::Gif),
+        Place::Print if !is_stale => Some(AnimationFormat::Svg),
+        _ => None,
+    };
+    let (made, percent) = use_animation(link, format, attributes.shade(), attributes.language());
+    let file = made.clone().and_then(Result::ok);
+    let home = browser::base_url();
+    let snippet =
+        Snippet { home: &home, link, title, attributes: *attributes, files: files.as_deref() };
+    let download = |label: Phrase, file: Option<ExportedFile>| {
+        let disabled = file.is_none();
+        let onclick = move |_| file.iter().for_each(files::download_file);
+        html! { <button type="button" class="deed primary" {disabled} {onclick}>{ label.say(language) }</button> }
+    };
+    let code = |text: String, copy: Phrase, more: Html| {
+        html! { <CopyField label={CODE.say(language)} {text} {copy} rows={2}>{ more }</CopyField> }
+    };
+    let address = AttrValue::from(browser::page_url() + link);
+    let content = match place {
+        Place::Site => {
+            code(snippet.block(), COPY, download(SAVE_FILES, files.as_deref().map(archive)))
+        }
+        Place::Frame => code(snippet.iframe(), COPY, Html::default()),
+        Place::Gif => code(snippet.markdown(), COPY_MARKDOWN, download(SAVE_GIF, file.clone())),
+        Place::Print => download(SAVE_PANELS, file.clone()),
+        Place::Chat => html! {
+            <>
+                <LinkField {title} address={&address} />
+                <p><LinkPicture {step} />{ " " }<a href={address} target="_blank">{ OPEN.say(language) }</a></p>
+            </>
+        },
+    };
+    let words: Vec<AttrValue> = PLACES.iter().map(|it| it.1.say(language).into()).collect();
+    let set_open = open.setter();
+    html! {
+        <section class="composer-publish">
+            <Tabs label={WHERE.say(language)} {words} open={*open} onopen={move |index| set_open.set(index)} />
+            <p class="quiet">{ about.say(language) }</p>
+            <fieldset disabled={*is_stale}>{ content }</fieldset>
+            if format.is_some() && made.is_none() {
+                <progress aria-label={PLACES[*open].1.say(language)} max="100" value={percent.unwrap_or(0).to_string()} />
+            }
+            if let Some(remark) = made.and_then(Result::err).or(file.and_then(|file| file.remark)) {
+                <p class="warning" role="alert">{ remark }</p>
+            }
+        </section>
+    }
+}
+
+fn archive(FigureFiles { player, poster, narrow_poster, .. }: &FigureFiles) -> ExportedFile {
+    zip(player.name.replace(".html", ".zip"), &[player, poster, narrow_poster])
+}

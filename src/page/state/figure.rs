@@ -1,0 +1,109 @@
+//! The reader's place in a figure: the story page, the open what-if, and one that is being recorded.
+
+use super::{Document, IdentityRc, PageState, current_branch_id};
+use crate::platform::browser;
+use bivalent_wire::figure::{DEFAULT_STEPS, Figure};
+use bivalent_wire::what_if::{Alternative, Alternatives, Invitation};
+use bivalent_wire::{Command, RunView};
+
+#[derive(Clone, Default, PartialEq)]
+pub struct FigureState {
+    /// True if the open document is shown as a story instead of in the workbench.
+    pub is_story: bool,
+    /// Counts the opened links, so that each story gets a fresh page.
+    pub opened: u32,
+    /// The story's run at its last step.
+    pub whole: Option<IdentityRc<RunView>>,
+    /// The what-ifs of the original, and the index of the one that is open.
+    pub what_if: Option<(IdentityRc<Alternatives>, usize)>,
+    /// The offers to a reader who has pressed "Try it yourself".
+    pub invitation: Option<IdentityRc<Invitation>>,
+    pub recording: Option<Recording>,
+}
+
+/// The original of a what-if that is being recorded.
+#[derive(Clone, PartialEq)]
+pub struct Recording {
+    /// Its link, at its last step.
+    pub original: String,
+    pub version: Version,
+    /// The step that the workbench showed.
+    pub step: Option<u32>,
+    pub figure: Figure,
+}
+
+/// Identifies the state of a document apart from its current step.
+#[derive(Clone, PartialEq)]
+pub enum Version {
+    /// The id of a run's branch.
+    Branch(u32),
+    Link(String),
+}
+
+impl Version {
+    pub fn of(document: &Document) -> Self {
+        match document {
+            Document::Run(view) => Self::Branch(current_branch_id(view)),
+            _ => Self::Link(document.scenario_url().clone()),
+        }
+    }
+
+    /// Returns the command that leads back to this version. A run keeps its other branches.
+    pub fn restore(&self) -> Command {
+        match self {
+            Self::Branch(branch) => Command::Branch { branch: *branch },
+            Self::Link(link) => Command::Open { link: link.clone() },
+        }
+    }
+}
+
+pub enum FigureAction {
+    Story(bool),
+    WhatIf(Option<(IdentityRc<Alternatives>, usize)>),
+    Invite(IdentityRc<Invitation>),
+    Record(Option<Box<Recording>>),
+    /// Forgets what belongs to the previous document.
+    Leave,
+}
+
+impl FigureState {
+    pub(super) fn apply(&mut self, action: FigureAction) {
+        match action {
+            FigureAction::Story(is_story) => {
+                (self.is_story, self.whole, self.opened) = (is_story, None, self.opened + 1)
+            }
+            FigureAction::WhatIf(what_if) => self.what_if = what_if,
+            FigureAction::Invite(invitation) => self.invitation = Some(invitation),
+            FigureAction::Record(recording) => self.recording = recording.map(|it| *it),
+            FigureAction::Leave => {
+                (self.what_if, self.invitation, self.recording) = (None, None, None);
+            }
+        }
+    }
+
+    /// Returns the open what-if.
+    pub fn alternative(&self) -> Option<&Alternative> {
+        self.what_if.as_ref().and_then(|(alternatives, index)| alternatives.all.get(*index))
+    }
+}
+
+impl PageState {
+    /// Returns the figure in the link of the open document.
+    pub fn open_figure(&self) -> Figure {
+        self.scenario_url().map(|link| Figure::of_link(link)).unwrap_or_default()
+    }
+
+    /// Returns the last step of the open run's figure. A published one ends at its link's step.
+    pub fn figure_end(&self, figure: &Figure) -> u32 {
+        let Some(view) = self.run_view() else { return 0 };
+        let from = figure.from.unwrap_or(0);
+        let noted = view.notes.last().map_or(0, |note| note.step).max(figure.poster.unwrap_or(0));
+        let is_published = browser::is_embedded() || self.figure.is_story;
+        figure.to.unwrap_or(match () {
+            () if is_published && view.target > from => view.target.max(noted),
+            () if !is_published && view.steps > from => view.steps.max(view.script.length),
+            () if view.script.length > noted.max(from) => view.script.length,
+            () => noted.max(from + DEFAULT_STEPS),
+        })
+    }
+}
