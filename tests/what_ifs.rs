@@ -74,6 +74,14 @@ fn built_in_what_ifs_fork_where_they_say_and_their_answers_are_true() {
 }
 
 #[test]
+fn the_what_ifs_of_built_in_histories_make_them_linearizable() {
+    for name in ["stale-read", "new-then-old"] {
+        let played = list(&format!("#v1/history?name={name}"), 0);
+        assert_eq!(verdicts(&played[0]), [VerdictStatus::Violated, VerdictStatus::Holds]);
+    }
+}
+
+#[test]
 fn a_scenario_offers_no_what_ifs_once_it_is_changed_cut_short_or_told_not_to() {
     let link = "#v1/commit?n=3&name=all-yes";
     assert_eq!(list(link, 6).len(), 2);

@@ -38,6 +38,8 @@ function complete(attributes) {
   const player = write(`${stem}.html`, "player");
   const heights = ["height", "narrow-height"].map((name) => `${name}="${attribute(player, `data-${name}`)}"`).join(" ");
   write(`${stem}.dark.svg`, "poster", "--theme", "dark");
+  write(`${stem}.narrow.svg`, "poster", "--narrow");
+  write(`${stem}.narrow.dark.svg`, "poster", "--narrow", "--theme", "dark");
   const poster = write(`${stem}.svg`, "poster");
   const [width, height] = ["width", "height"].map((name) => attribute(poster, name));
   const description = /<desc>([^<]+)</.exec(poster)?.[1];
@@ -45,6 +47,8 @@ function complete(attributes) {
   const link = encodeURI(source);
   return `<bivalent-run${attributes.replace(source, () => link)} player="${stem}.html" ${heights}>
           <a href="../?lang=${language}${link}"><picture>
+            <source srcset="${stem}.narrow.dark.svg" media="(max-width: 529px) and (prefers-color-scheme: dark)" />
+            <source srcset="${stem}.narrow.svg" media="(max-width: 529px)" />
             <source srcset="${stem}.dark.svg" media="(prefers-color-scheme: dark)" />
             <img src="${stem}.svg" width="${width}" height="${height}" alt="${description}" loading="lazy" />
           </picture></a>

@@ -104,6 +104,18 @@ pub struct History {
     pub operations: LinkText,
     pub linearizable: bool,
     pub sequential: bool,
+    #[serde(rename = "what-if")]
+    pub what_if: Option<OtherHistory>,
+}
+
+/// An alternative to an example history.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct OtherHistory {
+    pub question: Text,
+    /// The number of operations that start before the first difference.
+    pub fork: u32,
+    pub operations: LinkText,
 }
 
 impl Content for Histories {
@@ -113,10 +125,16 @@ impl Content for Histories {
 
     fn to_rust(&self) -> String {
         slice(self.all.iter().map(|history| {
-            let History { name, title, about, operations, linearizable, sequential } = history;
+            let History { name, title, about, operations, linearizable, sequential, what_if } =
+                history;
+            let what_if = option(
+                what_if
+                    .as_ref()
+                    .map(|it| format!("({}, {}, {:?})", it.question, it.fork, it.operations.0)),
+            );
             format!(
                 "BuiltInHistory {{ name: {name:?}, title: {title}, about: {about}, \
-                 operations: {:?}, expected: [{linearizable}, {sequential}] }}",
+                 operations: {:?}, expected: [{linearizable}, {sequential}], what_if: {what_if} }}",
                 operations.0
             )
         }))

@@ -44,6 +44,9 @@ pub struct HistoryView {
     pub weaker: Vec<ConsistencyVerdictView>,
     pub can_undo: bool,
     pub can_redo: bool,
+    /// The what-ifs of the built-in history, unless it was changed.
+    #[serde(default)]
+    pub what_ifs: Vec<crate::what_if::WhatIf>,
 }
 
 /// An interval during which a register must have held a value for the history to be linearizable.

@@ -18,6 +18,8 @@ pub struct BuiltInHistory {
     operations: &'static str,
     /// The expected verdicts: `[linearizable, sequentially consistent]`.
     expected: [bool; 2],
+    /// The question, the fork and the operations of an alternative.
+    pub what_if: Option<(Phrase, u32, &'static str)>,
 }
 
 const TITLE: Phrase = phrase!("Consistency", "一致性模型");

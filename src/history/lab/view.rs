@@ -5,6 +5,7 @@ use super::import::ImportedHistory;
 use super::{HistoryEditor, HistoryEditorError};
 use crate::RecordedHistory;
 use bivalent_wire::fragment::{PARTIAL_LINK_WARNING, shareable_link};
+use bivalent_wire::what_if::WhatIf;
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{
     ConsistencyVerdictView, HistoryValue, HistoryView, OperationView, VerdictStatus,
@@ -47,6 +48,11 @@ impl HistoryEditor {
                 may_return: self.current.linearizable_results(index),
                 ..operation.clone()
             });
+        let what_if = named.and_then(|it| it.what_if).map(|(question, fork, operations)| WhatIf {
+            question: question.say(language).to_owned(),
+            fork,
+            changes: vec![("ops".to_owned(), operations.to_owned())],
+        });
         let mut view = HistoryView {
             title,
             about,
@@ -67,6 +73,7 @@ impl HistoryEditor {
             },
             can_undo: !self.undo_stack.is_empty(),
             can_redo: !self.redo_stack.is_empty(),
+            what_ifs: what_if.into_iter().collect(),
         };
         self.name_clients(&mut view);
         view

@@ -70,6 +70,7 @@ fn FigureDiagram(FigureDiagramProps { state, view, has_phases }: &FigureDiagramP
     });
     html! {
         <Diagram theme={state.theme} view={(*view).clone()} log={state.log.clone()} {has_phases}
+            is_figure=true fork={state.figure.alternative().map(|it| it.what_if.fork)}
             hovered_step={state.selection.hovered_step} highlight={state.selection.highlight.clone()} />
     }
 }

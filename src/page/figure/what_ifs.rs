@@ -16,7 +16,10 @@ fn questions(state: &PageState) -> Vec<String> {
     }
     let figure = state.open_figure();
     let script = state.script().filter(|script| state.figure_end(&figure) >= script.length);
-    let all = figure.what_ifs.as_ref().or(script.map(|script| &script.what_ifs));
+    let all = figure.what_ifs.as_ref().or(match &state.document {
+        Some(Document::History(view)) => Some(&view.what_ifs),
+        _ => script.map(|script| &script.what_ifs),
+    });
     all.into_iter().flatten().map(|what_if| what_if.question.clone()).collect()
 }
 

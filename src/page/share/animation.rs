@@ -1,4 +1,4 @@
-//! Exports a figure as an animated SVG or a GIF.
+//! Exports a figure as an animated SVG, a GIF or a strip of panels.
 //!
 //! The work runs in dedicated workers, so that the page stays usable and can cancel it: an engine
 //! makes the animated SVG, and the raster program converts that to a GIF.
@@ -28,6 +28,9 @@ const NOT_LOADED: Phrase = phrase!(
 pub enum AnimationFormat {
     Svg,
     Gif,
+    /// A GIF with the layout for phones.
+    NarrowGif,
+    Panels,
 }
 
 /// Exports the figure of `link`, and again whenever it changes. Returns the result and the
@@ -82,16 +85,20 @@ fn start(
     shade: ColourTheme,
     listener: Listener,
 ) -> Option<WorkerConnection> {
-    let figure = FigureOptions { shade, ..FigureOptions::default() };
-    let commands = vec![
-        Command::Open { link: link.to_owned() },
-        Command::Export { format: ExportFormat::AnimatedSvg, figure },
-    ];
+    let small = format == AnimationFormat::NarrowGif;
+    let figure = FigureOptions { shade, small, ..FigureOptions::default() };
+    let exported = if format == AnimationFormat::Panels {
+        ExportFormat::Panels
+    } else {
+        ExportFormat::AnimatedSvg
+    };
+    let commands =
+        vec![Command::Open { link: link.to_owned() }, Command::Export { format: exported, figure }];
     let on_answer = {
         let listener = listener.clone();
         let encoder = Rc::new(OnceCell::new());
         move |answer| match answer {
-            Ok(Answer::File(svg)) if format == AnimationFormat::Gif => {
+            Ok(Answer::File(svg)) if small || format == AnimationFormat::Gif => {
                 encoder.get_or_init(|| listener.require(GifWorker::start(svg, listener.clone())));
             }
             Ok(Answer::File(svg)) => listener.file.set(Some(Ok(svg))),

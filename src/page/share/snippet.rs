@@ -104,10 +104,11 @@ impl Snippet<'_> {
     }
 
     /// Returns Markdown for a GIF that links to the run.
-    pub fn markdown(&self) -> String {
+    pub fn markdown(&self, is_narrow: bool) -> String {
         let Self { home, link, title, files, .. } = self;
         match files {
-            Some(FigureFiles { description, poster, .. }) => {
+            Some(FigureFiles { description, poster, narrow_poster, .. }) => {
+                let poster = if is_narrow { narrow_poster } else { poster };
                 format!(
                     "[![{}](./{})]({home}{link})",
                     escape(description),
@@ -185,7 +186,7 @@ mod tests {
         assert_eq!(snippet.element(), element);
         let markdown =
             format!("[![{alt}](./duel.gif)](https://bivalent.example/#v1/paxos?n=3&at=4)");
-        assert_eq!(snippet.markdown(), markdown);
+        assert_eq!(snippet.markdown(false), markdown);
         let frame = "embed.html?lang=zh-Hans&amp;theme=dark&amp;autoplay=#v1/paxos?n=3&amp;at=4\"";
         assert!(snippet.iframe().contains(frame), "{}", snippet.iframe());
     }

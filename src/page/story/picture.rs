@@ -1,14 +1,21 @@
 //! The picture of a story, with its captions.
 
+use crate::components::render_svg_element;
 use crate::context::use_page_context;
 use crate::figure::picture::render_picture;
-use crate::history::HistoryEditor;
 use crate::overlay::embedded::EmbeddedRing;
+use crate::platform::viewport::use_element_size;
 use crate::state::{Document, PageState};
+use bivalent_draw::{DiagramPicture, PictureOptions, draw_history, draw_run, shapes_element};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::presentation::ViewKind;
-use bivalent_wire::{RunView, StepNote, Stop};
+use bivalent_wire::{DiagramAxis, RunView, StepNote, Stop};
 use yew::prelude::*;
+
+/// A diagram is enlarged by up to `ZOOM` where it is wider than an article.
+const ARTICLE_WIDTH: f64 = 700.0;
+const ZOOM: f64 = 1.1;
+const MIN_WIDTH: f64 = 280.0;
 
 #[derive(PartialEq, Properties)]
 pub struct StoryPictureProps {
@@ -42,16 +49,30 @@ pub fn StoryPicture(StoryPictureProps { state, figure }: &StoryPictureProps) -> 
     let session = use_page_context().session;
     let whole = state.figure.whole.as_ref().or(state.run_view());
     let captions = whole.map_or_else(|| figure.captions.clone(), |run| captions_of(run, figure));
+    let view = whole.map(|run| view_of(run, figure));
+    let axis = match view {
+        Some(ViewKind::Diagram) => Some(DiagramAxis::Causal),
+        Some(ViewKind::Phases) => Some(DiagramAxis::Phase),
+        _ => None,
+    };
+    let room = use_node_ref();
+    let width = use_element_size(&room).0;
+    let width = (width / ZOOM).max(width.min(ARTICLE_WIDTH)).max(MIN_WIDTH).floor();
+    let options = PictureOptions::new(figure, width, state.language);
+    let fork = state.figure.alternative().map(|it| it.what_if.fork);
+    let diagram = use_memo((whole.cloned(), state.log.clone(), width, fork), |(whole, log, ..)| {
+        let options = PictureOptions { axis: axis?, bands: &captions, fork, ..options };
+        Some(draw_run(whole.as_ref()?, log, &options))
+    });
     let picture = match &state.document {
-        Some(Document::Run(run)) => {
-            render_picture(state, run, view_of(whole.unwrap_or(run), figure))
-        }
+        Some(Document::Run(run)) => match &*diagram {
+            Some(diagram) => render_diagram(diagram, run.step),
+            None => render_picture(state, run, view.unwrap_or_default()),
+        },
         Some(Document::Overlay(overlay)) => html! {
             <EmbeddedRing theme={state.theme} overlay={overlay.clone()} readonly=true />
         },
-        Some(Document::History(view)) => {
-            html! { <HistoryEditor view={view.clone()} waits=false /> }
-        }
+        Some(Document::History(view)) => render_diagram(&draw_history(view, &options), u32::MAX),
         None => Html::default(),
     };
     let now = state.run_view().map(|run| run.step);
@@ -69,8 +90,18 @@ pub fn StoryPicture(StoryPictureProps { state, figure }: &StoryPictureProps) -> 
     };
     html! {
         <>
-            <div class="story-picture" inert=true>{ picture }</div>
-            <ol class="plain story-captions">{ for captions.iter().enumerate().map(caption) }</ol>
+            <div ref={room} class="story-picture" inert=true>{ picture }</div>
+            if axis.is_some() {
+                <ol class="hidden">{ for captions.iter().map(|it| html! { <li>{ &it.text }</li> }) }</ol>
+            } else {
+                <ol class="plain story-captions">{ for captions.iter().enumerate().map(caption) }</ol>
+            }
         </>
     }
+}
+
+fn render_diagram(diagram: &DiagramPicture, step: u32) -> Html {
+    let (width, height) = (diagram.size.0 as u32, diagram.size.1.ceil() as u32);
+    let shapes = render_svg_element(&shapes_element(&diagram.at_step(step)));
+    html! { <svg viewBox={format!("0 0 {width} {height}")}>{ shapes }</svg> }
 }

@@ -74,6 +74,7 @@ pub(crate) fn list(link: &str, end: u32, language: Language) -> Result<Alternati
 fn offered(view: &Answer, figure: &Figure) -> Vec<WhatIf> {
     figure.what_ifs.clone().unwrap_or_else(|| match view {
         Answer::View(run) if run.step >= run.script.length => run.script.what_ifs.clone(),
+        Answer::Lab(history) => history.what_ifs.clone(),
         _ => Vec::new(),
     })
 }

@@ -1,6 +1,7 @@
 //! The composer's fields for the title, the picture, playback and the embed.
 
 use super::form::{Draft, Form};
+use crate::run::diagram::filters::Filters;
 use crate::share::ShareTarget;
 use crate::share::snippet::EmbedAttributes;
 use bivalent_wire::figure::{
@@ -9,7 +10,7 @@ use bivalent_wire::figure::{
 };
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{phrase, say};
+use bivalent_wire::{IdentityRc, RunView, phrase, say};
 use yew::prelude::*;
 
 const TITLE: Phrase = phrase!("Title", "标题");
@@ -120,6 +121,14 @@ impl Form {
             };
             let (text, example) = (self.draft.values.clone(), "1:X, 2:Y".to_owned());
             fields.push(self.input(VALUES.say(language), "text", text, example, Box::new(set)));
+        }
+        let has_diagram = |run: &&IdentityRc<RunView>| {
+            let view = figure.view.unwrap_or_else(|| ViewKind::default_for(run));
+            matches!(view, ViewKind::Diagram | ViewKind::Phases)
+        };
+        if let Some(view) = given.run.as_ref().filter(has_diagram).cloned() {
+            let onchange = self.change(|draft, figure| draft.figure = figure);
+            fields.push(html! { <Filters {view} figure={figure.clone()} {onchange} /> });
         }
         fields.push(self.properties(given));
         fields

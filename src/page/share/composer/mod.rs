@@ -70,6 +70,7 @@ pub fn FigureComposer(FigureComposerProps { theme, given }: &FigureComposerProps
     let is_stale = !is_stored || !is_current;
     let files = recorded.clone().and_then(Result::ok);
 
+    let is_phone = use_state_eq(browser::is_narrow_layout);
     let moved_to = use_state_eq(|| None::<u32>);
     let (first, poster, last) = files.as_ref().map_or((0, 0, MAX_STEP), |files| files.steps);
     let now = moved_to.unwrap_or(poster).clamp(first, last);
@@ -98,8 +99,8 @@ pub fn FigureComposer(FigureComposerProps { theme, given }: &FigureComposerProps
             <div class="composer-result">
                 if let Some(Err(error)) = recorded { <p class="warning" role="alert">{ error }</p> }
                 <Preview files={files.clone()} {is_stale} is_dark={shade == ColourTheme::Dark}
-                    onstep={move |step| moved_to.set(Some(step))} />
-                <Publish {link} step={extent.step} {title} {attributes} files={files.clone()} {is_stale} />
+                    is_phone={is_phone.clone()} onstep={move |step| moved_to.set(Some(step))} />
+                <Publish {link} step={extent.step} {title} {attributes} files={files.clone()} {is_stale} is_phone={*is_phone} />
             </div>
         </div>
     }

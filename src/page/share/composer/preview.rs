@@ -30,14 +30,14 @@ pub struct PreviewProps {
     pub files: Option<IdentityRc<FigureFiles>>,
     pub is_stale: bool,
     pub is_dark: bool,
+    pub is_phone: UseStateHandle<bool>,
     /// Receives the step of the original to which the author has moved.
     pub onstep: Callback<u32>,
 }
 
 #[component]
-pub fn Preview(PreviewProps { files, is_stale, is_dark, onstep }: &PreviewProps) -> Html {
+pub fn Preview(PreviewProps { files, is_stale, is_dark, is_phone, onstep }: &PreviewProps) -> Html {
     let language = use_page_context().language;
-    let is_phone = use_state_eq(|| false);
     use_effect_with(files.clone(), |files| {
         if let Some(FileContent::Text(page)) = files.as_ref().map(|files| &files.player.content) {
             call("show", page.into());
@@ -52,8 +52,8 @@ pub fn Preview(PreviewProps { files, is_stale, is_dark, onstep }: &PreviewProps)
         <section class="composer-preview" aria-label={PREVIEW.say(language)} aria-busy={is_stale.to_string()}>
             <div class="chips">
                 <span class="quiet">{ is_stale.then(|| DRAWING.say(language)) }</span>
-                { chip(ARTICLE.say(language), !*is_phone, &is_phone, false) }
-                { chip(PHONE.say(language), *is_phone, &is_phone, true) }
+                { chip(ARTICLE.say(language), !**is_phone, is_phone, false) }
+                { chip(PHONE.say(language), **is_phone, is_phone, true) }
             </div>
             <div {class} onchange={move |event| { onchange.emit(event); }} />
         </section>

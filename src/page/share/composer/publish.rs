@@ -53,8 +53,8 @@ const PLACES: [(Place, Phrase, Phrase); 5] = [
         Place::Gif,
         phrase!("GitHub, Medium", "公众号、知乎、GitHub"),
         phrase!(
-            "For sites that allow no scripts. The Markdown links the GIF to the run and its what-ifs.",
-            "适用于不允许脚本的网站。这段 Markdown 把 GIF 链接到这次运行及其假设情形。"
+            "For sites that allow no scripts. The GIF has the layout of the preview: Article or Phone.",
+            "适用于不允许脚本的网站。GIF 的版式与预览一致：“文章”或“手机”。"
         ),
     ),
     (
@@ -82,17 +82,20 @@ pub struct PublishProps {
     pub files: Option<IdentityRc<FigureFiles>>,
     /// True while the link or the files lag behind the form.
     pub is_stale: bool,
+    /// True if the preview has the layout for phones.
+    pub is_phone: bool,
 }
 
 #[component]
 pub fn Publish(props: &PublishProps) -> Html {
-    let PublishProps { link, step, title, attributes, files, is_stale } = props;
+    let PublishProps { link, step, title, attributes, files, is_stale, is_phone } = props;
     let language = use_page_context().language;
     let open = use_state_eq(|| 0);
     let (place, _, about) = PLACES[*open];
     let format = match place {
+        Place::Gif if !is_stale && *is_phone => Some(AnimationFormat::NarrowGif),
         Place::Gif if !is_stale => Some(AnimationFormat::Gif),
-        Place::Print if !is_stale => Some(AnimationFormat::Svg),
+        Place::Print if !is_stale => Some(AnimationFormat::Panels),
         _ => None,
     };
     let (made, percent) = use_animation(link, format, attributes.shade(), attributes.language());
@@ -114,7 +117,9 @@ pub fn Publish(props: &PublishProps) -> Html {
             code(snippet.block(), COPY, download(SAVE_FILES, files.as_deref().map(archive)))
         }
         Place::Frame => code(snippet.iframe(), COPY, Html::default()),
-        Place::Gif => code(snippet.markdown(), COPY_MARKDOWN, download(SAVE_GIF, file.clone())),
+        Place::Gif => {
+            code(snippet.markdown(*is_phone), COPY_MARKDOWN, download(SAVE_GIF, file.clone()))
+        }
         Place::Print => download(SAVE_PANELS, file.clone()),
         Place::Chat => html! {
             <>

@@ -211,7 +211,7 @@ impl Film {
             size: self.size(),
             preview: self.frame(preview, theme).svg,
             steps: (self.first, step(self.poster), step(self.frame_count() - 1)),
-            narrow_poster: self.poster_file(theme),
+            narrow_poster: self.narrow_poster_file(theme),
             heights: page::heights(self),
             what_ifs: self.what_ifs.iter().map(|(what_if, _)| what_if.clone()).collect(),
         }

@@ -167,7 +167,7 @@ fn default_end(session: &mut Session, figure: &Figure, language: Language) -> u3
 fn record_run(
     session: &mut Session,
     figure: &Figure,
-    _fork: Option<u32>,
+    fork: Option<u32>,
     language: Language,
 ) -> Result<Recording, FilmError> {
     let end = figure.to.unwrap_or_else(|| default_end(session, figure, language));
@@ -179,7 +179,7 @@ fn record_run(
     if !view.is_available(&whole) {
         return Err(FilmError::View(view));
     }
-    let options = PictureOptions::new(figure, 0.0, language);
+    let options = PictureOptions { fork, ..PictureOptions::new(figure, 0.0, language) };
     let canvases = pictures::run_canvases(session, &whole, view, first, options);
     let replay = Replay { figure, view, first, language };
     Ok(replay.record(session, whole, canvases.into(), &mut |_| {}))

@@ -3,10 +3,12 @@
 use super::{ExportError, Film, FilmError, record};
 use crate::what_if;
 use bivalent_wire::figure::Figure;
+use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::what_if::Alternative;
 
 pub fn record_all(link: &str, original: &Film) -> Result<Vec<(Alternative, Film)>, ExportError> {
-    if !original.is_run && Figure::of_link(link).what_ifs.is_none_or(|all| all.is_empty()) {
+    let is_large = LinkFragment::read(link).is_ok_and(|it| it.is_large_overlay());
+    if is_large && Figure::of_link(link).what_ifs.is_none_or(|all| all.is_empty()) {
         return Ok(Vec::new());
     }
     let end = original.first + original.frame_count() as u32 - 1;
