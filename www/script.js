@@ -32,7 +32,7 @@ const CALLS = {
   view: () => text("look"),
   link: nothing,
   settings,
-  invite: nothing,
+  invite: () => document.documentElement.classList.add("invited"),
   save: nothing,
   restore: saved,
   key: repeatKey,

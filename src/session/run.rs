@@ -264,7 +264,14 @@ impl OpenRun {
         };
         let script = &self.script;
         let keep = |later: &Action| keeps_script && script.contains(later) && !is_overridden(later);
-        self.tree.intervene_and_keep(actions, &keep)?;
+        let mut later = match &script.interrupted {
+            Some((place, later)) if *place == (self.tree.current_branch().id, at) => later.clone(),
+            _ => self.scenario().interventions.iter().filter(|it| it.step > at).cloned().collect(),
+        };
+        later.retain(|it| keep(&it.action));
+        self.tree.intervene_and_keep(actions, later.clone())?;
+        self.script.interrupted =
+            Some(((self.tree.current_branch().id, self.current_step()), later));
         // The remembered configuration still precedes this step, which now belongs to a new branch.
         let branch = self.tree.current_branch().id;
         self.previous = self.previous.take().filter(|earlier| earlier.step == at);

@@ -29,6 +29,11 @@ pub struct ScriptView {
 }
 
 impl ScriptView {
+    /// True if the run is a counterexample, and `step` is its last.
+    pub fn ends_counterexample(&self, step: u32) -> bool {
+        self.is_counterexample && step == self.length
+    }
+
     /// Returns the index of the last stop at or before `step`.
     pub fn current_stop(&self, step: u32) -> Option<usize> {
         self.stops.iter().rposition(|stop| stop.step <= step)

@@ -68,7 +68,9 @@ function unzip(zip, folder) {
 
 test("a composed figure plays its recorded what-if on another site without the engine", async (t) => {
   const { open, home, asked, folder } = await weblog(t);
-  const page = await open(`${home.url}#v1/commit?n=3&at=6`, { reducedMotion: "reduce" });
+  writeFileSync(join(folder, "blank.html"), '<link rel="icon" href="icon.svg">');
+  const page = await open("blank.html", { reducedMotion: "reduce" });
+  await page.goto(`${home.url}#v1/commit?n=3&at=6`);
   const press = (name) => page.getByRole("button", { name, exact: true }).click();
   await press("Share");
   await press("Figure");

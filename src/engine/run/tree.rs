@@ -293,8 +293,8 @@ impl<P: Protocol> RunTree<P> {
         self.undo_group(|tree| actions.iter().try_for_each(|action| tree.branch_with(action)))
     }
 
-    /// Applies actions like [`Self::intervene`], but keeps the later interventions that `keep`
-    /// selects, unless they become impossible. One whose step is taken moves to the next step.
+    /// Applies actions like [`Self::intervene`], but keeps the `later` interventions,
+    /// unless they become impossible. One whose step is taken moves to the next step.
     ///
     /// # Errors
     ///
@@ -302,11 +302,8 @@ impl<P: Protocol> RunTree<P> {
     pub fn intervene_and_keep(
         &mut self,
         actions: &[Action],
-        keep: &dyn Fn(&Action) -> bool,
+        later: Vec<Intervention>,
     ) -> Result<(), RunError> {
-        let start = self.machine.step();
-        let mut later = self.current_branch().scenario.interventions.clone();
-        later.retain(|one| one.step > start && keep(&one.action));
         self.undo_group(|tree| {
             actions.iter().try_for_each(|action| tree.branch_with(action))?;
             if later.is_empty() {

@@ -37,7 +37,7 @@ impl SessionHandle {
     /// Shows the document that `answer` opens as a story, if its link tells one.
     pub(super) fn update_story(&self, answer: &Answer) {
         let is_counterexample = matches!(answer, Answer::View(view)
-            if view.script.is_counterexample && view.step == view.script.length);
+            if view.script.ends_counterexample(view.step));
         let is_story = self.has_written_story() || (is_counterexample && self.is_arrival());
         self.dispatch(FigureAction::Story(is_story && self.state().reading_tab().is_none()));
     }

@@ -22,6 +22,7 @@ use crate::session::import;
 use crate::state::outcome::violation_share_text;
 use crate::state::{Dialog, IdentityRc, LayoutAction};
 use crate::texts;
+use bivalent_wire::figure::Figure;
 use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Answer, Command, RunView};
@@ -31,6 +32,10 @@ use yew::prelude::*;
 const ABOUT: Phrase = phrase!(
     "Anyone who opens this link sees exactly what is shown now.",
     "打开链接的人会看到与现在完全相同的内容。"
+);
+const ABOUT_STORY: Phrase = phrase!(
+    "This link opens as a story: a title, the whole picture and its captions.",
+    "这个链接会以图文讲解的形式打开：标题、完整的图和说明文字。"
 );
 const READABLE: Phrase = phrase!("Readable", "可读");
 const PACKED: Phrase = phrase!("Packed", "压缩");
@@ -140,12 +145,14 @@ fn ShareLink(props: &ShareLinkProps) -> Html {
             </button>
         }
     };
+    let is_story = Figure::of_link(&given.link).tells_a_story()
+        || given.run.as_ref().is_some_and(|run| run.script.ends_counterexample(run.step));
     let characters = address.chars().count();
     let boast = given.run.as_ref().and_then(|view| violation_share_text(view, language));
     let title = boast.map_or_else(|| given.title.clone(), AttrValue::from);
     html! {
         <section>
-            <p>{ ABOUT.say(language) }</p>
+            <p>{ if is_story { ABOUT_STORY } else { ABOUT }.say(language) }</p>
             <LinkField {title} {address} />
             <div class="share-facts">
                 <LinkPicture step={None} />

@@ -62,9 +62,13 @@ pub(crate) fn list(link: &str, end: u32, language: Language) -> Result<Alternati
         })?;
         let mut endings = before.compare(&ending(&mut changed, &figure, language));
         let end = changed.run(language).map_or(0, |run| run.at());
-        if let Some(answer) = Figure::of_link(&link).captions.pop().filter(|it| it.step >= end) {
+        // A caption at the last step is the answer, and moves into the comparison.
+        let mut own = Figure::of_link(&link);
+        if let Some(answer) = own.captions.pop_if(|it| it.step >= end) {
             endings[1].text = answer.text;
+            changed.set(Figure::PARAMETER, &own.fields().join("&"), language)?;
         }
+        let link = changed.link(LinkEncoding::Readable);
         all.push(Alternative { what_if, link, end, endings });
     }
     Ok(Alternatives { original, all })

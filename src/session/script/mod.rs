@@ -8,7 +8,9 @@ mod violation;
 mod what_ifs;
 
 use crate::OpenRun;
-use bivalent_engine::run::{Caption, Protocol, ProtocolText, Scenario, TimeMachine, WhatIfSpec};
+use bivalent_engine::run::{
+    Caption, Intervention, Protocol, ProtocolText, Scenario, TimeMachine, WhatIfSpec,
+};
 use bivalent_engine::sim::{Action, CrashSemantics, Recovery};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::words::Language;
@@ -35,6 +37,9 @@ pub(crate) struct Script {
     length: u32,
     /// The branch that was opened from a link, until the page is reloaded.
     opened_branch: Option<u32>,
+    /// The branch and step of the user's last intervention, and the rest of the script before it. A
+    /// restart right after a crash thus brings back the steps that the crash made impossible.
+    pub(crate) interrupted: Option<((u32, u32), Vec<Intervention>)>,
     /// The last result.
     cached: Option<(CacheKey, ScriptView)>,
     milestones: Milestones,
@@ -63,6 +68,7 @@ impl Script {
             what_ifs,
             length,
             opened_branch: branch,
+            interrupted: None,
             cached: None,
             milestones,
         }

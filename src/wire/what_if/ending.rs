@@ -18,7 +18,7 @@ pub struct Ending {
     pub summary: Option<String>,
     /// The title of the last caption of an unchanged built-in scenario.
     pub headline: Option<String>,
-    /// The guarantees, starting with those that the figure shows.
+    /// The guarantees to compare, the most important first.
     pub properties: Vec<PropertyStatus>,
 }
 
@@ -33,7 +33,11 @@ pub struct ComparedEnding {
 
 impl Ending {
     pub fn of_run(run: &RunView, figure: &Figure, language: Language) -> Self {
-        let guarantees = run.lanes.iter().filter(|it| !is_assumption(&it.name)).cloned();
+        let guarantees = run
+            .lanes
+            .iter()
+            .filter(|it| !is_assumption(&it.name) && figure.shows(&it.name))
+            .cloned();
         let shown = figure.properties.as_ref().unwrap_or(&run.main_properties);
         let summary = route(run, language)
             .or_else(|| log(run, language))
@@ -69,16 +73,21 @@ impl Ending {
         });
         [self, other].map(|ending| {
             let property = compared.and_then(|(it, _)| ending.property(&it.name));
-            let why = property.map(|it| &it.why);
+            let why = property.map(|it| first_sentence(&it.why));
             // Decisions show a violation of agreement. Any other needs its reason.
             let needs_why = property.is_some_and(|it| is_violated(it) && it.name != AGREEMENT);
-            let brief = ending.headline.as_ref().or(ending.summary.as_ref());
+            let brief = ending.headline.as_deref().or(ending.summary.as_deref());
             ComparedEnding {
-                text: brief.filter(|_| !needs_why).or(why).cloned().unwrap_or_default(),
+                text: brief.filter(|_| !needs_why).or(why).unwrap_or_default().to_owned(),
                 verdict: property.map(|it| (it.verdict, it.title.clone())),
             }
         })
     }
+}
+
+fn first_sentence(text: &str) -> &str {
+    let end = text.find(". ").map(|at| at + 1).or(text.find('。').map(|at| at + '。'.len_utf8()));
+    &text[..end.unwrap_or(text.len())]
 }
 
 fn shown_first(all: Vec<PropertyStatus>, shown: &[String]) -> Vec<PropertyStatus> {
