@@ -228,6 +228,13 @@ fn pastry_search_tries_a_crash_and_a_restart() {
 }
 
 #[test]
+fn pastry_search_with_nothing_to_try_proves_nothing() {
+    let run = open("#v1/pastry?n=4&l=2").expect("it opens");
+    let table = run_portfolio(&run, 5_000).table(Language::English).expect("it has a result");
+    assert_eq!(table.properties[0].result, bivalent::wire::PropertyResult::NotChecked);
+}
+
+#[test]
 fn two_lupastry_joins_keep_delivery_correct_in_every_order() {
     let run = open("#v1/pastry?bits=6&ids=000,220&joins=030,130&l=2&at=0").expect("it opens");
     let round = SearchRound::Exhaustive { faults: FaultBudget::default(), most: 1_000_000 };

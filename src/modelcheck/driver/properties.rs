@@ -5,6 +5,7 @@ use super::exhaustive::{ExhaustiveSearch, Outcome};
 use super::query::Query;
 use crate::explore::{SearchStatus, checks_liveness};
 use bivalent_engine::check::{GoalKind, Monitor, VerdictStatus};
+use bivalent_engine::run::Protocol;
 use bivalent_engine::sim::Recovery;
 use bivalent_protocols::AnyProcess;
 use bivalent_wire::PropertyResult::{self, Holds, NotChecked, NotProved, Reached, Refuted};
@@ -43,6 +44,10 @@ const UNREACHED: Phrase =
     phrase!("No run within the bounds reaches it.", "范围内没有任何运行能达到它。");
 const DORMANT_BUG: Phrase =
     phrase!("The injected bug needs other settings.", "注入的缺陷需要其他设置才会显现。");
+const STATIC_OVERLAY: Phrase = phrase!(
+    "No node could join or crash. Add a joining node.",
+    "没有节点可以加入或崩溃。请添加一个待加入的节点。"
+);
 
 /// A result, with its reason or condition.
 type Conclusion = (PropertyResult, Option<Phrase>);
@@ -68,6 +73,7 @@ impl Driver<'_> {
                 .unwrap_or_else(|| self.conclude(monitor, evidence))
             {
                 (Holds, _) if is_dormant => (NotProved, Some(DORMANT_BUG)),
+                (Holds, _) if self.is_static_overlay() => (NotChecked, Some(STATIC_OVERLAY)),
                 other => other,
             };
             PropertyRow {
@@ -78,6 +84,14 @@ impl Driver<'_> {
             }
         };
         monitors.filter(|it| !is_assumption(it.name())).map(|it| row(it.as_ref())).collect()
+    }
+
+    /// True for an overlay whose membership the search cannot change.
+    fn is_static_overlay(&self) -> bool {
+        let scenario = self.run.scenario();
+        let space = self.run.protocol().id_space(scenario.processes, &scenario.settings);
+        space.is_some_and(|space| space.members == scenario.processes)
+            && self.system_model().crashes.is_some_and(|it| it.max == 0)
     }
 
     /// Returns the result of a property about which an exhaustive search can prove nothing.

@@ -264,7 +264,7 @@ fn bounds(progress: &SearchProgress, is_violation: bool, language: Language) -> 
     let row = |(faults, states): &(FaultBudget, u64)| {
         let states = count_states(*states, language);
         let result = match is_violation {
-            true => say!(language, "safe ({states})", "安全（{states}）"),
+            true => say!(language, "no violation ({states})", "没有违反（{states}）"),
             false => say!(language, "none ({states})", "没有（{states}）"),
         };
         html! { <li><span>{ faults.label_in(progress.search.scope(), language) }</span><span class="quiet">{ result }</span></li> }
