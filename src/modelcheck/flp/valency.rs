@@ -1,6 +1,6 @@
 //! Determines valencies with the model checker, a limited amount of work at a time.
 //!
-//! A value is reachable once a run that decides it is found. Random walks usually find one at
+//! A value is reachable once a run that decides it is found. Random runs usually find one at
 //! once. Only an exhaustive search rules a value out.
 
 use crate::explore::{FaultCounts, ModelChecker, Reductions, SearchStatus};
