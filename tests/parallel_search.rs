@@ -78,12 +78,12 @@ fn every_protocol_has_one_result_for_any_number_of_workers() {
         let (path, name) = (path.display(), protocol.info().name);
         for search in &entry.searches {
             // The limit keeps the liveness check short.
-            let (code, result) = common_result(&format!("{name}?{search} --memory 32M"));
+            let (code, result) = common_result(&format!("{name}?{search} --memory 64M"));
             assert_eq!(code, Some(search.contains("bug=").into()), "{path}: {search}: {result}");
             assert_eq!(result["stopped"], Value::Null, "{path}: {search}: {result}");
         }
         if entry.searches.is_empty() {
-            let (code, error) = common_result(&format!("{name}?n=2 --memory 32M"));
+            let (code, error) = common_result(&format!("{name}?n=2 --memory 64M"));
             let is_unsearchable = code == Some(2) && error.to_string().contains("no property");
             assert!(is_unsearchable, "{path}: add a small search to `searches`: {error}");
         }
@@ -141,6 +141,15 @@ fn search_that_reaches_its_memory_limit_names_the_completed_depth() {
     assert!(text.contains("not exhaustive"), "{text}");
     assert!(text.contains(&format!("Depth {depth} was completed")), "{text}");
     assert!(String::from_utf8_lossy(&output.stderr).contains("memory limit of 40 MiB"));
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn search_of_large_states_keeps_to_its_memory_limit() {
+    // The data limit also counts stacks and memory that is reserved but never used.
+    let script = "ulimit -d 150000; exec \"$0\" explore '#v1/paxos?n=100&at=0' --timeouts 1 --memory 50M --workers 2";
+    let output = Command::new("sh").args(["-c", script, env!("CARGO_BIN_EXE_bivalent")]).output();
+    assert_eq!(output.expect("it runs").status.code(), Some(4));
 }
 
 #[cfg(feature = "cluster")]
@@ -206,7 +215,7 @@ mod cluster {
     #[test]
     fn workers_agree_on_the_monitor_states_of_raft() {
         let hosts = Hosts::new(2);
-        let search = "raft?n=3 --timeouts 2 --reduce merging --memory 100M";
+        let search = "raft?n=3 --timeouts 2 --reduce merging --memory 200M";
         let [(code, result), other] = [0, 1].map(|it| hosts.start(it, search)).map(finish);
         assert_eq!((code, other.0), (Some(0), Some(0)), "{result}");
 

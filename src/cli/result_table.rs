@@ -2,10 +2,10 @@
 
 use super::text::{align_columns, replace_controls};
 use bivalent_wire::words::Language;
-use bivalent_wire::{ResultTable, say};
+use bivalent_wire::{PropertyResult, ResultTable, say};
 
 /// Formats the table, with a blank line before each of its parts. Omits the notes that
-/// `description` contains.
+/// `description` contains, unless they qualify a proof.
 pub fn format(table: &ResultTable, description: &str, language: Language) -> String {
     let mut properties = vec![vec![
         ResultTable::PROPERTY.say(language).to_owned(),
@@ -13,7 +13,9 @@ pub fn format(table: &ResultTable, description: &str, language: Language) -> Str
     ]];
     for row in &table.properties {
         let (result, note) = (row.result.title().say(language), replace_controls(&row.note));
-        let result = match description.contains(&row.note) {
+        let result = match note.is_empty()
+            || row.result != PropertyResult::Holds && description.contains(&row.note)
+        {
             true => result.to_owned(),
             false => say!(language, "{result}. {note}", "{result}。{note}"),
         };

@@ -180,7 +180,8 @@ pub struct RoundResult {
     /// The user actions that lead to a state that cannot make progress, if the search found one.
     pub stuck: Option<String>,
     pub finding: Option<Counterexample>,
-    /// For a randomized search: its fault budget. 255 marks a kind of fault that cannot occur.
+    /// For a randomized search, or one with a counterexample: its fault budget.
+    /// 255 marks a kind of fault that cannot occur.
     #[serde(default)]
     pub sampled: Option<FaultBudget>,
     #[serde(default)]

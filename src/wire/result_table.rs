@@ -4,6 +4,10 @@ use crate::words::{Language, Phrase, list, property_name};
 use crate::{Counterexample, FaultBudget, SearchScope, SimulatedRuns, VerdictStatus, phrase, say};
 use serde::{Deserialize, Serialize};
 
+const NO_PROGRESS: Phrase = phrase!("A run made no progress.", "有一次运行没有取得进展。");
+const BROKEN_ASSUMPTION: Phrase =
+    phrase!("The run breaks an assumption.", "这次运行违反了算法的假设。");
+
 /// What a search has established about a property. The least certain results come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -13,7 +17,7 @@ pub enum PropertyResult {
     /// It was checked, but not in every run within the bounds.
     NotProved,
     Refuted,
-    /// It holds within the bounds of each exhaustive search.
+    /// It holds within the bounds of each exhaustive search, or within those that its note states.
     Holds,
     /// A run reaches the goal of this reachability property.
     Reached,
@@ -180,31 +184,20 @@ impl ResultTable {
     ) {
         for row in self.properties.iter_mut().filter(|row| row.result != PropertyResult::Refuted) {
             if let Some(found) = finding.filter(|it| it.property == row.name) {
-                (row.result, row.note) = match found.kind.is_proof() {
-                    true => (PropertyResult::Refuted, String::new()),
-                    false => (
-                        PropertyResult::NotProved,
-                        say!(language, "A run made no progress.", "有一次运行没有取得进展。"),
-                    ),
-                };
-                row.note += &found
-                    .broken_assumption
-                    .as_ref()
-                    .map(|_| {
-                        say!(
-                            language,
-                            " The run breaks an assumption.",
-                            "这次运行违反了算法的假设。"
-                        )
-                    })
-                    .unwrap_or_default();
-                row.note = row.note.trim().to_owned();
+                let is_proof = found.kind.is_proof();
+                let notes = [
+                    (!is_proof).then_some(NO_PROGRESS),
+                    found.broken_assumption.as_ref().map(|_| BROKEN_ASSUMPTION),
+                ];
+                let notes: Vec<_> = notes.iter().flatten().map(|it| it.say(language)).collect();
+                row.result =
+                    if is_proof { PropertyResult::Refuted } else { PropertyResult::NotProved };
+                row.note = notes.join(language.gap());
             } else if let Some(runs) = simulated.filter(|it| it.properties.contains(&row.name)) {
-                // Their bounds are not those of the table, so even their proof gets no tick.
-                row.result = if runs.runs > 0 {
-                    PropertyResult::NotProved
-                } else {
-                    PropertyResult::NotChecked
+                row.result = match (&runs.proof, &runs.stall) {
+                    (Some(_), None) => PropertyResult::Holds,
+                    (_, None) if runs.runs == 0 => PropertyResult::NotChecked,
+                    _ => PropertyResult::NotProved,
                 };
                 row.note = runs.describe(language);
             }

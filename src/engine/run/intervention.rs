@@ -173,8 +173,12 @@ pub fn describe_action<P: ProtocolText>(
             let model = model.title().say(language);
             say!(language, "{p}'s failure model is {model}", "{p} 的故障模型是{model}")
         }
-        Action::Send(from, to, _) => {
-            say!(language, "{from} makes up a message to {to}", "{from} 伪造一条发给 {to} 的消息")
+        Action::Send(from, to, text) => {
+            say!(
+                language,
+                "{from} makes up the message “{text}” to {to}",
+                "{from} 伪造发给 {to} 的消息“{text}”"
+            )
         }
         Action::Replay(_, to) => {
             say!(language, "{message} is replayed to {to}", "把 {message}重放给 {to}")

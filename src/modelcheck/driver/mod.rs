@@ -179,6 +179,7 @@ impl<'a> Driver<'a> {
         };
         match outcome {
             Outcome::Found { counterexample, .. } if counterexample.is_timely => {
+                searched.sampled = Some(self.possible_faults(search.current(), query));
                 searched.finding = Some(self.explain(query.sought, &counterexample, language));
             }
             Outcome::Found { .. } | Outcome::Running => {}

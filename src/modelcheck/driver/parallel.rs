@@ -20,6 +20,10 @@ const STATES_PER_CHECK: usize = 10_000;
 /// The approximate memory use of the liveness check per state that it may visit, in bytes.
 const BYTES_PER_LIVENESS_STATE: u64 = 2_000;
 
+/// The part of the memory limit that is kept for the program itself, the liveness check and the
+/// error of the estimates. It is at most half of the limit.
+const RESERVED_BYTES: u64 = 128 << 20;
+
 /// The options of a parallel search. All processes of a cluster need the same.
 #[derive(Clone, Copy, Debug)]
 pub struct ParallelOptions {
@@ -106,7 +110,8 @@ impl Driver<'_> {
     ) -> Result<ParallelResult, Phrase> {
         let query = self.query(options.target, options.faults);
         let cluster = Arc::new(cluster);
-        let resources = Resources { cluster: cluster.clone(), max_bytes: options.max_bytes };
+        let max_bytes = options.max_bytes - (options.max_bytes / 2).min(RESERVED_BYTES);
+        let resources = Resources { cluster: cluster.clone(), max_bytes };
         let liveness = self.spawn_liveness_check(options, language);
         let mut search =
             ExhaustiveSearch::with_resources(self, query, options.strategy, resources)?;
@@ -171,7 +176,7 @@ impl Driver<'_> {
             result.status.way = Some(counterexample.actions_text());
             result.status.finding =
                 Some(Box::new(self.explain(query.sought, &counterexample, language)));
-        } else if early_stop != Some(EarlyStop::Interrupted) {
+        } else if early_stop.is_none() {
             let liveness = liveness
                 .and_then(|report| report.recv().ok())
                 .unwrap_or_else(|| self.liveness_report(options, language));
@@ -187,14 +192,14 @@ impl Driver<'_> {
         self.liveness_status(query, max_states, language)
     }
 
-    /// Starts the liveness check on a second thread, if there is one. That thread would otherwise
-    /// be idle while the first computes the reductions.
+    /// Starts the liveness check on a second thread, if there is one and memory allows. That
+    /// thread would otherwise be idle while the first computes the reductions.
     fn spawn_liveness_check(
         &self,
         options: ParallelOptions,
         language: Language,
     ) -> Option<Receiver<ExplorationStatus>> {
-        if rayon::current_num_threads() == 1 {
+        if rayon::current_num_threads() == 1 || options.max_bytes < 2 * RESERVED_BYTES {
             return None;
         }
         let (link, assumed) = (self.run.scenario_link(), self.assumed);

@@ -64,15 +64,14 @@ impl Driver<'_> {
     ) -> Result<ModelChecker<AnyProtocol>, Phrase> {
         let start = self.searchable_start()?;
         let named = |name| start.monitors().iter().find(|it| it.name() == name);
+        let decides = named(TERMINATION).and(named(AGREEMENT).or(named("one-leader"))).is_some();
         let search = match query.sought {
             _ if let Some(monitor) = query.goal.and_then(named) => ModelChecker::for_liveness_goal(
                 &start.with_only_monitor(monitor.clone()),
                 query.fault_counts(),
                 own_first,
             ),
-            SearchTarget::DecisionOtherThan(_)
-                if named(AGREEMENT).or(named(TERMINATION)).is_none() =>
-            {
+            SearchTarget::DecisionOtherThan(_) if !decides => {
                 return Err(NO_DECISIONS);
             }
             SearchTarget::Violation => ModelChecker::new(start, query.fault_counts(), own_first),

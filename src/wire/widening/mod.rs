@@ -71,6 +71,8 @@ pub struct SearchPortfolio {
     was_full: bool,
     /// The counterexamples found, each with the number of the bounded search that found it.
     counterexamples: Vec<(u32, Counterexample)>,
+    /// The fault budgets of those searches.
+    refuting_budgets: Vec<(u32, FaultBudget)>,
     configurations: u64,
     samples: u64,
     simulating: Simulating,
@@ -393,7 +395,10 @@ impl SearchPortfolio {
         }
         self.omits_requests |= result.omits_requests;
         self.scope = result.scope;
-        self.sampled = self.sampled.or(result.sampled);
+        match result.finding {
+            Some(_) => self.refuting_budgets.extend(result.sampled.map(|faults| (nth, faults))),
+            None => self.sampled = self.sampled.or(result.sampled),
+        }
         let unreached = self.unreached.get_or_insert_with(|| result.unreached.clone());
         unreached.retain(|handler| result.unreached.contains(handler));
         self.simulated =

@@ -179,11 +179,9 @@ impl SearchPortfolio {
         if self.verified.is_empty() {
             return String::new();
         }
-        let proved = self
-            .table(language)
-            .map(|it| PropertyRow::titles(&it.properties, PropertyResult::Holds, language));
-        let properties =
-            proved.filter(|it| !it.is_empty()).unwrap_or_else(|| self.properties.clone());
+        let rows = self.merged_rows(language);
+        let proved = PropertyRow::titles(&rows, PropertyResult::Holds, language);
+        let properties = if proved.is_empty() { &self.properties } else { &proved };
         let all = self
             .listed_budgets()
             .into_iter()

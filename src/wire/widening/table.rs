@@ -3,7 +3,9 @@
 use super::SearchPortfolio;
 use crate::compact::CompactSort;
 use crate::words::Language;
-use crate::{Coverage, FaultBudget, PropertyResult, PropertyRow, ResultTable, SearchTarget, say};
+use crate::{
+    Coverage, FaultBudget, PropertyResult, PropertyRow, ResultTable, SearchRound, SearchTarget, say,
+};
 
 /// The maximum number of fault budgets listed as exhaustively searched.
 const MAX_LISTED: usize = 3;
@@ -24,10 +26,17 @@ impl SearchPortfolio {
         if self.target != SearchTarget::Violation || self.scope.properties.is_empty() {
             return None;
         }
+        // Which other rounds have ended by then depends on the workers' speed.
+        if let Some(search) = self.refuting_search() {
+            let mut table =
+                ResultTable::new(&self.scope, self.scope.properties.clone(), &[search], language);
+            table.record(None, self.counterexample(), language);
+            return Some(table);
+        }
         let exhaustive = self.listed_budgets().into_iter().map(|it| (Coverage::Exhaustive, it));
         let random = self.sampled.filter(|_| !self.is_exhausted()).map(|it| (Coverage::Random, it));
         let searches: Vec<_> = exhaustive.chain(random).collect();
-        let rows = self.scope.properties.iter().map(|row| self.merged_row(row, language)).collect();
+        let rows = self.merged_rows(language);
         let mut table = ResultTable::new(&self.scope, rows, &searches, language);
         if self.omits_requests {
             table.omissions.push(say!(
@@ -38,6 +47,19 @@ impl SearchPortfolio {
         }
         table.record(self.simulated(), self.counterexample(), language);
         Some(table)
+    }
+
+    /// Returns the search that has found the counterexample, unless that was simulated.
+    fn refuting_search(&self) -> Option<(Coverage, FaultBudget)> {
+        let found = self.counterexample()?;
+        let nth = self.counterexamples.iter().filter(|it| it.1 == *found).map(|it| it.0).min()?;
+        let (_, budget) = self.refuting_budgets.iter().find(|it| it.0 == nth)?;
+        let is_random = matches!(self.scheduled_round(nth), SearchRound::Random { .. });
+        Some((if is_random { Coverage::Random } else { Coverage::Partial }, *budget))
+    }
+
+    pub(super) fn merged_rows(&self, language: Language) -> Vec<PropertyRow> {
+        self.scope.properties.iter().map(|row| self.merged_row(row, language)).collect()
     }
 
     /// Returns the least certain result of the exhaustive searches for a property.

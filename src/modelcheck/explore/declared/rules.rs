@@ -149,7 +149,8 @@ impl Rules {
                 || checks_liveness
                 || budget.byzantine > 0
                 || has_byzantine
-                || budget.crashes > 0 && (loses_at_restarts || needs_down_states(start)),
+                || budget.crashes > 0 && (loses_at_restarts || needs_down_states(start))
+                || has_crashed && loses_at_restarts,
         })
     }
 
