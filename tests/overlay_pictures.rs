@@ -78,6 +78,15 @@ fn hop_keeps_its_entry_after_the_table_has_changed() {
 }
 
 #[test]
+fn repeated_lookup_does_not_end_with_the_earlier_one() {
+    let link = format!("{PASTRY}&do=ask.1.lookup.2322");
+    assert_eq!(
+        route(&format!("{link};4:ask.1.lookup.2322&at=20")),
+        route(&format!("{link}&at=20"))
+    );
+}
+
+#[test]
 fn event_has_its_trail_and_the_nodes_that_know() {
     let link = |step| format!("{ONE_HOP}&do=crash.1;ask.0.keep-alive&at={step}");
     let spread = |step| view(&link(step)).overlay.unwrap().spread;

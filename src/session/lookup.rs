@@ -85,7 +85,9 @@ impl OpenRun {
                 let OverlayEvent::Finished(it) = protocol.overlay_event(output)? else {
                     return None;
                 };
-                (it.key == sought && it.origin.unwrap_or(*p) == origin).then_some(it)
+                // An earlier lookup of the same key can end at a node that this one has not reached.
+                let is_reached = *p == origin || lookup.hops.iter().any(|hop| hop.1 == p.0);
+                (is_reached && it.key == sought && it.origin.unwrap_or(*p) == origin).then_some(it)
             });
             let Some(LookupResult { found, is_replica, .. }) = result else { continue };
             let Some(found) = found else {

@@ -88,6 +88,7 @@ impl OpenRun {
                     LoggedEffect::Output(p, output) => {
                         if let Some(OverlayEvent::Finished(it)) = protocol.overlay_event(output)
                             && (it.key, it.origin.unwrap_or(*p)) == (sought, request.origin)
+                            && (*p == request.origin || sent.iter().any(|(_, ends)| ends.1 == *p))
                         {
                             return sent;
                         }

@@ -10,7 +10,7 @@ const button = (page, name) => page.getByRole("button", { name, exact: true });
 async function start(t, options, algorithm) {
   const { open } = await chromium(t);
   const page = await open("", { panels: "", reducedMotion: "reduce", ...options });
-  await button(page, "Algorithms").click();
+  await page.getByText("All algorithms", { exact: true }).click();
   await page.locator(".algorithm-groups a", { hasText: algorithm }).click();
   await page.locator(".id-space").waitFor();
   await page.locator(".speed select").selectOption({ index: 4 }, { force: true });

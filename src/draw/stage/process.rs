@@ -96,7 +96,7 @@ pub fn draw_process(scene: &StageScene<'_>, process: &ProcessView) -> Option<Svg
         .with_attribute("data-process", id)
         .translated_to(at)
         .with_children([body, around]);
-    let timers = (view.processes.len() <= MAX_PROCESSES_WITH_TIMERS)
+    let timers = (view.processes.len() <= MAX_PROCESSES_WITH_TIMERS && !is_dot)
         .then(|| timers(process, radius, scene.language).translated_to(at));
     Some(group_element("").with_key(format!("p{id}")).with_children([whole]).with_children(timers))
 }

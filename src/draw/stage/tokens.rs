@@ -100,7 +100,12 @@ pub fn draw_bare_message(
 }
 
 fn token_group(scene: &StageScene<'_>, message: &MessageView, at: Point) -> SvgElement {
+    // Maintenance recedes behind the route or the event that an overlay shows.
+    let is_minor = scene.picture.view.overlay.as_ref().is_some_and(|space| {
+        space.maintenance.contains(&message.kind) && has_arrow(space, message.from, message.to)
+    });
     group_element("token")
+        .with_class_if(is_minor, "minor")
         .with_key(&message.id)
         .with_class_if(message.held, "held")
         .with_class_if(message.forged, "forged")

@@ -152,7 +152,9 @@ impl StageLayout {
             let lowest = order.windows(2).filter_map(|pair| difference(pair).checked_ilog2()).min();
             layout.depth = space.format.bits - lowest.unwrap_or(0);
         } else {
-            let gap = (2.0 * radius + 14.0).min(pitch) / length;
+            // The last hops of a route join neighbours, and need room for their labels.
+            let for_labels = if has_names_outside { (pitch * 0.45).min(60.0) } else { 0.0 };
+            let gap = (2.0 * radius + 14.0).max(for_labels).min(pitch) / length;
             layout.anchors = spread(space, &mut order, gap);
         }
         for (rank, &node) in order.iter().enumerate() {

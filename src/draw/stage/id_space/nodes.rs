@@ -66,7 +66,9 @@ impl Painter<'_> {
             let note = match &space.lookup {
                 _ if !self.is_up(node) => Some(process.status_title.clone()),
                 _ if !is_member => process.glance.first().map(|field| field.value.clone()),
-                Some(lookup) if lookup.origin == p => Some(say!(language, "origin", "起点")),
+                Some(lookup) if lookup.origin == p && !self.pen.is_compact() => {
+                    Some(say!(language, "origin", "起点"))
+                }
                 _ => None,
             };
             let full = NodeName { note: name.note.clone().or(note), ..name.clone() };

@@ -115,7 +115,7 @@ impl RingPainter {
         let centres = [on, &self.near(anchor, &gaps, half)].concat();
         let Some(area) = self.reserve(half, &centres) else { return false };
         let (x, y) = area.centre();
-        let is_on = on.iter().any(|at| area.distance_to(*at) == 0.0);
+        let is_on = on.contains(&anchor) && on.iter().any(|at| area.distance_to(*at) == 0.0);
         let parts = [rect_element("", area, 9.0), text_element("", (x, y + 3.8), text)];
         let pill = group_element("id-pill").with_class(class);
         self.shapes.extend((!is_on).then(|| leader_line(anchor, area, 0.0)));

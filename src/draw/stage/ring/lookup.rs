@@ -45,13 +45,22 @@ impl RingPainter {
 
     /// Marks and names the key at a point.
     pub fn key(&mut self, class: &str, at: Point, name: &NodeName) {
+        let name =
+            &NodeName { note: name.note.clone().filter(|_| !self.is_compact()), ..name.clone() };
         let mark = self.clear_of_nodes(at);
         self.labels.push(path_element("id-key", DIAMOND).with_class(class).translated_to(mark));
         let half = (name.half().0 + 5.0, name.half().1 + 3.0);
-        let outside = [0.0, 22.0, 40.0, 56.0].map(|gap| self.rim + gap).into_iter();
-        let inside = [18.0, 40.0, 62.0, 84.0].map(|gap| -self.node_radius - gap);
-        let gaps: Vec<f64> = outside.filter(|_| self.radius > 0.0).chain(inside).collect();
-        let mut centres = self.near(at, &gaps, half);
+        let mut centres = Vec::new();
+        if self.radius > 0.0 {
+            centres = self.near(at, &[0.0, 22.0, 40.0, 56.0].map(|gap| self.rim + gap), half);
+            let (x, y) = self.beside(at, self.rim, half);
+            centres.extend([-24.0, 24.0, -40.0, 40.0, -56.0, 56.0].map(|down| (x, y + down)));
+        }
+        centres.extend(self.near(
+            at,
+            &[18.0, 40.0, 62.0, 84.0].map(|gap| -self.node_radius - gap),
+            half,
+        ));
         centres.extend([1.0, -1.0].map(|side| (mark.0 + side * (half.0 + 10.0), mark.1)));
         centres.retain(|it| Rect::from_centre(*it, half.0, half.1).distance_to(mark) > 7.0);
         let Some(area) = self.reserve(half, &centres) else { return };

@@ -76,9 +76,9 @@ impl RingPainter {
         arcs.fold(format!("M{}", at(0)), |path, arc| path + &arc)
     }
 
-    /// True if the ring is small enough to need shorter labels.
+    /// True if the picture is small enough to need shorter labels.
     pub fn is_compact(&self) -> bool {
-        self.radius < 150.0
+        self.panel.max.0.min(self.panel.max.1) < 400.0
     }
 
     pub fn finish(self) -> SvgElement {
