@@ -156,7 +156,9 @@ fn blocking_crashes_are_proved_and_name_their_assumption() {
 
 #[test]
 fn early_timeouts_cause_a_livelock_that_ends_once_messages_are_timely() {
-    for link in at_both_sizes(&["paxos", "raft", "chandra-toueg", "dls"]) {
+    let mut links = at_both_sizes(&["paxos", "raft", "chandra-toueg", "dls"]);
+    links.push("paxos?proposers=0&learn=off&do=ask.0.propose.1;30:ask.4.propose.2&at=0".to_owned());
+    for link in links {
         let found = nontermination(&link, 1).expect(&link);
         assert!(
             found.kind == FindingKind::ReplayedLoop && !found.way.contains("crash"),

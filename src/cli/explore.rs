@@ -122,12 +122,16 @@ impl Arguments {
     /// True if an option sets the fault budget, strategy or resources, which disables the
     /// automatic search.
     fn is_manual(&self) -> bool {
-        let faults = [self.crashes, self.timeouts, self.duplicates, self.lies];
+        self.crashes.or(self.lies).is_some() || self.has_state_search_option()
+    }
+
+    /// True if an option is given that simulated runs ignore.
+    fn has_state_search_option(&self) -> bool {
         #[cfg(feature = "cluster")]
         let is_shared = self.cluster.is_enabled();
         #[cfg(not(feature = "cluster"))]
         let is_shared = false;
-        faults.iter().any(Option::is_some)
+        self.timeouts.or(self.duplicates).is_some()
             || self.random.is_some()
             || self.reduce.is_some()
             || self.shortest
@@ -152,12 +156,14 @@ pub fn run_model_checker(arguments: &Arguments, language: Language) -> CommandRe
     if target == SearchTarget::Violation && run.needs_simulation() {
         let has_limits = arguments.crashes.or(arguments.lies).is_some();
         let mut portfolio = SearchPortfolio::simulation_only(has_limits.then_some(faults));
-        if arguments.is_manual() {
+        if arguments.has_state_search_option() {
             print_notice(&say!(
                 language,
                 "This search simulates runs. Of its options, only --crashes, --lies and --seconds apply.",
                 "这项搜索通过模拟运行来进行，只有 --crashes、--lies 和 --seconds 选项有效。"
             ));
+        }
+        if arguments.is_manual() {
             portfolio = portfolio.with_max_searches(MIN_SIMULATED_ROUNDS);
         }
         return explore_automatically(&start, portfolio, target, arguments, language);

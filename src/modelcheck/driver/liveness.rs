@@ -21,11 +21,8 @@ pub(super) enum Liveness {
         trace: CounterexampleTrace,
         cycle_steps: usize,
     },
-    /// Every run that delivers all messages satisfies the liveness properties, with up to `crashes`
-    /// permanent crashes.
-    Holds {
-        crashes: u8,
-    },
+    /// Every run of a program that delivers all messages satisfies the liveness properties.
+    Holds,
 }
 
 impl Liveness {
@@ -104,24 +101,23 @@ impl Driver<'_> {
             return Liveness::Unknown;
         }
         // A counterexample without crashes is the stronger result, so look for one first.
-        let check =
-            |crashes| (crashes, ModelChecker::check_fair_runs(self.start(), crashes, max_states));
+        let check = |crashes| ModelChecker::check_fair_runs(self.start(), crashes, max_states);
         let mut end = check(0);
         if query.faults.crashes > 0
             && !self.system_model().is_declared()
-            && !matches!(end.1, FairRuns::Found(_))
+            && !matches!(end, FairRuns::Found(_))
         {
             end = check(query.faults.crashes);
         }
         match end {
-            (_, FairRuns::Found(trace)) => match trace.kind {
+            FairRuns::Found(trace) => match trace.kind {
                 CounterexampleKind::Loop { steps } => {
                     Liveness::Livelock { trace, cycle_steps: steps }
                 }
                 _ => Liveness::Deadlock(trace),
             },
-            (crashes, FairRuns::Hold) => Liveness::Holds { crashes },
-            (_, FairRuns::Unknown) => Liveness::Unknown,
+            FairRuns::Hold => Liveness::Holds,
+            FairRuns::Unknown => Liveness::Unknown,
         }
     }
 

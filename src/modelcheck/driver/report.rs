@@ -254,20 +254,10 @@ impl Driver<'_> {
                     "但运行可能陷入活锁：同样的 {length} 步不断重复，每条消息都会到达，性质{title}却始终得不到满足。",
                 )
             }
-            Liveness::Holds { .. } if is_program => say!(
+            Liveness::Holds => say!(
                 language,
                 " If every message arrives and nothing fails, every run reaches {titles} at some step.",
                 "只要所有消息都能到达且没有故障，每次运行都会在某一步达到{titles}。",
-            ),
-            Liveness::Holds { crashes: 0 } => say!(
-                language,
-                " If every message arrives, no run gets stuck either.",
-                "只要所有消息都能到达，运行也不会卡住。",
-            ),
-            Liveness::Holds { .. } => say!(
-                language,
-                " If every message arrives, no run gets stuck either, even if that many processes crash permanently.",
-                "只要所有消息都能到达，即使有不超过上述数量的进程永久崩溃，运行也不会卡住。",
             ),
         }
     }

@@ -5,6 +5,7 @@ use super::recovery::RECOVERY_STEPS;
 use super::run::Run;
 use super::{Ending, Finding, Simulation};
 use crate::flp;
+use bivalent_engine::sim::Action;
 
 /// The number of steps, per process, at which blocking crashes are tried.
 const CRASH_POINTS_PER_PROCESS: u32 = 4;
@@ -17,11 +18,23 @@ impl Simulation<'_> {
     pub fn find_nontermination(&self) -> Option<Finding> {
         let start = self.execute(&[]);
         let max_crashes = self.correct_servers().len().min(self.limits.crashes.into());
-        (self.blocked(start.clone()))
+        (self.with_scripted_requests(&start).and_then(|run| find_livelock(&run)))
+            .or_else(|| self.blocked(start.clone()))
             .or_else(|| {
                 (1..=max_crashes).find_map(|count| self.find_blocking_crashes(&start, count))
             })
             .or_else(|| find_livelock(&start))
+    }
+
+    /// Makes the script's first two requests at once, if nothing happens without them.
+    fn with_scripted_requests(&self, start: &Run) -> Option<Run> {
+        let mut run = start.engine().is_quiescent().then(|| start.clone())?;
+        let later =
+            self.open.scenario().interventions.iter().filter(|it| it.step > self.scenario.at);
+        for request in later.filter(|it| matches!(it.action, Action::Input(..))).take(2) {
+            run.act(request.action.clone());
+        }
+        Some(run)
     }
 
     fn blocked(&self, run: Run) -> Option<Finding> {

@@ -202,9 +202,12 @@ pub fn SearchForm(props: &SearchFormProps) -> Html {
                         { button(page, "tool", icons::close(), CLOSE, Box::new(close)) }
                     }
                 </div>
-                if offers_nontermination {
-                    <NonterminationSearch view={props.view.clone()} limits={*limits} {onstart} />
-                }
+            }
+            // Among a varying number of siblings, this search would be remounted and so cancelled.
+            if offers_nontermination && !props.is_shown {
+                <NonterminationSearch view={props.view.clone()} limits={*limits} {onstart} />
+            }
+            if !props.is_shown {
                 { for table.iter().map(|it| property_results(it, language)) }
                 { for progress.as_ref().filter(|_| !is_running).map(|it| result(page, props, it)) }
                 { suggestions(page, props, is_running) }

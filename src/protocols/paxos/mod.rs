@@ -250,12 +250,15 @@ impl Protocol for Paxos {
 
     fn guarantees(&self, scenario: &Scenario) -> Vec<Guarantee> {
         let proposers = scenario.settings.get(&PROPOSERS).min(scenario.processes);
-        let survivor = Some(Survivor {
+        let survivor = (proposers > 0).then_some(Survivor {
             among: ProcessSet::from_count(proposers),
             failure: phrase!("every proposer crashes", "所有提案者都崩溃"),
             assumption: phrase!("a proposer survives", "至少有一个提案者存活"),
         });
-        let unmet = (proposers == 0)
+        // A requested value is lost in a restart, so it suffices only where none is tolerated.
+        let is_requested =
+            !scenario.settings.is_on(&LEARN) && scenario.count_requests(&["propose"]) > 0;
+        let unmet = (proposers == 0 && !is_requested)
             .then_some(phrase!("a process starts with a value", "有进程带着初始值启动"));
         // Without learning, a process that misses the announcement never asks for it.
         let base = match scenario.settings.is_on(&LEARN) {

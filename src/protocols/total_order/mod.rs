@@ -154,7 +154,7 @@ impl Protocol for TotalOrder {
     }
 
     fn guarantees(&self, _: &Scenario) -> Vec<Guarantee> {
-        vec![Guarantee::despite_delays(PROGRESS)]
+        vec![Guarantee { requests: Some(("called", 3)), ..Guarantee::despite_delays(PROGRESS) }]
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<Replica>>> {
