@@ -544,7 +544,7 @@ fn explore_prints_a_counterexample_or_its_coverage() {
 
     let nothing = bivalent(&["explore", "#v1/paxos?n=3&learn=off", "--crashes", "0"]);
     assert_eq!(nothing.status.code(), Some(0), "{}", err(&nothing));
-    assert!(out(&nothing).starts_with("No run violates agreement"), "{}", out(&nothing));
+    assert!(out(&nothing).contains(". No run violates agreement"), "{}", out(&nothing));
 
     let by_itself = bivalent(&["explore", "#v1/paxos?bug=wrong-pick", "--seconds", "600"]);
     assert_eq!(by_itself.status.code(), Some(1), "{}", err(&by_itself));
