@@ -246,7 +246,7 @@ fn two_lupastry_joins_keep_delivery_correct_in_every_order() {
 #[test]
 fn random_rounds_propose_values_if_only_the_script_does() {
     let link = "#v1/paxos?proposers=0&learn=off&do=ask.0.propose.1&bug=";
-    for (bug, step) in [("wrong-pick", 0), ("wrong-pick", 15), ("none", 0)] {
+    for (bug, step) in [("wrong-pick", 0), ("wrong-pick", 3), ("none", 0)] {
         let mut run = open(&format!("{link}{bug}")).expect("it opens");
         run.seek(step);
         assert_eq!(
