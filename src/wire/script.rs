@@ -29,6 +29,13 @@ pub struct ScriptView {
 }
 
 impl ScriptView {
+    /// Returns the what-ifs for a figure that ends at step `end`. They are compared with the
+    /// scenario's outcome, so the figure must reach its last stop.
+    pub fn what_ifs_until(&self, end: u32) -> &[crate::what_if::WhatIf] {
+        let last = self.stops.iter().rfind(|stop| !stop.is_milestone);
+        if end >= last.map_or(self.length, |stop| stop.step) { &self.what_ifs } else { &[] }
+    }
+
     /// True if the run is a counterexample, and `step` is its last.
     pub fn ends_counterexample(&self, step: u32) -> bool {
         self.is_counterexample && step == self.length

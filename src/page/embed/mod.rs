@@ -11,6 +11,7 @@ use crate::components::icons;
 use crate::context::PageContext;
 use crate::course::question::render_question_panel;
 use crate::figure::playback::use_figure_playback;
+use crate::figure::verdict_chip;
 use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
 use crate::history::HistoryEditor;
 use crate::overlay::embedded::{self, EmbeddedRing};
@@ -27,7 +28,7 @@ use crate::state::{Document, PageAction, PageState, Version};
 use crate::{script, texts};
 use bivalent_wire::figure::{CaptionPause, Figure};
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{SeededBug, phrase};
+use bivalent_wire::{HistoryView, SeededBug, phrase};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -190,6 +191,7 @@ pub fn Embed() -> Html {
                     <HistoryEditor view={view.clone()} waits={state.course.has_unanswered_question()} />
                 },
                 caption: figure.captions.last().filter(|_| is_authors).map(|it| caption(&it.text)).unwrap_or_default(),
+                controls: history_verdicts(&embed, view),
                 ..EmbedParts::default()
             },
         };
@@ -290,6 +292,13 @@ impl EmbedParts {
             </>
         }
     }
+}
+
+/// The verdicts of a history. Those in its editor may be scrolled out of view.
+fn history_verdicts(embed: &EmbedContext<'_>, view: &HistoryView) -> Html {
+    let is_open = embed.state.course.open_question.is_none();
+    let shown = view.lanes.iter().filter(|it| is_open && embed.figure.shows(&it.name));
+    shown.map(|it| verdict_chip((it.status, it.title.clone()))).collect()
 }
 
 fn caption(text: &str) -> Html {

@@ -15,10 +15,9 @@ fn questions(state: &PageState) -> Vec<String> {
         return alternatives.all.iter().map(|it| it.what_if.question.clone()).collect();
     }
     let figure = state.open_figure();
-    let script = state.script().filter(|script| state.figure_end(&figure) >= script.length);
-    let all = figure.what_ifs.as_ref().or(match &state.document {
-        Some(Document::History(view)) => Some(&view.what_ifs),
-        _ => script.map(|script| &script.what_ifs),
+    let all = figure.what_ifs.as_deref().or(match &state.document {
+        Some(Document::History(view)) => Some(&view.what_ifs[..]),
+        _ => state.script().map(|script| script.what_ifs_until(state.figure_end(&figure))),
     });
     all.into_iter().flatten().map(|what_if| what_if.question.clone()).collect()
 }

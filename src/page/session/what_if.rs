@@ -43,6 +43,8 @@ impl SessionHandle {
     fn open_in_place(&self, link: String, what_if: Option<(IdentityRc<Alternatives>, usize)>) {
         if !browser::is_embedded() && !self.state().figure.is_story {
             self.push_run(&link);
+            // On a phone, the buttons are in a sheet that covers the picture.
+            self.dispatch(LayoutAction::Close);
         }
         self.player.borrow_mut().prepare_for_open(false);
         let (session, open) = (self.clone(), Command::Mend { link });

@@ -74,10 +74,10 @@ pub(crate) fn list(link: &str, end: u32, language: Language) -> Result<Alternati
     Ok(Alternatives { original, all })
 }
 
-/// Returns the what-ifs of a figure, or else those of its scenario if it shows all of that.
+/// Returns the what-ifs of a figure, or else those of its scenario.
 fn offered(view: &Answer, figure: &Figure) -> Vec<WhatIf> {
     figure.what_ifs.clone().unwrap_or_else(|| match view {
-        Answer::View(run) if run.step >= run.script.length => run.script.what_ifs.clone(),
+        Answer::View(run) => run.script.what_ifs_until(run.step).to_vec(),
         Answer::Lab(history) => history.what_ifs.clone(),
         _ => Vec::new(),
     })

@@ -9,6 +9,8 @@ use serde::{Deserialize, Serialize};
 
 /// The maximum number of processes that a summary names for one value.
 const MAX_NAMED: usize = 3;
+/// The length above which the reason for a verdict is shortened.
+const MAX_REASON_BYTES: usize = 120;
 
 /// The outcome of a run or history.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -16,7 +18,7 @@ const MAX_NAMED: usize = 3;
 pub struct Ending {
     /// The decisions, the route of a lookup or the committed entries, if there are any.
     pub summary: Option<String>,
-    /// The title of the last caption of an unchanged built-in scenario.
+    /// The title of the last caption of an unchanged built-in scenario, which replaces the summary.
     pub headline: Option<String>,
     /// The guarantees to compare, the most important first.
     pub properties: Vec<PropertyStatus>,
@@ -73,10 +75,11 @@ impl Ending {
         });
         [self, other].map(|ending| {
             let property = compared.and_then(|(it, _)| ending.property(&it.name));
-            let why = property.map(|it| first_sentence(&it.why));
+            let why = property.map(|it| shorten(&it.why));
             // Decisions show a violation of agreement. Any other needs its reason.
             let needs_why = property.is_some_and(|it| is_violated(it) && it.name != AGREEMENT);
-            let brief = ending.headline.as_deref().or(ending.summary.as_deref());
+            let brief =
+                ending.summary.as_deref().map(|it| ending.headline.as_deref().unwrap_or(it));
             ComparedEnding {
                 text: brief.filter(|_| !needs_why).or(why).unwrap_or_default().to_owned(),
                 verdict: property.map(|it| (it.verdict, it.title.clone())),
@@ -85,9 +88,10 @@ impl Ending {
     }
 }
 
-fn first_sentence(text: &str) -> &str {
+/// Returns the first sentence of a long text.
+fn shorten(text: &str) -> &str {
     let end = text.find(". ").map(|at| at + 1).or(text.find('。').map(|at| at + '。'.len_utf8()));
-    &text[..end.unwrap_or(text.len())]
+    &text[..end.filter(|_| text.len() > MAX_REASON_BYTES).unwrap_or(text.len())]
 }
 
 fn shown_first(all: Vec<PropertyStatus>, shown: &[String]) -> Vec<PropertyStatus> {

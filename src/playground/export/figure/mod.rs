@@ -18,7 +18,7 @@ pub use report::render_report;
 
 use super::ExportError;
 use super::film::{StageDelta, SvgNode};
-use bivalent_wire::figure::{CaptionPause, FigureFiles, LOOP_PAUSE_MS};
+use bivalent_wire::figure::{CaptionPause, FigureFiles, LOOP_PAUSE_MS, TimeDirection};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::what_if::Alternative;
 use bivalent_wire::words::{Language, LocalizedError};
@@ -89,6 +89,9 @@ struct Layout {
     class: &'static str,
     nodes: Vec<SvgNode>,
     deltas: Vec<StageDelta>,
+    /// The direction of time, if the picture is a diagram.
+    #[serde(skip)]
+    time: Option<TimeDirection>,
 }
 
 /// The reason why a link's figure cannot be recorded.

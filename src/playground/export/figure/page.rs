@@ -166,6 +166,8 @@ pub fn heights(film: &Film) -> (u32, u32) {
         let lines = |text: &str, indent: f64| wrap_text(text, 14.0, width - indent).len() as u32;
         let picture =
             films().filter_map(|it| Some(it.layouts.get(index)?.size.1)).fold(0, u32::max);
+        // A long what-if is scaled down, so that the original is not lost in empty space.
+        let picture = film.layouts.get(index).map_or(0, |it| picture.min(it.size.1 * 3 / 2));
         let captions = films().flat_map(|it| &it.captions).map(|(_, text)| lines(text, 30.0));
         let indent = if is_narrow { 0.0 } else { 220.0 };
         let row = |it: &ComparedEnding| lines(&it.text, indent) + u32::from(is_narrow);

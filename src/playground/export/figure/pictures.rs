@@ -13,7 +13,7 @@ use bivalent_draw::{
     shapes_element,
 };
 use bivalent_history::lab::HistoryEditor;
-use bivalent_wire::figure::Figure;
+use bivalent_wire::figure::{Figure, TimeDirection};
 use bivalent_wire::fragment::LinkFragment;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Language;
@@ -33,6 +33,7 @@ pub struct Canvas {
     recorder: StageRecorder,
     size: (u32, u32),
     deltas: Vec<StageDelta>,
+    time: Option<TimeDirection>,
     /// The choices for a picture that is drawn anew at each step.
     figure: Figure,
 }
@@ -196,6 +197,7 @@ impl Canvas {
             recorder: StageRecorder::new(size, language),
             size,
             deltas: Vec::new(),
+            time: None,
             figure: Figure::default(),
         }
     }
@@ -212,6 +214,7 @@ impl Canvas {
 
     /// Adds a frame for each step, with the shapes that appear and disappear at it.
     fn diagram(&mut self, picture: &DiagramPicture, steps: RangeInclusive<u32>) {
+        self.time = Some(picture.time);
         self.size.1 = picture.size.1 as u32;
         let first = *steps.start();
         self.deltas = steps.map(|_| StageDelta { parts: Vec::new(), moves: Vec::new() }).collect();
@@ -242,7 +245,13 @@ impl Canvas {
 
     pub(super) fn finish(self, view: ViewKind) -> Layout {
         let class = if view == ViewKind::Network { "stage-drawing" } else { "" };
-        Layout { size: self.size, class, nodes: self.recorder.into_nodes(), deltas: self.deltas }
+        Layout {
+            size: self.size,
+            class,
+            nodes: self.recorder.into_nodes(),
+            deltas: self.deltas,
+            time: self.time,
+        }
     }
 
     fn part(

@@ -289,16 +289,20 @@ fn record_history(
             Moment { duration: SLOW_FRAME_MS, text: text.clone(), ..Moment::default() };
         if step == count {
             moment.verdicts = figure.summarize(&properties, language);
-            let mut all = whole.lanes.iter().filter(|verdict| figure.shows(&verdict.name));
-            if let Some(violated) = all.find(|verdict| verdict.status == VerdictStatus::Violated) {
-                moment.text.clone_from(&violated.why);
+            let shown = || whole.lanes.iter().filter(|verdict| figure.shows(&verdict.name));
+            let violated = shown().find(|verdict| verdict.status == VerdictStatus::Violated);
+            if let Some(verdict) = violated.or(shown().next()) {
+                moment.text.clone_from(&verdict.why);
             }
         }
         moments.push(moment);
     }
     Ok(Recording {
         subject: "history".to_owned(),
-        title: whole.title.clone(),
+        title: match whole.scenario {
+            Some(_) => whole.title.clone(),
+            None => say!(language, "A history of operations", "一段操作历史"),
+        },
         bugs: Vec::new(),
         view: ViewKind::History,
         first,

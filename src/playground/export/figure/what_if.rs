@@ -16,6 +16,13 @@ pub fn record_all(link: &str, original: &Film) -> Result<Vec<(Alternative, Film)
     let record = |alternative: Alternative| {
         let fork = alternative.what_if.fork;
         let mut film = record::record(&alternative.link, original.language, Some(fork))?;
+        // The reader compares the two pictures, so time runs the same way in both.
+        if let Some(time) = original.layouts[0].time.filter(|it| film.layouts[0].time != Some(*it))
+        {
+            let link = format!("{}&fig-time={}", alternative.link, time.name());
+            film.layouts[0] =
+                record::record(&link, original.language, Some(fork))?.layouts.remove(0);
+        }
         let (forked, last) = (fork.saturating_sub(film.first) as usize, film.frame_count() - 1);
         // The comparison takes the place of a caption at the last step.
         film.captions.retain(|(frame, _)| forked < *frame && *frame < last);
