@@ -48,7 +48,12 @@ impl Driver<'_> {
                 |it| matches!(&it.action, Action::Input(_, text) if text.starts_with(input.name)),
             )
         };
-        proposals.filter(|it| is_idle || is_scripted(it)).copied().collect()
+        // Small values have names.
+        let high = self.run.scenario().processes;
+        proposals
+            .filter(|it| is_idle || is_scripted(it))
+            .map(|it| InputSpec { high: high.min(it.high), ..*it })
+            .collect()
     }
 
     pub(super) fn is_lossless(&self) -> bool {
