@@ -171,7 +171,7 @@ fn operation_bars_and_value_lanes_end_where_the_run_does() {
             };
             let busy: BTreeSet<u32> =
                 view.processes.iter().filter(has_operation).map(|it| it.id).collect();
-            assert_eq!(bars(&mut session, BarTone::Waiting).pop(), Some(busy), "{link}");
+            assert_eq!(bars(&mut session, BarTone::Operation).pop(), Some(busy), "{link}");
             let labels = events(&mut session).into_iter().flat_map(|event| event.labels);
             let lanes =
                 labels.filter(|it| matches!(it.bar, Some(BarChange::Open(BarTone::Value, _))));

@@ -334,10 +334,10 @@ fn verdicts_stay_inside_the_picture() {
         let svg = file(session.as_mut(), ExportFormat::Svg, language);
         let texts = svg.lines().filter_map(|line| line.strip_suffix("</text>")?.rsplit_once('>'));
         let texts: Vec<&str> = texts.map(|(_, text)| text).collect();
-        assert!(svg.contains(" width=\"560\""));
+        assert!(svg.contains(" width=\"800\""));
         for property in session.view(language).lanes {
             let line = texts.iter().find(|text| text.contains(&property.title)).expect("a verdict");
-            assert!(bivalent::draw::max_text_width(line, 12.0) < 560.0, "{line}");
+            assert!(bivalent::draw::max_text_width(line, 12.0) < 800.0, "{line}");
         }
     }
 }

@@ -92,7 +92,8 @@ fn time_runs_down_on_a_phone_or_if_labels_do_not_fit() {
 fn ballots_values_and_results_are_written_in_both_directions() {
     for width in [360.0, 700.0] {
         let paxos = draw(&load(PAXOS, English), width);
-        let words = ["P 1", "A 1 X", "wants Y", "value in a message", "adopts X", "accepts X in ballot 5"];
+        let words =
+            ["P 1", "A 1·X", "wants Y", "value in a message", "adopts X", "accepts X in ballot 5"];
         assert_eq!(words.map(|it| count(&paxos, it)), [3, 3, 1, 1, 1, 1], "{width}");
         let quorum = draw(&load(QUORUM, English), width);
         assert_eq!(
@@ -118,7 +119,7 @@ fn filters_hide_arrows_and_lines_but_keep_the_causal_order() {
     assert!(picture.shapes.iter().all(|shape| shape.role != ShapeRole::Head));
     assert_eq!(["p0", "p1", "P 1"].map(|it| count(&picture, it)), [1, 0, 2]);
     assert!(
-        ["wants X", "P 1", "A 1 X", "P 5", "A 5 X"]
+        ["wants X", "P 1", "A 1·X", "P 5", "A 5·X"]
             .map(|it| time_of(&picture, it))
             .is_sorted_by(|a, b| a < b)
     );
@@ -151,7 +152,7 @@ fn every_band_has_its_caption_and_starts_after_the_previous_one() {
     for width in [360.0, 490.0, 1080.0] {
         let picture = draw(&run, width);
         assert!(run.0.notes.iter().all(|note| count(&picture, &note.text) == 1), "{width}");
-        assert!(["a", "A 1 X", "b", "c"].map(|it| time_of(&picture, it)).is_sorted(), "{width}");
+        assert!(["a", "A 1·X", "b", "c"].map(|it| time_of(&picture, it)).is_sorted(), "{width}");
     }
 }
 
@@ -197,4 +198,14 @@ fn strip_has_a_panel_for_each_caption() {
     let counts = [">(a)<", ">(b)<", ">(c)<", ">wants X<", ">wants Y<", "<x>"]
         .map(|it| svg.matches(it).count());
     assert_eq!(counts, [1, 1, 0, 2, 1, 0]);
+}
+
+#[test]
+fn a_phone_keeps_the_variable_that_a_caption_mentions() {
+    let shows_result = |caption: &str| {
+        let link = format!("#v1/pbft?jitter=0&at=29&fig-from=29&fig-view=stage&notes=29:{caption}");
+        let film = Film::record(&link, English).expect("a figure").into_narrow();
+        film.frame(0, ColourTheme::Light).svg.contains(">p4#1: 0<")
+    };
+    assert_eq!(["Done", "The%20result"].map(shows_result), [false, true]);
 }

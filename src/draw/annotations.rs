@@ -241,7 +241,8 @@ impl<'a> Annotations<'a> {
             spots.into_iter().map(|at| words.area(at)).collect::<Vec<_>>()
         };
         let straight = around(&line);
-        let others = around(&wrapped).into_iter().filter(|_| is_down);
+        // A formula stays on one line.
+        let others = around(&wrapped).into_iter().filter(|_| is_down && !text.contains('('));
         if let Some(area) = self.reserve(&mut straight.iter().copied().chain(others)) {
             self.clear(area, tone);
             self.write(

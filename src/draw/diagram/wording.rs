@@ -81,7 +81,10 @@ impl<'a> DiagramPainter<'a> {
         };
         let mut words = Annotations::new(layout, arrows);
         let time = layout.camera.time;
-        let dots = layout.visible_nodes().filter(|(node, _)| !node.has_box() && !node.is_in_bar);
+        let now = marks.show_current_step.then_some(layout.run.view.step);
+        let dots = layout
+            .visible_nodes()
+            .filter(|(node, _)| !node.has_box() && (!node.is_in_bar || now == Some(node.step)));
         let thick = bars.iter().filter(|(bar, _)| !bar.text.is_empty()).map(|(_, area)| *area);
         let obstacles = dots.map(|(node, at)| node.area(at)).chain(thick);
         words.obstacles.extend(obstacles.map(|area| turned_area(time, area)));
@@ -164,7 +167,6 @@ impl<'a> DiagramPainter<'a> {
         let areas = words.taken.iter().map(|area| area.grown_by(-1.0)).collect();
         self.shapes.extend(words.into_shapes());
         self.evidence(&labels, bars, &size);
-        let now = marks.show_current_step.then_some(layout.run.view.step);
         for step in now.into_iter().chain(pointed) {
             self.ring(ShapeRole::Hovered, ShapeTone::Plain, step, size(step), 4.0);
         }

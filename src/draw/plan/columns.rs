@@ -171,6 +171,8 @@ impl Placer<'_> {
         let (mut claim, mut lead) = (node.area((0.0, y)), 0.0_f64);
         let label = node.label.as_ref().filter(|it| it.tone == LabelTone::Clock);
         if self.options.time.is_down() {
+            // Arrows and formulas need a gap between two timestamps.
+            claim.max.0 += if label.is_some() { GAPS.1 } else { 0.0 };
             for arrow in outgoing {
                 let Some((words, true)) = self.words_of(arrow) else { continue };
                 let far = y + (2.0 * words.half.0 + 12.0).copysign(self.y(arrow.receiver) - y);

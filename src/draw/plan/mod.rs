@@ -225,12 +225,16 @@ impl DiagramPlan {
 
     /// Returns the last node of each kind of label that has an explanation.
     pub fn explained(&self) -> Vec<(&PlanNode, &str, &str)> {
+        let ends_kind = |c: char| c == ' ' || c.is_ascii_digit();
         let mut all: Vec<(&PlanNode, &str, &str)> = Vec::new();
         for node in &self.nodes {
             let Some(EventLabel { text, meaning: Some(meaning), .. }) = &node.label else {
                 continue;
             };
-            match all.iter_mut().find(|it| it.1.split(' ').next() == text.split(' ').next()) {
+            match all
+                .iter_mut()
+                .find(|it| it.1.split(ends_kind).next() == text.split(ends_kind).next())
+            {
                 Some(known) => *known = (node, text, meaning),
                 None => all.push((node, text, meaning)),
             }

@@ -114,7 +114,11 @@ pub fn arrange(
     // The columns leave no room for words on a line, so they go into the key or beside the line.
     let has_checks = options.is_figure && !arrows.iter().any(|it| it.is_conflicting);
     let mut noted = BTreeSet::new();
-    for node in &mut nodes {
+    // A repeated note goes to the last line, where the fewest arrows pass.
+    let mut order: Vec<_> = nodes.iter().map(|node| run.row(node.process)).zip(0_usize..).collect();
+    order.compact_sort();
+    for (_, index) in order.into_iter().rev() {
+        let node = &mut nodes[index];
         // The progress of a Byzantine process counts for nothing.
         if node.completes.is_some()
             && has_checks

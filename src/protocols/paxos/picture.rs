@@ -32,7 +32,7 @@ pub fn labels<'a>(
         }
         ConsensusEvent::Voted { ballot, value } => {
             let name = value_text(value);
-            EventLabel::new(say!(language, "A {ballot} {name}", "接受 {ballot} {name}"))
+            EventLabel::new(say!(language, "A {ballot}·{name}", "接受 {ballot}·{name}"))
                 .with_mark(value.0)
                 .with_meaning(say!(
                     language,

@@ -40,7 +40,8 @@ fn cause(step: &Step<'_, Server>, language: Language) -> Option<EventLabel> {
             let (first, last) = (prev_log.index + 1, prev_log.index + entries.len() as u32);
             let text =
                 if first == last { format!("#{first}") } else { format!("#{first}–{last}") };
-            EventLabel::new(text).with_term(*term).repeating()
+            let meaning = say!(language, "stores these log entries", "保存这些日志条目");
+            EventLabel::new(text).with_term(*term).with_meaning(meaning).repeating()
         }
         Trigger::Message(_, Message::InstallSnapshot { .. }) if step.has_persisted => {
             EventLabel::new(say!(language, "snapshot", "快照"))

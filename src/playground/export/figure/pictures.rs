@@ -117,6 +117,16 @@ fn history_of(run: &RunView, language: Language) -> Option<HistoryView> {
     Some(HistoryView { clients, ..history })
 }
 
+/// Puts first the variable of each process that the captions mention, so that its label drops it last.
+pub fn prefer_mentioned(network: &mut RunView, captions: &str) {
+    for process in &mut network.processes {
+        let mut stems = process.glance.iter().map(|field| field.title.trim_end_matches("ed"));
+        if let Some(index) = stems.position(|stem| stem.len() > 3 && captions.contains(stem)) {
+            process.glance[..=index].rotate_right(1);
+        }
+    }
+}
+
 /// Adds the current step of `session` to each canvas. `process` is where the step occurred.
 pub fn draw_step(
     canvases: &mut [Canvas],

@@ -204,10 +204,13 @@ impl Replay<'_> {
     ) -> Recording {
         let Self { figure, view, first, language } = self;
         let mut moments = Vec::new();
+        let captions = Figure::captions_of(&whole);
+        let told: String = captions.iter().map(|it| it.text.as_str()).collect();
         session.seek(first);
         for step in first..=whole.step {
             session.step(u32::from(step > first));
-            let network = session.network_view(language);
+            let mut network = session.network_view(language);
+            pictures::prefer_mentioned(&mut network, &told);
             let event = session.events(step, step + 1, language).events.pop().unwrap_or_default();
             let verdicts = session.verdicts(language);
             on_step(&verdicts);
@@ -224,7 +227,7 @@ impl Replay<'_> {
             pictures::draw_step(&mut canvases, view, session, &network, event.process, language);
         }
         Recording {
-            captions: Figure::captions_of(&whole),
+            captions,
             subject: whole.protocol,
             title: whole.title,
             bugs: whole.broken_rules,
