@@ -74,6 +74,14 @@ fn stored_key(view: &RunView, space: &IdSpaceView, key: &StoredKey, language: La
     let text = match key.transfer.map(|(_, to)| view.name(to)) {
         Some(to) => say!(language, "{name} moves to {to}", "{name} 正移交给 {to}"),
         None if key.is_lost() => say!(language, "{name} is lost", "{name} 已丢失"),
+        None if let Some(owner) = key.owner.filter(|it| !key.holders.contains(it)) => {
+            let owner = view.name(owner);
+            say!(
+                language,
+                "{name} at {holders}, belongs at {owner}",
+                "{name} 在 {holders}，应在 {owner}"
+            )
+        }
         None => say!(language, "{name} at {holders}", "{name} 在 {holders}"),
     };
     html! { <span class={key.is_lost().then_some("lost")}>{ text }</span> }

@@ -158,8 +158,10 @@ fn IdentifierForm(props: &IdentifierFormProps) -> Html {
         <form class="parameters identifier-form" {onsubmit}>
             <h3>{ texts::OWN_NETWORK_LABEL.say(language) }</h3>
             <>{ for fields.iter().enumerate().map(row) }</>
-            if let Some(message) = &*error { <p class="warning" role="alert">{ message }</p> }
-            <button class="deed primary">{ say!(language, "Start with this network", "用这个网络开始") }</button>
+            <div class="identifier-submit">
+                if let Some(message) = &*error { <p class="warning" role="alert">{ message }</p> }
+                <button class="deed primary">{ say!(language, "Start with this network", "用这个网络开始") }</button>
+            </div>
         </form>
     }
 }
