@@ -102,6 +102,12 @@ pub fn use_figure_playback(
     });
     let previous = use_memo((), |()| Cell::new((0, false)));
     let view = state.run_view().cloned();
+    let last = figure.as_ref().zip(view.as_ref()).and_then(|(figure, view)| end(figure, view));
+    use_effect_with((session.clone(), last), |(session, last)| {
+        session.set_figure_end(*last);
+        let session = session.clone();
+        move || session.set_figure_end(None)
+    });
     use_effect_with((view.as_ref().map_or(0, |view| view.step), is_playing), {
         let playback = playback.clone();
         move |&(step, is_playing)| {

@@ -37,6 +37,8 @@ pub(super) struct Player {
     autoplay: bool,
     /// The step at which playback should pause.
     stop_at: Option<u32>,
+    /// The last step of the figure that is shown. Its own playback pauses or repeats there.
+    figure_end: Option<u32>,
     /// What playback does when the lookup that it follows has ended.
     after_lookup: Option<AfterLookup>,
     /// The id of the unanswered seek request, and the latest step that the user has asked for
@@ -112,6 +114,10 @@ impl SessionHandle {
             let request_id = self.send_request(Command::Seek { step });
             self.player.borrow_mut().seeking = Some((request_id, None));
         }
+    }
+
+    pub fn set_figure_end(&self, end: Option<u32>) {
+        self.player.borrow_mut().figure_end = end;
     }
 
     pub fn toggle_playback(&self) {
@@ -243,6 +249,7 @@ impl SessionHandle {
             PacingDecision::Steps(steps) => {
                 // A slow frame takes several steps, which must not pass the end of the playback.
                 let end = self.next_pause().or(self.player.borrow().stop_at);
+                let end = end.or(self.player.borrow().figure_end.filter(|end| *end > view.step));
                 let steps = end.map_or(steps, |end| steps.min(end.saturating_sub(view.step)));
                 let request_id =
                     self.send_request(Command::Until { until: StopCondition::Violation, steps });
