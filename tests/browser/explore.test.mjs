@@ -29,7 +29,7 @@ test("a bug that crash-stop rules out is found once restarts are allowed, and is
   const { open } = await chromium(t);
   const page = await open("#v1/raft?n=3&crashes=stop&bug=forget-vote", { panels: "" });
   await find(page);
-  await page.locator(".bounds li", { hasText: "safe" }).first().waitFor();
+  await page.locator(".bounds li", { hasText: "no violation" }).first().waitFor();
   await page.getByRole("button", { name: "Allow restarts" }).click();
   await page.getByRole("heading", { name: /^p\d voted twice in term 1$/ }).waitFor();
   await page.getByRole("tab", { name: /diagram/i, selected: true }).waitFor();
@@ -97,7 +97,7 @@ test("a search ends where everything is excluded, and is limited or stopped at a
   await stop.click();
   await correct.getByRole("button", { name: "Try it with three processes" }).click();
   await until(async () => /n=3/.test(await hash(correct)), "three processes");
-  await correct.locator(".bounds li", { hasText: "safe" }).first().waitFor();
+  await correct.locator(".bounds li", { hasText: "no violation" }).first().waitFor();
 });
 
 test("a bug of Raft is found from its featured scenario, and one that only stops progress leads to its prepared run", async (t) => {
