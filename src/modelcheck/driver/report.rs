@@ -226,7 +226,7 @@ impl Driver<'_> {
         let is_program = self.program().is_some();
         match liveness {
             Liveness::Unknown => String::new(),
-            Liveness::Unreachable | Liveness::Holds { .. } if titles.is_empty() => String::new(),
+            Liveness::Unreachable | Liveness::Holds if titles.is_empty() => String::new(),
             Liveness::Unreachable if is_program => say!(
                 language,
                 " No run that was searched exhaustively reaches {titles}.",

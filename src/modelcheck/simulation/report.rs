@@ -6,7 +6,7 @@ use super::run::Run;
 use super::{Ending, Finding, Simulation};
 use crate::flp::LOOP_REPETITIONS;
 use bivalent_engine::run::{Protocol, describe_action};
-use bivalent_engine::sim::{Action, ProcessStatus};
+use bivalent_engine::sim::{Action, ProcessSet, ProcessStatus};
 use bivalent_wire::intervention::format_continuation;
 use bivalent_wire::property::{AGREEMENT, TERMINATION};
 use bivalent_wire::words::{Language, Phrase, group_digits, list, property_name, quoted};
@@ -23,8 +23,8 @@ const FLP_LIVELOCK: Phrase = phrase!(
     "FLP 定理解释了其中的原因：延迟没有上界时，无法区分进程是慢还是已经崩溃。因此，任何既安全又能容忍一次崩溃的确定性共识算法，都存在永远无法做出决定的运行。"
 );
 const FLP_BLOCKING: Phrase = phrase!(
-    "The others cannot tell a crashed process from a slow one, so they wait. By the FLP theorem, no deterministic algorithm always reaches agreement if delays are unbounded and one process may crash.",
-    "其他进程无法区分一个进程是已经崩溃还是只是很慢，所以只能等待。根据 FLP 定理，只要延迟没有上界且可能有一个进程崩溃，就没有确定性算法能保证达成一致。"
+    "The others cannot tell a crashed process from a slow one, so they wait. By the FLP theorem, no deterministic algorithm always solves consensus if delays are unbounded and one process may crash.",
+    "其他进程无法区分一个进程是已经崩溃还是只是很慢，所以只能等待。根据 FLP 定理，只要延迟没有上界且可能有一个进程崩溃，就没有确定性算法能保证达成共识。"
 );
 
 impl Simulation<'_> {
@@ -174,11 +174,25 @@ impl Simulation<'_> {
                     "故障结束后又过了 {steps} 步，仍没有{awaited}。"
                 )
             }
-            (Ending::ReplayedLoop { .. }, _) => say!(
-                language,
-                "Livelock: early timeouts keep preventing termination.",
-                "活锁：超时总是来得太早，算法迟迟无法终止。"
-            ),
+            (Ending::ReplayedLoop { steps }, _) => {
+                let cycle = run.interventions.iter().rev().take(*steps as usize);
+                let timers = cycle.filter_map(|it| match it.action {
+                    Action::Fire(id) => Some(id.process),
+                    _ => None,
+                });
+                match timers.collect::<ProcessSet>().iter().collect::<Vec<_>>()[..] {
+                    [p, q] => say!(
+                        language,
+                        "Livelock: {p} and {q} keep timing out and retrying.",
+                        "活锁：{p} 和 {q} 不断超时、不断重试。"
+                    ),
+                    _ => say!(
+                        language,
+                        "Livelock: early timeouts keep preventing termination.",
+                        "活锁：超时总是来得太早，算法迟迟无法终止。"
+                    ),
+                }
+            }
             (_, Some(Broken::Survivor(survivor))) => {
                 let failure = survivor.failure.say(language);
                 say!(language, "Blocks if {failure}.", "如果{failure}，算法就会阻塞。")
@@ -264,8 +278,8 @@ fn describe_evidence(Finding { run, ending, .. }: &Finding, language: Language) 
             let first = last - steps;
             say!(
                 language,
-                "Step {last} returns to the state of step {first}. This loop delivers every message and can repeat forever, so {title} is never satisfied.",
-                "第 {last} 步回到了第 {first} 步的状态。这个循环送达每条消息，可以永远重复下去，而{title}始终得不到满足。"
+                "Step {last} returns to the state of step {first}. This loop postpones no message or timer, and can repeat forever, so {title} is never satisfied.",
+                "第 {last} 步回到了第 {first} 步的状态。这个循环没有推迟任何消息或定时器，可以永远重复下去，而{title}始终得不到满足。"
             )
         }
         Ending::Stall { without_bug: None } => say!(language, "Not a proof.", "这不是证明。"),

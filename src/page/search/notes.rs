@@ -7,11 +7,18 @@ use crate::components::icons;
 use crate::context::PageContext;
 use crate::glossary;
 use crate::session::SessionHandle;
+use crate::state::LayoutAction;
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{Command, Counterexample, RunView, SuggestedAssumption, phrase, say};
+use bivalent_wire::{
+    Command, Counterexample, FindingKind, RunView, SuggestedAssumption, phrase, say,
+};
 use yew::prelude::*;
 
 const PLAY_LOOP: Phrase = phrase!("Play the loop", "播放循环");
+const AFTER_LOOP: Phrase = phrase!(
+    "One repetition is shown. After it, messages arrive in time again.",
+    "这里只显示一遍循环。此后消息恢复按时送达。"
+);
 const ADD_LINE: Phrase = phrase!("Add this line", "添加这一行");
 
 /// Shows the assumptions that a counterexample keeps to, and offers those that it breaks.
@@ -55,7 +62,11 @@ fn offer(page: &PageContext, suggestion: &SuggestedAssumption) -> Html {
 pub fn liveness_replays(page: &PageContext, view: &RunView, finding: &Counterexample) -> Html {
     let end = finding.last_step;
     let (start, entry) = (end - finding.steps, end - finding.loop_steps);
-    let play_loop = move |session: &SessionHandle| session.replay(entry, end);
+    let play_loop = move |session: &SessionHandle| {
+        // On a phone, the side panel covers the picture.
+        session.dispatch(LayoutAction::Close);
+        session.replay(entry, end);
+    };
     let first = entry + 1;
     let parts = say!(
         page.language,
@@ -65,6 +76,7 @@ pub fn liveness_replays(page: &PageContext, view: &RunView, finding: &Counterexa
     html! {
         <>
             if entry < end { <p class="loop">{ parts }</p> }
+            if finding.kind == FindingKind::ReplayedLoop { <p class="quiet small">{ AFTER_LOOP.say(page.language) }</p> }
             <div class="replays">
                 if entry < end { { button(page, "deed", icons::play(), PLAY_LOOP, Box::new(play_loop)) } }
                 if start < end { { replay_buttons(page, view, end, Some(finding)) } }

@@ -7,7 +7,7 @@ use crate::context::{PageContext, use_page_context};
 use crate::glossary;
 use crate::session::SessionHandle;
 use crate::state::outcome::RunOutcome;
-use crate::state::{IdentityRc, PageAction, PageState, current_branch_id};
+use crate::state::{IdentityRc, LayoutAction, PageAction, PageState, current_branch_id};
 use crate::texts;
 use bivalent_wire::words::{Phrase, property_name};
 use bivalent_wire::{
@@ -195,7 +195,10 @@ pub(super) fn replay_buttons(
 ) -> Html {
     let (start, end) = found.map_or((0, step), |it| (it.last_step - it.steps, it.last_step));
     let label = if found.is_some() { REPLAY } else { FROM_START };
-    let replay = move |session: &SessionHandle| session.replay(start, end);
+    let replay = move |session: &SessionHandle| {
+        session.dispatch(LayoutAction::Close);
+        session.replay(start, end);
+    };
     let bugs = view.broken_rules.clone();
     let without_bug = move |session: &SessionHandle| {
         for bug in &bugs {
