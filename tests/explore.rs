@@ -385,7 +385,7 @@ fn value_is_final_only_if_no_run_decides_another() {
     let sealed = searched(&mut run, SearchTarget::DecisionOtherThan(2));
     assert_eq!(sealed.way, None);
     let description = sealed.told.expect("it is over");
-    assert!(description.starts_with("Only 2 can be decided now. All "), "{description}");
+    assert!(description.starts_with("Only Y can be decided now. All "), "{description}");
 }
 
 #[test]

@@ -30,6 +30,7 @@ const WATCH: Phrase = phrase!("Replay it", "重放");
 const ORDINARY: Phrase = phrase!("A normal run", "一次普通的运行");
 const SEARCH: Phrase = phrase!("The search", "搜索");
 const OTHERS: Phrase = phrase!("Other properties", "其他性质");
+const BOUNDS: Phrase = phrase!("Bounds covered", "已覆盖的范围");
 const TASK: Phrase = phrase!("The task", "这道题");
 
 /// The fault limits that an exercise's author can choose from, with their labels. All allow
@@ -236,7 +237,10 @@ fn result_row(page: &PageContext, row: &CheckResult) -> Html {
             <span>
                 <b>{ row.title.say(language) }</b>{ say!(language, ": ", "：") }{ &row.text }{ " " }{ for watch }
                 if let Some((_, Replay::Counterexample(finding))) = &row.run { { assumption_notes(page, finding) } }
-                if let Some(table) = &row.table { { property_results(table, language) }{ fault_bounds(table, language) } }
+                if let Some(table) = &row.table {
+                    { property_results(table, language) }
+                    <details><summary>{ BOUNDS.say(language) }</summary>{ fault_bounds(table, language) }</details>
+                }
             </span>
         </li>
     }
