@@ -127,7 +127,10 @@ fn workers_visit_the_states_of_the_sequential_search_of_a_declared_model() {
         let alone = alone.expect("it can be searched");
         let (_, shared) = common_result(&format!("{link} --crashes 1"));
         assert_eq!(shared["configurations"], alone.configurations, "{link}");
-        assert_eq!(shared["told"].as_str(), alone.told.as_deref(), "{link}");
+        assert_eq!(shared["table"], serde_json::json!(alone.table), "{link}");
+        // The command may begin with advice about its options.
+        let text = shared["told"].as_str().unwrap_or_default();
+        assert!(text.ends_with(&alone.told.expect("it has ended")), "{text}");
     }
 }
 

@@ -323,10 +323,15 @@ impl Program {
 
     /// Returns the string literals that the program compares a value with.
     pub fn compared_strings(&self) -> Vec<Value> {
+        use crate::ast::Operator::{Equal, In, NotEqual, NotIn};
         let mut all = Vec::new();
         for function in self.all_code() {
             function.walk(&mut |expression| {
-                if matches!(expression.kind, ExpressionKind::Comparisons(_)) {
+                if matches!(
+                    expression.kind,
+                    ExpressionKind::Comparisons(_)
+                        | ExpressionKind::Operation(Equal | NotEqual | In | NotIn)
+                ) {
                     expression.walk(&mut |part| {
                         if let ExpressionKind::Constant(text @ Value::Text(_)) = &part.kind {
                             all.push(text.clone());

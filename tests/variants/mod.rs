@@ -14,7 +14,7 @@ const MAX_STATES: u64 = 2_000_000;
 /// The bugs that need more: (protocol, bug, maximum states).
 pub const DEEP_BUGS: &[(&str, &str, u64)] = &[
     ("paxos", "ballot-reuse", 5_000_000),
-    ("raft", "old-replies-count", 2_200_000),
+    ("raft", "old-replies-count", 2_800_000),
     ("multi-paxos", "no-raise", 26_000_000),
 ];
 

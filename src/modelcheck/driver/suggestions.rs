@@ -8,15 +8,16 @@ use bivalent_engine::sim::{Action, Engine, MessageId, ProcessId, ProcessSet};
 use bivalent_protocols::{AnyProcess, AnyProtocol, own};
 use bivalent_wire::fragment::{pack, unpack};
 use bivalent_wire::widening::tuning::{
-    DEFAULT_FAULT_BUDGET, MAX_PROGRAM_OPERATIONS, MAX_REDUCTION_BYTES, RANDOM_STRATEGY_CYCLE,
+    DEFAULT_FAULT_BUDGET, MAX_REDUCTION_BYTES, OPERATIONS_PER_WORK, RANDOM_STRATEGY_CYCLE,
+    WORK_PER_SAMPLE,
 };
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{SearchAssumptions, SearchTarget, SuggestedAssumption, phrase, say};
 use std::collections::BTreeSet;
 
-/// The limits of a search with the suggested lines: exhaustive states, and random searches.
+/// The limits of a search with the suggested lines: exhaustive states, and work of random searches.
 const MAX_STATES: usize = 5_000;
-const MAX_SAMPLES: u64 = 16;
+const MAX_WORK: u64 = 400_000;
 
 /// The maximum number of such searches. Each may show a fault that needs another line.
 const MAX_ATTEMPTS: usize = 4;
@@ -121,13 +122,15 @@ impl Driver<'_> {
             SearchStatus::Exhausted if self.buttons().is_empty() => return Some(None),
             _ => drop(search),
         }
-        let limit = own::operation_count() + MAX_PROGRAM_OPERATIONS;
-        for (seed, method) in (0..MAX_SAMPLES).zip(RANDOM_STRATEGY_CYCLE.into_iter().cycle()) {
-            if own::operation_count() > limit {
-                return None;
-            }
-            if let Some(found) = self.random_search(query, method, seed).ok()?.1.counterexample {
+        let (mut work, operations) = (0, own::operation_count());
+        for (seed, method) in (0..).zip(RANDOM_STRATEGY_CYCLE.into_iter().cycle()) {
+            let (_, sampled) = self.random_search(query, method, seed).ok()?;
+            if let Some(found) = sampled.counterexample {
                 return found.map(Some);
+            }
+            work += WORK_PER_SAMPLE + sampled.work;
+            if work.max((own::operation_count() - operations) / OPERATIONS_PER_WORK) >= MAX_WORK {
+                break;
             }
         }
         Some(None)
