@@ -25,6 +25,9 @@ const BYTES_PER_MONITOR: u64 = 500;
 /// The maximum number of forged variants of one message.
 const MAX_FORGERIES: usize = 64;
 
+/// The approximate maximum number of made-up messages over all links.
+const MAX_INVENTIONS: usize = 10_000;
+
 type ProcessOf<P> = <P as Protocol>::Process;
 pub type MessageOf<P> = <ProcessOf<P> as Process>::Message;
 type Monitors<P> = Vec<Box<dyn Monitor<ProcessOf<P>>>>;
@@ -578,11 +581,14 @@ impl<P: Protocol> Cache<P> {
             return Vec::new();
         };
         let fits_in_link = |text: &String| format!("send.0-0.{text}").parse::<Action>().is_ok();
-        let texts = first.process.invented_messages().into_iter().filter(fits_in_link);
+        let (texts, n) =
+            (first.process.invented_messages(), configuration.process_count() as usize);
+        let stride = 1 + texts.len() * n * n / MAX_INVENTIONS;
+        let texts = texts.into_iter().filter(fits_in_link).step_by(stride);
         let invented: Vec<_> = texts
             .filter_map(|text| first.process.parse_message(&text).map(|it| (text, it)))
             .collect();
-        let mut all = vec![Vec::new(); configuration.process_count() as usize];
+        let mut all = vec![Vec::new(); n];
         for from in self.rules.may_be_byzantine.iter() {
             for to in configuration.process_ids().filter(|to| *to != from) {
                 for (_, message) in &invented {
