@@ -9,7 +9,7 @@ const button = (page, name) => page.getByRole("button", { name, exact: true });
 
 async function start(t, options, algorithm) {
   const { open } = await chromium(t);
-  const page = await open("", { panels: "", reducedMotion: "reduce", ...options });
+  const page = await open("", { panels: "", ...options });
   await page.locator("#skeleton").waitFor({ state: "detached" });
   await page.getByText("All algorithms", { exact: true }).click();
   await page.locator(".algorithm-groups a", { hasText: algorithm }).click();

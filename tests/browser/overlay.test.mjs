@@ -54,8 +54,13 @@ test("a node is chosen and a key pressed on the ring: the route goes to the clos
   const tables = panel(page).locator(".node-table caption");
   assert.deepEqual(await tables.allInnerTexts(), ["Leaf set", "Routing table", "Neighbourhood set"]);
   await page.getByRole("button", { name: "Look up a key" }).click();
-  await page.mouse.click(...(await onRing(page, 0xa5de0000)));
-  await written(page, /route\.2\.a5[cdef]/);
+  const [x, y] = await onRing(page, 0xa5de0000);
+  await page.mouse.click(x, y);
+  await written(page, /route\.2\./);
+  const [, key] = /route\.2\.(\w+)/.exec(await link(page));
+  const [keyX, keyY] = await onRing(page, Number.parseInt(key.padEnd(8, "0"), 16));
+  // The browser reports whole pixels.
+  assert.ok(Math.hypot(keyX - x, keyY - y) <= Math.SQRT2, `${key} is not at the click`);
   await until(async () => /closest live node/.test(await caption(page).innerText()), "the delivery");
   const hops = panel(page).locator(".hop.shown");
   assert.ok((await hops.count()) >= 2, "the hops are listed");
