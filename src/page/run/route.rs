@@ -2,17 +2,18 @@
 
 use super::node_tables::{lookup_path, marked_name, render_table};
 use crate::components::routing::{hop_heading, route_heading};
+use crate::context::PageContext;
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::routing::{RoutedHop, Transit};
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::Phrase;
 use bivalent_wire::{RunView, phrase, say};
 use yew::prelude::*;
 
 const NO_LOOKUP: Phrase =
     phrase!("Choose Look up to follow a key hop by hop.", "点击“查找”，即可逐跳跟踪一个键。");
 const LOCATIONS: Phrase = phrase!(
-    "Here a node's location is its place on the ring. For hop distances between random locations, open the same with 100,000 nodes.",
-    "这里节点的位置就是它在环上的位置。要看位置随机时各跳的距离，请换成 100,000 个节点。"
+    "Here a node's location is its place on the ring. In a large network, locations are random, so the distances differ.",
+    "这里节点的位置就是它在环上的位置。大规模网络中节点的位置是随机的，各跳的距离因而不同。"
 );
 
 /// The number of latest hops whose tables are unfolded.
@@ -21,9 +22,10 @@ const UNFOLDED_HOPS: usize = 3;
 pub fn route_panel(
     view: &RunView,
     space: &IdSpaceView,
-    language: Language,
+    page: &PageContext,
     is_narrow: bool,
 ) -> Html {
+    let language = page.language;
     let Some(lookup) = &space.lookup else {
         return html! { <section class="panel"><p class="quiet">{ NO_LOOKUP.say(language) }</p></section> };
     };
@@ -51,8 +53,22 @@ pub fn route_panel(
             <div>{ for space.route.iter().enumerate().map(hop) }</div>
             { lookup_path(view, space, language) }
             if space.route.len() > 1 && lookup.owner.is_some() && !space.nodes.iter().any(|node| node.is_moved) {
-                <p class="quiet">{ LOCATIONS.say(language) }</p>
+                <p class="quiet">{ LOCATIONS.say(language) }{ " " }{ large_overlay_link(page, &space.large_link) }</p>
             }
         </section>
+    }
+}
+
+pub fn large_overlay_link(page: &PageContext, link: &str) -> Html {
+    let (session, href) = (page.session.clone(), link.to_owned());
+    let link = href.clone();
+    let onclick = move |event: MouseEvent| {
+        event.prevent_default();
+        session.navigate_to(&link, false);
+    };
+    html! {
+        <a class="text-link large-overlay" {href} {onclick}>
+            { say!(page.language, "The same with 100,000 nodes", "换成 100,000 个节点") }
+        </a>
     }
 }

@@ -1,6 +1,7 @@
 //! The summary of the system model at the bottom of the Play tab.
 
 use crate::context::PageContext;
+use crate::run::route::large_overlay_link;
 use crate::state::{Dialog, Document, LayoutAction};
 use bivalent_draw::id_space_of;
 use bivalent_draw::stage::sentence_case;
@@ -70,20 +71,6 @@ fn identifiers(space: &IdSpaceView, language: Language) -> String {
     match ids.len() <= MAX_LIST_LENGTH {
         true => say!(language, "{bits} bits: {ids}", "{bits} 位：{ids}"),
         false => say!(language, "{bits} bits, {count} nodes", "{bits} 位，{count} 个节点"),
-    }
-}
-
-fn large_overlay_link(page: &PageContext, link: &str) -> Html {
-    let (session, href) = (page.session.clone(), link.to_owned());
-    let link = href.clone();
-    let onclick = move |event: MouseEvent| {
-        event.prevent_default();
-        session.navigate_to(&link, false);
-    };
-    html! {
-        <a class="text-link large-overlay" {href} {onclick}>
-            { say!(page.language, "The same with 100,000 nodes", "换成 100,000 个节点") }
-        </a>
     }
 }
 

@@ -189,7 +189,7 @@ impl PanelRenderer<'_> {
                 Some(space) if space.hierarchy().is_some() => {
                     spread_panel(&view, space, state.language)
                 }
-                Some(space) => route_panel(&view, space, state.language, self.is_narrow),
+                Some(space) => route_panel(&view, space, self.page, self.is_narrow),
                 None => Html::default(),
             },
             ViewKind::Quorums => render_quorums(&view),

@@ -129,9 +129,7 @@ pub const ABOUT: ProtocolInfo = ProtocolInfo {
         STORAGE_KINDS[3],
     ],
     is_store: false,
-    presentation: peers::WITH_ROUTE
-        .with_main_properties(&["dissemination", "complete-tables"])
-        .with_leader(phrase!("slice leader", "切片领导者")),
+    presentation: peers::WITH_ROUTE.with_leader(phrase!("slice leader", "切片领导者")),
     lesson: Some("dht"),
     milestone: None,
 };
