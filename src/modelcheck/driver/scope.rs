@@ -39,10 +39,12 @@ impl Driver<'_> {
     }
 
     /// The requests without which little may happen: the proposals of a run that gets them from its
-    /// script, or that is idle from its start.
+    /// script, or that is idle and undecided from its start.
     pub(super) fn needed_requests(&self) -> Vec<InputSpec> {
         let proposals = self.run.protocol().info().inputs.iter().filter(|it| it.name == "propose");
-        let is_idle = self.run.current_step() == 0 && self.start().engine().is_quiescent();
+        let is_idle = self.run.current_step() == 0
+            && self.start().engine().is_quiescent()
+            && self.start().monitors().iter().any(|it| it.is_goal_reached() == Some(false));
         let is_scripted = |input: &InputSpec| {
             self.run.scenario().interventions.iter().any(
                 |it| matches!(&it.action, Action::Input(_, text) if text.starts_with(input.name)),
