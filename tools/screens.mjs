@@ -139,7 +139,7 @@ export const SCREENS = [
   { name: "until", link: RUN, steps: [press("u")] },
   { name: "until-value", link: RUN, steps: [press("u"), click("dialog input[type=radio] >> nth=3")] },
   { name: "explored", link: "#v1/raft?n=3&bug=forget-vote", steps: [press("e"), see(".violation")] },
-  { name: "excluded", link: "#v1/attempts?n=2&rule=two-phase", steps: [press("e"), see(".explore .deed.primary")] },
+  { name: "excluded", link: "#v1/attempts?n=2&rule=own&values=same", steps: [press("e"), see(".explore .fault-bounds")] },
   { name: "note", link: RUN, steps: [press("n"), fill("dialog textarea", "p1 is behind, 它落后了")] },
   { name: "noted", link: `?tab=play${RUN}&notes=43:p1%20is%20behind` },
   { name: "story", link: `${RUN}&notes=43:p1%20is%20behind`, steps: [see(".story-picture > *")] },

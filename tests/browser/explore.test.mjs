@@ -53,7 +53,7 @@ test("a paused counterexample can be left for a step after its end", async (t) =
   const page = await open("#v1/paxos?bug=wrong-pick", { panels: "" });
   await page.locator(".speed select").selectOption({ index: 0 });
   await find(page);
-  await page.getByRole("heading", { name: /ignored the newest accepted value/ }).waitFor();
+  await page.getByRole("heading", { name: /adopted X instead of Y/ }).waitFor();
   const step = () => page.evaluate(async () => (await bivalent.command("look")).view.step);
   const later = (await step()) + 1;
   await page.getByRole("button", { name: "Replay", exact: true }).click();
@@ -125,7 +125,7 @@ test("on a short phone a counterexample is explained in the bottom sheet, and it
   const { open } = await chromium(t);
   const page = await open("#v1/paxos?bug=wrong-pick", { panels: "", reducedMotion: "reduce", viewport: { width: 360, height: 640 } });
   await find(page);
-  const cause = page.getByRole("heading", { name: /ignored the newest accepted value/ });
+  const cause = page.getByRole("heading", { name: /adopted X instead of Y/ });
   await cause.waitFor();
   await page.getByText("Without the bug, the same steps violate no property").waitFor();
   await page.getByRole("button", { name: "Collapse the panel" }).click();
