@@ -65,8 +65,14 @@ test("a run plays and pauses by messages", async (t) => {
 
   const { step: end, over } = await page.evaluate(() => document.querySelector("bivalent-run").seek(200));
   assert.ok(over && end > 3);
-  await page.evaluate(() => document.querySelector("bivalent-run").play());
-  await until(async () => [1, 2, 3].includes(await step()), "the run to play from the start again");
+  // Steps at the same time are played in one frame, so polling could miss the first ones.
+  await page.evaluate(() => {
+    const run = document.querySelector("bivalent-run");
+    globalThis.steps = [];
+    run.addEventListener("step", ({ detail }) => steps.push(detail.step));
+    return run.play();
+  });
+  await until(() => page.evaluate(() => steps.includes(0) && steps.at(-1) > 0), "the run to play from the start again");
 });
 
 test("window.bivalent offers the same on the page itself", async (t) => {

@@ -120,7 +120,8 @@ test("a story by keyboard alone", async (t) => {
   await dialog(page).waitFor({ state: "detached" });
 
   // Whoever opens it stands where the note was written.
-  const second = await opened(open, new URL(link).hash);
+  const second = await open(new URL(link).hash);
+  await second.getByRole("button", { name: "Open in the playground" }).press("Enter");
   await stepIs(second, 11);
   await second.locator('[data-process="1"].status-crashed').waitFor();
 });

@@ -35,6 +35,7 @@ test("a note is written at any step, and the link opens paused where it was shar
   assert.match(link, /at=9\b/);
 
   const other = await open(link);
+  await other.getByRole("button", { name: "Open in the playground" }).click();
   await there(other);
   await until(async () => (await where(other)) === 9, "step 9");
   await other.evaluate(() => new Promise((done) => setTimeout(done, 500)));
