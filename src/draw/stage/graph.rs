@@ -440,26 +440,31 @@ impl<'a> Layout<'a> {
             parts.push(text_element("graph-action", (middle, y + 4.0 + dy), text));
         };
         if self.has_two_lines {
-            line(-LINE_HEIGHT / 2.0, &it.label.0);
+            line(-LINE_HEIGHT / 2.0, &format!("{} ", it.label.0));
             line(LINE_HEIGHT / 2.0, &it.label.1);
         } else {
             line(0.0, &it.text());
         }
+        // These texts stay outside the button, whose visible text must be part of its name.
+        let mut marks = vec![edge, self.token(valency, (target, y), RADIUS)];
         if it.is_oldest {
             let text = match self.has_two_lines {
                 true => say!(language, "oldest", "最早的消息"),
                 false => say!(language, "oldest message", "最早的消息"),
             };
-            parts.push(text_element("graph-note middle small", (middle, y - half - 3.0), text));
+            marks.push(text_element("graph-note middle small", (middle, y - half - 3.0), text));
         }
-        parts.push(self.token(valency, (target, y), RADIUS));
+        parts.push(circle_element("graph-reach", RADIUS + 2.0).translated_to((target, y)));
         let button = group_element("graph-move")
             .with_class_if(it.is_timeout, "timeout")
             .with_class_if(is_planned, "planned")
             .with_children(parts);
         let (text, outcome) = (it.text(), describe_valency(self.graph, valency, self.options));
         let name = say!(language, "{text}. {outcome}", "{text}。{outcome}");
-        (edge, self.button(button, ("data-act", it.act.clone()), name))
+        (
+            group_element("").with_children(marks),
+            self.button(button, ("data-act", it.act.clone()), name),
+        )
     }
 }
 
