@@ -61,12 +61,14 @@ impl Simulation<'_> {
             1 => say!(language, "one permanent crash", "一次永久崩溃"),
             _ => say!(language, "up to {stops} permanent crashes", "至多 {stops} 次永久崩溃"),
         };
+        let proviso = self.guarantee.survivor.map(|it| it.assumption.say(language));
+        let proviso = proviso.map(|it| say!(language, " (provided that {it})", "（前提是{it}）"));
         let (verb, requests) = self.guarantee.requests.unwrap_or_default();
         let kinds = [
             (true, say!(language, "delays", "延迟")),
             (self.guarantee.tolerates_loss, say!(language, "lost messages", "消息丢失")),
             (self.scenario.ids().any(|p| self.may_restart(p)), say!(language, "restarts", "重启")),
-            (stops > 0, stops_text),
+            (stops > 0, stops_text + &proviso.unwrap_or_default()),
             (self.may_lie(), say!(language, "a Byzantine process", "拜占庭故障")),
             (
                 requests > 0 && !self.guarantee.is_liveness,
