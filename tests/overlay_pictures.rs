@@ -122,6 +122,7 @@ fn widest_identifiers_are_drawn() {
     for overlay in ["chord?base=16", "one-hop?base=16", "pastry?b=4", "kademlia?base=16"] {
         let link =
             format!("{overlay}&bits=32&ids=0,80000000,ffffffff&do=ask.1.lookup.fffffffe&at=20");
-        assert_shows(&link, &["key"]);
+        let key = if overlay.starts_with("pastry") { "fffffff|e" } else { "fffffffe" };
+        assert_shows(&link, &[key]);
     }
 }

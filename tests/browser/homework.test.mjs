@@ -55,5 +55,5 @@ test("on a phone, a key moves to a node that joins through a chosen contact", as
   await button(page, "Stabilize").click();
   await page.locator(".stored-keys", { hasText: "K6 at N7" }).waitFor();
   assert.deepEqual(await page.locator(".stored-keys span").allInnerTexts(), ["K1 at N1", "K2 at N3", "K6 at N7"]);
-  assert.match(page.url(), /join-via\.1/);
+  await page.waitForURL(/join-via\.1/);
 });
