@@ -56,10 +56,8 @@ pub fn draw_process(scene: &StageScene<'_>, process: &ProcessView) -> Option<Svg
     let symbol = symbol(process, radius)
         .filter(|_| node.is_none() || (wrapped.is_none() && radius >= SMALL_RADIUS));
     let down = if symbol.is_some() { radius * 0.24 } else { 0.0 };
-    let name = match node.filter(|_| is_dot) {
-        Some(node) => node.name.clone(),
-        None => wrapped.or_else(|| Some(name_element(&process.name, radius, down))),
-    };
+    let name =
+        (!is_dot).then(|| wrapped.unwrap_or_else(|| name_element(&process.name, radius, down)));
     let halo = if is_dot { radius + 7.0 } else { (radius + 13.0).max(MIN_HIT_RADIUS) };
     let body = group_element("body-of")
         .with_attribute("tabindex", 0)
@@ -95,7 +93,9 @@ pub fn draw_process(scene: &StageScene<'_>, process: &ProcessView) -> Option<Svg
         .with_class(side)
         .with_attribute("data-process", id)
         .translated_to(at)
-        .with_children([body, around]);
+        .with_children([body, around])
+        // A name beside a dot is no part of its button, whose centre must stay on the dot.
+        .with_children(node.and_then(|node| node.name.clone()).map(SvgElement::aria_hidden));
     let timers = (view.processes.len() <= MAX_PROCESSES_WITH_TIMERS && !is_dot)
         .then(|| timers(process, radius, scene.language).translated_to(at));
     Some(group_element("").with_key(format!("p{id}")).with_children([whole]).with_children(timers))
