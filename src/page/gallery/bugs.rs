@@ -129,7 +129,7 @@ fn entry(
             }
             <p class="bug-actions">
                 { button(if restored.is_some() { REMOVE } else { INJECT }, toggle) }
-                { for search }
+                { search.unwrap_or_default() }
                 { for scenario.map(watch) }
             </p>
         </li>

@@ -165,7 +165,7 @@ impl PanelRenderer<'_> {
             }),
             can_split,
             can_present: matches!(active, ViewKind::Network | ViewKind::Phases),
-            content: html! { <><>{ self.panel(active) }</>{ below.map(|it| self.panel(it)) }</> },
+            content: html! { <>{ self.panel(active) }{ below.map(|it| self.panel(it)).unwrap_or_default() }</> },
         };
         view.render(self.page, &self.state.layout)
     }

@@ -162,7 +162,8 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                             }) }
                         </g>
                         <InFlightMessages picture={picture.clone()} marks={marks.clone()} roving={(*roving).clone()} />
-                        { for draw_latencies(&scene, pull.dragged_process()).iter().map(render_svg_element) }
+                        // A changing number of siblings would replace the process under the finger.
+                        { draw_latencies(&scene, pull.dragged_process()).as_ref().map(render_svg_element).unwrap_or_default() }
                     </svg>
                 }
                 { renderer.drag_status(armed) }
