@@ -108,7 +108,8 @@ pub fn arrange(
         let active = chosen.iter().rev().chain([&usual]).chain(&TABS).copied().find(belongs)?;
         Some(PaneTabs { panels: TABS.into_iter().filter(belongs).collect(), active })
     };
-    (pane(true, first), pane(false, beside))
+    let main = if is_tabbed || second == ViewKind::Network { first } else { ViewKind::Network };
+    (pane(true, main), pane(false, beside))
 }
 
 /// With more processes than this, a grid needs its whole pane.
