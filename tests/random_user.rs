@@ -540,6 +540,7 @@ fn random_commands_preserve_all_invariants() {
     println!("{users} people: {done:#?}");
     let verbs = action_verb_list();
     let never = verbs.split(", ").filter(|verb| !done.contains_key(&format!("Act {verb}")));
-    let never: Vec<&str> = never.collect();
+    // The page does not offer `send`, which only counterexamples and links contain.
+    let never: Vec<&str> = never.filter(|verb| *verb != "send").collect();
     assert!(never.is_empty() || users < USERS, "nobody ever tried {never:?}");
 }

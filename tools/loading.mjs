@@ -77,6 +77,8 @@ async function far(root, isSlow) {
     response.end();
   });
   await new Promise((done) => server.listen(0, "127.0.0.1", done));
+  // A failed test does not close the server, which must not keep the process alive.
+  server.unref();
   const close = () => (server.closeAllConnections(), server.close());
   return { url: `http://127.0.0.1:${server.address().port}/`, sent, gzipped, close };
 }
@@ -91,9 +93,9 @@ async function use(page, link) {
   const process = page.locator('[data-process="0"]');
   const crash = page.locator(".menu").getByRole("button", { name: "Crash", exact: true });
   // Some protocols open with the diagram or the logs. There, the visitor takes a step.
-  await process.or(page.locator(".diagram-room, .embed .ledger svg")).first().waitFor();
+  await process.or(page.locator(".diagram-room, .embed .ledger svg, .place-first .ledger svg")).first().waitFor();
   if (!(await page.locator(".stage").count())) return page.evaluate(() => globalThis.bivalent.step(1));
-  await process.locator("[role=button]").first().click();
+  await process.locator(".halo").first().click({ force: true });
   // Not every protocol's processes can crash.
   if (!Object.values(KINDS).includes(link)) return page.locator(".menu").waitFor();
   await crash.click();

@@ -7,7 +7,7 @@ import { accessible } from "./axe.mjs";
 import { showView } from "./frame.mjs";
 import { chromium, until } from "./support.mjs";
 
-const still = { reducedMotion: "reduce" };
+const still = { reducedMotion: "reduce", panels: "" };
 const laptop = { ...still, viewport: { width: 1280, height: 720 } };
 const openTab = (page, name) => page.getByRole("tab", { name, exact: true, selected: true }).waitFor();
 const hasFocus = (page, selector) =>
@@ -82,6 +82,7 @@ test("at 1280 × 720 the questions of the main lessons are in view with all thei
 test("presenting keeps the logs, the caption and the timeline", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/raft?name=first-leader&at=16", laptop);
+  await page.locator(".where", { hasText: "16" }).waitFor();
   await page.keyboard.press("f");
   await page.locator(".presented-caption", { hasText: "commitIndex becomes 2" }).waitFor();
   for (const part of [".stage-drawing", ".log-grid-room", ".timeline"]) {
@@ -93,6 +94,7 @@ test("presenting keeps the logs, the caption and the timeline", async (t) => {
 test("the search opens the part of a lesson", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/raft?at=1", still);
+  await openTab(page, "Log");
   await page.keyboard.press("/");
   await page.getByRole("searchbox").fill("partitioned follower higher term");
   await page.getByRole("button", { name: /Disruptive servers/ }).click();

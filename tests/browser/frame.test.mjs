@@ -16,9 +16,9 @@ test("each algorithm opens with the views it is known by, and names itself", asy
   await until(async () => (await page.title()) === "Raft › Leader crash · Bivalent", "the tab's title");
   const tabs = page.locator('.place [role=tab][aria-selected="true"]');
   for (const [name, expected] of [
-    ["pbft", "Diagram,Log"],
-    ["paxos", "Network,Processes"],
-    ["lamport", "Diagram,Events"],
+    ["pbft", "Phases,Quorums"],
+    ["paxos", "Network,Ballots"],
+    ["lamport", "Diagram"],
     ["physical-clocks", "Skew,Network"],
     ["commit", "Diagram,Votes"],
     ["ben-or", "Rounds,Events"],

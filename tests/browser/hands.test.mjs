@@ -121,16 +121,16 @@ test("two proposers duel: by hand, by keyboard alone", async (t) => {
   // Each proposer has p2's promise and its own; the other's next ballot then takes p2 away.
   await deliver(page, /^prepare 1, from p0 to p2/);
   await deliver(page, /^prepare 1, from p0 to p0/);
-  await deliver(page, /^promise \(1,.*from p0 to p0/);
-  await deliver(page, /^promise \(1,.*from p2 to p0/);
+  await deliver(page, /^promise 1,.*from p0 to p0/);
+  await deliver(page, /^promise 1,.*from p2 to p0/);
   await deliver(page, /^prepare 2, from p1 to p2/);
-  await deliver(page, /^accept \(X in ballot 1\), from p0 to p2/);
+  await deliver(page, /^accept X in ballot 1, from p0 to p2/);
   assert.match(await page.locator(".happened").innerText(), /ignores it/);
   await deliver(page, /^prepare 2, from p1 to p1/);
-  await deliver(page, /^promise \(2,.*from p1 to p1/);
-  await deliver(page, /^promise \(2,.*from p2 to p1/);
+  await deliver(page, /^promise 2,.*from p1 to p1/);
+  await deliver(page, /^promise 2,.*from p2 to p1/);
   await ballot(0, "4");
-  await deliver(page, /^accept \(Y in ballot 2\), from p1 to p2/);
+  await deliver(page, /^accept Y in ballot 2, from p1 to p2/);
   assert.match(await page.locator(".happened").innerText(), /ignores it/);
   assert.match(await process(page, 2).locator(".glance").textContent(), /promised.4/);
   assert.equal(await page.locator(".decided-ring").count(), 0);

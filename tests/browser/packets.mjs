@@ -52,6 +52,7 @@ export function head(bytes) {
   // The action hints.
   for (const _ of ["request", "leader"]) skipIfThere();
   number();
+  for (let texts = 2 * number(); texts > 0; texts--) skip(); // the Byzantine behaviours
   skipIfThere(); // its lesson
   for (const _ of ["title", "about"]) skip();
   // The same story under another protocol.

@@ -31,13 +31,13 @@ test("the inspector tells what a step changed, and what was there before", async
     await page.keyboard.press("ArrowLeft");
     await stepIs(page, 9 - steps);
     const text = await page.locator(".happened").innerText();
-    changed = /(p\d) receives prepare.*sends promise/.exec(text)?.[1];
+    changed = /(p\d) receives prepare.*replies with promise/.exec(text)?.[1];
   }
   await handle(page, Number(changed.slice(1))).click();
   await page.keyboard.press("Escape");
   await showView(page, "Inspector");
   const field = page.locator(".inspector .stable .field.changed");
-  await says(field.first(), /promised\s+before:\s+(–|\d+\.\d+)\s+→\s+now:\s+\d+\.\d+/);
+  await says(field.first(), /promised\s+before:\s+(–|\d+)\s+→\s+now:\s+\d+/);
 });
 
 test("a message leads to its cause and to its effect", async (t) => {

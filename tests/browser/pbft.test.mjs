@@ -183,6 +183,7 @@ test("on a phone, in Chinese and in the dark the log is shown below the diagram"
     ...still, viewport: phone, touch: true, language: "zh-CN", theme: "dark",
   });
   await stepIs(page, 12);
+  await showView(page, "日志");
   await page.locator(".log-grid .log-entry").first().waitFor();
   await page.locator(".ledger", { hasText: "已预准备" }).waitFor();
   await accessible(page);

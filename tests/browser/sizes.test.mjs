@@ -14,7 +14,7 @@ import { dist, engineTable, until } from "./support.mjs";
  * The limits in bytes, with Brotli. They are an alarm: if a feature needs more, raise them. Do not add a variant of a
  * program to meet one. The editor of programs needs the full engine, so its tile has a limit of its own.
  */
-const LIMITS = { embed: 1_000_000, page: 1_400_000, tile: 600_000, editorTile: 2_000_000, total: 4_000_000 };
+const LIMITS = { embed: 1_300_000, page: 1_700_000, tile: 600_000, editorTile: 2_200_000, total: 4_400_000 };
 
 function assertWithin(t, { bytes, sent }, limit) {
   const table = [...sent].map(([name, size]) => `${String(size).padStart(8)}  ${name}`);

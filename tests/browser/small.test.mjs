@@ -17,8 +17,8 @@ for (const viewport of SIZES) {
   test(`a lesson's text has two fifths of a screen of ${width} x ${height}, and the run is beside it`, async (t) => {
     const { open } = await chromium(t);
     for (const [lesson, picture, language = "zh-CN"] of [
-      ["adversary&beat=4", ".stage-room"],
-      ["adversary&beat=16", "main:has(.slow-one) .stage-room", "en"],
+      ["adversary&beat=4", ".graph-panel"],
+      ["adversary&beat=16", ".graph-panel", "en"],
       ["clocks&beat=4", ".stage-room"],
       ["liars&beat=2", ".stage-room"],
       ["registers&beat=4", ".lab-room"],

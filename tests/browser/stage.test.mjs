@@ -40,19 +40,19 @@ const middles = (page) =>
 
 const apart = (a, b) => Math.hypot(a.x - b.x, a.y - b.y);
 
-test("a process says what it promised, accepted, gathers, proposes and decided", async (t) => {
+test("a process shows its role, its vote, its quorum and its decision", async (t) => {
   const { open } = await chromium(t);
   const page = await at(open, "#v1/paxos?n=3&proposers=1&jitter=0", 0);
   const words = (id) => process(page, id).locator(".glance").textContent();
   for (let taken = 0; taken < 60; taken++) {
     const said = await words(0);
     const votes = await process(page, 0).locator(".segment.have").count();
-    if (/proposes.1\.0: 1/.test(said) && /accepted.1\.0: 1/.test(said) && votes > 0) break;
+    if (/voted/.test(said) && votes > 0) break;
     await page.keyboard.press("ArrowRight");
     await until(async () => (await step(page)) === taken + 1, "a step");
   }
-  assert.match(await words(0), /promised.1\.0/);
-  assert.match(await words(0), /proposes.1\.0: 1/);
+  assert.match(await words(0), /Proposer/);
+  assert.match(await words(0), /voted.*X.*in 1/);
   assert.ok((await process(page, 0).locator(".segment.have").count()) >= 1, "votes gathered");
   assert.match(await process(page, 0).locator(".need").textContent(), /^\d\/2$/);
   await page.keyboard.press("Shift+ArrowRight");

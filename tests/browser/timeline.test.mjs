@@ -46,7 +46,7 @@ test("an intervention keeps the scripted faults and withdraws the later captions
 test("a shared violation does not blame its reader, and plays from the start", async (t) => {
   const { open } = await chromium(t);
   const page = await open(LOST_DISK);
-  await page.getByRole("heading", { name: "p1 forgot the value it had accepted" }).waitFor();
+  await page.getByRole("heading", { name: "p1 forgot its vote for X" }).waitFor();
   await page.getByText("This run violates agreement.").waitFor();
   await page.getByRole("button", { name: "Play from the start" }).click();
   await page.locator(".where", { hasText: /step \d of/i }).waitFor();
