@@ -183,6 +183,23 @@ export interface Aim {
   by_itself: boolean;
 }
 
+/** A what-if with its outcome. */
+export interface Alternative {
+  what_if: WhatIf;
+  /** The link that opens it at its last step, `end`. */
+  link: string;
+  end: number;
+  /** The ending of the original, and its own. */
+  endings: [ComparedEnding, ComparedEnding];
+}
+
+/** The what-ifs of a run or history. */
+export interface Alternatives {
+  /** The link of the original at its last step. */
+  original: string;
+  all: Array<Alternative>;
+}
+
 /** The answer to a command. */
 export type Answer =
   | { view: View }
@@ -218,7 +235,10 @@ export type Answer =
   | { overlay: OverlayAnswer }
   | { lab: LabView }
   | "nothing"
-  | { mistakes: Array<MistakeView> };
+  | { mistakes: Array<MistakeView> }
+  | { alternatives: Alternatives }
+  | { invitation: Invitation }
+  | { whatIf: WhatIf };
 
 /**
  * A segment of One-Hop's identifier ring. The ring is divided into slices, and each slice into
@@ -260,6 +280,8 @@ export interface ArrowLabel {
 export interface Assumed {
   /** True if FIFO network links lose no message, unless the run gives them a loss rate. */
   lossless_fifo: boolean;
+  /** The index of the only property to check; null for all. */
+  property?: number | null;
 }
 
 /** The result of grading the open session against a task. */
@@ -282,10 +304,10 @@ export interface Attempt {
 export type Axis = "order" | "lamport" | "time" | "causal" | "phase";
 
 /** The beginning or end of a bar on a process's line. A crash ends a bar too. */
-export type BarChange = { open: [BarTone, string] } | "close";
+export type BarChange = { open: [BarTone, string] } | "close" | { return: string };
 
 /** The state that a bar stands for. */
-export type BarTone = "waiting" | "holding" | "error" | "value";
+export type BarTone = "waiting" | "operation" | "holding" | "error" | "value";
 
 /** A run of the same scenario under another protocol. */
 export interface Beside {
@@ -624,7 +646,15 @@ export type Command =
   | { overlay: OverlayCommand }
   | { program: { source: string } }
   | { intervene: { act: string } }
-  | { at: { step: number; query: Command } };
+  | { at: { step: number; query: Command } }
+  | { whatIf: WhatIfCommand };
+
+/** One row of a comparison. */
+export interface ComparedEnding {
+  text: string;
+  /** The verdict on the compared property, and the property's title. */
+  verdict: [VerdictName, string] | null;
+}
 
 /** Statistics of one overlay network in a comparison. */
 export interface ComparedView {
@@ -668,6 +698,9 @@ export interface Comparison {
   right: Side;
 }
 
+/** The share of the runs within its bounds that a search has visited. */
+export type Coverage = "exhaustive" | "partial" | "random";
+
 /**
  * A quantity plotted over virtual time, with the bound that the protocol guarantees for it. All
  * numbers are in microseconds.
@@ -699,6 +732,16 @@ export type Deed =
   | "acquire"
   | "release";
 
+/** The outcome of a run or history. */
+export interface Ending {
+  /** The decisions, the route of a lookup or the committed entries, if there are any. */
+  summary: string | null;
+  /** The title of the last caption of an unchanged built-in scenario, which replaces the summary. */
+  headline: string | null;
+  /** The guarantees to compare, the most important first. */
+  properties: Array<Lane>;
+}
+
 /** An entry of a node's routing table. */
 export interface EntryView {
   /** The node that the entry points to; null if the entry is empty. */
@@ -729,6 +772,8 @@ export interface EventLabel {
   tone: LabelTone;
   /** A remark beside the label, which is drawn where it fits. */
   note: string | null;
+  /** An explanation of the text, for the diagram's key: `promises ballot 5`. */
+  meaning: string | null;
   /** The bar that begins or ends at this event. */
   bar: BarChange | null;
   /** True if the label is dropped when the process has had the same one, as in a retransmission. */
@@ -823,6 +868,12 @@ export interface Explored {
   is_stuck: boolean;
   /** True if the search can continue, to look for a shorter trace. */
   goes_on: boolean;
+  /** The result of a search for a violation, once it has one. */
+  table: ResultTable | null;
+  /** The explanation of `way`, if there is one. */
+  finding: Finding | null;
+  /** The runs that were simulated after the search, to check termination. */
+  simulated: SimulatedRuns | null;
 }
 
 /** The result for one protocol under one failure model. */
@@ -857,6 +908,15 @@ export interface FailureRow {
 
 /** The kind of a [`ScriptedFault`]. */
 export type FaultKind = "crash" | "repair" | "network" | "byzantine";
+
+/** The bounds on one kind of fault. */
+export interface FaultRow {
+  /** `losses`, or the name of a field of the fault budget. */
+  name: string;
+  title: string;
+  /** The maximum number in a run, for each search of the table; null for any number. */
+  bounds: Array<number | null>;
+}
 
 /** The fault budget of a search. Messages may always be late or lost. */
 export interface Faults {
@@ -895,7 +955,7 @@ export interface Figure {
   axis?: Axis;
   /** Light or dark colours. */
   shade?: Shade;
-  /** True for a thumbnail, which has no text except names. */
+  /** True for a thumbnail, or for an animation in the layout for phones. */
   small?: boolean;
   /** The clocks whose timestamps are shown at events. */
   clocks?: Clocks;
@@ -915,6 +975,12 @@ export interface FigureFiles {
   preview: string;
   /** The first step, the step of the picture, and the last step. */
   steps: [number, number, number];
+  /** The still picture for phones. */
+  narrow_poster: File;
+  /** The height that the player needs in an article and on a phone, in pixels. */
+  heights: [number, number];
+  /** The what-ifs that the player offers. */
+  what_ifs: Array<Alternative>;
 }
 
 /** An exported file. */
@@ -958,9 +1024,19 @@ export interface Finding {
   loop_steps: number;
   /** The number of actions at the end of the trace that only show the effect of the violation. */
   demonstration_steps: number;
+  /** The name of the property. */
+  property: string;
+  kind: FindingKind;
+  /** The liveness assumption that the trace breaks, as a clause. */
+  broken_assumption: string | null;
+  /** The theory that explains why such a run exists, for display. May be empty. */
+  background: string;
   /** The declared system model that the trace keeps to, as a sentence. Empty if nothing is declared. */
   assumptions: string;
 }
+
+/** The evidence that a counterexample gives. */
+export type FindingKind = "violation" | "impossible" | "stuck" | "loop" | "stall" | "replayed_loop";
 
 /** A view, and the steps that it highlights with their messages and cells. The rest is dimmed. */
 export interface Focus {
@@ -971,7 +1047,7 @@ export interface Focus {
 }
 
 /** The format of an exported file. */
-export type Format = "json" | "text" | "mermaid" | "plantuml" | "svg" | "png" | "html" | "edn" | "animatedSvg";
+export type Format = "json" | "text" | "mermaid" | "plantuml" | "svg" | "png" | "html" | "edn" | "animatedSvg" | "panels";
 
 /** The decision that a run reaches if one process stays silent and the user does nothing further. */
 export interface Future {
@@ -1281,12 +1357,29 @@ export interface IdSpaceView {
   nodes: Array<PeerView>;
   /** The keys that are or were stored, in ascending order. */
   keys: Array<StoredKey>;
+  /** The link to an overlay of 100,000 nodes with the same settings and lookup. */
+  large_link: string;
   /** The slices and units into which the ring is divided. */
   regions: Array<IdRegion>;
   /** The lookup that the user requested last. */
   lookup: LookupTrace | null;
   /** The identifiers of the message kinds that only maintain the overlay. */
   maintenance: Array<string>;
+  /** The bits per digit, if the overlay routes by prefixes. */
+  digit_bits: number | null;
+  /** The requests of the latest lookup, if the overlay routes by prefixes. */
+  route: Array<RoutedHop>;
+  /** The membership event that is spreading, or that spread last. */
+  spread: SpreadView | null;
+}
+
+/** A node that knows of a membership event. */
+export interface InformedNode {
+  node: number;
+  /** The step at which it learned; null if that was long ago, or part of its own join. */
+  step: number | null;
+  /** The virtual time of that step, in microseconds. */
+  time: number | null;
 }
 
 /** A kind of client request that a process accepts. */
@@ -1303,6 +1396,15 @@ export interface InputView {
   is_process: boolean;
   /** True if the request's argument is a key, written in the base of the overlay's identifiers. */
   is_key: boolean;
+}
+
+/** The point at which a reader takes over a run. */
+export interface Invitation {
+  step: number;
+  /** The step at which the reader's run is compared with the original, unless it ends earlier. */
+  until: number;
+  offers: Array<Offer>;
+  original: Ending;
 }
 
 /** A value in a history. */
@@ -1353,6 +1455,8 @@ export interface LabView {
   weaker: Array<OrderView>;
   can_undo: boolean;
   can_redo: boolean;
+  /** The what-ifs of the built-in history, unless it was changed. */
+  what_ifs: Array<WhatIf>;
 }
 
 /** The emphasis of a label. */
@@ -1452,6 +1556,9 @@ export interface LookupTrace {
   /** The process that a misdelivered lookup should have returned. */
   true_owner: number | null;
 }
+
+/** The messages that a search may lose. */
+export type LossBound = "none" | "timeouts" | "any";
 
 /** Message counts by sender, receiver and kind, up to one step. */
 export interface Matrix {
@@ -1597,6 +1704,16 @@ export interface Note {
   step: number;
   /** The text as its author typed it, never markup. */
   text: string;
+}
+
+/** An intervention that is offered to a reader. */
+export interface Offer {
+  /** The text of its button: `Crash p2`. */
+  label: string;
+  /** The step after which it applies. */
+  step: number;
+  /** The intervention, as in a link. */
+  act: string;
 }
 
 /**
@@ -1877,6 +1994,10 @@ export interface PeerCell {
   is_used: boolean;
   /** The correct content, if the entry is stale. */
   correction: string | null;
+  /** True for the heading of a row. */
+  is_heading: boolean;
+  /** A remark below the text. */
+  note: string | null;
 }
 
 /** A reference from one node to another. */
@@ -2016,6 +2137,18 @@ export interface ProgramView {
   ran: [number, number] | null;
 }
 
+/** What a search has established about a property. The least certain results come first. */
+export type PropertyResult = "not_checked" | "not_proved" | "refuted" | "holds" | "reached";
+
+/** The result for one property. */
+export interface PropertyRow {
+  name: string;
+  title: string;
+  result: PropertyResult;
+  /** The reason or the condition of the result, as sentences. May be empty. */
+  note: string;
+}
+
 /** One protocol of the gallery. */
 export interface ProtocolView {
   /** The protocol's identifier in URLs. */
@@ -2065,6 +2198,16 @@ export interface RateView {
   text: string;
 }
 
+/** The result of a search. */
+export interface ResultTable {
+  properties: Array<PropertyRow>;
+  /** The searches whose bounds `faults` lists. */
+  searches: Array<Coverage>;
+  faults: Array<FaultRow>;
+  /** What the simulator can do and these searches leave out, as noun phrases. */
+  omissions: Array<string>;
+}
+
 /** The class of a role, which determines the shape of a process. */
 export type RoleKind = "leader" | "candidate" | "follower" | "client";
 
@@ -2085,7 +2228,8 @@ export interface RoleView {
  */
 export type Round =
   | { exhaustive: { faults: Faults; most: number } }
-  | { random: { method: Method; limits: Faults; from: number; work: number } };
+  | { random: { method: Method; limits: Faults; from: number; work: number } }
+  | { simulated: { nth: number; limits: Faults; drops_assumptions: boolean } };
 
 /** A lookup, hop by hop. */
 export interface RouteView {
@@ -2117,6 +2261,28 @@ export interface RouteView {
   timeouts: number;
   /** The number of messages, including unanswered ones. */
   messages: number;
+}
+
+/** A request of a lookup, with the reason for its receiver. */
+export interface RoutedHop {
+  from: number;
+  to: number;
+  transit: Transit;
+  /** The network distance, as the latency without jitter, in microseconds. */
+  latency: number;
+  choice: RoutingChoice;
+}
+
+/** The way in which a node chose a next hop. */
+export interface RoutingChoice {
+  /** The rule in a few words, such as `row 1`. */
+  rule: string;
+  /** The rule in a sentence. */
+  why: string;
+  /** The surroundings of the entry that was used, as they were then. */
+  table: PeerTable;
+  /** The range of the leaf set, if it decided: (first, last), clockwise. */
+  range: [number, number] | null;
 }
 
 /** One log index, across all replicas. */
@@ -2198,8 +2364,19 @@ export interface Scope {
   model_bounds: string;
   /** True if the protocol has periodic rounds, of which randomized searches take more. */
   has_rounds: boolean;
+  /** True if a search can look for a run that breaks the protocol's liveness assumptions. */
+  has_liveness_assumptions: boolean;
   /** The names of proposed values, by number. A value past the end has none. */
   values: Array<string>;
+  /** The result for each property before any search. */
+  properties: Array<PropertyRow>;
+  loss: LossBound;
+  /** The kind of crashes, for display. */
+  crash_title: string;
+  /** What the simulator can do and every search leaves out, as noun phrases. */
+  omissions: Array<string>;
+  /** True if the run depends on requests, which only randomized searches make. */
+  needs_requests: boolean;
 }
 
 /** The planned course of a run. It includes steps that have not been played yet. */
@@ -2219,6 +2396,10 @@ export interface Script {
   allow_restarts: string | null;
   /** True if the user has changed the run since it was opened from a link. */
   is_changed: boolean;
+  /** True if the last intervention completes the violation, as in a run that a search has found. */
+  is_counterexample: boolean;
+  /** The what-ifs of the built-in scenario, unless the run differs from it. */
+  what_ifs: Array<WhatIf>;
 }
 
 /** An injected fault, or the repair of one. */
@@ -2254,11 +2435,18 @@ export interface Searched {
   /** The user actions that lead to a state that cannot make progress, if the search found one. */
   stuck: string | null;
   finding: Finding | null;
-  /** For a randomized search: its fault budget. 255 marks a kind of fault that cannot occur. */
+  /**
+   * For a randomized search, or one with a counterexample: its fault budget.
+   * 255 marks a kind of fault that cannot occur.
+   */
   sampled: Faults | null;
   scope: Scope;
   /** The handlers of a user's program that did not run. */
   unreached: Array<string>;
+  /** The result of this search for each property, apart from its counterexample. */
+  outcomes: Array<PropertyRow>;
+  /** For a simulated round: its runs, unless the protocol has no property for it. */
+  simulated: SimulatedRuns | null;
 }
 
 /** The course of one process's clock relative to real time. */
@@ -2292,8 +2480,38 @@ export interface Side {
   decided: Array<[number, number]>;
 }
 
+/** The runs that were simulated without a conclusive counterexample. */
+export interface SimulatedRuns {
+  /** The names of the properties. */
+  properties: Array<string>;
+  /** The properties, as a list for display. */
+  titles: string;
+  is_liveness: boolean;
+  runs: number;
+  /** The faults in the runs, as a list for display. */
+  faults: string;
+  /** The reason why no run was simulated, as a sentence. */
+  skipped: string | null;
+  /** The claim of an exhaustive search of all fair runs, as a sentence. */
+  proof: string | null;
+  /** A run that made no progress, for no known reason. */
+  stall: Finding | null;
+}
+
 /** The kind of state that the model checker searches for. */
 export type Sought = "violation" | { decision_other_than: number };
+
+/** The progress of a join or a departure that every node must learn of. */
+export interface SpreadView {
+  /** The event, such as `N4 is gone`. */
+  title: string;
+  /** The process that joined or departed. */
+  subject: number;
+  /** The live members that know of the event. */
+  informed: Array<InformedNode>;
+  /** The recent messages that carried it. */
+  trail: Array<TrailMessage>;
+}
 
 /** A step of a run that has a caption. */
 export interface Stop {
@@ -2338,7 +2556,10 @@ export interface Subject {
   missing: string | null;
 }
 
-/** A declaration that would rule out a counterexample to a user's program. */
+/**
+ * A declaration that rules out a counterexample to a user's program. A short search with it and
+ * the other suggestions has found no other.
+ */
 export interface SuggestedAssumption {
   /** A sentence that names the fault and introduces the line. */
   told: string;
@@ -2406,6 +2627,15 @@ export interface TrafficView {
   messages: number;
   bytes: number;
 }
+
+/** A message that carries a membership event. */
+export interface TrailMessage { from: number; to: number; stage: TrailStage; transit: Transit }
+
+/** A level of the hierarchy that spreads membership events. */
+export type TrailStage = "report" | "toSlice" | "toUnit" | "keepAlive";
+
+/** The fate of a message. */
+export type Transit = "inFlight" | "delivered" | "lost";
 
 /** A change of a process's status in a step. */
 export type Turn = "crash" | "recover" | "pause" | "resume";
@@ -2622,6 +2852,22 @@ export interface WaveView {
   /** The identifier of the message's purpose: `report`, `across`, `to unit`, `keep-alive`. */
   kind: string;
 }
+
+/** An alternative to a run or history. */
+export interface WhatIf {
+  question: string;
+  /** The number of steps that it shares with the original. */
+  fork: number;
+  /** The link fields that differ, as (key, value). */
+  changes: Array<[string, string]>;
+}
+
+/** A command about alternatives. `end` is the last step of the original. */
+export type WhatIfCommand =
+  | { list: { end: number } }
+  | { invite: { end: number } }
+  | { rewind: { step: number } }
+  | { record: { original: string } };
 
 /** The progress of a long-running job, such as building a network or running many lookups. */
 export interface WorkView {
