@@ -86,10 +86,13 @@ impl Names<'_> {
     pub fn apply_to_events(&self, events: &mut Vec<EventView>) {
         for EventView { labels, received, sends, .. } in events.iter_mut() {
             let messages = received.iter_mut().chain(sends);
-            let arrows = messages.filter_map(|it| Some((it.label.text.as_mut()?, it.mark.unwrap_or(0))));
+            let arrows =
+                messages.filter_map(|it| Some((it.label.text.as_mut()?, it.mark.unwrap_or(0))));
             let labels = labels.iter_mut().filter_map(|it| Some((&mut it.text, it.mark?)));
             for (text, value) in labels.chain(arrows) {
-                if let Some(name) = self.figure.value_name(value).filter(|_| *text == value.to_string()) {
+                if let Some(name) =
+                    self.figure.value_name(value).filter(|_| *text == value.to_string())
+                {
                     name.clone_into(text);
                 }
             }

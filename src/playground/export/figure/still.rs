@@ -85,7 +85,10 @@ impl Frame {
 
 fn verdicts_width(verdicts: &[(VerdictStatus, String)]) -> f64 {
     let weight = |status| if icon(status).0 == "violated" { 1.22 } else { 1.06 };
-    verdicts.iter().map(|(status, text)| 32.0 + text_width(text, SMALL_FONT_SIZE * weight(*status))).sum()
+    verdicts
+        .iter()
+        .map(|(status, text)| 32.0 + text_width(text, SMALL_FONT_SIZE * weight(*status)))
+        .sum()
 }
 
 /// Returns the top left corner of each verdict, in rows of at most `width`.
