@@ -62,7 +62,7 @@ test("a process shows its role, its vote, its quorum and its decision", async (t
 
 test("messages on one way lie beside each other, and many are one with their number", async (t) => {
   const { open } = await chromium(t);
-  const page = await at(open, "#v1/paxos?n=3&proposers=1", 1);
+  const page = await at(open, "#v1/paxos?n=3&proposers=1", 2);
   const token = tokens(page).first();
   const name = await token.getAttribute("data-message");
   const focus = () => page.locator(`[data-message="${name}"] [role=button]`).focus();
