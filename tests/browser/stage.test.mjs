@@ -65,7 +65,8 @@ test("messages on one way lie beside each other, and many are one with their num
   const page = await at(open, "#v1/paxos?n=3&proposers=1", 2);
   const token = tokens(page).first();
   const name = await token.getAttribute("data-message");
-  const focus = () => page.locator(`[data-message="${name}"] [role=button]`).focus();
+  // A bundle has the name of the copy that arrives first.
+  const focus = () => page.locator(`[data-message^="${name}"] [role=button]`).first().focus();
   const count = await tokens(page).count();
   await focus();
   await page.keyboard.press("u");
@@ -83,7 +84,7 @@ test("messages on one way lie beside each other, and many are one with their num
     }, "a copy");
   }
   await until(async () => (await page.locator(".token .count").allTextContents()).join() === "×5", "a bundle");
-  await page.locator(`[data-message="${name}"] [role=button]`).focus();
+  await page.locator(`[data-message^="${name}"] [role=button]`).first().focus();
   await page.keyboard.press("Enter");
   await until(async () => (await menu(page).locator(".beside .row").count()) === 4, "the others");
 });
