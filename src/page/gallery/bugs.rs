@@ -5,7 +5,7 @@ use super::filter::Query;
 use super::scenarios::open_scenario;
 use super::switcher::search_field;
 use crate::context::{PageContext, use_page_context};
-use crate::search::find_counterexample;
+use crate::session::search::find_counterexample;
 use crate::state::{Document, LayoutAction};
 use bivalent_wire::catalog::{Bug, normalize};
 use bivalent_wire::words::Phrase;

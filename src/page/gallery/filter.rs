@@ -275,7 +275,8 @@ mod tests {
     #[test]
     fn every_word_must_begin_a_word_of_the_entry() {
         let index = &INDEXES[0];
-        assert_eq!(found(index, "forgotten VOTES"), found(index, "vote forgotten"));
+        let set = |query| std::collections::BTreeSet::from_iter(found(index, query));
+        assert_eq!(set("forgotten VOTES"), set("vote forgotten"));
         assert!(!found(index, "forgotten vote").is_empty());
         assert!(found(index, "vote xyzzy").is_empty() && found(index, "axos").is_empty());
         assert!(Query::new(" ? ").is_none());

@@ -13,6 +13,7 @@ mod opening;
 mod overlay;
 mod player;
 mod saved_runs;
+pub mod search;
 mod story;
 mod what_if;
 

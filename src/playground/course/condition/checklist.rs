@@ -294,7 +294,7 @@ mod tests {
             ("down = 0", "crashed processes: exactly 0", false, Some(1)),
             ("not down < 1", "crashed processes: at least 1", true, Some(1)),
             ("2 <= decided", "processes that have decided: at least 2", false, Some(0)),
-            ("decision(p2) = 1", "value decided by p2: exactly 1", false, None),
+            ("decision(p2) = 1", "value decided by p2: exactly X", false, None),
             ("lost(accept by p0) > 0", "“accept” from p0 lost: more than 0", false, Some(0)),
         ] {
             let condition: Condition = clause.parse().expect("a valid condition");
