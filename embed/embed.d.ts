@@ -1200,7 +1200,7 @@ export interface GridQuorum {
   step: number;
   /** The value that the quorum supports. */
   mark: number | null;
-  /** What the quorum settles, such as `Y is chosen`; null if it is not final. */
+  /** The outcome of the quorum, such as `Y is chosen`; null if it is not final. */
   outcome: string | null;
   /** A sentence about a final quorum: `A majority voted for Y in ballot 8: Y is chosen`. */
   about: string;
@@ -2137,7 +2137,7 @@ export interface ProgramView {
   ran: [number, number] | null;
 }
 
-/** What a search has established about a property. The least certain results come first. */
+/** The result of a search for one property. The least certain results come first. */
 export type PropertyResult = "not_checked" | "not_proved" | "refuted" | "holds" | "reached";
 
 /** The result for one property. */
@@ -2373,7 +2373,7 @@ export interface Scope {
   loss: LossBound;
   /** The kind of crashes, for display. */
   crash_title: string;
-  /** What the simulator can do and every search leaves out, as noun phrases. */
+  /** The behaviours of the simulator that every search leaves out, as noun phrases. */
   omissions: Array<string>;
   /** True if the run depends on requests, which only randomized searches make. */
   needs_requests: boolean;

@@ -115,7 +115,7 @@ pub struct Stop {
     pub step: u32,
     pub title: Text,
     pub text: Text,
-    /// What the caption claims, as a condition. Only the tests read it.
+    /// The claim of the caption, as a condition. Only the tests read it.
     pub check: NonEmpty,
     /// The view that opens at this stop.
     pub view: Option<View>,
@@ -138,7 +138,7 @@ pub struct WhatIf {
     #[serde(rename = "do")]
     pub interventions: Option<LinkText>,
     pub until: u32,
-    /// What the answer claims, as a condition. Only the tests read it.
+    /// The claim of the answer, as a condition. Only the tests read it.
     pub check: NonEmpty,
 }
 

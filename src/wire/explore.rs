@@ -91,7 +91,7 @@ pub struct SearchScope {
     /// The kind of crashes, for display.
     #[serde(default)]
     pub crash_title: String,
-    /// What the simulator can do and every search leaves out, as noun phrases.
+    /// The behaviours of the simulator that every search leaves out, as noun phrases.
     #[serde(default)]
     pub omissions: Vec<String>,
     /// True if the run depends on requests, which only randomized searches make.

@@ -130,7 +130,7 @@ pub struct GridQuorum {
     pub step: u32,
     /// The value that the quorum supports.
     pub mark: Option<u32>,
-    /// What the quorum settles, such as `Y is chosen`; null if it is not final.
+    /// The outcome of the quorum, such as `Y is chosen`; null if it is not final.
     pub outcome: Option<String>,
     /// A sentence about a final quorum: `A majority voted for Y in ballot 8: Y is chosen`.
     pub about: String,

@@ -8,7 +8,7 @@ const NO_PROGRESS: Phrase = phrase!("A run made no progress.", "有一次运行�
 const BROKEN_ASSUMPTION: Phrase =
     phrase!("The run breaks an assumption.", "这次运行违反了算法的假设。");
 
-/// What a search has established about a property. The least certain results come first.
+/// The result of a search for one property. The least certain results come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]

@@ -81,7 +81,7 @@ impl PreviousFrame {
     }
 }
 
-/// What a message keeps from the previous frame.
+/// The state that a message keeps from the previous frame.
 #[derive(Clone, Copy)]
 pub(super) struct Origin {
     /// The fraction of the way that it has travelled, if it continues from there.

@@ -39,7 +39,7 @@ pub(super) struct Player {
     stop_at: Option<u32>,
     /// The last step of the figure that is shown. Its own playback pauses or repeats there.
     figure_end: Option<u32>,
-    /// What playback does when the lookup that it follows has ended.
+    /// The action of playback when the lookup that it follows has ended.
     after_lookup: Option<AfterLookup>,
     /// The id of the unanswered seek request, and the latest step that the user has asked for
     /// since.

@@ -76,7 +76,7 @@ pub fn arrow_label(message: &Message, _: Language) -> ArrowLabel {
     }
 }
 
-/// What the coordinator of a round has received and proposed.
+/// The messages that the coordinator of a round has received, and its proposal.
 #[derive(Default)]
 struct Collected {
     estimates: BTreeMap<ProcessId, Estimate>,
