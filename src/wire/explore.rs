@@ -147,10 +147,9 @@ pub enum SearchRound {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Method"))]
 #[serde(rename_all = "snake_case")]
 pub enum RandomStrategy {
-    /// The same as `Walks`.
+    /// The same as `Episodes`.
     Beam,
-    /// Runs of a declared system model in which each step is chosen at random. Without such a model,
-    /// the same as `Episodes`.
+    /// The same as `Episodes`.
     Walks,
     /// Runs built from random bursts of activity. Each burst picks a process that acts, the
     /// processes that receive its messages, and the point at which it is interrupted.

@@ -150,8 +150,8 @@ impl<'a> Driver<'a> {
             SearchRound::Exhaustive { faults, most } => {
                 self.exhaustive_round(self.query(sought, faults), most as usize, language)?
             }
-            SearchRound::Random { method, limits, from, work } => {
-                self.random_round(self.query(sought, limits), method, from, work, language)?
+            SearchRound::Random { limits, from, work, .. } => {
+                self.random_round(self.query(sought, limits), from, work, language)?
             }
         };
         Ok(RoundResult { scope: self.scope(language), ..searched })

@@ -14,9 +14,7 @@ use bivalent_wire::widening::tuning::{
     MAX_EXHAUSTIVE_BUTTON_PRESSES, MAX_LIVENESS_BYTES, STATES_PER_MEMORY_CHECK,
 };
 use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{
-    Coverage, FaultBudget, PropertyRow, RandomStrategy, ResultTable, SearchTarget, phrase,
-};
+use bivalent_wire::{Coverage, FaultBudget, PropertyRow, ResultTable, SearchTarget, phrase};
 
 const ALREADY: Phrase = phrase!("It was violated before the search.", "搜索开始前就已被违反。");
 const UNSUPPORTED: Phrase = phrase!("This search does not check it.", "这项搜索不检查它。");
@@ -61,7 +59,7 @@ pub(super) enum Evidence<'a> {
     /// A search that has visited every state, with this many button presses per process.
     Exhausted(&'a ExhaustiveSearch, u8),
     /// A random search with this seed.
-    Sampled(Query, RandomStrategy, u64),
+    Sampled(Query, u64),
 }
 
 impl Driver<'_> {
@@ -153,8 +151,8 @@ impl Driver<'_> {
         match evidence {
             _ if monitor.is_goal_reached() == Some(true) => Some(true),
             Evidence::None => None,
-            Evidence::Sampled(query, method, seed) => {
-                let (_, result) = self.random_search(Query { goal, ..query }, method, seed).ok()?;
+            Evidence::Sampled(query, seed) => {
+                let (_, result) = self.random_search(Query { goal, ..query }, seed).ok()?;
                 result.counterexample.flatten().map(|_| true)
             }
             Evidence::Exhausted(done, presses) => {

@@ -7,17 +7,17 @@ use super::query::Query;
 use super::report::property_list;
 use crate::explore::{EpisodeConfig, Guidance, ModelChecker, RandomSearchResult};
 use bivalent_engine::run::Protocol;
-use bivalent_engine::sim::KeyedRng;
+use bivalent_engine::sim::{KeyedRng, Timing};
 use bivalent_protocols::{AnyProtocol, own};
 use bivalent_wire::widening::tuning::{
-    DECLARED_SAMPLE_WORK, EPISODE_FAULT_DISTRIBUTIONS, FaultDistributions, GUIDED_EPISODE_STEPS,
+    EPISODE_FAULT_DISTRIBUTIONS, FaultDistributions, GUIDED_EPISODE_STEPS,
     MAX_BOUNDED_SEARCH_BYTES, MAX_COUNTEREXAMPLES_PER_BATCH, MAX_EPISODE_STEPS,
     MAX_REQUESTS_PER_PROCESS, OPERATIONS_PER_WORK, WORK_PER_SAMPLE,
 };
 use bivalent_wire::words::{Language, Phrase};
 #[cfg(feature = "cli")]
 use bivalent_wire::{Coverage, ExplorationStatus, ResultTable, say};
-use bivalent_wire::{FaultBudget, RandomStrategy, RoundResult, SearchTarget};
+use bivalent_wire::{FaultBudget, RoundResult, SearchTarget};
 use std::collections::BTreeSet;
 
 /// The novelty measures from which an episode search (see `explore::episodes`) draws one at random.
@@ -42,7 +42,6 @@ impl Driver<'_> {
     pub(super) fn random_round(
         &self,
         query: Query,
-        method: RandomStrategy,
         first_seed: u64,
         max_work: u32,
         language: Language,
@@ -55,7 +54,7 @@ impl Driver<'_> {
         while counterexamples.len() < MAX_COUNTEREXAMPLES_PER_BATCH && work < max_work.into() {
             let seed = first_seed.wrapping_add(searched.samples.into());
             let operations_before = own::operation_count();
-            let (search, sampled) = self.random_search(query, method, seed)?;
+            let (search, sampled) = self.random_search(query, seed)?;
             let program_work = (own::operation_count() - operations_before) / OPERATIONS_PER_WORK;
             work += WORK_PER_SAMPLE + sampled.work.max(program_work);
             handlers.extend(search.reached_handlers());
@@ -71,24 +70,19 @@ impl Driver<'_> {
         }
         let shortest = counterexamples.iter().min_by_key(|found| found.trace.len());
         searched.finding = shortest.map(|found| self.explain(query.sought, found, language));
-        searched.outcomes =
-            self.property_rows(Evidence::Sampled(query, method, first_seed), language);
+        searched.outcomes = self.property_rows(Evidence::Sampled(query, first_seed), language);
         searched.unreached = self.unreached_handlers(&handlers);
         Ok(searched)
     }
 
-    /// Runs one short random search with a random part of the query's fault budget.
+    /// Runs one short random search within the query's fault budget.
     pub(super) fn random_search(
         &self,
         query: Query,
-        method: RandomStrategy,
         seed: u64,
     ) -> Result<(ModelChecker<AnyProtocol>, RandomSearchResult), Phrase> {
-        if let Some(result) = self.declared_runs(query, method, seed)? {
-            return Ok(result);
-        }
         let rng = &mut KeyedRng::new(seed, 0);
-        let faults = draw_faults(EPISODE_FAULT_DISTRIBUTIONS, query.faults, rng);
+        let faults = self.sample_faults(query.faults, rng);
         let query = Query { goal: query.goal, ..self.query(query.sought, faults) };
         let mut search = self.new_search(query, false)?;
         let guidance = *rng.pick(GUIDANCE_CHOICES);
@@ -116,25 +110,19 @@ impl Driver<'_> {
         Ok((search, sampled))
     }
 
-    /// Runs one short random search of a system model with global moves. Returns `None` for other
-    /// models, and for episodes if they keep to the model, since they find deeper violations.
-    fn declared_runs(
-        &self,
-        query: Query,
-        method: RandomStrategy,
-        seed: u64,
-    ) -> Result<Option<(ModelChecker<AnyProtocol>, RandomSearchResult)>, Phrase> {
-        if method == RandomStrategy::Episodes && !self.system_model().is_declared() {
-            return Ok(None);
+    /// Draws the fault budget of a sample. Declared faults apply in full where the model allows
+    /// little else.
+    fn sample_faults(&self, limits: FaultBudget, rng: &mut KeyedRng) -> FaultBudget {
+        let model = self.system_model();
+        let mut faults = draw_faults(EPISODE_FAULT_DISTRIBUTIONS, limits, rng);
+        let is_timely = model.timing != Timing::Undeclared && limits.timeouts == 0;
+        if is_timely || model.crashes.is_some_and(|it| !it.recovers) {
+            faults.crashes = limits.crashes;
         }
-        let search = self.new_search(query, false)?;
-        if method == RandomStrategy::Episodes && search.allows_asynchronous_runs() {
-            return Ok(None);
+        if model.byzantine > 0 {
+            faults.lies = limits.lies;
         }
-        let search = search
-            .with_button_presses(self.buttons(), MAX_REQUESTS_PER_PROCESS)
-            .with_memory_limit(MAX_BOUNDED_SEARCH_BYTES);
-        Ok(search.search_declared_runs(seed, DECLARED_SAMPLE_WORK).map(|result| (search, result)))
+        faults
     }
 
     /// The query's fault budget, with `u8::MAX` for a kind of fault that cannot occur.
@@ -196,7 +184,7 @@ impl Driver<'_> {
         language: Language,
     ) -> Result<ExplorationStatus, Phrase> {
         let query = self.query(SearchTarget::Violation, faults);
-        let (_, result) = self.random_search(query, RandomStrategy::Walks, seed)?;
+        let (_, result) = self.random_search(query, seed)?;
         let mut explored =
             ExplorationStatus { configurations: result.steps, ..ExplorationStatus::default() };
         if let Some(replayed) = result.counterexample {
@@ -222,13 +210,12 @@ impl Driver<'_> {
         violating_seed: Option<u64>,
         language: Language,
     ) -> Result<ResultTable, Phrase> {
-        let (query, method) = (self.query(SearchTarget::Violation, faults), RandomStrategy::Walks);
-        let found =
-            violating_seed.map(|seed| self.random_search(query, method, seed)).transpose()?;
+        let query = self.query(SearchTarget::Violation, faults);
+        let found = violating_seed.map(|seed| self.random_search(query, seed)).transpose()?;
         let found = found.and_then(|(_, result)| result.counterexample.flatten());
         let column =
             (Coverage::Random, self.possible_faults(&self.new_search(query, false)?, query));
-        Ok(self.table_of(Evidence::Sampled(query, method, 0), column, found.as_ref(), language))
+        Ok(self.table_of(Evidence::Sampled(query, 0), column, found.as_ref(), language))
     }
 }
 

@@ -8,8 +8,7 @@ use bivalent_engine::sim::{Action, Engine, MessageId, ProcessId, ProcessSet};
 use bivalent_protocols::{AnyProcess, AnyProtocol, own};
 use bivalent_wire::fragment::{pack, unpack};
 use bivalent_wire::widening::tuning::{
-    DEFAULT_FAULT_BUDGET, MAX_REDUCTION_BYTES, OPERATIONS_PER_WORK, RANDOM_STRATEGY_CYCLE,
-    WORK_PER_SAMPLE,
+    DEFAULT_FAULT_BUDGET, MAX_REDUCTION_BYTES, OPERATIONS_PER_WORK, WORK_PER_SAMPLE,
 };
 use bivalent_wire::words::{Language, Phrase, list};
 use bivalent_wire::{SearchAssumptions, SearchTarget, SuggestedAssumption, phrase, say};
@@ -123,8 +122,8 @@ impl Driver<'_> {
             _ => drop(search),
         }
         let (mut work, operations) = (0, own::operation_count());
-        for (seed, method) in (0..).zip(RANDOM_STRATEGY_CYCLE.into_iter().cycle()) {
-            let (_, sampled) = self.random_search(query, method, seed).ok()?;
+        for seed in 0.. {
+            let (_, sampled) = self.random_search(query, seed).ok()?;
             if let Some(found) = sampled.counterexample {
                 return found.map(Some);
             }

@@ -179,6 +179,12 @@ pub struct Step {
     pub is_idle: bool,
 }
 
+impl Step {
+    pub fn is_more_than_reply(&self) -> bool {
+        self.has_output || self.sent.len() > 1
+    }
+}
+
 /// The goal of a liveness property, or one process's part of it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Goal {
@@ -360,6 +366,19 @@ impl<P: Protocol> Cache<P> {
     pub fn step_id(&self, local: Id, event: Event) -> Result<Id, Miss> {
         let miss = Miss::Step { local, event };
         self.step_ids.get(miss.key()).ok_or(miss)
+    }
+
+    /// Returns the [id of a step](Self::step_id), which it computes if it is missing.
+    pub fn step_process(&mut self, local: Id, event: Event) -> Id {
+        self.step_id(local, event).unwrap_or_else(|miss| {
+            self.insert(miss, self.compute(miss));
+            self.step_process(local, event)
+        })
+    }
+
+    /// Returns the outputs of a step, or others that look the same to the monitors.
+    pub fn outputs(&self, step: &Step) -> &[<P::Process as Process>::Output] {
+        &self.observations[step.observation as usize].outputs
     }
 
     /// Returns the id of the monitor set after a step with this observation.

@@ -12,8 +12,8 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 #[derive(Clone)]
-pub(super) struct Environment {
-    pub target: TargetKind,
+pub struct Environment {
+    pub(super) target: TargetKind,
     contexts: Vec<Context>,
     /// The crash semantics of each process.
     crashes: Vec<CrashSemantics>,
@@ -45,7 +45,7 @@ struct ReachedHandlers {
 }
 
 impl Environment {
-    pub fn from_engine<P: Process>(engine: &Engine<P>, target: TargetKind) -> Self {
+    pub(super) fn from_engine<P: Process>(engine: &Engine<P>, target: TargetKind) -> Self {
         let configuration = engine.configuration();
         let behaviour_count = configuration.byzantine_behaviours().len() as u8;
         let never_crash: ProcessSet = configuration
@@ -169,7 +169,7 @@ impl Environment {
 }
 
 /// A step that was interrupted by a crash, followed by recovery.
-pub(super) struct MidStepCrash<P: Process> {
+pub struct MidStepCrash<P: Process> {
     /// The number of effects performed before the crash.
     pub effects_done: u32,
     /// The state of the process after recovery.

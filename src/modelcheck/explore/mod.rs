@@ -42,7 +42,7 @@ pub use shrinking::{ShrinkableMove, shrink_list};
 
 use bivalent_engine::check::{Monitor, VerdictStatus};
 use bivalent_engine::run::{InputSpec, Intervention, Protocol, RunState, format_actions};
-use bivalent_engine::sim::{Action, Process, ProcessId};
+use bivalent_engine::sim::{Action, KeyedRng, Process, ProcessId};
 use bivalent_protocols::own;
 use bivalent_statespace::{Explorer, InitialState, Progress, TransitionTables};
 use bivalent_wire::property::ASSUMPTIONS;
@@ -52,6 +52,7 @@ use bivalent_wire::words::{Language, Phrase, property_name};
 use cache::Cache;
 use declared::GlobalSearch;
 use environment::Environment;
+use episodes::DirectRun;
 use moves::Move;
 use requests::ClientRequests;
 use rollout::Rollout;
@@ -409,8 +410,14 @@ impl<P: Protocol> ModelChecker<P> {
     /// Generates random runs, each made of a few episodes (an action and the messages it causes),
     /// until one reaches the target or the step limit. Deterministic for a seed.
     pub fn search_episodes(&self, episodes: EpisodeConfig, seed: u64) -> RandomSearchResult {
-        let played = episodes.search(self.rollout(), &self.model.requests, seed);
-        let counterexample = played.trace.map(|trace| self.shrink_and_replay(trace));
+        // Rollouts check only safety, but they reach deep violations twice as often.
+        if let Some(rules) = self.rules.as_ref().filter(|it| it.has_global_moves)
+            && !(rules.allows_rollouts && KeyedRng::new(seed, 2).chance(500))
+        {
+            return self.search_global_episodes(rules.clone(), episodes, seed);
+        }
+        let played = episodes.search(self.direct_run(), seed);
+        let counterexample = played.found.map(|run| self.shrink_and_replay(run.rollout.trace));
         RandomSearchResult {
             steps: played.steps,
             work: WORK_PER_EPISODE_STEP * played.effort,
@@ -421,8 +428,8 @@ impl<P: Protocol> ModelChecker<P> {
     /// Returns whether episodes reach the target within about `steps` steps, and the steps taken.
     pub fn reaches_target_at_random(&self, steps: u64) -> (bool, u64) {
         let episodes = EpisodeConfig { guidance: Guidance::None, steps, is_program: false };
-        let played = episodes.search(self.rollout(), &self.model.requests, 0);
-        (played.trace.is_some(), played.steps)
+        let played = episodes.search(self.direct_run(), 0);
+        (played.found.is_some(), played.steps)
     }
 
     /// Returns the largest fault budget covered by an exhaustive search within `budget` that found
@@ -510,8 +517,9 @@ impl<P: Protocol> ModelChecker<P> {
         counterexample::replay(&self.start, self.model.cache.environment.target, &trace)
     }
 
-    fn rollout(&self) -> Rollout<'_, P::Process> {
-        Rollout::from_run(&self.start, &self.model.cache.environment, self.budget)
+    fn direct_run(&self) -> DirectRun<'_, P::Process> {
+        let rollout = Rollout::from_run(&self.start, &self.model.cache.environment, self.budget);
+        DirectRun { rollout, requests: &self.model.requests }
     }
 }
 

@@ -12,7 +12,7 @@ const SAMPLED_KINDS: usize = 2;
 pub(super) type Request<P> = Arc<(String, <P as Process>::Input)>;
 
 /// The requests that a search may make. By default there are none.
-pub(super) struct ClientRequests<P: Process> {
+pub struct ClientRequests<P: Process> {
     /// The requests, indexed by process, kind of request and argument.
     kinds: Vec<Vec<Vec<Request<P>>>>,
 }

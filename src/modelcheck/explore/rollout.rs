@@ -1,5 +1,7 @@
 //! Rollouts: lightweight runs without time, message ids or event log, mutated in place to try moves
 //! quickly.
+//!
+//! Random runs seldom repeat a step, so a rollout runs the processes directly and caches nothing.
 
 use super::FaultCounts;
 use super::environment::{Environment, MidStepCrash};
@@ -287,33 +289,6 @@ impl<'a, P: Process> Rollout<'a, P> {
             }
         }
         all
-    }
-
-    /// Returns the messages that `p` has received and whose duplicate could arrive now, each with
-    /// the index of its move.
-    pub fn duplicable_messages(
-        &self,
-        p: ProcessId,
-    ) -> impl Iterator<Item = (usize, &SharedMessage<P>)> {
-        let trace = if self.remaining_budget.duplicates > 0 { &self.trace[..] } else { &[] };
-        let mut links = ProcessSet::default();
-        trace.iter().enumerate().rev().filter_map(move |(nth, one)| match &one.kind {
-            MoveKind::Receive { envelope, is_duplicate } if envelope.to == p => {
-                let is_overtaken = !links.insert(envelope.from) && self.environment.fifo;
-                (!is_duplicate && !is_overtaken).then_some((nth, envelope))
-            }
-            _ => None,
-        })
-    }
-
-    /// Retroactively duplicates the message received in move `nth`, because the search learns only
-    /// later which duplicate matters.
-    pub fn duplicate(&mut self, nth: usize) {
-        if let MoveKind::Receive { envelope, is_duplicate } = &mut self.trace[nth].kind {
-            *is_duplicate = true;
-            self.remaining_budget.duplicates -= 1;
-            self.in_transit.insert(0, Rc::clone(envelope));
-        }
     }
 }
 

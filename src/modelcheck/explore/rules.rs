@@ -36,10 +36,9 @@ pub struct Rules {
     pub may_crash: ProcessSet,
     pub may_recover: ProcessSet,
     pub may_be_byzantine: ProcessSet,
-    /// True if every run of the searches for undeclared models keeps to this model, given a budget
-    /// without crash-stop failures.
-    pub allows_asynchronous_runs: bool,
-    /// True if the transition tables of those searches cannot express this model.
+    /// True if every rollout keeps to this model and can inject each kind of fault in the budget.
+    pub allows_rollouts: bool,
+    /// True if the transition tables and rollouts cannot express this model.
     pub has_global_moves: bool,
 }
 
@@ -140,7 +139,9 @@ impl Rules {
                 .filter(|p| has_behaviours && engine.failure_model_of(*p) == FailureModel::Any)
                 .filter(|p| configuration.state_of(*p).process.supports_behaviour(0))
                 .collect(),
-            allows_asynchronous_runs,
+            allows_rollouts: allows_asynchronous_runs
+                && !may_invent
+                && (budget.crashes == 0 || recovers && !needs_down_states(start)),
             has_global_moves: !allows_asynchronous_runs
                 || checks_liveness
                 || budget.byzantine > 0

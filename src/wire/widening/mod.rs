@@ -20,8 +20,8 @@ pub use tuning::{SEARCHES_PER_PROGRAM_CHECK, SEARCHES_PER_TASK_CHECK};
 use crate::compact::CompactSort;
 use crate::words::{Language, Phrase, concat_spaced, list};
 use crate::{
-    Counterexample, FaultBudget, PropertyResult, PropertyRow, RoundResult, SearchRound,
-    SearchScope, SearchTarget,
+    Counterexample, FaultBudget, PropertyResult, PropertyRow, RandomStrategy, RoundResult,
+    SearchRound, SearchScope, SearchTarget,
 };
 use crate::{FindingKind, SimulatedRuns, SuggestedAssumption, phrase, say};
 use simulated::Simulating;
@@ -29,8 +29,8 @@ use std::cmp::Ordering;
 use std::collections::BTreeSet;
 use tuning::{
     DEFAULT_FAULT_BUDGET, EXHAUSTIVE_SEARCH_LIMITS, EXHAUSTIVE_STATES_PER_RANDOM_BATCH,
-    MAX_SEARCHES, MAX_SHORT_TRACE_STEPS, RANDOM_BATCH_WORK_BUDGET, RANDOM_STRATEGY_CYCLE,
-    SEARCHES_AFTER_NONTERMINATION, SEARCHES_FOR_SHORTER_TRACE,
+    MAX_SEARCHES, MAX_SHORT_TRACE_STEPS, RANDOM_BATCH_WORK_BUDGET, SEARCHES_AFTER_NONTERMINATION,
+    SEARCHES_FOR_SHORTER_TRACE,
 };
 
 /// A fault count that means "any number": this kind of fault has no effect or cannot occur.
@@ -274,20 +274,18 @@ impl SearchPortfolio {
     /// Returns the parameters of the `nth` bounded search.
     fn round(&self, nth: u32) -> SearchRound {
         let mut turn = 0;
-        let mut drawn = nth;
         for (index, &(faults, most)) in self.exhaustive.iter().enumerate() {
             if index > 0 {
                 turn += 1 + most.div_ceil(EXHAUSTIVE_STATES_PER_RANDOM_BATCH);
             }
             match turn.cmp(&nth) {
-                Ordering::Less => drawn -= 1,
+                Ordering::Less => {}
                 Ordering::Equal => return SearchRound::Exhaustive { faults, most },
                 Ordering::Greater => break,
             }
         }
-        let method = RANDOM_STRATEGY_CYCLE[drawn as usize % RANDOM_STRATEGY_CYCLE.len()];
         SearchRound::Random {
-            method,
+            method: RandomStrategy::Episodes,
             limits: self.limits,
             from: u64::from(nth) << 16,
             work: RANDOM_BATCH_WORK_BUDGET,

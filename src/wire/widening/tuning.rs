@@ -4,7 +4,7 @@
 //! or *work*, never time, so results are the same on every machine. One unit of work is one step
 //! whose result is already cached.
 
-use crate::{FaultBudget, RandomStrategy};
+use crate::FaultBudget;
 
 // The schedule of the portfolio.
 
@@ -16,12 +16,6 @@ pub const DEFAULT_FAULT_BUDGET: FaultBudget =
 /// one search for every fault budget with at most that total.
 pub const EXHAUSTIVE_SEARCH_LIMITS: [(u8, u32); 4] =
     [(1, 20_000), (2, 100_000), (1, 1_000_000), (3, 1_000_000)];
-
-/// The strategies that the randomized searches cycle through. `Episodes` finds the most bugs.
-pub const RANDOM_STRATEGY_CYCLE: [RandomStrategy; 4] = {
-    use RandomStrategy::{Episodes, Walks};
-    [Episodes, Walks, Episodes, Episodes]
-};
 
 /// Sets the mix of searches: before an exhaustive search, one randomized search runs for every this
 /// many states that the exhaustive one may visit.
@@ -142,16 +136,11 @@ pub const MAX_COUNTEREXAMPLES_PER_BATCH: usize = 3;
 /// The maximum number of client requests or button presses per process in a randomized search.
 pub const MAX_REQUESTS_PER_PROCESS: u8 = 3;
 
-/// The maximum number of steps in one [`RandomStrategy::Episodes`] search without coverage
-/// guidance.
+/// The maximum number of steps in a sample without coverage guidance.
 pub const MAX_EPISODE_STEPS: u64 = 6_000;
 
-/// The step limits for a coverage-guided [`RandomStrategy::Episodes`] search. Each search draws one
-/// entry at random.
+/// The step limits for a coverage-guided sample.
 pub const GUIDED_EPISODE_STEPS: &[u64] = &[8_000, 16_000, 32_000];
-
-/// The work of one random search of a declared system model.
-pub const DECLARED_SAMPLE_WORK: u64 = 100_000;
 
 /// The ratio of the periodic rounds and made-up messages in a random run to those in an exhaustive
 /// search.
@@ -168,8 +157,8 @@ pub struct FaultDistributions {
     pub requests_per_mille: u16,
 }
 
-/// The fault distributions for [`RandomStrategy::Episodes`], which injects a fault only where it
-/// has an effect and so can afford many.
+/// The fault distributions of a sample. It injects a fault only where that has an effect, and so
+/// can afford many.
 pub const EPISODE_FAULT_DISTRIBUTIONS: FaultDistributions = FaultDistributions {
     crashes: &[0, 0, 1, 2],
     timeouts: &[u8::MAX],
@@ -183,14 +172,8 @@ pub const EPISODE_FAULT_DISTRIBUTIONS: FaultDistributions = FaultDistributions {
 /// The cost of starting one short randomized search, in units of one cached step.
 pub const WORK_PER_SAMPLE: u64 = 1_000;
 
-/// The cost of calling a process's handler or the property monitors, in units of one cached step.
-pub const WORK_PER_CALL: u64 = 8;
-
-/// The cost of one step of a [`RandomStrategy::Episodes`] search, in units of one cached step.
+/// The cost of one step of a sample, in units of one cached step.
 pub const WORK_PER_EPISODE_STEP: u64 = 3;
-
-/// The cost of one step in a random run of a declared system model, in units of one cached step.
-pub const WORK_PER_DECLARED_STEP: u64 = 2;
 
 /// The number of operations of a user's program that cost as much as one cached step. Matters only
 /// for slow programs.

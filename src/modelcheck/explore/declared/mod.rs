@@ -10,7 +10,7 @@
 //! | `state`, `zone`, `system` | global states, the deadlines of their timers, and their successors |
 //! | `exhaustive`, `reduction` | the system as a state space for the exhaustive search |
 //! | `fairness`, `graph`, `cycles` | runs that end or loop without reaching a goal |
-//! | `path`, `walks` | single runs, and random search |
+//! | `path`, `run` | single runs, and their moves for the random search |
 //! | `replayer`, `replay` | from a trace to a shorter one, and to the actions of an ordinary run |
 
 mod cycles;
@@ -21,30 +21,32 @@ mod path;
 mod reduction;
 mod replay;
 mod replayer;
+mod run;
 mod state;
 mod system;
 #[cfg(test)]
 mod tests;
-mod walks;
 mod zone;
 
 pub(super) use exhaustive::GlobalSearch;
 
 use super::rules::{Rules, UNLIMITED, needs_down_states};
 use super::{
-    CounterexampleTrace, FaultCounts, ModelChecker, RandomSearchResult, Reductions, SearchStatus,
-    TargetKind,
+    CounterexampleTrace, EpisodeConfig, FaultCounts, ModelChecker, RandomSearchResult, Reductions,
+    SearchStatus, TargetKind,
 };
 use bivalent_engine::run::{Protocol, RunState};
 use bivalent_protocols::own;
 use bivalent_statespace::Progress;
 use bivalent_wire::widening::tuning::{
-    MAX_PROGRAM_OPERATIONS, RANDOM_ROUNDS_FACTOR, liveness_bytes,
+    MAX_PROGRAM_OPERATIONS, RANDOM_ROUNDS_FACTOR, WORK_PER_EPISODE_STEP, liveness_bytes,
 };
 use exhaustive::{HAS_CRASH, HAS_TIMEOUT};
 use fairness::{Ending, Trace};
+use path::Path;
+use run::GlobalRun;
+use std::cell::RefCell;
 use system::System;
-use walks::Walker;
 
 /// The result of [`ModelChecker::check_fair_runs`].
 pub enum FairRuns {
@@ -58,11 +60,6 @@ impl<P: Protocol> ModelChecker<P> {
     /// True if the declared system model has moves that depend on more than one process.
     pub fn has_global_moves(&self) -> bool {
         self.rules.as_ref().is_some_and(|rules| rules.has_global_moves)
-    }
-
-    /// True if episodes keep to the system model.
-    pub fn allows_asynchronous_runs(&self) -> bool {
-        self.rules.as_ref().is_none_or(|rules| rules.allows_asynchronous_runs)
     }
 
     /// Tells the search that a user's program has buttons, so that waiting for the first press is
@@ -153,18 +150,27 @@ impl<P: Protocol> ModelChecker<P> {
         replay::replay(start, system, &trace)
     }
 
-    /// Generates random runs of the declared model until one reaches the target or `max_work` is
-    /// spent. Deterministic for a seed. `None` if there are no rules to keep to.
-    pub fn search_declared_runs(&self, seed: u64, max_work: u64) -> Option<RandomSearchResult> {
-        let mut rules = self.rules.clone()?;
+    pub(super) fn search_global_episodes(
+        &self,
+        mut rules: Rules,
+        episodes: EpisodeConfig,
+        seed: u64,
+    ) -> RandomSearchResult {
         rules.inventions *= RANDOM_ROUNDS_FACTOR;
         rules.model.rounds = rules.model.rounds.saturating_mul(RANDOM_ROUNDS_FACTOR);
-        let mut system = self.system(rules);
-        let mut walker = Walker::new(&mut system, seed);
-        let trace = walker.search(max_work, self.model.max_bytes);
-        let (steps, work) = (walker.steps, walker.work());
-        let counterexample = trace.map(|trace| Self::finish(&self.start, &mut system, trace));
-        Some(RandomSearchResult { steps, work, counterexample })
+        let system = RefCell::new(self.system(rules));
+        let result = episodes.search(self.global_run(&system), seed);
+        let trace = result.found.and_then(|run| run.path.to_trace());
+        RandomSearchResult {
+            steps: result.steps,
+            work: WORK_PER_EPISODE_STEP * result.effort,
+            counterexample: trace.map(|it| Self::finish(&self.start, &mut system.borrow_mut(), it)),
+        }
+    }
+
+    fn global_run<'a>(&'a self, system: &'a RefCell<System<P>>) -> GlobalRun<'a, P> {
+        let (environment, max_bytes) = (&self.model.cache.environment, self.model.max_bytes);
+        GlobalRun { system, environment, max_bytes, path: Path::start(&system.borrow()) }
     }
 
     /// Returns the faults that a search covers under the declared model, given those that it covers

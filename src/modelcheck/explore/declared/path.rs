@@ -106,11 +106,20 @@ impl Path {
         self.backwards().map(|(_, last)| last.one)
     }
 
-    /// Returns the counterexample that this run is, if it is one.
-    pub fn to_trace(&self) -> Option<Trace> {
-        let ending = self.ending?;
+    pub fn moves(&self) -> Vec<Move> {
         let mut moves: Vec<_> = self.recent_moves().collect();
         moves.reverse();
-        Some(Trace { moves, ending })
+        moves
+    }
+
+    /// Returns the run of the first `len` moves.
+    pub fn prefix(self: &Rc<Self>, len: usize) -> Rc<Self> {
+        let mut earlier = self.backwards().map(|(_, last)| &last.before);
+        Rc::clone(earlier.find(|it| it.len == len).unwrap_or(self))
+    }
+
+    /// Returns the counterexample that this run is, if it is one.
+    pub fn to_trace(&self) -> Option<Trace> {
+        self.ending.map(|ending| Trace { moves: self.moves(), ending })
     }
 }

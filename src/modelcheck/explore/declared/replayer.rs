@@ -25,6 +25,15 @@ pub fn shrink<P: Protocol>(system: &mut System<P>, trace: Trace) -> Trace {
     path.and_then(|it| it.to_trace()).unwrap_or(trace)
 }
 
+/// Extends a run by the enabled moves that are most similar to `moves`.
+pub fn follow<P: Protocol>(system: &mut System<P>, mut path: Rc<Path>, moves: &[Move]) -> Rc<Path> {
+    let mut replayer = PathReplayer { system, max_len: 0, enabled: Vec::new() };
+    for one in moves {
+        replayer.apply_similar(&mut path, one);
+    }
+    path
+}
+
 struct PathReplayer<'a, P: Protocol> {
     system: &'a mut System<P>,
     /// The length up to which a run processes whatever the removed moves have left pending.

@@ -130,9 +130,37 @@ impl<P: Protocol> System<P> {
         all.filter(|(_, it)| it.status == ProcessStatus::Up).map(|(p, _)| p).collect()
     }
 
+    /// Returns the process that makes the next random choice, and its number of options. The
+    /// simulator resolves these choices before any other event.
+    fn chooser(&self, state: &State) -> Option<(ProcessId, u32)> {
+        let mut up = self.locals(state).filter(|(_, it)| it.status == ProcessStatus::Up);
+        up.find_map(|(p, it)| Some((p, it.choice?)))
+    }
+
+    /// Returns the processes with a random choice or a timer that precedes the next message.
+    pub fn urgent_processes(&self, state: &State) -> ProcessSet {
+        match self.chooser(state) {
+            Some((p, _)) => ProcessSet::from_iter([p]),
+            None => state.deadlines.due_processes(self.timed_processes(state)),
+        }
+    }
+
     /// Fills `moves` with the enabled moves, without their faulty [variants](Self::variants).
     /// Returns true if a move would count as a timeout, whether or not the budget allows it.
     pub fn list_moves(&self, state: &State, moves: &mut Vec<Move>) -> bool {
+        let everyone = self.cache.environment.processes();
+        let has_timeouts = self.list_moves_of(state, everyone, moves);
+        self.list_inventions(state, everyone, moves);
+        has_timeouts
+    }
+
+    /// Lists the [moves](Self::list_moves) of some processes, except for made-up messages.
+    pub fn list_moves_of(
+        &self,
+        state: &State,
+        processes: ProcessSet,
+        moves: &mut Vec<Move>,
+    ) -> bool {
         let (rules, usage) = (self.rules(), state.usage);
         let mut has_timeouts = false;
         moves.clear();
@@ -144,30 +172,27 @@ impl<P: Protocol> System<P> {
                 Cost::Round => usage.rounds < rules.model.rounds,
                 Cost::Press => state.presses[process.0 as usize] < self.max_presses,
             };
-            if is_affordable {
+            if is_affordable && processes.contains(process) {
                 moves.push(Move { process, kind, cost, crash: None });
             }
         };
-        // The simulator resolves random choices before any other event.
-        let is_up = |local: &LocalInfo| local.status == ProcessStatus::Up;
-        let chooser =
-            self.locals(state).find_map(|(p, it)| Some((p, it.choice.filter(|_| is_up(it))?)));
+        let locals = || processes.iter().map(|p| (p, self.local(state, p)));
+        let chooser = self.chooser(state);
         match chooser {
             Some((p, options)) => {
                 (0..options).for_each(|it| add(p, MoveKind::Choose(it), Cost::Free))
             }
             None => {
                 if !state.deadlines.has_due_timer(self.timed_processes(state)) {
-                    self.list_deliveries(state, &mut add);
-                    self.list_inventions(state, &mut add);
+                    self.list_deliveries(state, processes, &mut add);
                 }
-                for (p, local) in self.locals(state).filter(|(_, it)| !it.is_stopped) {
+                for (p, local) in locals().filter(|(_, it)| !it.is_stopped) {
                     self.list_local_moves(state, (p, local), &mut add);
                 }
             }
         }
         let is_start = !state.has_begun;
-        for (p, local) in self.locals(state).filter(|(_, it)| is_up(it)) {
+        for (p, local) in locals().filter(|(_, it)| it.status == ProcessStatus::Up) {
             if local.may_crash
                 && usage.crashes < rules.budget.crashes
                 && (chooser.is_none() || is_start)
@@ -186,7 +211,12 @@ impl<P: Protocol> System<P> {
         has_timeouts
     }
 
-    fn list_deliveries(&self, state: &State, add: &mut impl FnMut(ProcessId, MoveKind, Cost)) {
+    fn list_deliveries(
+        &self,
+        state: &State,
+        receivers: ProcessSet,
+        add: &mut impl FnMut(ProcessId, MoveKind, Cost),
+    ) {
         let rules = self.rules();
         let mut first_on_link = 0;
         for (index, &message) in state.messages.iter().enumerate() {
@@ -195,7 +225,9 @@ impl<P: Protocol> System<P> {
                 first_on_link = index;
             }
             let ahead = &state.messages[first_on_link..index];
-            if ahead.contains(&message) || self.local(state, link.1).status == ProcessStatus::Paused
+            if !receivers.contains(link.1)
+                || ahead.contains(&message)
+                || self.local(state, link.1).status == ProcessStatus::Paused
             {
                 continue;
             }
@@ -212,8 +244,11 @@ impl<P: Protocol> System<P> {
         }
     }
 
-    fn list_inventions(&self, state: &State, add: &mut impl FnMut(ProcessId, MoveKind, Cost)) {
-        if state.usage.inventions >= self.rules().inventions {
+    /// Appends the arrivals of made-up messages.
+    pub fn list_inventions(&self, state: &State, receivers: ProcessSet, moves: &mut Vec<Move>) {
+        if state.usage.inventions >= self.rules().inventions
+            || !self.urgent_processes(state).is_empty()
+        {
             return;
         }
         let senders = self.locals(state).zip(&self.inventions);
@@ -222,8 +257,12 @@ impl<P: Protocol> System<P> {
         for &id in senders.flat_map(|(_, messages)| messages) {
             let to = self.cache.message(id).to;
             let receiver = self.local(state, to);
-            if receiver.status == ProcessStatus::Up && !receiver.is_byzantine {
-                add(to, MoveKind::Invent(id), Cost::Free);
+            if receivers.contains(to)
+                && receiver.status == ProcessStatus::Up
+                && !receiver.is_byzantine
+            {
+                let kind = MoveKind::Invent(id);
+                moves.push(Move { process: to, kind, cost: Cost::Free, crash: None });
             }
         }
     }

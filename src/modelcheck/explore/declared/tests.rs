@@ -1,7 +1,9 @@
 //! Tests of each assumption: a program is cleared with it, and refuted without it.
 
 use super::path::Path;
+use super::state::{Interruption, MoveKind};
 use crate::Driver;
+use crate::explore::episodes::tests::sample_runs;
 use crate::explore::{FaultCounts, ModelChecker};
 use bivalent_engine::run::RunState;
 use bivalent_engine::sim::{Action, MessageId, ProcessId, TimerId, digest_of};
@@ -9,11 +11,13 @@ use bivalent_protocols::AnyProtocol;
 use bivalent_session::{Link, OpenRun, open_at_link_step};
 use bivalent_wire::fragment::pack;
 use bivalent_wire::widening::SearchPortfolio;
+use bivalent_wire::widening::tuning::RANDOM_BATCH_WORK_BUDGET;
 use bivalent_wire::words::Language;
 use bivalent_wire::{
     Counterexample, FaultBudget, RandomStrategy, RoundResult, SearchAssumptions, SearchRound,
     SearchTarget, VerdictStatus,
 };
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 const RELIABLE: &str = "links: assume = \"reliable\"\n";
@@ -112,8 +116,9 @@ fn exhaustive(link: &str) -> RoundResult {
     run_round(link, SearchRound::Exhaustive { faults: BUDGET, most: 20_000 })
 }
 
-fn random(link: &str, method: RandomStrategy) -> Option<Counterexample> {
-    run_round(link, SearchRound::Random { method, limits: BUDGET, from: 0, work: 1 }).finding
+fn random(link: &str) -> Option<Counterexample> {
+    let (method, work) = (RandomStrategy::Episodes, RANDOM_BATCH_WORK_BUDGET);
+    run_round(link, SearchRound::Random { method, limits: BUDGET, from: 0, work }).finding
 }
 
 /// Checks that the exhaustive search covers every run, and that no search finds a counterexample.
@@ -122,7 +127,7 @@ fn assert_cleared(link: &str) {
     let result = exhaustive(link);
     assert_eq!(result.finding, None);
     assert!(result.excluded.is_some());
-    assert_eq!(random(link, RandomStrategy::Walks), None);
+    assert_eq!(random(link), None);
 }
 
 /// Returns the exhaustive search's counterexample, after checking it in an ordinary run.
@@ -186,7 +191,7 @@ fn crash_interrupts_a_broadcast() {
     let found = refute(&link);
     assert!(found.way.starts_with("next.0-1;crash.0;drop.0-"), "{}", found.way);
     assert!(replayed(&link, &found.way).tree().current_run().engine().is_quiescent());
-    assert_eq!(random(&link, RandomStrategy::Walks).map(|it| it.steps), Some(found.steps));
+    assert_eq!(random(&link).map(|it| it.steps), Some(found.steps));
 }
 
 #[test]
@@ -265,7 +270,7 @@ def never_disagreement(processes):
     assert_cleared(&program(&[RELIABLE, NO_CRASH, byzantine, "correct: assume = 0\n", trusting]));
     let link = program(&[RELIABLE, NO_CRASH, byzantine, trusting]);
     assert!(refute(&link).way.starts_with("turn.0."));
-    assert!(random(&link, RandomStrategy::Walks).is_some());
+    assert!(random(&link).is_some());
 }
 
 #[test]
@@ -285,7 +290,7 @@ def never_outvoted(processes):
 ";
     let link = program(&[RELIABLE, NO_CRASH, counting]);
     assert_eq!(refute(&link).way.matches("-0.vote.s-no").count(), 2);
-    assert!(random(&link, RandomStrategy::Walks).is_some());
+    assert!(random(&link).is_some());
     let senders = counting.replace("'no':", "'no' and sender not in votes:");
     assert_cleared(&program(&[RELIABLE, NO_CRASH, &senders]));
 }
@@ -372,7 +377,7 @@ fn temporal_operators_differ_on_an_endless_run() {
     ] {
         let property = format!("def {name}(processes):\n    return {result}\n");
         let link = program(&[RELIABLE, NO_CRASH, PASSING, &property]);
-        for found in [exhaustive(&link).finding, random(&link, RandomStrategy::Walks)] {
+        for found in [exhaustive(&link).finding, random(&link)] {
             assert_eq!(found.map(|it| it.loop_steps), (!holds).then_some(4), "{property}");
         }
     }
@@ -400,7 +405,7 @@ fn only_a_fair_loop_is_a_counterexample() {
     assert_cleared(&program(&[RELIABLE, NO_CRASH, "STOPS = True", TOKEN]));
     assert_cleared(&program(&["links: assume = 'lossy'\n", NO_CRASH, "STOPS = False", TOKEN]));
     let link = program(&[RELIABLE, NO_CRASH, "STOPS = False", TOKEN]);
-    for found in [refute(&link), random(&link, RandomStrategy::Walks).expect("it loops")] {
+    for found in [refute(&link), random(&link).expect("it loops")] {
         let actions: Vec<_> = found.way.split(';').collect();
         assert_eq!(found.loop_steps, 2);
         let [entry, end] = [actions.len() - 2, actions.len()].map(|len| match len {
@@ -443,7 +448,7 @@ def eventually_done(processes):
 ";
     assert_eq!(refute(&program(&[RELIABLE, ON_TIME, NO_CRASH, retry])).loop_steps, 1);
     assert_eq!(refute(&program(&[RELIABLE, NO_CRASH, retry])).loop_steps, 1);
-    let found = random(&program(&[RELIABLE, NO_CRASH, retry]), RandomStrategy::Walks);
+    let found = random(&program(&[RELIABLE, NO_CRASH, retry]));
     assert_eq!(found.map(|it| it.loop_steps), Some(1));
 }
 
@@ -528,9 +533,8 @@ def on_hello(sender, sent):
     let (mut outcomes, mut moves) = (BTreeSet::new(), Vec::new());
     while let Some(path) = stack.pop() {
         if system.obligations(&path.state).next().is_none() {
-            let mut moves: Vec<_> = path.recent_moves().collect();
-            moves.reverse();
-            let run = super::replay::run_after(start, &mut system, &moves).expect("it replays");
+            let run =
+                super::replay::run_after(start, &mut system, &path.moves()).expect("it replays");
             outcomes.insert(outcome(&run));
         }
         system.list_moves(&path.state, &mut moves);
@@ -540,6 +544,69 @@ def on_hello(sender, sent):
         stack.extend(next.filter(|it| visited.insert(it.state.fingerprint())));
     }
     assert_eq!((expected.len(), &outcomes), (22, &expected));
+}
+
+#[test]
+fn episodes_take_only_enabled_moves_and_match_the_simulator() {
+    let flooding = |assumed: &[&str]| program(&[&assumed.concat(), "ROUNDS = 3", FLOODING]);
+    let links = [
+        flooding(&[RELIABLE, ON_TIME, ONE_STOP]),
+        flooding(&[RELIABLE, ON_TIME, NO_CRASH, "byzantine: assume = 1\n"]),
+        flooding(&["links: assume = 'fifo', 'lossy', 'duplicating'\n", ON_TIME]),
+        flooding(&["links: assume = 'fifo', 'reliable'\ncrashes: assume = 2, 'recover'\n"]),
+        "#v1/paxos?n=3&bug=late-persist&crashes=stable.lost.lost.lost&at=0".to_owned(),
+        "#v1/chord?ids=8,24,40,56&joins=16".to_owned(),
+        "#v1/pastry?bits=6&ids=000,220&joins=030,130&l=4".to_owned(),
+    ];
+    let mut faults = [false; 5];
+    for link in links {
+        let run = open(&link);
+        let start = run.tree().current_run().state();
+        let budget = FaultCounts { crashes: 2, timeouts: 5, duplicates: 1, byzantine: 1 };
+        let search = ModelChecker::new(start, budget, false).expect("it has a property");
+        let system = RefCell::new(search.system(search.rules.clone().expect("it has rules")));
+        for run in sample_runs(search.global_run(&system)) {
+            let (system, moves) = (&mut *system.borrow_mut(), run.path.moves());
+            for (nth, one) in moves.iter().enumerate() {
+                let (state, mut listed) = (&run.path.prefix(nth).state, Vec::new());
+                system.list_moves(state, &mut listed);
+                let mut enabled = Vec::new();
+                listed.iter().for_each(|it| system.variants(state, *it, |it| enabled.push(it)));
+                assert!(enabled.contains(one), "{link}: {one:?}");
+                faults[0] |= one.crash == Some(Interruption::WhileSending);
+                faults[1] |= matches!(one.crash, Some(Interruption::BeforeWrite(_)));
+                faults[2] |= matches!(one.kind, MoveKind::Deliver { is_duplicate: true, .. });
+                faults[3] |= matches!(one.kind, MoveKind::Deliver { forgery: Some(_), .. });
+                faults[4] |= matches!(one.kind, MoveKind::Invent(_));
+            }
+            let simulated = super::replay::run_after(start, system, &moves);
+            let states = run.path.state.locals.iter().map(|id| system.cache.process_state(*id));
+            let ours = states.map(|it| (!it.status.is_down()).then(|| digest_of(&it.process)));
+            assert_eq!(simulated.as_ref().map(outcome), Some(ours.collect()), "{link}: {moves:?}");
+        }
+    }
+    assert_eq!(faults, [true; 5]);
+}
+
+#[test]
+fn episodes_find_a_chain_of_crashes_in_successive_rounds() {
+    let assumed = "processes: assume = 4\ncrashes: assume = 2, 'stop'\n";
+    let found = |rounds| {
+        let link = program(&[RELIABLE, ON_TIME, assumed, rounds, FLOODING]).replace("n=3&", "n=4&");
+        let (method, work) = (RandomStrategy::Episodes, 8 * RANDOM_BATCH_WORK_BUDGET);
+        run_round(&link, SearchRound::Random { method, limits: BUDGET, from: 0, work }).finding
+    };
+    assert_eq!(found("ROUNDS = 2").map(|it| it.way.matches("crash").count()), Some(2));
+    assert_eq!(found("ROUNDS = 3"), None);
+}
+
+#[test]
+fn episodes_duplicate_a_message_whose_copy_has_only_a_local_effect() {
+    let links = "links: assume = 'fifo', 'reliable', 'duplicating'\n";
+    for timers in [ON_TIME, ""] {
+        let found = random(&program(&[links, timers, NO_CRASH, SEQUENCE]));
+        assert!(found.is_some_and(|it| it.way.contains("dup")), "{timers}");
+    }
 }
 
 /// Runs the first rounds of the search that the page and the command run.

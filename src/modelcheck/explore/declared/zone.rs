@@ -101,6 +101,11 @@ impl Zone {
         self.running(up).any(Deadline::is_due)
     }
 
+    /// Returns the processes with such a timer.
+    pub fn due_processes(&self, up: ProcessSet) -> ProcessSet {
+        self.running(up).filter(|it| it.is_due()).map(|it| it.key.0).collect()
+    }
+
     pub fn may_have_due_timer(&self) -> bool {
         self.deadlines.iter().any(|it| it.may_be_due())
     }

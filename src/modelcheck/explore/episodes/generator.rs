@@ -1,4 +1,4 @@
-//! Generates the episodes of a rollout.
+//! Generates the episodes of a random run.
 //!
 //! In an episode one process, the actor, takes an action, and the resulting messages spread in
 //! waves within a group around it. All other messages are delayed until a later episode begins with
@@ -9,18 +9,20 @@
 //! to every group.
 
 use super::novelty::NoveltyTracker;
+use super::run::{ActionKind, Draw, Run, RunStatus};
 use super::swarm::SwarmConfig;
 use super::{EpisodeConfig, Guidance};
 use crate::explore::FaultCounts;
 use crate::explore::archive::StateArchive;
-use crate::explore::requests::ClientRequests;
-use crate::explore::rollout::{Rollout, SharedMessage};
-use bivalent_engine::sim::{KeyedRng, Process, ProcessId, ProcessSet};
+use bivalent_engine::sim::{KeyedRng, ProcessId, ProcessSet};
 
 /// A random run ends after `MAX_STEPS` steps or `MAX_STEPS_PER_PROCESS` per process, whichever is
 /// more.
 const MAX_STEPS: usize = 250;
 const MAX_STEPS_PER_PROCESS: usize = 20;
+
+/// The value of `MAX_STEPS` with global moves, where a run may have to end to violate a property.
+const MAX_GLOBAL_STEPS: usize = 400;
 
 /// The number of archived runs that are compared to pick one.
 const TOURNAMENT_SIZE: usize = 32;
@@ -34,8 +36,8 @@ pub const MESSAGES_PER_STEP: u64 = 32;
 /// A random run in progress, with the state of its current episode (one process's action and the
 /// messages it causes).
 #[derive(Clone)]
-pub struct EpisodeState<'a, P: Process> {
-    pub rollout: Rollout<'a, P>,
+pub struct EpisodeState<R: Run> {
+    pub run: R,
     pub novelty: NoveltyTracker,
     lineup: Vec<ProcessId>,
     /// The processes to which messages are currently delivered.
@@ -43,18 +45,17 @@ pub struct EpisodeState<'a, P: Process> {
     /// The process whose action starts the current episode.
     pub actor: ProcessId,
     /// The messages to deliver in the next batch (wave).
-    pub wave: Vec<SharedMessage<P>>,
+    pub wave: Vec<R::Message>,
     /// True if the next batch consists of messages that were delayed earlier in the run.
     pub is_late: bool,
     /// True if the next batch of messages includes a broadcast.
     pub is_broadcast: bool,
 }
 
-/// Generates random runs (rollouts). Holds the current run, and an archive of states from earlier
+/// Generates random runs. Holds the current run, and an archive of states from earlier
 /// ones.
-pub struct EpisodeGenerator<'a, P: Process> {
-    pub requests: &'a ClientRequests<P>,
-    pub rng: KeyedRng,
+pub struct EpisodeGenerator<R: Run> {
+    pub draw: Draw,
     guidance: Guidance,
     /// The kinds of messages that have caused more than a reply. Only these are tried as stale
     /// messages. `None` for built-in protocols, which handle a message fast enough to try them all.
@@ -62,9 +63,10 @@ pub struct EpisodeGenerator<'a, P: Process> {
     quorum: usize,
     clients: Vec<ProcessId>,
     budget: FaultCounts,
-    pub swarm: SwarmConfig,
-    pub state: EpisodeState<'a, P>,
-    pub archive: StateArchive<EpisodeState<'a, P>>,
+    pub state: EpisodeState<R>,
+    /// The archives of runs without a crash and with one. A process that stays down produces so many
+    /// features that they would crowd out the others. Without global moves, only the first is used.
+    archives: [StateArchive<EpisodeState<R>>; 2],
     /// The total number of steps in all random runs so far.
     pub steps: u64,
     pub messages_handled: u64,
@@ -72,32 +74,24 @@ pub struct EpisodeGenerator<'a, P: Process> {
     pub max_effort: u64,
 }
 
-impl<'a, P: Process> EpisodeGenerator<'a, P> {
-    pub fn new(
-        rollout: Rollout<'a, P>,
-        requests: &'a ClientRequests<P>,
-        config: EpisodeConfig,
-        mut rng: KeyedRng,
-    ) -> Self {
-        let group = rollout.environment.processes();
-        let (clients, peers): (Vec<_>, Vec<_>) =
-            group.iter().partition(|p| rollout.process_state(*p).process.is_client());
+impl<R: Run> EpisodeGenerator<R> {
+    pub fn new(run: R, config: EpisodeConfig, mut rng: KeyedRng) -> Self {
+        let group = run.environment().processes();
+        let (clients, peers): (Vec<_>, Vec<_>) = group.iter().partition(|p| run.is_client(*p));
         let n = peers.len();
         // A protocol that tolerates Byzantine faults needs more than a majority.
         let quorum =
-            if rollout.environment.behaviour_count > 0 { n - (n - 1) / 3 } else { n / 2 + 1 };
-        let lineup = random_lineup(peers, &rollout, &mut rng);
+            if run.environment().behaviour_count > 0 { n - (n - 1) / 3 } else { n / 2 + 1 };
+        let lineup = random_lineup(peers, &run, &mut rng);
         Self {
-            requests,
-            rng,
+            draw: Draw { swarm: SwarmConfig::default(), rng },
             guidance: config.guidance,
             progress_kinds: config.is_program.then(Vec::new),
             quorum,
             clients,
-            budget: rollout.remaining_budget,
-            swarm: SwarmConfig::default(),
+            budget: run.remaining_budget(),
             state: EpisodeState {
-                rollout,
+                run,
                 novelty: NoveltyTracker::new(config),
                 actor: lineup[0],
                 lineup,
@@ -106,7 +100,7 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
                 is_late: false,
                 is_broadcast: false,
             },
-            archive: StateArchive::default(),
+            archives: Default::default(),
             steps: 0,
             messages_handled: 0,
             max_effort: u64::MAX,
@@ -120,29 +114,41 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
 
     /// Generates another random run, from an archived state with rarely seen behaviour or from
     /// `start`.
-    pub fn run_rollout(&mut self, start: &EpisodeState<'a, P>) {
-        self.swarm = SwarmConfig::random(self.guidance, &mut self.rng);
-        let known =
-            self.archive.pick(TOURNAMENT_SIZE, &mut self.rng).filter(|_| self.percent_chance(90));
+    pub fn generate_run(&mut self, start: &EpisodeState<R>) {
+        self.draw.swarm = SwarmConfig::random(self.guidance, &mut self.draw.rng);
+        if R::HAS_GLOBAL_MOVES {
+            self.draw.swarm.add_global_moves(&mut self.draw.rng);
+        }
+        let archive =
+            usize::from(R::HAS_GLOBAL_MOVES && self.budget.crashes > 0 && self.draw.percent(40));
+        let known = self.archives[archive]
+            .pick(TOURNAMENT_SIZE, &mut self.draw.rng)
+            .filter(|_| self.draw.percent(90));
         self.state = known.as_deref().unwrap_or(start).clone();
-        if known.is_some() && self.percent_chance(60) {
+        if R::HAS_GLOBAL_MOVES {
+            if known.is_none() {
+                self.choose_byzantine_processes();
+            }
+            self.maybe_crash();
+        }
+        if known.is_some() && self.draw.percent(60) {
             self.maybe_extra_action();
-            if self.percent_chance(50) {
+            if self.draw.percent(50) {
                 self.regroup();
             }
             self.finish_episode();
         }
-        for _ in 0..self.swarm.episodes {
+        for _ in 0..self.draw.swarm.episodes {
             // Every episode has a cost, even if nothing can happen in it, so that the search
             // terminates.
             self.messages_handled += MESSAGES_PER_STEP;
-            if self.is_rollout_over() {
+            if self.is_run_over() {
                 return;
             }
             self.choose_participants();
             self.start_episode();
             self.finish_episode();
-            while !self.is_rollout_over() && self.percent_chance(self.swarm.act_again) {
+            while !self.is_run_over() && self.draw.percent(self.draw.swarm.act_again) {
                 self.state.wave.clear();
                 self.act_spontaneously(self.state.actor, &|_, cost| {
                     cost.crashes + cost.byzantine == 0
@@ -151,54 +157,52 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
                 self.finish_episode();
             }
         }
+        if R::HAS_GLOBAL_MOVES {
+            self.catch_up();
+        }
     }
 
-    pub fn percent_chance(&mut self, percent: u16) -> bool {
-        self.rng.chance(10 * percent)
-    }
-
-    pub fn is_rollout_over(&self) -> bool {
-        let rollout = &self.state.rollout;
+    pub fn is_run_over(&self) -> bool {
+        let run = &self.state.run;
+        let max_steps = if R::HAS_GLOBAL_MOVES { MAX_GLOBAL_STEPS } else { MAX_STEPS };
         self.effort() > self.max_effort
-            || rollout.environment.is_out_of_operations()
-            || rollout.reached_target
-            || rollout.is_untimely
-            || rollout.trace.len() >= MAX_STEPS.max(MAX_STEPS_PER_PROCESS * self.state.lineup.len())
+            || run.status() != RunStatus::Open
+            || run.move_count() >= max_steps.max(MAX_STEPS_PER_PROCESS * self.state.lineup.len())
     }
 
     /// Picks the process that acts next and the group that receives its messages. May also crash
     /// that process or one shared by two quorums, or make a process Byzantine.
     fn choose_participants(&mut self) {
-        match self.percent_chance(self.swarm.reorder) {
-            true if self.guidance != Guidance::None || self.percent_chance(50) => {
+        match self.draw.percent(self.draw.swarm.reorder) {
+            true if self.guidance != Guidance::None || self.draw.percent(50) => {
                 self.state.lineup.reverse()
             }
-            true => self.rng.shuffle(&mut self.state.lineup),
+            true => self.draw.rng.shuffle(&mut self.state.lineup),
             false => {}
         }
         let middle = self.state.lineup[self.state.lineup.len() / 2];
-        self.state.actor = match self.percent_chance(self.swarm.inner_actor) {
-            true if self.percent_chance(40) => middle,
-            true => *self.rng.pick(&self.state.lineup[..self.quorum]),
+        self.state.actor = match self.draw.percent(self.draw.swarm.inner_actor) {
+            true if self.draw.percent(40) => middle,
+            true => *self.draw.rng.pick(&self.state.lineup[..self.quorum]),
             false => self.state.lineup[0],
         };
-        let size = if self.percent_chance(self.swarm.full_group) {
+        let size = if self.draw.percent(self.draw.swarm.full_group) {
             self.state.lineup.len()
         } else {
             self.quorum
         };
         self.form_group(size);
-        if !self.clients.is_empty() && self.percent_chance(20) {
-            self.state.actor = *self.rng.pick(&self.clients);
+        if !self.clients.is_empty() && self.draw.percent(20) {
+            self.state.actor = *self.draw.rng.pick(&self.clients);
         }
         self.state.wave.clear();
         (self.state.is_late, self.state.is_broadcast) = (false, false);
-        if !self.state.rollout.trace.is_empty() && self.percent_chance(20) {
-            let process = *self.rng.pick(&[self.state.actor, middle]);
+        if self.state.run.move_count() > 0 && self.draw.percent(20) {
+            let process = *self.draw.rng.pick(&[self.state.actor, middle]);
             self.act_spontaneously(process, &|_, cost| cost.crashes > 0);
         }
-        if self.percent_chance(self.swarm.forgery / 4) {
-            let process = *self.rng.pick(&self.state.lineup);
+        if self.draw.percent(self.draw.swarm.forgery / 4) {
+            let process = *self.draw.rng.pick(&self.state.lineup);
             self.act_spontaneously(process, &|_, cost| cost.byzantine > 0);
         }
     }
@@ -208,12 +212,11 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
     fn start_episode(&mut self) {
         let actor = self.state.actor;
         let group = self.state.group;
-        let trace = &self.state.rollout.trace;
-        let is_first = trace.is_empty();
-        if trace.iter().all(|it| it.process != actor) && self.percent_chance(80) {
-            self.wave_from_links(&|from, _| from == actor || is_first && group.contains(from));
+        let is_first = self.state.run.move_count() == 0;
+        if !self.state.run.has_moved(actor) && self.draw.percent(80) {
+            self.wave_from_links(&|(from, _)| from == actor || is_first && group.contains(from));
         }
-        if self.state.wave.is_empty() && self.percent_chance(self.swarm.delayed_start) {
+        if self.state.wave.is_empty() && self.draw.percent(self.draw.swarm.delayed_start) {
             self.release_delayed();
         }
         if self.state.wave.is_empty() {
@@ -223,24 +226,24 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
             }
         }
         self.archive_state();
-        if self.percent_chance(self.swarm.delayed_start / 2) {
+        if self.draw.percent(self.draw.swarm.delayed_start / 2) {
             self.release_delayed();
         }
     }
 
     /// May repeat the actor's action, either at its peers in the group or at the actor itself.
-    fn maybe_repeat_action(&mut self, kind: u64) {
+    fn maybe_repeat_action(&mut self, kind: ActionKind) {
         let actor = self.state.actor;
         let first = self.state.wave.len();
         let is_same = |other, _| other == kind;
-        if self.percent_chance(self.swarm.group_repeats) {
+        if self.draw.percent(self.draw.swarm.group_repeats) {
             for other in self.state.group.iter().filter(|p| *p != actor) {
                 let is_alike = self.clients.contains(&other) == self.clients.contains(&actor);
                 if is_alike && self.act_spontaneously(other, &is_same).is_none() {
                     self.act_spontaneously(other, &|_, cost| cost.timeouts > 0);
                 }
             }
-        } else if self.percent_chance(self.swarm.actor_repeats)
+        } else if self.draw.percent(self.draw.swarm.actor_repeats)
             && self.act_spontaneously(actor, &is_same).is_some()
         {
             self.state.wave.drain(..first);
@@ -250,7 +253,7 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
     /// Delivers the remaining messages of the current episode, and possibly a stale one.
     fn finish_episode(&mut self) {
         self.deliver_waves();
-        if self.percent_chance(self.swarm.stale_message) && self.deliver_stale_message() {
+        if self.draw.percent(self.draw.swarm.stale_message) && self.deliver_stale_message() {
             self.archive_state();
             self.deliver_waves();
         }
@@ -258,30 +261,33 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
 
     /// Delivers batches of messages until none is left or the episode is aborted.
     fn deliver_waves(&mut self) {
-        while !self.state.wave.is_empty() && !self.is_rollout_over() {
-            if self.percent_chance(self.swarm.forgery) {
+        while !self.state.wave.is_empty() && !self.is_run_over() {
+            if self.draw.percent(self.draw.swarm.forgery) {
                 self.forge_message();
             }
             let mut wave = std::mem::take(&mut self.state.wave);
             let is_narrow =
-                self.state.is_broadcast && self.percent_chance(self.swarm.partial_broadcast);
+                self.state.is_broadcast && self.draw.percent(self.draw.swarm.partial_broadcast);
             let audience = if is_narrow { self.pick_receivers(&wave) } else { self.state.group };
-            wave.retain(|it| audience.contains(it.to) || is_narrow && it.to == it.from);
-            self.rng.shuffle(&mut wave);
+            wave.retain(|it| {
+                let (from, to) = self.state.run.link(it);
+                audience.contains(to) || is_narrow && to == from
+            });
+            self.draw.rng.shuffle(&mut wave);
             self.state.is_broadcast = false;
             wave.iter().for_each(|envelope| self.deliver(envelope));
             self.state.is_late = false;
             self.archive_state();
             // A broadcast starts a protocol phase, so it matters most which processes receive it.
-            if self.state.is_broadcast || self.percent_chance(5) {
-                if self.state.is_broadcast && self.percent_chance(self.swarm.switch_actor) {
+            if self.state.is_broadcast || self.draw.percent(5) {
+                if self.state.is_broadcast && self.draw.percent(self.draw.swarm.switch_actor) {
                     self.switch_actor();
                 }
                 self.maybe_extra_action();
-                if self.percent_chance(self.swarm.abort) {
+                if self.draw.percent(self.draw.swarm.abort) {
                     return;
                 }
-                if self.percent_chance(self.swarm.regroup) {
+                if self.draw.percent(self.draw.swarm.regroup) {
                     self.regroup();
                 }
             }
@@ -291,8 +297,9 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
     /// Makes another sender of the next batch the acting process, in a quorum that overlaps least
     /// with the previous one.
     fn switch_actor(&mut self) {
-        if let Some(envelope) = self.state.wave.iter().rfind(|it| it.from != self.state.actor) {
-            self.state.actor = envelope.from;
+        let mut senders = self.state.wave.iter().map(|it| self.state.run.link(it).0);
+        if let Some(sender) = senders.rfind(|p| *p != self.state.actor) {
+            self.state.actor = sender;
             self.state.lineup.reverse();
             self.form_group(self.quorum);
         }
@@ -300,28 +307,31 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
 
     /// Picks one or a few receivers of a batch of messages, from the current group or from all
     /// processes.
-    fn pick_receivers(&mut self, wave: &[SharedMessage<P>]) -> ProcessSet {
-        let is_open = self.percent_chance(70);
-        let all: ProcessSet = wave.iter().map(|it| it.to).collect();
+    fn pick_receivers(&mut self, wave: &[R::Message]) -> ProcessSet {
+        let is_open = self.draw.percent(70);
+        let all: ProcessSet = wave.iter().map(|it| self.state.run.link(it).1).collect();
         let mut all: Vec<_> =
             all.iter().filter(|p| is_open || self.state.group.contains(*p)).collect();
-        self.rng.shuffle(&mut all);
-        let more = if self.percent_chance(50) { 0 } else { self.rng.below(all.len() as u32) };
+        self.draw.rng.shuffle(&mut all);
+        let more = if self.draw.percent(50) { 0 } else { self.draw.rng.below(all.len() as u32) };
         all.into_iter().take(1 + more as usize).collect()
     }
 
     /// May make the actor or a client take a fault-free action, whose messages may be delayed.
     fn maybe_extra_action(&mut self) {
         let before = self.state.wave.len();
-        let who =
-            if self.clients.is_empty() { self.state.actor } else { *self.rng.pick(&self.clients) };
-        if self.percent_chance(self.swarm.extra_action)
+        let who = if self.clients.is_empty() {
+            self.state.actor
+        } else {
+            *self.draw.rng.pick(&self.clients)
+        };
+        if self.draw.percent(self.draw.swarm.extra_action)
             && let Some(kind) = self.act_spontaneously(who, &|_, cost| cost == FaultCounts::NONE)
         {
-            if self.percent_chance(20) {
+            if self.draw.percent(20) {
                 self.act_spontaneously(who, &|other, _| other == kind);
             }
-            if self.percent_chance(30) {
+            if self.draw.percent(30) {
                 self.state.wave.truncate(before);
             }
             self.archive_state();
@@ -331,18 +341,18 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
     /// Picks a new group of processes to receive messages, which may be smaller than a quorum.
     fn regroup(&mut self) {
         let usual = self.quorum;
-        let size = *self.rng.pick(&[usual, usual, usual - 1, usual.div_ceil(2)]);
+        let size = *self.draw.rng.pick(&[usual, usual, usual - 1, usual.div_ceil(2)]);
         self.form_group(size);
     }
 
     fn form_group(&mut self, mut size: usize) {
         let mut lineup = self.state.lineup.clone();
         let actor = self.state.actor;
-        if self.percent_chance(self.swarm.random_quorum) {
-            self.rng.shuffle(&mut lineup);
+        if self.draw.percent(self.draw.swarm.random_quorum) {
+            self.draw.rng.shuffle(&mut lineup);
         } else if size == self.quorum
             && lineup.len() > size
-            && self.percent_chance(self.swarm.both_ends)
+            && self.draw.percent(self.draw.swarm.both_ends)
         {
             lineup.remove(lineup.len() / 2);
             size = lineup.len();
@@ -355,32 +365,35 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
     /// Forms the next batch from all or some delayed messages: those from the acting process, to
     /// it, or from its group.
     fn release_delayed(&mut self) {
-        let which = self.rng.below(3) as usize;
+        let which = self.draw.rng.below(3) as usize;
         let actor = self.state.actor;
         let group = self.state.group;
-        self.wave_from_links(&|from, to| [from == actor, to == actor, group.contains(from)][which]);
-        if self.percent_chance(50) {
-            self.state.wave.retain(|_| self.rng.chance(300));
+        self.wave_from_links(&|(from, to)| {
+            [from == actor, to == actor, group.contains(from)][which]
+        });
+        if self.draw.percent(50) {
+            self.state.wave.retain(|_| self.draw.rng.chance(300));
         }
         self.state.is_late = true;
     }
 
     /// Forms the next batch from the messages in transit on the network links that `is_on` selects.
-    fn wave_from_links(&mut self, is_on: &dyn Fn(ProcessId, ProcessId) -> bool) {
-        let all = self.state.rollout.in_transit.iter();
-        self.state.wave = all.filter(|it| is_on(it.from, it.to)).cloned().collect();
+    fn wave_from_links(&mut self, is_on: &dyn Fn((ProcessId, ProcessId)) -> bool) {
+        let all = self.state.run.in_transit().iter();
+        self.state.wave = all.filter(|it| is_on(self.state.run.link(it))).cloned().collect();
     }
 
     /// Offers the current state to the archive.
-    fn archive_state(&mut self) {
-        if self.guidance != Guidance::None && !self.is_rollout_over() {
+    pub fn archive_state(&mut self) {
+        if self.guidance != Guidance::None && !self.is_run_over() {
             let features = self.state.novelty.take_new_features();
-            let rollout = &self.state.rollout;
-            let spent = self.budget.checked_sub(rollout.remaining_budget).unwrap_or_default();
+            let run = &self.state.run;
+            let spent = self.budget.checked_sub(run.remaining_budget()).unwrap_or_default();
             let faults = [spent.crashes, spent.duplicates, spent.byzantine].map(usize::from);
-            let steps = rollout.trace.len() + FAULT_COST * faults.iter().sum::<usize>();
-            if self.archive.record(&features, &self.state, self.state.novelty.cost(steps)) {
-                self.messages_handled += rollout.in_transit.len() as u64;
+            let steps = run.move_count() + FAULT_COST * faults.iter().sum::<usize>();
+            let archive = &mut self.archives[usize::from(R::HAS_GLOBAL_MOVES && spent.crashes > 0)];
+            if archive.record(&features, &self.state, self.state.novelty.cost(steps)) {
+                self.messages_handled += run.in_transit().len() as u64;
             }
         }
     }
@@ -389,12 +402,8 @@ impl<'a, P: Process> EpisodeGenerator<'a, P> {
 /// Returns a random order of the processes, whose two ends form the quorums. If several processes
 /// have sent messages, two of them are put at the ends; a single sender is put in the middle, where
 /// both quorums include it.
-fn random_lineup<P: Process>(
-    mut all: Vec<ProcessId>,
-    rollout: &Rollout<'_, P>,
-    rng: &mut KeyedRng,
-) -> Vec<ProcessId> {
-    let has_sent = |p: &ProcessId| rollout.in_transit.iter().any(|it| it.from == *p);
+fn random_lineup<R: Run>(mut all: Vec<ProcessId>, run: &R, rng: &mut KeyedRng) -> Vec<ProcessId> {
+    let has_sent = |p: &ProcessId| run.in_transit().iter().any(|it| run.link(it).0 == *p);
     let n = all.len();
     rng.shuffle(&mut all);
     let (mut lineup, silent): (Vec<_>, Vec<_>) = all.into_iter().partition(has_sent);

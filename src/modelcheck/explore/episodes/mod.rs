@@ -1,25 +1,28 @@
-//! Random search with rollouts that consist of a few episodes each.
+//! Random search with runs that consist of a few episodes each.
 //!
 //! A deep violation takes dozens of steps but only a few decisions: a process starts a ballot, just
 //! enough others hear of it, and it breaks off halfway. An episode is one such activity, and the
-//! search randomizes these decisions instead of single steps. Each rollout draws its own
+//! search randomizes these decisions instead of single steps. Each run draws its own
 //! probabilities (swarm testing), and may resume from an archived state that showed rare behaviour.
 //!
-//! Rollouts seldom visit a local state twice, so they run the processes directly. That is several
-//! times faster than filling the transition tables of the other searches.
+//! The generator decides what to try next, and a [`Run`] decides what the system model allows.
 
+mod direct;
 mod generator;
+mod global;
 mod moves;
 mod novelty;
+pub(super) mod run;
 mod swarm;
 #[cfg(test)]
-mod tests;
+pub(super) mod tests;
 
-use super::moves::Move;
-use super::requests::ClientRequests;
-use super::rollout::Rollout;
-use bivalent_engine::sim::{KeyedRng, Process};
+pub(super) use direct::DirectRun;
+pub(super) use generator::MESSAGES_PER_STEP;
+
+use bivalent_engine::sim::KeyedRng;
 use generator::EpisodeGenerator;
+use run::{Run, RunStatus};
 
 /// The parameters of a random search whose runs consist of episodes: one process's action and the
 /// messages it causes.
@@ -47,37 +50,31 @@ pub enum Guidance {
     FeatureCoverage,
 }
 
-/// The result of [`EpisodeConfig::search`]: its cost, and the trace to the target if one was found.
-pub(super) struct EpisodeResult<P: Process> {
+/// The result of [`EpisodeConfig::search`]: its cost, and the run to the target if one was found.
+pub(super) struct EpisodeResult<R> {
     pub steps: u64,
     /// The number of steps, plus the cost of sending messages and cloning states, converted to
     /// steps.
     pub effort: u64,
-    /// The moves that reach the search target, if it was reached.
-    pub trace: Option<Vec<Move<P>>>,
+    pub found: Option<R>,
 }
 
 impl EpisodeConfig {
     /// Generates random runs until one reaches the search target or the step limit. Deterministic
     /// for a seed.
-    pub(super) fn search<'a, P: Process>(
-        self,
-        rollout: Rollout<'a, P>,
-        requests: &'a ClientRequests<P>,
-        seed: u64,
-    ) -> EpisodeResult<P> {
-        let mut play = EpisodeGenerator::new(rollout, requests, self, KeyedRng::new(seed, 1));
-        play.max_effort = 2 * self.steps;
-        let start = play.state.clone();
-        while play.effort() < self.steps
-            && !play.state.rollout.reached_target
-            && !start.rollout.environment.is_out_of_operations()
+    pub(super) fn search<R: Run>(self, start: R, seed: u64) -> EpisodeResult<R> {
+        let mut generator = EpisodeGenerator::new(start, self, KeyedRng::new(seed, 1));
+        generator.max_effort = 2 * self.steps;
+        let start = generator.state.clone();
+        while generator.effort() < self.steps
+            && matches!(generator.state.run.status(), RunStatus::Open | RunStatus::Untimely)
         {
-            play.run_rollout(&start);
+            generator.generate_run(&start);
         }
-        let steps = play.steps;
-        let effort = play.effort();
-        let rollout = play.state.rollout;
-        EpisodeResult { steps, effort, trace: rollout.reached_target.then_some(rollout.trace) }
+        EpisodeResult {
+            steps: generator.steps,
+            effort: generator.effort(),
+            found: Some(generator.state.run).filter(|run| run.status() == RunStatus::Found),
+        }
     }
 }

@@ -1,10 +1,10 @@
 //! Novelty tracking: abstracts the behaviour of a random run into features (hashes) that can be
 //! compared across runs.
 
+use super::run::{Observed, Step};
 use super::{EpisodeConfig, Guidance};
-use crate::explore::moves::MoveKind;
 use crate::explore::shape::ValueShape;
-use bivalent_engine::sim::{Effect, Process, digest_of};
+use bivalent_engine::sim::digest_of;
 
 /// The maximum number of earlier messages and outputs that a new one is compared with.
 const MAX_REMEMBERED: usize = 200;
@@ -16,10 +16,9 @@ const BASE_COST: u64 = 40;
 #[derive(Clone)]
 pub struct NoveltyTracker {
     guide: Guidance,
-    /// True if a state written to stable storage counts as an output.
-    includes_storage: bool,
+    pub observed: Observed,
     seen_shapes: Vec<ValueShape>,
-    /// The features of the rollout so far, sorted.
+    /// The features of the run so far, sorted.
     features: Vec<u64>,
     /// The features that `take_new_features` has not returned yet, in the order in which they occurred.
     new_features: Vec<u64>,
@@ -29,51 +28,32 @@ impl NoveltyTracker {
     pub fn new(config: EpisodeConfig) -> Self {
         Self {
             guide: config.guidance,
-            includes_storage: config.is_program && config.guidance == Guidance::FieldDifferences,
+            observed: match config.guidance {
+                Guidance::None => Observed::Nothing,
+                Guidance::FieldDifferences if config.is_program => Observed::Storage,
+                _ => Observed::Outputs,
+            },
             seen_shapes: Vec::new(),
             features: Vec::new(),
             new_features: Vec::new(),
         }
     }
 
-    /// Records the features of a move. `is_late` is true if its message was delayed earlier in the
-    /// run.
-    pub fn observe<P: Process>(
-        &mut self,
-        what: &MoveKind<P>,
-        is_late: bool,
-        effects: &[Effect<P>],
-    ) {
-        let includes_storage = self.includes_storage;
-        let outputs = effects.iter().filter_map(|effect| match effect {
-            Effect::Output(output) => Some(ValueShape::from_value(output)),
-            Effect::Persist(stable) if includes_storage => Some(ValueShape::from_value(stable)),
-            _ => None,
-        });
-        let sent = effects.iter().filter_map(|effect| match effect {
-            Effect::Send { message, .. } => Some(ValueShape::from_value(message)),
-            _ => None,
-        });
-        let statements = outputs.chain(sent.take(1));
+    /// Records the features of a step. `late` is its message, if that was delayed earlier in the run
+    /// and has caused more than a reply.
+    pub fn observe<M>(&mut self, step: &Step<M>, late: Option<ValueShape>) {
+        let statements = step.statements.iter();
         match self.guide {
             Guidance::None => {}
             Guidance::FieldDifferences => {
-                let shapes = statements.fold(0, |shapes, one| shapes ^ self.compare(one));
-                if let MoveKind::Receive { envelope, .. } = what
-                    && is_late
-                    && is_more_than_reply(effects)
-                {
-                    self.add_feature(digest_of(&(
-                        ValueShape::from_value(&envelope.message).shape,
-                        shapes,
-                    )) as u64);
+                let shapes = statements.fold(0, |shapes, one| shapes ^ self.compare(*one));
+                if let Some(message) = late {
+                    self.add_feature(digest_of(&(message.shape, shapes)) as u64);
                 }
             }
             Guidance::FeatureCoverage => {
-                if let MoveKind::Fire(timer) = what {
-                    self.add_feature(digest_of(timer) as u64);
-                }
-                statements.for_each(|one| self.add_feature(one.kind));
+                let kinds = step.timer.into_iter().chain(statements.map(|one| one.kind));
+                kinds.for_each(|kind| self.add_feature(kind));
             }
         }
     }
@@ -121,10 +101,4 @@ impl NoveltyTracker {
         let kinds = if self.guide == Guidance::FeatureCoverage { self.features.len() } else { 0 };
         (0..kinds).fold((steps as u64 + BASE_COST) << 20, |price, _| price - price / 5)
     }
-}
-
-/// True if the effects are more than a reply: they include an output or several messages.
-pub fn is_more_than_reply<P: Process>(effects: &[Effect<P>]) -> bool {
-    effects.iter().any(|effect| matches!(effect, Effect::Output(_)))
-        || effects.iter().filter(|effect| matches!(effect, Effect::Send { .. })).count() > 1
 }

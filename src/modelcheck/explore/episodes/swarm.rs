@@ -2,7 +2,8 @@
 //! bug, so each run draws its own (swarm testing).
 
 use super::Guidance;
-use bivalent_engine::sim::{KeyedRng, digest_of};
+use super::run::ActionKind;
+use bivalent_engine::sim::{KeyedRng, ProcessId, digest_of};
 
 /// The randomly drawn parameters of one random run. All probabilities are in percent.
 #[derive(Clone, Copy, Default)]
@@ -44,17 +45,31 @@ pub struct SwarmConfig {
     pub stale_message: u16,
     /// The probability that delivering a message on a FIFO link drops those ahead of it.
     pub loss: u16,
-    /// The probability that a kind of action is disabled for the whole random run; `omit_seed`
-    /// selects the kinds.
+    /// The probability that a kind of action is disabled for the whole random run.
     omit: u16,
-    omit_seed: u32,
+    /// The seed of the decisions that stay the same throughout the run.
+    seed: u32,
+    /// The probability that a process crashes in the middle of a step.
+    pub interruption: u16,
+
+    // The remaining fields are zero unless the model has global moves.
+    /// The probability that a crashed process recovers before its next event.
+    pub recovery: u16,
+    /// The probability that a message never arrives if its sender is Byzantine, or crashed while
+    /// sending it.
+    withholding: u16,
+    /// The number of waves in which all processes catch up after the last episode.
+    pub final_waves: u16,
+    /// The probability that such a wave ends after a delivery, so that newer messages can overtake
+    /// the rest.
+    pub overtaking: u16,
 }
 
 impl SwarmConfig {
     pub fn random(guidance: Guidance, rng: &mut KeyedRng) -> Self {
         let is_guided = guidance != Guidance::None;
         let is_varied = guidance == Guidance::FeatureCoverage;
-        let omit_seed = rng.next_u32();
+        let seed = rng.next_u32();
         let mut pick = |chances: &[u16]| *rng.pick(chances);
         Self {
             episodes: pick(if is_guided { &[1, 2, 4, 6] } else { &[2, 3, 3, 4, 6, 8, 16, 48] }),
@@ -74,14 +89,49 @@ impl SwarmConfig {
             act_again: if is_varied { pick(&[0, 60]) } else { 0 },
             forgery: pick(&[5, 15, 40]),
             stale_message: pick(&[0, 60, 100]),
-            loss: [0, 15, 60][omit_seed as usize % 3],
+            loss: [0, 15, 60][seed as usize % 3],
             omit: pick(&[0, 35]),
-            omit_seed,
+            seed,
+            interruption: 3,
+            ..Self::default()
         }
     }
 
+    /// Draws the parameters for a model with global moves.
+    pub fn add_global_moves(&mut self, rng: &mut KeyedRng) {
+        let mut pick = |chances: &[u16]| *rng.pick(chances);
+        self.full_group = pick(&[0, 40, 100]);
+        self.interruption = pick(&[0, 3, 20]);
+        self.recovery = pick(&[10, 100]);
+        self.withholding = pick(&[0, 50, 70]);
+        self.final_waves = pick(&[0, 2, 8, 400]);
+        self.overtaking = pick(&[0, 30, 100]);
+    }
+
+    /// True if the run also duplicates messages that cause no progress.
+    pub fn duplicates_freely(&self) -> bool {
+        self.seed.is_multiple_of(8)
+    }
+
+    /// True if a faulty sender withholds the message with this id.
+    pub fn withholds(&self, message: u32) -> bool {
+        digest_of(&(self.seed, message)) as u64 % 100 < self.withholding.into()
+    }
+
+    /// Returns the one value that Byzantine processes tell `p`; `None` if they forge at random.
+    pub fn value_told_to(&self, p: ProcessId) -> Option<u32> {
+        (!(self.seed / 3).is_multiple_of(3)).then(|| digest_of(&(p, self.seed)) as u32 % 2)
+    }
+
     /// True if actions of this kind are enabled in this random run.
-    pub fn allows_action(&self, kind: u64) -> bool {
-        digest_of(&(self.omit_seed, kind)) as u64 % 100 >= self.omit.into()
+    pub fn allows_action(&self, kind: ActionKind) -> bool {
+        let kind = match kind {
+            ActionKind::Continue => 0,
+            ActionKind::Crash => 1,
+            ActionKind::Byzantine => 2,
+            ActionKind::Request(nth) => 3 + nth,
+            ActionKind::Timer(hash) => hash,
+        };
+        digest_of(&(self.seed, kind)) as u64 % 100 >= self.omit.into()
     }
 }

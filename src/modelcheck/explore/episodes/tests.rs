@@ -11,6 +11,21 @@ use std::collections::BTreeSet;
 
 const BUDGET: FaultCounts = FaultCounts { crashes: 2, timeouts: 30, duplicates: 1, byzantine: 2 };
 
+/// Returns some random runs for each kind of guidance.
+pub fn sample_runs<R: Run>(start: R) -> Vec<R> {
+    let mut runs = Vec::new();
+    for guidance in [Guidance::None, Guidance::FieldDifferences, Guidance::FeatureCoverage] {
+        let config = EpisodeConfig { guidance, steps: 0, is_program: false };
+        let mut generator = EpisodeGenerator::new(start.clone(), config, KeyedRng::new(7, 1));
+        let start = generator.state.clone();
+        for _ in 0..60 {
+            generator.generate_run(&start);
+            runs.push(generator.state.run.clone());
+        }
+    }
+    runs
+}
+
 /// Generates rollouts from the state that a link opens and replays each in the simulator. Returns
 /// the kinds of moves that occurred.
 fn replay_rollouts(link: &str) -> BTreeSet<&'static str> {
@@ -23,39 +38,28 @@ fn replay_rollouts(link: &str) -> BTreeSet<&'static str> {
     let search = ModelChecker::new(machine.state(), BUDGET, false).expect("it can be judged");
     let search = search.with_client_requests(machine.state().protocol().info().inputs, None);
     let mut kinds = BTreeSet::new();
-    for guidance in [Guidance::None, Guidance::FieldDifferences, Guidance::FeatureCoverage] {
-        let mut generator = EpisodeGenerator::new(
-            search.rollout(),
-            &search.model.requests,
-            EpisodeConfig { guidance, steps: 0, is_program: false },
-            KeyedRng::new(7, 1),
-        );
-        let start = generator.state.clone();
-        for _ in 0..60 {
-            generator.run_rollout(&start);
-            let rollout = &generator.state.rollout;
-            let run = counterexample::run_after(machine.state(), &rollout.trace);
-            let run = run.unwrap_or_else(|| panic!("{link}: a move is not possible"));
-            for p in rollout.environment.processes().iter() {
-                let ours = rollout.process_state(p);
-                let theirs = run.engine().configuration().state_of(p);
-                let theirs = ProcessState { byzantine: ours.byzantine.clone(), ..theirs.clone() };
-                assert_eq!(*ours, theirs, "{link}");
-            }
-            kinds.extend(rollout.trace.iter().map(|one| match one.kind {
-                _ if one.crashed_after.is_some() => "tear",
-                MoveKind::Receive { is_duplicate: true, .. } => "copy",
-                MoveKind::Receive { .. } => "receive",
-                MoveKind::Fire(_) => "fire",
-                MoveKind::Choose(_) => "choose",
-                MoveKind::Reboot => "crash",
-                MoveKind::Recover => "recover",
-                MoveKind::Resume => "resume",
-                MoveKind::BecomeByzantine(_) => "turn",
-                MoveKind::ClientRequest(_) => "ask",
-                MoveKind::Forge(_) => "lie",
-            }));
+    for DirectRun { rollout, .. } in sample_runs(search.direct_run()) {
+        let run = counterexample::run_after(machine.state(), &rollout.trace);
+        let run = run.unwrap_or_else(|| panic!("{link}: a move is not possible"));
+        for p in rollout.environment.processes().iter() {
+            let ours = rollout.process_state(p);
+            let theirs = run.engine().configuration().state_of(p);
+            let theirs = ProcessState { byzantine: ours.byzantine.clone(), ..theirs.clone() };
+            assert_eq!(*ours, theirs, "{link}");
         }
+        kinds.extend(rollout.trace.iter().map(|one| match one.kind {
+            _ if one.crashed_after.is_some() => "tear",
+            MoveKind::Receive { is_duplicate: true, .. } => "copy",
+            MoveKind::Receive { .. } => "receive",
+            MoveKind::Fire(_) => "fire",
+            MoveKind::Choose(_) => "choose",
+            MoveKind::Reboot => "crash",
+            MoveKind::Recover => "recover",
+            MoveKind::Resume => "resume",
+            MoveKind::BecomeByzantine(_) => "turn",
+            MoveKind::ClientRequest(_) => "ask",
+            MoveKind::Forge(_) => "lie",
+        }));
     }
     kinds
 }
