@@ -98,6 +98,7 @@ impl<'a> StateVector<'a> {
     }
 
     /// Adds to `enabled` the transitions that deliver the in-transit message at `index`.
+    #[inline(always)]
     pub fn add_deliveries(
         &self,
         lookup: &mut impl Lookup,
@@ -136,7 +137,7 @@ impl<'a> StateVector<'a> {
     }
 
     /// Adds a transition to `enabled` if the remaining fault budget allows it.
-    #[inline]
+    #[inline(always)]
     pub fn add_move(
         &self,
         lookup: &mut impl Lookup,
@@ -260,22 +261,24 @@ impl<'a> StateVector<'a> {
         let process = cached.process as usize;
         to[start + 1 + process] = cached.after;
         to.extend([one.budget_left, one.monitor_state]);
-        let matters = |message: &Id| !self.is_dead_when_sent(tables, cached, *message);
-        let mut sent = tables.sent(one.outcome).iter().copied().filter(matters).peekable();
-        let overtaking = one.message_index.filter(|_| one.drops).map(|index| self.messages[index]);
-        for (index, &message) in self.messages.iter().enumerate() {
-            if one.message_index == Some(index) && !one.is_duplicate
-                || self.becomes_dead(tables, cached, message)
-                || overtaking.is_some_and(|later| tables.precedes(message, later))
-            {
-                continue;
-            }
-            while let Some(new) = sent.next_if(|new| *new < message) {
-                to.push(new);
-            }
-            to.push(message);
+        let first = to.len();
+        to.extend_from_slice(self.messages);
+        if let Some(index) = one.message_index.filter(|_| !one.is_duplicate) {
+            to.remove(first + index);
         }
-        to.extend(sent);
+        let overtaking = one.message_index.filter(|_| one.drops).map(|index| self.messages[index]);
+        if cached.kills_messages || overtaking.is_some() {
+            let is_gone = |message: &mut Id| {
+                self.becomes_dead(tables, cached, *message)
+                    || overtaking.is_some_and(|later| tables.precedes(*message, later))
+            };
+            to.extract_if(first.., is_gone).for_each(drop);
+        }
+        for &message in tables.sent(one.outcome) {
+            if !self.is_dead_when_sent(tables, cached, message) {
+                to.insert(first + to[first..].partition_point(|it| *it <= message), message);
+            }
+        }
         to[start] = (to.len() - start - 1) as u32;
     }
 }

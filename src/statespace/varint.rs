@@ -12,6 +12,10 @@ pub(crate) fn write(bytes: &mut Vec<u8>, mut number: u64) {
 /// Removes one number from the front of `bytes`. Returns 0 if `bytes` is empty.
 #[inline]
 pub(crate) fn read(bytes: &mut &[u8]) -> u64 {
+    if let [byte @ ..0x80, rest @ ..] = *bytes {
+        *bytes = rest;
+        return (*byte).into();
+    }
     let (mut number, mut shift) = (0, 0);
     while let [byte, rest @ ..] = *bytes {
         *bytes = rest;
