@@ -6,7 +6,6 @@ use super::system::System;
 use crate::explore::FaultCounts;
 use crate::explore::cache::Event;
 use crate::explore::environment::Environment;
-use crate::explore::episodes::MESSAGES_PER_STEP;
 use crate::explore::episodes::run::{
     Action, ActionKind, Draw, MAX_TRIES, Observed, Run, RunStatus, Step,
 };
@@ -284,8 +283,7 @@ impl<P: Protocol> Run for GlobalRun<'_, P> {
             sent: step.sent.iter().map(|&id| InTransit { id, is_interrupted: false }).collect(),
             statements,
             is_more_than_reply: step.is_more_than_reply(),
-            extra_cost: cache.evaluations - evaluations
-                + self.path.state.messages.len() as u64 / MESSAGES_PER_STEP,
+            extra_cost: cache.evaluations - evaluations,
         })
     }
 }

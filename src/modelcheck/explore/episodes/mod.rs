@@ -18,7 +18,6 @@ mod swarm;
 pub(super) mod tests;
 
 pub(super) use direct::DirectRun;
-pub(super) use generator::MESSAGES_PER_STEP;
 
 use bivalent_engine::sim::KeyedRng;
 use generator::EpisodeGenerator;
