@@ -5,6 +5,7 @@
 //! | `bugs` | the time that the default search takes to find each seeded bug |
 //! | `paxos`, `raft` | an exhaustive search on one thread, two threads and two processes |
 //! | `stateright-1`, `stateright-2` | the same Paxos code in stateright, on one and on two threads |
+//! | `declared` | programs with declarations: without and with merging, and on several workers |
 //! | `defaults` | searches that choose their own reductions, on one thread and on two |
 #![allow(
     clippy::disallowed_types,
@@ -18,9 +19,11 @@ mod rival;
 mod variants;
 
 use bivalent::explore::{FaultCounts, ModelChecker, Reductions, SearchStatus};
+use bivalent::protocols::own;
 use bivalent::protocols::paxos::Paxos;
 use bivalent::protocols::paxos::process::PaxosProcess;
 use bivalent::run::{Protocol, Scenario, TimeMachine};
+use bivalent::session::link_of;
 use bivalent::widening::SearchPortfolio;
 use bivalent::wire::SearchTarget;
 use bivalent::words::Language;
@@ -220,8 +223,8 @@ enum Target {
 }
 
 /// Compares one thread, two threads and, with the `cluster` feature, two processes.
-fn compare_workers(arguments: &str, has_targets: bool) {
-    print_heading(arguments);
+fn compare_workers(title: &str, arguments: &str, has_targets: bool) {
+    print_heading(title);
     let print = |name, figure, target| print_figure(name, figure, has_targets.then_some(target));
     let [one, two] = [1, 2].map(|threads| explore(arguments, 1, threads));
     let processes = cfg!(feature = "cluster").then(|| explore(arguments, 2, 1));
@@ -289,6 +292,26 @@ fn compare_with_stateright_on_one_thread() {
     }
 }
 
+/// Returns the arguments that search an example program with five processes and one crash.
+fn program_arguments(source: &str, options: &str) -> String {
+    let lines: Vec<_> = source.lines().filter(|it| !it.starts_with("processes:")).collect();
+    let source = lines.join("\n") + "\nprocesses: assume = 5\n";
+    let link = link_of(own::scenario_of(&source).expect("it fits in a link"));
+    format!("{link} --crashes 1 {options}")
+}
+
+fn compare_declared_searches() {
+    print_heading("Reliable broadcast as a program, with liveness, on two threads");
+    let broadcast = include_str!("../src/playground/gallery/library/reliable_broadcast.py");
+    for (name, options) in [("no reduction", "--reduce none"), ("merged", "--reduce merging")] {
+        explore(&program_arguments(broadcast, options), 1, 2).print(name);
+    }
+    // Processes divide only a search for safety violations.
+    let flooding = include_str!("../src/playground/gallery/library/flooding.py");
+    let arguments = program_arguments(flooding, "--reduce merging --property agreement");
+    compare_workers("Flooding consensus as a program, with merging", &arguments, false);
+}
+
 fn compare_default_searches() {
     println!("\nSearches that choose their own reductions, on one thread and on two");
     for arguments in DEFAULT_SEARCHES {
@@ -303,14 +326,15 @@ fn compare_default_searches() {
 }
 
 fn main() {
-    let parts: [(&str, fn()); 6] = [
+    let parts: [(&str, fn()); 7] = [
         ("bugs", find_all_bugs),
-        ("paxos", || compare_workers(PAXOS, true)),
+        ("paxos", || compare_workers(PAXOS, PAXOS, true)),
         ("stateright-1", compare_with_stateright_on_one_thread),
         ("stateright-2", || {
             compare_with_stateright(2, "two threads against stateright on two threads");
         }),
-        ("raft", || compare_workers(RAFT, false)),
+        ("raft", || compare_workers(RAFT, RAFT, false)),
+        ("declared", compare_declared_searches),
         ("defaults", compare_default_searches),
     ];
     let names: Vec<String> = std::env::args().skip(1).filter(|it| !it.starts_with('-')).collect();
