@@ -52,8 +52,7 @@ pub struct EpisodeState<R: Run> {
     pub is_broadcast: bool,
 }
 
-/// Generates random runs. Holds the current run, and an archive of states from earlier
-/// ones.
+/// Generates random runs. Holds the current run, and an archive of states from earlier ones.
 pub struct EpisodeGenerator<R: Run> {
     pub draw: Draw,
     guidance: Guidance,
