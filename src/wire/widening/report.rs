@@ -100,14 +100,17 @@ impl SearchPortfolio {
         join(&sentences, language)
     }
 
-    /// Explains what it means that a fault budget of [`Self::covered_bounds`] is safe.
+    /// Explains the rows of [`Self::covered_bounds`]. A counterexample may exist beyond them.
     pub fn describe_coverage(&self, language: Language) -> String {
         let unasked = if self.scope.is_program { NO_BUTTON_PRESSES } else { NO_FURTHER_REQUESTS };
         let unasked = when(self.omits_requests, unasked, language);
         let links = self.covered_orders().say(language);
-        let safe =
-            say!(language, "Safe: {links}{unasked}.", "安全：{unasked}{links}，都没有反例。");
-        join(&[&safe, &self.scope.assumptions, &self.scope.model_bounds], language)
+        let coverage = say!(
+            language,
+            "Each row holds within its own bounds, {links}{unasked}.",
+            "在各行所列的范围内，{unasked}{links}，该行的结论都成立。"
+        );
+        join(&[&coverage, &self.scope.assumptions, &self.scope.model_bounds], language)
     }
 
     /// Describes the orders of events that an exhaustive search covers.
