@@ -2,7 +2,8 @@
 //! may take effect within its own interval any number of times, or never, with any result.
 //!
 //! It sweeps over time once and tracks the possible configurations: the object's state, and which
-//! pending operations have taken effect.
+//! pending operations have taken effect. An operation that never returns need not take effect, so a
+//! configuration is dropped if another differs only in having used fewer of those.
 
 use crate::history::{History, Operation};
 use crate::object::DataModel;
@@ -31,9 +32,22 @@ pub(crate) enum RelaxedSearchResult {
     Unknown,
 }
 
-/// A search state: the operations in progress that have taken effect, in increasing order, and the
-/// object's state.
-type Configuration<S> = (Vec<u32>, S);
+/// A search state. Its lists of operations are in increasing order.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Configuration<S> {
+    /// The operations in progress that have taken effect and will return.
+    done: Vec<u32>,
+    state: S,
+    /// The operations that have taken effect and never return. This field is last, so that
+    /// configurations that differ only in it are adjacent in a sorted map.
+    used: Vec<u32>,
+}
+
+impl<S> Configuration<S> {
+    fn with_state(&self, state: S) -> Self {
+        Self { done: self.done.clone(), state, used: self.used.clone() }
+    }
+}
 
 struct Sweep<'a, O: DataModel> {
     object: O,
@@ -49,6 +63,10 @@ struct Sweep<'a, O: DataModel> {
 }
 
 const ROOT: u32 = u32::MAX;
+
+/// The number of configurations with which a new one is compared. The limit keeps time proportional
+/// to the work budget.
+const MAX_COMPARISONS: usize = 32;
 
 /// Looks for a linearization of `kept` (sorted indexes), where each other operation in `all` may
 /// take effect any number of times, or never. All operations are on one object.
@@ -91,7 +109,8 @@ pub(crate) fn find_linearization<O: DataModel>(
     events.sort_unstable();
     *budget = budget.saturating_sub(all.len() / 4 + events.len());
 
-    let possible = BTreeMap::from([((Vec::new(), object.initial_state()), ROOT)]);
+    let start = Configuration { done: Vec::new(), state: object.initial_state(), used: Vec::new() };
+    let possible = BTreeMap::from([(start, ROOT)]);
     let open = Vec::new();
     let relaxed = Vec::new();
     let effects = Vec::new();
@@ -122,10 +141,10 @@ impl<O: DataModel> Sweep<'_, O> {
     /// effect.
     fn finish(&mut self, index: u32) {
         self.open.retain(|(open, _)| *open != index);
-        for ((mut done, state), number) in std::mem::take(&mut self.possible) {
-            if let Ok(at) = done.binary_search(&index) {
-                done.remove(at);
-                self.possible.entry((done, state)).or_insert(number);
+        for (mut configuration, number) in std::mem::take(&mut self.possible) {
+            if let Ok(at) = configuration.done.binary_search(&index) {
+                configuration.done.remove(at);
+                self.possible.entry(configuration).or_insert(number);
             }
         }
     }
@@ -158,7 +177,9 @@ impl<O: DataModel> Sweep<'_, O> {
         let mut new = VecDeque::new();
         let known: Vec<(Configuration<O::State>, u32)> =
             self.possible.iter().map(|(it, number)| (it.clone(), *number)).collect();
-        let size = |(done, state): &Configuration<O::State>| 1 + done.len() + O::state_size(state);
+        let size = |Configuration { done, state, used }: &Configuration<O::State>| {
+            1 + done.len() + used.len() + O::state_size(state)
+        };
         *budget = budget.saturating_sub(known.iter().map(|(it, _)| size(it)).sum());
         for (configuration, number) in &known {
             if *budget == 0 {
@@ -168,7 +189,8 @@ impl<O: DataModel> Sweep<'_, O> {
                 Some(nth) => &self.relaxed[nth].2,
                 None => &self.open[self.open.len() - 1].1,
             };
-            *budget = budget.saturating_sub(self.object.search_cost(Some(&configuration.1), began));
+            *budget =
+                budget.saturating_sub(self.object.search_cost(Some(&configuration.state), began));
             match relaxed {
                 Some(nth) => self.repeat(nth, configuration, *number, &mut new),
                 None => self.take(self.open.len() - 1, configuration, *number, &mut new),
@@ -176,13 +198,14 @@ impl<O: DataModel> Sweep<'_, O> {
         }
         while let Some((configuration, number)) = new.pop_front() {
             *budget = budget.saturating_sub(
-                self.open.len() + self.relaxed.len() + O::state_size(&configuration.1),
+                self.open.len() + self.relaxed.len() + O::state_size(&configuration.state),
             );
             if *budget == 0 {
                 return;
             }
             for nth in 0..self.relaxed.len() {
-                let effort = self.object.search_cost(Some(&configuration.1), &self.relaxed[nth].2);
+                let effort =
+                    self.object.search_cost(Some(&configuration.state), &self.relaxed[nth].2);
                 *budget = budget.saturating_sub(effort);
                 self.repeat(nth, &configuration, number, &mut new);
             }
@@ -195,7 +218,7 @@ impl<O: DataModel> Sweep<'_, O> {
     fn repeat(
         &mut self,
         nth: usize,
-        (done, state): &Configuration<O::State>,
+        from: &Configuration<O::State>,
         before: u32,
         new: &mut VecDeque<(Configuration<O::State>, u32)>,
     ) {
@@ -204,15 +227,15 @@ impl<O: DataModel> Sweep<'_, O> {
         if *end < self.now {
             return;
         }
-        let first = self.object.apply_relaxed(state, client, action);
-        let others = self.object.alternative_states(state, client, action);
+        let first = self.object.apply_relaxed(&from.state, client, action);
+        let others = self.object.alternative_states(&from.state, client, action);
         let numbers = std::iter::once(None).chain((0..).map(Some));
         let all: Vec<_> = first.into_iter().chain(others).zip(numbers).collect();
         let index = *index;
         let action = action.clone();
         for (after, other) in all {
             if self.object.can_explain_results(&action, &after) {
-                self.add((done.clone(), after), (before, index, true, other), new);
+                self.add(from.with_state(after), (before, index, true, other), new);
             }
         }
     }
@@ -220,21 +243,27 @@ impl<O: DataModel> Sweep<'_, O> {
     fn take(
         &mut self,
         nth: usize,
-        (done, state): &Configuration<O::State>,
+        from: &Configuration<O::State>,
         before: u32,
         new: &mut VecDeque<(Configuration<O::State>, u32)>,
     ) {
         let (index, action) = &self.open[nth];
-        let (index, client) = (*index, self.history.operations[*index as usize].client);
-        let Err(at) = done.binary_search(&index) else { return };
-        let first = self.object.apply(state, client, action).map(|after| (after, None));
-        let others =
-            self.object.alternative_states(state, client, action).into_iter().zip((0..).map(Some));
+        let index = *index;
+        let Operation { client, end, .. } = self.history.operations[index as usize];
+        let taken = if end.is_some() { &from.done } else { &from.used };
+        let Err(at) = taken.binary_search(&index) else { return };
+        let first = self.object.apply(&from.state, client, action).map(|after| (after, None));
+        let others = self
+            .object
+            .alternative_states(&from.state, client, action)
+            .into_iter()
+            .zip((0..).map(Some));
         let all: Vec<_> = first.into_iter().chain(others).collect();
         for (after, other) in all {
-            let mut done = done.clone();
-            done.insert(at, index);
-            self.add((done, after), (before, index, false, other), new);
+            let mut next = from.with_state(after);
+            let taken = if end.is_some() { &mut next.done } else { &mut next.used };
+            taken.insert(at, index);
+            self.add(next, (before, index, false, other), new);
         }
     }
 
@@ -244,7 +273,7 @@ impl<O: DataModel> Sweep<'_, O> {
         (before, index, is_relaxed, alternative): (u32, u32, bool, Option<u32>),
         new: &mut VecDeque<(Configuration<O::State>, u32)>,
     ) {
-        if !self.possible.contains_key(&configuration) {
+        if !self.is_subsumed(&configuration) {
             let number = self.effects.len() as u32;
             self.effects.push(LinearizationStep {
                 before,
@@ -256,6 +285,22 @@ impl<O: DataModel> Sweep<'_, O> {
             self.possible.insert(configuration.clone(), number);
             new.push_back((configuration, number));
         }
+    }
+
+    /// True if a known configuration equals this one, or differs only in having used fewer of the
+    /// operations that never return.
+    fn is_subsumed(&self, configuration: &Configuration<O::State>) -> bool {
+        if self.possible.contains_key(configuration) {
+            return true;
+        }
+        let Configuration { done, state, used } = configuration;
+        let first = Configuration { done: done.clone(), state: state.clone(), used: Vec::new() };
+        self.possible
+            .range(first..)
+            .map(|(known, _)| known)
+            .take_while(|known| known.done == *done && known.state == *state)
+            .take(MAX_COMPARISONS)
+            .any(|known| known.used.iter().all(|index| used.contains(index)))
     }
 
     fn path_to(self, last: u32) -> Vec<LinearizationStep> {
