@@ -12,7 +12,7 @@ permissions:
   contents: read
 jobs:
   native:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
@@ -21,7 +21,7 @@ jobs:
           page: false
       - run: make check
   page:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 90
     env:
       BIVALENT_HOST: ${{ inputs.host }}

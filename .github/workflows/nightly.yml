@@ -9,7 +9,7 @@ permissions:
   contents: read
 jobs:
   sweeps:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
@@ -36,7 +36,7 @@ jobs:
         if: ${{ !cancelled() }}
         run: cargo run --locked --release -- refute --minutes 20 --from "$BIVALENT_SEED_START"
   loading:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 240
     steps:
       - uses: actions/checkout@v5

@@ -13,7 +13,7 @@ concurrency:
 jobs:
   # Link previews need the absolute addresses of their pictures.
   address:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     outputs:
       url: ${{ steps.pages.outputs.base_url }}
     steps:
@@ -26,7 +26,7 @@ jobs:
       host: ${{ needs.address.outputs.url }}/
   publish:
     needs: checks
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     environment:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}

@@ -10,7 +10,7 @@ jobs:
     uses: ./.github/workflows/ci.yml
   release:
     needs: checks
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       contents: write
     env:
