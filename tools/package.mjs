@@ -20,7 +20,8 @@ const archive = `bivalent-site-${version}.tar.gz`;
 for (const folder of [site, npm]) rmSync(folder, { recursive: true, force: true });
 cpSync(dist, site, { recursive: true, filter: (path) => !OPTIONAL.test(relative(dist, path)) });
 keepPreviewImage();
-execFileSync("tar", ["-czf", archive, "bivalent"], { cwd: out });
+// The variable keeps the tar of macOS from adding files with metadata.
+execFileSync("tar", ["-czf", archive, "bivalent"], { cwd: out, env: { ...process.env, COPYFILE_DISABLE: "1" } });
 
 cpSync("embed", npm, { recursive: true });
 cpSync(site, join(npm, "site"), { recursive: true });

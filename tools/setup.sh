@@ -169,8 +169,10 @@ find_browsers() {
     hash -r
     # The headless shell needs a quarter less processor time than the full browser.
     CHROMIUM=$(first_of "${CHROMIUM:-}" \
-        chromium-headless-shell chromium google-chrome google-chrome-stable chromium-browser)
-    FIREFOX=$(first_of "${FIREFOX:-}" firefox-esr firefox)
+        chromium-headless-shell chromium google-chrome google-chrome-stable chromium-browser \
+        {,"$HOME"}"/Applications/Chromium.app/Contents/MacOS/Chromium" \
+        {,"$HOME"}"/Applications/Google Chrome.app/Contents/MacOS/Google Chrome")
+    FIREFOX=$(first_of "${FIREFOX:-}" firefox-esr firefox {,"$HOME"}/Applications/Firefox.app/Contents/MacOS/firefox)
     export CHROMIUM FIREFOX
     missing=()
     [ -n "$CHROMIUM" ] || missing+=(chromium-headless-shell)
@@ -179,15 +181,18 @@ find_browsers() {
         command -v WebKitWebDriver >/dev/null || missing+=(webkit2gtk-driver)
         command -v xvfb-run >/dev/null || missing+=(xvfb)
         command -v xauth >/dev/null || missing+=(xauth)
+        # The layout tests measure Chinese text. macOS comes with such a font.
+        [ -n "$(fc-list 'Noto Sans CJK SC' 2>/dev/null)" ] || missing+=(fontconfig fonts-noto-cjk)
     fi
-    # The layout tests measure Chinese text.
-    compgen -G '/usr/share/fonts/opentype/noto/NotoSansCJK*' >/dev/null || missing+=(fonts-noto-cjk)
 }
 
 # Fails if browsers are missing and `need_browsers` cannot install them.
 check_browsers() {
     find_browsers
-    [ ${#missing[@]} -eq 0 ] || { [ "$(id -u)" = 0 ] && grep -qs '^ID=debian' /etc/os-release; } ||
+    [ ${#missing[@]} -gt 0 ] || return 0
+    [ "$(uname)" = Linux ] ||
+        die "the browser tests need Chrome and Firefox: install them, or set CHROMIUM and FIREFOX to their paths"
+    { [ "$(id -u)" = 0 ] && grep -qs '^ID=debian' /etc/os-release; } ||
         die "the browser tests need these packages (Debian names): ${missing[*]}"
 }
 
