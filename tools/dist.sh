@@ -5,6 +5,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . tools/setup.sh
 need_basics
+export BIVALENT_HOST=${BIVALENT_HOST-$(node tools/addresses.mjs --site)}
 
 if node tools/inputs.mjs check; then
     say "dist/ is up to date."

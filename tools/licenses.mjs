@@ -2,12 +2,11 @@
 // Writes the licences of all that is compiled into the page: our own, those of the crates, of Rust's standard
 // library and of the font. Whoever publishes dist/ has to pass them on.
 //
-//   node tools/licenses.mjs FILE
+//   node tools/licenses.mjs FILE [TARGET]    with a Rust target, the licences of the command instead
 
 import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { build } from "esbuild";
 
 /**
  * @typedef {object} Crate
@@ -19,7 +18,13 @@ import { build } from "esbuild";
  * @property {string} manifest_path
  */
 
-const TARGET = "wasm32-unknown-unknown";
+const [file, commandTarget] = process.argv.slice(2);
+if (!file) throw new Error("node tools/licenses.mjs FILE [TARGET]");
+
+const TARGET = commandTarget ?? "wasm32-unknown-unknown";
+const PACKAGES = commandTarget
+  ? ["--package", "bivalent"]
+  : ["--package", "bivalent-web", "--package", "bivalent-raster", "--features", "bivalent-raster/page"];
 const APACHE = "Apache-2.0";
 
 /** @param {string} path */
@@ -29,12 +34,11 @@ const read = (path) => readFileSync(path, "utf8").replaceAll("\r\n", "\n").trim(
 const told = (command, ...options) =>
   execFileSync(command, options, { encoding: "utf8", maxBuffer: 1 << 28, stdio: ["ignore", "pipe", "inherit"] });
 
-/** The crates of others that become part of the page's programs: no build scripts, and no macros. */
+/** The crates of others that become part of the programs: no build scripts, and no macros. */
 function crates() {
   const tree = told(
     "cargo", "tree", "--locked", "--target", TARGET, "--edges", "normal,no-proc-macro", "--prefix", "none",
-    "--package", "bivalent-web", "--package", "bivalent-raster", "--features", "bivalent-raster/page",
-    "--format", "{p}",
+    ...PACKAGES, "--format", "{p}",
   );
   const compiled = new Set(tree.split("\n").map((line) => line.split(" ").slice(0, 2).join(" ")));
   /** @type {{ packages: Crate[] }} */
@@ -65,6 +69,8 @@ const isApache = ({ license }) =>
 
 /** The packages of which the editor for programs consists, by the text of their licences. */
 async function packages() {
+  // A build of the command installs no npm packages.
+  const { build } = await import("esbuild");
   const { metafile } = await build({
     entryPoints: ["www/editor.js"], bundle: true, write: false, metafile: true, format: "esm", outdir: "dist",
   });
@@ -106,17 +112,15 @@ async function licenses() {
       "By the Apache License 2.0, whose text stands at the end",
       [...all.filter(isApache).map(named), "Rust's standard library  https://thanks.rust-lang.org"].join("\n"),
     ],
-    ...[...own, ...(await packages())].map(([text, names]) => [names.join("\n"), text]),
+    ...[...own, ...(commandTarget ? [] : await packages())].map(([text, names]) => [names.join("\n"), text]),
     ["The tables of characters in Rust's standard library", unicode()],
     ["The letters of pictures in pixels, a part of Noto Sans CJK SC", read("src/raster/font/OFL.txt")],
     ["The font of the page, a subset of Inter", read("www/font/OFL.txt")],
-    ["The scripts, styles and icons of the manual", read("www/manual/licenses.txt")],
+    ...(commandTarget ? [] : [["The scripts, styles and icons of the manual", read("www/manual/licenses.txt")]]),
     ["The Apache License 2.0", read("LICENSE-APACHE")],
   ];
   const line = "=".repeat(80);
   return sections.map(([title, text]) => `${line}\n${title}\n${line}\n\n${text}\n`).join("\n");
 }
 
-const [file] = process.argv.slice(2);
-if (!file) throw new Error("node tools/licenses.mjs FILE");
 writeFileSync(file, await licenses());

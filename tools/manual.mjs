@@ -43,15 +43,6 @@ const relink = (markdown) =>
     .replaceAll("](../README.md", "](../index.md");
 
 /**
- * Puts the repository's address into the installation command, if the build runs on GitHub.
- * @param {string} markdown
- */
-function nameRepository(markdown) {
-  const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: name } = process.env;
-  return server && name ? markdown.replace(/--git URL bivalent`, where URL[^.]*/, `--git ${server}/${name} bivalent\``) : markdown;
-}
-
-/**
  * Returns a Content Security Policy that allows only this site and the inline code of `html`.
  * @param {string} html
  */
@@ -89,6 +80,6 @@ function complete(html, name) {
     .replace(ADDRESS, link);
 }
 
-rewrite(join(book, "src"), ".md", (markdown) => nameRepository(relink(markdown)));
+rewrite(join(book, "src"), ".md", relink);
 execFileSync("mdbook", ["build", book], { stdio: "inherit", env: { ...process.env, MDBOOK_LOG: "warn" } });
 rewrite(join(book, "book"), ".html", complete);

@@ -7,6 +7,7 @@ import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { cpSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
+import { readManifest } from "./manifest.mjs";
 
 /** Optional files that make up most of dist/: precompressed copies, and link previews, which depend on the host's address. */
 const OPTIONAL = /^previews$|\.(br|gz)$/;
@@ -31,6 +32,9 @@ const home = 'new URL(".", script)';
 if (!element.includes(home)) throw new Error(`embed/embed.js no longer contains ${home}`);
 writeFileSync(join(npm, "embed.js"), element.replace(home, 'new URL("site/", script)'));
 const manifest = JSON.parse(readFileSync(join(npm, "package.json"), "utf8"));
+const { repository, homepage } = readManifest();
+if (repository) manifest.repository = { type: "git", url: `git+${repository}.git`, directory: "embed" };
+if (homepage) manifest.homepage = homepage;
 manifest.files.push("site");
 manifest.exports["./site/*"] = "./site/*";
 writeFileSync(join(npm, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);
@@ -49,7 +53,7 @@ function keepPreviewImage() {
   const image = /previews\/[\w-]+\.png/.exec(html)?.[0];
   if (!image) return;
   cpSync(join(dist, image), join(site, "preview.png"));
-  writeFileSync(page, html.replace(image, "preview.png"));
+  writeFileSync(page, html.replace(new RegExp(`"[^"]*${image}`), '"preview.png'));
   // The service worker checks the integrity of each file that it stores.
   writeFileSync(worker, readFileSync(worker, "utf8").replaceAll(before, hash()));
 }

@@ -116,3 +116,36 @@ test("its types let through what is right, and nothing else", async (t) => {
   const told = await check(t, source);
   for (const [i, line] of wrong.entries()) assert.match(told, new RegExp(`post\\.ts\\(${i + 3},`), line);
 });
+
+test("the addresses in Cargo.toml reach the documents, and a release must agree with them", async (t) => {
+  const project = mkdtempSync(join(tmpdir(), "bivalent-"));
+  t.after(() => rmSync(project, { recursive: true }));
+  const documents = ["README.md", "README.zh-Hans.md", "docs/command.md"];
+  for (const file of [...documents, "embed/package.json"]) cpSync(join(root, file), join(project, file));
+  const { version } = JSON.parse(text("embed", "package.json"));
+  const manifest = `[lib]\npath = "lib.rs"\n[package]\nname = "bivalent"\nedition = "2024"\nversion = "${version}"\n`;
+  const addresses = (...options) => run(process.execPath, [join(root, "tools/addresses.mjs"), ...options], { cwd: project });
+  const read = (file) => readFileSync(join(project, file), "utf8");
+  const repository = "https://code.example/team/bivalent";
+
+  writeFileSync(join(project, "Cargo.toml"), `${manifest}repository = "${repository}"\nhomepage = "https://site.example/"\n`);
+  await addresses();
+  for (const file of documents) assert.ok(read(file).includes(`(${repository}/releases/latest)`), file);
+  assert.ok(read("README.md").includes("(https://site.example/)"));
+  await addresses("--release", `v${version}`, repository);
+  await assert.rejects(addresses("--release", "v0.0.0", repository), /The tag must be/);
+
+  writeFileSync(join(project, "Cargo.toml"), manifest);
+  await addresses();
+  for (const file of documents) assert.doesNotMatch(read(file), /releases\/latest|site\.example/);
+  await assert.rejects(addresses("--release", `v${version}`, repository), /Set repository/);
+});
+
+test("the licences of the command are complete on every system", async (t) => {
+  const out = mkdtempSync(join(tmpdir(), "bivalent-"));
+  t.after(() => rmSync(out, { recursive: true }));
+  for (const target of ["x86_64-unknown-linux-gnu", "aarch64-apple-darwin", "x86_64-pc-windows-msvc"]) {
+    await run(process.execPath, ["tools/licenses.mjs", join(out, target), target], { cwd: root });
+    assert.match(readFileSync(join(out, target), "utf8"), /^clap \d/m);
+  }
+});

@@ -6,6 +6,9 @@ inputs:
   page:
     description: Whether the job builds and tests the page
     default: "true"
+  cache:
+    description: Whether the job reuses what earlier runs compiled
+    default: "true"
 runs:
   using: composite
   steps:
@@ -24,7 +27,8 @@ runs:
       run: |
         sudo apt-get update
         sudo apt-get install -y --no-install-recommends fonts-noto-cjk webkit2gtk-driver xvfb xauth
-    - uses: actions/cache@v5
+    - if: inputs.cache == 'true'
+      uses: actions/cache@v5
       with:
         path: |
           ~/.cargo/bin/trunk
