@@ -16,20 +16,11 @@ use std::path::Path;
 )]
 use std::time::Instant;
 
-/// Porcupine's CPU time per etcd log, in seconds (0.44 s for 102 logs).
-const PORCUPINE_SECONDS_PER_LOG: f64 = 0.44 / 102.0;
+/// The time that checking the etcd logs may take, as a multiple of the time to read them.
+const MAX_ETCD_RATIO: f64 = 10.0;
 
-/// Returns this program's CPU time in seconds, or the wall-clock time elapsed from `since` if the
-/// system does not report it.
-#[allow(
-    clippy::disallowed_types,
-    reason = "a measurement reads the machine's clock; a run never does"
-)]
-fn cpu_seconds(since: Instant) -> f64 {
-    let ran = fs::read_to_string("/proc/self/schedstat").ok();
-    let nanoseconds = ran.and_then(|ran| ran.split_whitespace().next()?.parse::<f64>().ok());
-    nanoseconds.map_or_else(|| since.elapsed().as_secs_f64(), |it| it / 1e9)
-}
+/// The factor by which ten times as many operations may take longer.
+const MAX_GROWTH: f64 = 20.0;
 
 /// Runs `work`, and returns the seconds it took and its result.
 #[allow(
@@ -38,14 +29,17 @@ fn cpu_seconds(since: Instant) -> f64 {
 )]
 fn time<T>(work: impl FnOnce() -> T) -> (f64, T) {
     let since = Instant::now();
-    let before = cpu_seconds(since);
     let result = work();
-    (cpu_seconds(since) - before, result)
+    (since.elapsed().as_secs_f64(), result)
 }
 
-fn print(what: &str, took: f64, target: f64) {
-    let word = if took <= target { "ok" } else { "NOT REACHED" };
-    println!("{what:<52} {:>9.2} ms   target {:>8.2} ms: {word}", took * 1e3, target * 1e3);
+fn print_time(what: &str, seconds: f64) {
+    println!("{what:<52} {:>9.2} ms", seconds * 1e3);
+}
+
+fn print_ratio(what: &str, ratio: f64, limit: f64) {
+    let word = if ratio <= limit { "ok" } else { "NOT REACHED" };
+    println!("{what:<52} {ratio:>9.2}      target at most {limit}: {word}");
 }
 
 /// Generates a linearizable history of five clients. Each operation takes effect at a random point
@@ -111,11 +105,8 @@ fn etcd() {
     });
     let count = records.len();
     println!("{count} logs of etcd, {yes} linearizable; read in {:.2} ms", reading * 1e3);
-    print(
-        "  judged, with the smallest conflict of each",
-        judging,
-        PORCUPINE_SECONDS_PER_LOG * count as f64,
-    );
+    print_time("  checked, with the smallest conflict of each", judging);
+    print_ratio("  checking against reading", judging / reading, MAX_ETCD_RATIO);
 }
 
 /// Generates a client's next operation, in linearization order. Returns `None` if the client has no
@@ -177,7 +168,7 @@ fn time_check<O: DataModel>(what: &str, clients: u64, history: &History<O>) {
     println!("{what:<52} {:>9.2} ms   {answer}", took * 1e3);
 }
 
-/// Repetitions of a short measurement, because CPU time has a resolution of milliseconds.
+/// Repetitions of a short measurement, which average out interruptions.
 const REPETITIONS: u32 = 100;
 
 /// Generates the operations of clients that take turns holding a lock.
@@ -250,10 +241,14 @@ fn main() {
     etcd();
     data_models();
 
-    let million = history(1_000_000, |number| number as i64);
-    let (took, verdict) = time(|| check_linearizability(&million, DEFAULT_LIMIT));
-    assert!(matches!(verdict, ConsistencyVerdict::Yes { .. }));
-    print("a million operations on a register", took, 1.0);
+    let [tenth, million] = [100_000, 1_000_000].map(|count| {
+        let history = history(count, |number| number as i64);
+        let (took, verdict) = time(|| check_linearizability(&history, DEFAULT_LIMIT));
+        assert!(matches!(verdict, ConsistencyVerdict::Yes { .. }));
+        took
+    });
+    print_time("a million operations on a register", million);
+    print_ratio("  against a tenth of them", million / tenth, MAX_GROWTH);
 
     let hundred = history(100, |number| (number / 4 % 5) as i64);
     let last = hundred.operations.iter().filter_map(|operation| operation.end).max();
@@ -271,6 +266,6 @@ fn main() {
             assert!(are_yes);
             took / f64::from(REPETITIONS)
         });
-        print(name, steps.fold(0.0, f64::max), 0.002);
+        print_time(name, steps.fold(0.0, f64::max));
     }
 }

@@ -1,6 +1,6 @@
-//! Measures Bivalent's performance targets. `make bench` prints them as a table.
+//! Measures the speed of the simulator.
 //!
-//! Each measurement is shown with its target, if it has one. The best of a few rounds counts,
+//! Each target is a ratio to a bare event queue in the same run. The best of a few rounds counts,
 //! because other load on the machine can only make a round slower.
 
 use bivalent::protocols::{AnyProcess, AnyProtocol};
@@ -8,12 +8,20 @@ use bivalent::run::{Protocol, Scenario, TimeMachine};
 use bivalent::sim::{
     Engine, Event, KeyedRng, NullObserver, ObservedEffect, Observer, Process, RngStream, Time,
 };
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
 use std::fmt::Display;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 #[allow(
     clippy::disallowed_types,
     reason = "a measurement reads the machine's clock; a run never does"
 )]
 use std::time::Instant;
+
+/// The targets, in events of a [bare queue](bare_queue).
+const MAX_EVENT_COST: f64 = 10.0;
+const MAX_LOGGED_EVENT_COST: f64 = 30.0;
+const MAX_PBFT_MESSAGE_COST: f64 = 200.0;
 
 fn main() {
     println!("{:<58} {:>14}  {:>12}", "figure", "measured", "target");
@@ -35,9 +43,28 @@ fn line(figure: &str, measured: impl Display, target: impl Display, good: Option
     println!("{figure:<58} {measured:>14}  {target:>12}{word}");
 }
 
-/// Prints a row for a rate in millions per second, with its minimum target.
-fn rate_line(figure: &str, rate: f64, least: f64) {
-    line(figure, format!("{rate:.2} M/s"), format!(">= {least:.1} M/s"), Some(rate >= least));
+/// Prints a rate in millions per second, and the cost of one item in events of a bare queue.
+fn rate_line(figure: &str, rate: f64, max_cost: f64) {
+    line(figure, format!("{rate:.2} M/s"), "", None);
+    let cost = best_rate(bare_queue) / rate;
+    let target = format!("<= {max_cost}");
+    line("  cost, in events of a bare queue", format!("{cost:.1}"), target, Some(cost <= max_cost));
+}
+
+/// Runs the least that any simulator does: takes the earliest event from a queue, and schedules
+/// another. Returns the number of events. It measures the machine, so it uses none of our code.
+fn bare_queue() -> u64 {
+    const EVENTS: u64 = 2_000_000;
+    const PENDING: u64 = 16;
+    const MAX_DELAY: u64 = 1000;
+    let hasher = BuildHasherDefault::<DefaultHasher>::default();
+    let mut queue: BinaryHeap<Reverse<u64>> = (0..PENDING).map(Reverse).collect();
+    for event in 0..EVENTS {
+        let Reverse(now) = queue.pop().expect("every event schedules another");
+        queue.push(Reverse(now + hasher.hash_one(event) % MAX_DELAY));
+    }
+    std::hint::black_box(queue);
+    EVENTS
 }
 
 /// Runs `work`, and returns the seconds it took and its result.
@@ -94,12 +121,12 @@ fn engine_without_log() {
     rate_line(
         "events, log off: logical clocks, ring of 5",
         run_engine(AnyProtocol::LamportClocks, &ring(), events),
-        5.0,
+        MAX_EVENT_COST,
     );
     rate_line(
         "events, log off: Paxos, 5 duelling proposers",
         run_engine(AnyProtocol::Paxos, &duel(), events),
-        5.0,
+        MAX_EVENT_COST,
     );
 }
 
@@ -128,7 +155,7 @@ fn pbft_messages() {
         while deliveries.0 < 300_000 && engine.step(&mut deliveries) {}
         deliveries.0
     });
-    rate_line("messages handled, log off: PBFT, 4 replicas", rate, 0.2);
+    rate_line("messages handled, log off: PBFT, 4 replicas", rate, MAX_PBFT_MESSAGE_COST);
 }
 
 fn run_machine(protocol: AnyProtocol, name: &str, scenario: &Scenario) {
@@ -139,7 +166,7 @@ fn run_machine(protocol: AnyProtocol, name: &str, scenario: &Scenario) {
         bytes = machine.log().bytes_per_event();
         reached.into()
     });
-    rate_line(&format!("events, log on: {name}"), rate, 1.5);
+    rate_line(&format!("events, log on: {name}"), rate, MAX_LOGGED_EVENT_COST);
     line(&format!("bytes per logged event: {name}"), format!("{bytes} B"), "", None);
 }
 
@@ -161,12 +188,7 @@ fn seek() {
         .collect();
     times.sort_by(f64::total_cmp);
     let (median, worst) = (times[times.len() / 2], times[times.len() - 1]);
-    line(
-        "seek in a run of 100,000 steps, median",
-        format!("{median:.2} ms"),
-        "< 16 ms",
-        Some(median < 16.0),
-    );
+    line("seek in a run of 100,000 steps, median", format!("{median:.2} ms"), "", None);
     line("seek in a run of 100,000 steps, worst of 301", format!("{worst:.2} ms"), "", None);
 }
 

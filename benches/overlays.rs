@@ -1,6 +1,6 @@
 //! Measures the time and peak memory of `bivalent overlay` with 100,000 nodes.
 //!
-//! The limits are twice the figures of the simulators that had one implementation per size. Set
+//! Only the memory has a target, because the time depends on the machine. Set
 //! `BIVALENT` to measure another build of the command. Memory is measured only on Linux.
 #![allow(
     clippy::disallowed_types,
@@ -11,12 +11,16 @@ use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 use std::{env, fs, thread};
 
-/// (arguments, limit in seconds, limit in MB).
-const EXPERIMENTS: [(&str, f64, f64); 4] = [
-    ("pastry --lookups 200000", 4.0, 130.0),
-    ("one-hop --time 300", 3.0, 66.0),
-    ("chord --lookups 200000", 0.6, 32.0),
-    ("kademlia --lookups 20000", 8.6, 224.0),
+struct Experiment {
+    arguments: &'static str,
+    max_megabytes: f64,
+}
+
+const EXPERIMENTS: [Experiment; 4] = [
+    Experiment { arguments: "pastry --lookups 200000", max_megabytes: 130.0 },
+    Experiment { arguments: "one-hop --time 300", max_megabytes: 66.0 },
+    Experiment { arguments: "chord --lookups 200000", max_megabytes: 32.0 },
+    Experiment { arguments: "kademlia --lookups 20000", max_megabytes: 224.0 },
 ];
 
 const ROUNDS: usize = 3;
@@ -46,14 +50,14 @@ fn measure(arguments: &str) -> (f64, Option<f64>) {
 }
 
 fn main() {
-    println!("\n{:<28} {:>8} {:>8} {:>16}", "100,000 nodes", "time", "memory", "limits");
-    for (arguments, max_seconds, max_megabytes) in EXPERIMENTS {
+    println!("\n{:<28} {:>8} {:>8} {:>16}", "100,000 nodes", "time", "memory", "limit");
+    for Experiment { arguments, max_megabytes } in EXPERIMENTS {
         let rounds = (0..ROUNDS).map(|_| measure(arguments));
         let (seconds, megabytes) = rounds.min_by(|a, b| a.0.total_cmp(&b.0)).expect("a round");
-        let is_met = seconds <= max_seconds && megabytes.is_none_or(|it| it <= max_megabytes);
+        let is_met = megabytes.is_none_or(|it| it <= max_megabytes);
         let memory = megabytes.map_or_else(|| "-".to_owned(), |it| format!("{it:.0} MB"));
-        let limits = format!("{max_seconds:.1} s, {max_megabytes:.0} MB");
+        let limit = format!("{max_megabytes:.0} MB");
         let verdict = if is_met { "ok" } else { "NOT REACHED" };
-        println!("{arguments:<28} {seconds:>6.2} s {memory:>8} {limits:>16}  {verdict}");
+        println!("{arguments:<28} {seconds:>6.2} s {memory:>8} {limit:>16}  {verdict}");
     }
 }

@@ -89,9 +89,17 @@ impl Share {
         100 * self.some / self.all.max(1)
     }
 
+    fn text(&self) -> String {
+        format!("{} of {} ({} %)", self.some, self.all, self.percent())
+    }
+
     fn print(&self, figure: &str, target: &str, is_reached: bool) {
-        let measured = format!("{} of {} ({} %)", self.some, self.all, self.percent());
-        print_row(figure, &measured, target, is_reached);
+        print_row(figure, &self.text(), target, is_reached);
+    }
+
+    /// Prints a share that depends on the machine's speed, and therefore has no target.
+    fn report(&self, figure: &str) {
+        println!("{figure:<58} {:>18}", self.text());
     }
 }
 
@@ -207,9 +215,8 @@ fn main() {
     }
     println!("\n{:<58} {:>18} {:>10}", "users' programs", "measured", "target");
     accepted.print("accepted as first written", "all", accepted.some == accepted.all);
-    refuted.print("wrong programs refuted within 5 s", ">= 95 %", refuted.percent() >= 95);
-    let figure = "  counting each number of processes in expected.tsv";
-    refuted_cases.print(figure, ">= 95 %", refuted_cases.percent() >= 95);
+    refuted.report("wrong programs refuted within 5 s");
+    refuted_cases.report("  counting each number of processes in expected.tsv");
     accused.print("correct programs accused", "none", accused.some == 0);
     if let Some(program) = link(&folder, "raft_log.py", "").filter(|_| is_selected("raft_log.py")) {
         let ratio = relative_speed([&program, "#v1/raft?n=3"]);

@@ -109,11 +109,11 @@ async function browse(options, work) {
   for (const end of ends) await end();
 }
 
-const row = (what, value, target) => console.log(what.padEnd(58), value.padStart(16), target.padStart(12));
+const row = (what, value) => console.log(what.padEnd(58), value.padStart(16));
 
 await browse({}, async (page, built, go) => {
   console.log("overlays in the page (Chromium)");
-  row(`${NODES.toLocaleString("en")} nodes of Pastry with ideal tables`, `${built} s`, "< 10 s");
+  row(`${NODES.toLocaleString("en")} nodes of Pastry with ideal tables`, `${built} s`);
   await page.getByRole("tab", { name: "Actions", exact: true }).click();
   await page.getByRole("spinbutton", { name: "Lookups" }).fill(String(LOOKUPS));
   const looked = await timed(async () => {
@@ -121,10 +121,10 @@ await browse({}, async (page, built, go) => {
     await page.locator(".overlay-panel .chart").first().waitFor();
     await settled(page, NODES);
   });
-  row(`${LOOKUPS.toLocaleString("en")} lookups among them`, `${looked} s`, "< 10 s");
-  await smoothness(page, "without a graphics card (target: 16.7)");
+  row(`${LOOKUPS.toLocaleString("en")} lookups among them`, `${looked} s`);
+  await smoothness(page, "without a graphics card");
   const joined = await go(`#v1/pastry?nodes=${JOINS}&seed=7&build=joins`, JOINS);
   console.log();
-  row(`${JOINS.toLocaleString("en")} nodes by real joins`, `${joined} s`, "< 30 s");
+  row(`${JOINS.toLocaleString("en")} nodes by real joins`, `${joined} s`);
 });
 await browse({ card: true }, (page) => smoothness(page, "with a graphics card made of software"));

@@ -50,7 +50,7 @@ const ends = [];
 const { open } = await chromium({ after: (end) => ends.push(end) });
 const page = await open("");
 await ready(page);
-console.log("in the page (Chromium)      events/s, log on    seek, median (target 50 ms)");
+console.log("in the page (Chromium)      events/s, log on    seek, median");
 for (const [name, link] of Object.entries(LINKS)) {
   const given = [link, STEPS, SEEKS, ROUNDS].map((value) => JSON.stringify(value));
   const { reached, rate, seek } = await page.evaluate(`(${measure})(${request}, ${head}, ${given})`);

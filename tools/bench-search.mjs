@@ -5,8 +5,8 @@ import { chromium, ready } from "../tests/browser/support.mjs";
 
 const BIVALENT = process.env.BIVALENT ?? "target/release/bivalent";
 
-/** How many times longer a search may take in a browser, and how long it may take to find a broken rule, in seconds. */
-const [SLOWER, LONGEST] = [2.5, 2];
+/** How many times longer a search may take in a browser. */
+const SLOWER = 2.5;
 
 const whole = ["#v1/paxos?n=3&learn=off&proposers=3", { timeouts: 0 }];
 const RULES = [
@@ -69,5 +69,5 @@ for (const [bug, faults] of RULES) {
 }
 const word = (isReached) => (isReached ? "ok" : "NOT REACHED");
 console.log(`${(seconds / native).toFixed(1)} times as long (target ${SLOWER}): ${word(seconds <= SLOWER * native)}`);
-console.log(`a broken rule within ${longest.toFixed(2)} s (target ${LONGEST}): ${word(longest < LONGEST)}`);
+console.log(`a broken rule within ${longest.toFixed(2)} s`);
 for (const end of ends) await end();

@@ -24,16 +24,16 @@ const page = await play(LINK, 200);
 const { scripting, tasks } = await trace(page, () => pause(SECONDS * 1000));
 const table = [
   ["while Raft with five servers plays", "", "target"],
-  ["frames a second", (frames / SECONDS).toFixed(0), "55"],
+  ["frames a second", (frames / SECONDS).toFixed(0)],
   ["time that messages stand still", `${(100 * still).toFixed(0)}%`, "10%"],
-  ["while 50 processes play, with 200 messages under way", "", "target"],
-  ["frames a second", (scripting.length / SECONDS).toFixed(0), "60"],
-  ["scripting a frame, median", `${quantile(scripting, 0.5).toFixed(1)} ms`, "8 ms"],
-  ["scripting a frame, 95th percentile", `${quantile(scripting, 0.95).toFixed(1)} ms`, "16 ms"],
-  ["longest task", `${Math.max(...tasks).toFixed(0)} ms`, "50 ms"],
-  ["tasks over 50 ms", String(tasks.filter((task) => task > 50).length), "0"],
+  ["while 50 processes play, with 200 messages under way", ""],
+  ["frames a second", (scripting.length / SECONDS).toFixed(0)],
+  ["scripting a frame, median", `${quantile(scripting, 0.5).toFixed(1)} ms`],
+  ["scripting a frame, 95th percentile", `${quantile(scripting, 0.95).toFixed(1)} ms`],
+  ["longest task", `${Math.max(...tasks).toFixed(0)} ms`],
+  ["tasks over 50 ms", String(tasks.filter((task) => task > 50).length)],
 ];
-for (const [name, value, target] of table) console.log(name.padEnd(54), value.padStart(8), target.padStart(10));
+for (const [name, value, target = ""] of table) console.log(name.padEnd(54), value.padStart(8), target.padStart(10));
 
 console.log(`\nmemory over ${MINUTES} minutes of play      in the page's heap    elements    of the process`);
 for (const minute of Array(MINUTES).keys()) {
