@@ -30,7 +30,7 @@ pub enum Command {
     },
     /// Applies a user action, such as an injected fault, at the current step. It is written as in a
     /// scenario URL: `crash.0`, `drop.2-4`, `ask.1.propose.7`, ... Several, separated by `;`, are
-    /// undone together. For overlay networks see `src/overlay/open/act.rs`.
+    /// undone together. For overlay networks see `src/overlay/open/action.rs`.
     Act {
         /// The action to apply, such as `crash.0`, without a step number.
         act: String,
