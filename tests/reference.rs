@@ -242,6 +242,7 @@ fn request_rows(protocol: AnyProtocol) -> Vec<[String; 2]> {
 fn protocol_section(
     protocol: AnyProtocol,
     title: &str,
+    file: &str,
     parameters: &SharedRows<4>,
     requests: &SharedRows<2>,
 ) -> String {
@@ -255,6 +256,7 @@ fn protocol_section(
     let separator = if about.paper.is_empty() { "" } else { ". " };
     [
         format!("\n## {title}\n\n`{}`{separator}{}\n", plain_link(about.name), about.paper),
+        format!("\nSource file: `{file}`\n"),
         parameters.table_for(parameter_rows(&scenario.settings)),
         bug_table(&scenario.settings, |name, value| protocol.implied_settings(name, value)),
         requests.table_for(request_rows(protocol)),
@@ -277,6 +279,15 @@ fn intervention_table_is_current() {
     assert_current("interventions.md", "verbs", &text);
 }
 
+/// Returns the file with the state machine of the protocol that has this catalog file.
+fn source_file(catalog: &Path) -> String {
+    let folder = catalog.parent().and_then(Path::file_name).expect("it is in a folder").display();
+    [format!("src/protocols/{folder}/process.rs"), format!("src/overlay/{folder}/node/mod.rs")]
+        .into_iter()
+        .find(|file| Path::new(file).is_file())
+        .expect("every protocol has a state machine")
+}
+
 #[test]
 fn protocol_tables_are_current() {
     let all = || AnyProtocol::ALL.iter().copied();
@@ -287,15 +298,17 @@ fn protocol_tables_are_current() {
     for (path, protocol, entry) in catalog_files() {
         let ManualEntry { title, description, source } =
             entry.manual.unwrap_or_else(|| panic!("{}: [manual] is missing", path.display()));
-        sections += &protocol_section(protocol, &title, &parameters, &requests);
+        let file = source_file(&path);
+        sections += &protocol_section(protocol, &title, &file, &parameters, &requests);
         let anchor = title.to_lowercase().replace('\'', "").replace(' ', "-");
         let link = plain_link(protocol.info().name);
-        rows.push([format!("[{title}](parameters.md#{anchor})"), code(&link), description, source]);
+        let name = format!("[{title}](parameters.md#{anchor})");
+        rows.push([name, code(&link), description, source, code(&file)]);
     }
     sections += &format!("\n## Shared parameters\n{}", parameters.table());
     sections += &format!("\n## Shared requests\n{}", requests.table());
     assert_current("parameters.md", "protocols", &sections);
-    let overview = table(["Protocol", "Link", "Description", "Source"], rows);
+    let overview = table(["Protocol", "Link", "Description", "Paper", "Source file"], rows);
     assert_current("protocols.md", "overview", &overview);
 }
 
