@@ -60,8 +60,8 @@ download_tool() {
         cargo binstall --no-confirm --force --disable-strategies compile --root "$1" "$2@$3"
 }
 
-# compile_tool ROOT ARGUMENTS...: runs `cargo install` into ROOT/bin. Optimising a build tool would take
-# longer than it saves.
+# compile_tool ROOT ARGUMENTS...: runs `cargo install` into ROOT/bin. Optimising all of a build tool would
+# take longer than it saves, so only crates with their own profile settings are optimised.
 compile_tool() {
     local options=(--force --root "$1") start=$SECONDS build=$PWD/target/tools
     shift

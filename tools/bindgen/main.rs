@@ -1,6 +1,6 @@
 //! A minimal `wasm-bindgen` command, for machines that cannot download the official binary.
 //!
-//! It calls the same library as the official command and compiles in a third of the time. It
+//! It calls the same library as the official command and has far fewer dependencies. It
 //! accepts only the options that Trunk and the scripts in `tools/` pass.
 
 use std::env;
