@@ -12,7 +12,7 @@ use bivalent::sim::{
     Action, CanvasPosition, CrashRetention, CrashSemantics, KeyedRng, LinkQuality, LocalClock,
     MessageId, ProcessId, RecoveredState, Recovery, RngStream, Schedule, Time, TimerId,
 };
-use bivalent::wire::fragment::LinkEncoding;
+use bivalent::wire::fragment::{LinkEncoding, pack};
 use bivalent::wire::{Question, RunView};
 use bivalent::words::Language;
 use proptest::collection::{btree_map, vec};
@@ -517,6 +517,27 @@ fn packed_link_with_200_interventions_is_under_1000_characters() {
             let packed = link.write_as(LinkEncoding::Packed);
             let length = packed.len();
             assert!(length < 1000, "seed {seed}: {length} characters: {}", link.write());
+        }
+    }
+}
+
+#[test]
+fn links_survive_autolinks_that_drop_final_punctuation() {
+    let source = include_str!("../src/playground/gallery/library/ricart_agrawala.py");
+    let mut variants = (0..2000).map(|number| pack(&format!("{source}# {number}\n")));
+    let code = variants.find(|packed| packed.ends_with('_')).expect("such a program");
+    for given in [
+        format!("#v1/own?code={code}"),
+        format!("#v1/own?fig-if=Q/0/code={code}"),
+        "#v1/history?ops=0.w1.0-".to_owned(),
+        "#v1/commit?fig-if=Q/0/notes=1:Done.".to_owned(),
+        "#v1/chord?nodes=10&fig-if=Q/0/notes=1:Why?".to_owned(),
+    ] {
+        let document = Document::open(&given).expect(&given);
+        for form in [LinkEncoding::Readable, LinkEncoding::Packed] {
+            let link = document.link(form);
+            assert!(link.ends_with(|c: char| c.is_ascii_alphanumeric() || c == '&'), "{link}");
+            assert_eq!(Document::open(&link).expect(&link).link(form), link);
         }
     }
 }

@@ -39,6 +39,9 @@ const MAX_LENGTH: usize = 2 * 1024 * 1024;
 const MAX_READABLE_LENGTH: usize = 2000;
 /// The maximum length of a built-in scenario's name.
 const MAX_NAME: usize = 40;
+/// The characters that Markdown's autolinks or chat programs drop from the end of a URL.
+pub(crate) const DROPPED_AT_END: [char; 14] =
+    ['_', '-', '.', ',', ':', ';', '!', '?', '*', '~', '\'', '"', ')', ']'];
 
 /// The encoding of a scenario URL: readable or compressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -150,6 +153,10 @@ pub fn write(form: LinkEncoding, name: &str, fields: &[String]) -> String {
         false => format!("{name}?{}", fields.join("&")),
     };
     match form {
+        // An empty field is ignored, and protects the character before it.
+        LinkEncoding::Readable if !fields.is_empty() && body.ends_with(DROPPED_AT_END) => {
+            format!("#v1/{body}&")
+        }
         LinkEncoding::Readable => format!("#v1/{body}"),
         LinkEncoding::Packed => format!("#v1z/{}", pack_for_url(body)),
     }
@@ -165,11 +172,11 @@ pub fn pack(body: &str) -> String {
 fn pack_for_url(mut body: String) -> String {
     loop {
         let packed = pack(&body);
-        if !packed.ends_with(['_', '-']) {
+        if !packed.ends_with(DROPPED_AT_END) {
             return packed;
         }
         // An empty field is ignored, but changes the compressed text.
-        body.push('&');
+        body.push(if body.contains('?') { '&' } else { '?' });
     }
 }
 

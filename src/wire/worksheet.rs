@@ -4,7 +4,7 @@
 //! worksheet = "#v1/sheet?of=" packed( title *( NL link ) )  ; each link is a question or a solution
 //! ```
 
-use super::fragment::{LinkFragment, pack, unpack};
+use super::fragment::{DROPPED_AT_END, LinkFragment, pack, unpack};
 use super::question::{Question, QuestionError};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
@@ -43,7 +43,7 @@ impl Worksheet {
         let Self { title, tasks } = self.validated()?;
         let mut text = [title].into_iter().chain(tasks).collect::<Vec<_>>().join("\n");
         // Programs that detect URLs in text drop trailing punctuation.
-        while pack(&text).ends_with(['_', '-']) {
+        while pack(&text).ends_with(DROPPED_AT_END) {
             text.push('\n');
         }
         Some(format!("#v1/{NAME}?of={}", pack(&text)))

@@ -210,8 +210,9 @@ impl Question {
         }
         let text = format!("{mark}{text}\n{}{END}", lines.join("\n"));
         let text = Base64UrlUnpadded::encode_string(text.as_bytes());
-        (text.len() <= MAX_LENGTH)
-            .then(|| format!("{}{QUESTION_SEPARATOR}{text}", without_question(link)))
+        (text.len() <= MAX_LENGTH).then(|| {
+            format!("{}{QUESTION_SEPARATOR}{text}", without_question(link).trim_end_matches('&'))
+        })
     }
 
     /// Builds the URL that submits a solution to the question in the URL `asked`: the run `way`,
