@@ -9,8 +9,9 @@
 // With the attribute `player`, a small recorded page plays the figure first. The frame with the engine
 // replaces it when the reader intervenes or a script calls.
 //
-// The script also replaces rendered Markdown blocks of the language `bivalent` by such elements. It passes
-// their text to the frame, which parses it.
+// The script also adds such an element to each rendered Markdown block of the language `bivalent`, and passes
+// the block's text to the frame, which parses it. The page's own nodes may belong to a framework, so they are
+// only hidden, by a style sheet.
 //
 // This is a plain script: one from another origin needs no permission of that origin to be run, while
 // a module would, and not every host of plain files gives it.  A bundler may import it all the same.
@@ -61,6 +62,13 @@
     :host { display: block; container-type: inline-size; }
     /* A figure from Markdown is spaced like a paragraph. */
     :host([data-markdown]) { margin-block: 1em; }
+    /* The page's styles for code must not reach the figure of a block. */
+    :host([data-block]) {
+      all: unset !important; display: block !important; container-type: inline-size !important;
+      width: 100% !important; max-width: var(--width) !important; margin-block: 16px !important;
+      font: 16px/1.5 system-ui, sans-serif !important; white-space: normal !important;
+    }
+    pre { padding: 1em; border-radius: 14px; background: #8882; white-space: pre-wrap; overflow-wrap: anywhere; margin: 0; }
     :host([hidden]) { display: none; }
     .place { position: relative; min-height: var(--height); }
     .place.still, .place.there { min-height: 0; }
@@ -118,6 +126,7 @@
     #probe = Object.assign(document.createElement("span"), { className: "probe" });
     #progress = Object.assign(document.createElement("progress"), { ariaHidden: "true" });
     #problem = Object.assign(document.createElement("p"), { className: "problem", role: "alert" });
+    #slot = document.createElement("slot");
     #frame = null;
     #ready = null;
     #next = 0;
@@ -144,10 +153,9 @@
       const root = this.attachShadow({ mode: "open" });
       root.adoptedStyleSheets = [this.#sheet];
       this.#place.className = "place";
-      const slot = document.createElement("slot");
-      slot.addEventListener("slotchange", () => this.#adoptFallback());
+      this.#slot.addEventListener("slotchange", () => this.#adoptFallback());
       this.#probe.addEventListener("transitionend", () => this.#sendSettings());
-      this.#place.append(slot, this.#probe, this.#progress);
+      this.#place.append(this.#slot, this.#probe, this.#progress);
       root.append(this.#place);
       this.#adoptProperties();
       this.#adoptFallback();
@@ -155,6 +163,12 @@
 
     get #isBlock() {
       return this.src.startsWith("#block=");
+    }
+
+    /** Shows the text of a block until its figure is there, and beside an error. */
+    #showCode() {
+      const textContent = this.#isBlock ? new URLSearchParams(this.src.slice(1)).get("block") : null;
+      this.#slot.replaceChildren(textContent ? Object.assign(document.createElement("pre"), { textContent }) : "");
     }
 
     #adoptFallback() {
@@ -181,7 +195,7 @@
       const height = this.height ? `${this.height}px` : DEFAULT_HEIGHT;
       const narrow = this.#height("narrow-height");
       const onPhones = narrow ? `@container (max-width: ${NARROW}px) { .place { --height: ${narrow}px; } .probe { opacity: 0; } }` : "";
-      this.#sheet.replaceSync(`${STYLE} :host { max-width: ${width}; } .place { --height: ${height}; } ${onPhones}`);
+      this.#sheet.replaceSync(`${STYLE} :host { --width: ${width}; max-width: var(--width); } .place { --height: ${height}; } ${onPhones}`);
     }
 
     /** @param {string} attribute */
@@ -205,6 +219,7 @@
 
     attributeChangedCallback(name, before, after) {
       if (before === after) return;
+      if (name === "src") this.#showCode();
       if (name === "width" || name.endsWith("height")) this.#applySize();
       if (name === "label") for (const frame of [this.#frame, this.#player]) frame?.setAttribute("title", this.label);
       else if (SETTINGS.includes(name) || name === "narrow-height") this.#sendSettings();
@@ -606,7 +621,7 @@
       } else if (name === "failed") {
         this.#fail(String(detail?.message));
         // Without a picture to show instead, the frame says itself what is wrong.
-        if (this.childElementCount === 0 && !this.#player) this.#place.className = "place there";
+        if (this.childElementCount === 0 && !this.#player && !this.#isBlock) this.#place.className = "place there";
         else {
           this.#frame.remove();
           this.#frame = null;
@@ -628,64 +643,176 @@
     if (!customElements.get(name)) customElements.define(name, class extends BivalentRun {});
   }
 
+  const isFirstCopy = !customElements.get("bivalent-run");
   define();
   define(`bivalent-run-${VERSION}`);
 
   /** The marks with which generators name a block's language, on the code or around it. */
-  const LABELLED = ".language-bivalent, .lang-bivalent, :is(pre, code, .highlight).bivalent, [data-lang=bivalent], [data-language=bivalent]";
-  /** Hexo and MkDocs Material drop the name of a language that they cannot highlight. */
-  const UNLABELLED = "figure.highlight:is(.plaintext, .plain), div[class=highlight], div.highlight.language-text, div.codehilite";
-  /** The start of a block: any settings and then a link, or some settings and then a trace. */
-  const BLOCK_START = /^(?:[\w -]+[:：].*\n+)*(?:https?:[^\s#]+)?#v1z?\/|^(?:[\w -]+[:：].*\n+)+sequenceDiagram/;
+  const LABELLED = `.language-bivalent, .lang-bivalent, .highlight-bivalent, :is(pre, code, .highlight).bivalent,
+    [data-lang=bivalent], [data-language=bivalent]`;
+  /** A class that names any language. */
+  const LANGUAGE_CLASS = /(?<![\w-])(?:language-|lang-|sourceCode |highlight (?=\w+$)|highlight-(?=\w+ notranslate))(\w+)/;
+  /** The names that a block has if the highlighter does not know its language. */
+  const UNKNOWN_LANGUAGE = /^(|bivalent|plain(text)?|te?xt|none|default|fallback|undefined|unknown|notranslate)$/i;
+  /** The classes of the elements that highlighters put around code. */
+  const WRAPPER_CLASS = /highlight|hilite|code|language-/i;
+  const LINE = "div, li, tr, .line, .token-line, .code-line, [data-line]";
+  const NOT_CODE = "bivalent-run[data-block], button, script, style, .gutter, .ln, .lineno, .linenos";
+  const MEDIA = "img, svg, video, audio, canvas, iframe, input, textarea, bivalent-run";
+
+  const LINK_LINE = /^(?:link:\s*)?(?:https?:[^\s#]+)?#v1z?\//;
+  const SETTING_LINE = /^[\w -]+[:：]/;
+
+  /** The longest wait for a page to load and become idle, in milliseconds. */
+  const HYDRATION_TIMEOUT = 3000;
+
+  /** Hides the code and the decoration of a block with a figure. In a layer, `!important` beats that of the page. */
+  const WITH_FIGURE = ":is(pre, div, figure):has(> bivalent-run[data-block])";
+  const blockStyle = new CSSStyleSheet();
+  blockStyle.replaceSync(`@layer {
+    ${WITH_FIGURE} {
+      padding: 0 !important; border: 0 !important; background: none !important; box-shadow: none !important;
+      max-height: none !important; overflow: visible !important; color: inherit !important; font: 0/0 serif !important;
+    }
+    ${WITH_FIGURE} > :not(bivalent-run), ${WITH_FIGURE}::before, ${WITH_FIGURE}::after { display: none !important; }
+  }`);
 
   /**
-   * Returns the text of a rendered code block, without its line numbers and buttons.
-   * @param {Element} block
+   * Returns the text of rendered code, without its line numbers and buttons.
+   * @param {Node} node
+   * @returns {string}
    */
-  function codeOf(block) {
-    const pre = [...block.querySelectorAll("pre")].at(-1) ?? block;
-    const code = /** @type {Element} */ ((pre.querySelector("code") ?? pre).cloneNode(true));
-    for (const lineBreak of code.querySelectorAll("br")) lineBreak.replaceWith("\n");
-    for (const number of code.querySelectorAll(".ln, .linenos")) number.remove();
-    return code.textContent ?? "";
+  function codeOf(node) {
+    if (node instanceof Text) return node.data;
+    if (!(node instanceof Element) || node.matches(NOT_CODE)) return "";
+    if (node.matches("br")) return "\n";
+    let code = "";
+    let followsLine = false;
+    for (const child of node.childNodes) {
+      // A line's break may be inside its element, after it, or left to the style sheet.
+      const isLine = child instanceof Element && child.matches(LINE) && !child.matches(NOT_CODE);
+      if (isLine) code += `${codeOf(child).trimEnd()}\n`;
+      else code += followsLine ? codeOf(child).replace(/^\n/, "") : codeOf(child);
+      followsLine = isLine;
+    }
+    return code;
   }
 
   /**
-   * Replaces a code block by a figure. The code stays visible until the figure is, and beside an error.
-   * @param {Element} block
+   * True if a node has nothing but buttons, line numbers or the name of the language.
+   * @param {Node} node
+   * @returns {boolean}
    */
-  function upgrade(block) {
-    const run = document.createElement("bivalent-run");
-    run.setAttribute("src", `#block=${encodeURIComponent(codeOf(block))}`);
-    run.toggleAttribute("data-markdown");
-    block.replaceWith(run);
-    run.append(block);
+  function isDecoration(node) {
+    if (node instanceof Text) return UNKNOWN_LANGUAGE.test(node.data.replace(/[\s\d]/g, ""));
+    if (!(node instanceof Element) || node.matches(NOT_CODE)) return true;
+    return !node.matches(MEDIA) && [...node.childNodes].every(isDecoration);
   }
 
-  /** The code blocks that have been examined. */
-  const examined = new WeakSet();
+  /** @param {Element} element */
+  function hasContentBeside(element) {
+    for (let sibling = element.parentNode?.firstChild; sibling; sibling = sibling.nextSibling) {
+      if (sibling !== element && !isDecoration(sibling)) return true;
+    }
+    return false;
+  }
 
-  function upgradeAll() {
-    for (const found of document.querySelectorAll(`${LABELLED}, ${UNLABELLED}`)) {
-      const block = found.closest("div.highlight") ?? found.closest("pre") ?? found;
-      if (examined.has(found) || block.closest("bivalent-run, [contenteditable]")) continue;
-      if (!block.matches("pre") && !block.querySelector("pre")) continue;
-      examined.add(found);
-      const isPlain = !block.querySelector("code[class*=language-], code[data-lang]");
-      if (found.matches(LABELLED) || (isPlain && BLOCK_START.test(codeOf(block).trim()))) upgrade(block);
+  /**
+   * Returns `pre` and the elements that a highlighter has put around it, the outermost first.
+   * @param {Element} pre
+   */
+  function wrappersOf(pre) {
+    const all = [pre];
+    while (all[0].parentElement?.matches("div, figure, pre, code, table, tbody, tr, td") && !hasContentBeside(all[0])) {
+      all.unshift(all[0].parentElement);
+    }
+    const isWrapper = (/** @type {Element} */ element) => element.matches("div, figure") && WRAPPER_CLASS.test(element.className);
+    return all.slice(all.findIndex((element) => element.matches("pre") || isWrapper(element)));
+  }
+
+  /** @param {Element} element */
+  function hasOtherLanguage(element) {
+    const name = element.getAttribute("data-language") ?? element.getAttribute("data-lang") ?? LANGUAGE_CLASS.exec(element.className)?.[1];
+    return !UNKNOWN_LANGUAGE.test(name ?? "");
+  }
+
+  /**
+   * True if code starts like a block: any settings and then its only link, or some settings and then a trace.
+   * @param {string} code
+   * @param {boolean} isHighlighted false if no highlighter can have dropped the language, so that a lone link is a quotation
+   */
+  function looksLikeBlock(code, isHighlighted) {
+    const lines = code.split("\n").map((line) => line.trim()).filter(Boolean);
+    const start = lines.findIndex((line) => LINK_LINE.test(line) || !SETTING_LINE.test(line));
+    if (start > 0 && lines[start].startsWith("sequenceDiagram")) return true;
+    const links = lines.filter((line) => LINK_LINE.test(line));
+    return links.length === 1 && links[0] === lines[start] && (isHighlighted || lines.length > 1);
+  }
+
+  /** Returns the outermost element of each block in the page, with the `src` of its figure. */
+  function findBlocks() {
+    /** @type {Map<Element, string>} */
+    const blocks = new Map();
+    for (const pre of document.querySelectorAll("pre")) {
+      const inner = pre.querySelector("code") ?? pre;
+      const isLabelled = inner.closest(LABELLED);
+      if (!isLabelled && !/v1z?\/|sequenceDiagram/.test(pre.textContent ?? "")) continue;
+      if (pre.closest("bivalent-run, [contenteditable]") || pre.querySelector("pre") || isDecoration(pre)) continue;
+      const wrappers = wrappersOf(pre);
+      const parts = [...wrappers, inner];
+      const code = codeOf(inner);
+      const isHighlighted = parts.some((part) => part.hasAttributes());
+      if (isLabelled || (!parts.some(hasOtherLanguage) && looksLikeBlock(code, isHighlighted))) {
+        blocks.set(wrappers[0], `#block=${encodeURIComponent(code.trimEnd())}`);
+      }
+    }
+    return blocks;
+  }
+
+  /** Gives each block its figure, and removes the figures whose code has changed. */
+  function updateFigures() {
+    const blocks = findBlocks();
+    if (blocks.size > 0 && !document.adoptedStyleSheets.includes(blockStyle)) document.adoptedStyleSheets.push(blockStyle);
+    for (const figure of document.querySelectorAll("bivalent-run[data-block]")) {
+      const block = /** @type {Element} */ (figure.parentElement);
+      // A script of the page may have set another `src`.
+      if (blocks.get(block) === figure.getAttribute("data-block")) blocks.delete(block);
+      else figure.remove();
+    }
+    for (const [block, src] of blocks) {
+      const figure = document.createElement("bivalent-run");
+      figure.setAttribute("src", src);
+      figure.setAttribute("data-block", src);
+      figure.toggleAttribute("data-markdown");
+      block.append(figure);
     }
   }
 
-  /** Upgrades the page's blocks, and those that client-side navigation adds later. */
-  function watchBlocks() {
-    upgradeAll();
-    const hasCode = (/** @type {Node} */ node) => node instanceof Element && (node.closest("pre") || node.querySelector("pre"));
-    const observer = new MutationObserver((changes) => changes.some((it) => [...it.addedNodes].some(hasCode)) && upgradeAll());
-    observer.observe(document.documentElement, { childList: true, subtree: true });
+  /** @param {MutationRecord} change */
+  function affectsCode({ target, addedNodes, removedNodes }) {
+    const element = target instanceof Element ? target : target.parentElement;
+    const hasCode = (/** @type {Node} */ node) => node instanceof Element && (node.matches("pre, bivalent-run") || node.querySelector("pre"));
+    return element?.closest("pre") || [...addedNodes, ...removedNodes].some(hasCode);
   }
 
-  // A bundled script does not know where Bivalent is, and a block that is still being parsed is incomplete.
-  if (!HOME) return;
-  if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", watchBlocks, { once: true });
-  else watchBlocks();
+  /** Resolves when a framework has probably hydrated the page. Before that, a new node makes it render the page again. */
+  async function hydrated() {
+    // A block that is still being parsed is incomplete.
+    if (document.readyState === "loading") await new Promise((resolve) => document.addEventListener("DOMContentLoaded", resolve));
+    if (document.readyState === "complete") return;
+    await new Promise((resolve) => {
+      addEventListener("load", () => (window.requestIdleCallback ?? setTimeout)(resolve));
+      setTimeout(resolve, HYDRATION_TIMEOUT);
+    });
+  }
+
+  /** Follows the page's blocks, which client-side navigation adds, changes and removes. */
+  function watchBlocks() {
+    updateFigures();
+    const observer = new MutationObserver((changes) => changes.some(affectsCode) && updateFigures());
+    observer.observe(document, { childList: true, characterData: true, subtree: true });
+  }
+
+  // A bundled script does not know where Bivalent is.
+  if (HOME && isFirstCopy) hydrated().then(watchBlocks);
 })();

@@ -50,6 +50,7 @@ impl Snippet<'_> {
     }
 
     /// Returns the element, on one line. Markdown passes it on unchanged inside a `<div>`.
+    /// MDX requires every tag to be closed.
     pub fn element(&self) -> String {
         let [home, link, title] = [self.home, self.link, self.title].map(escape);
         let mut attributes = String::new();
@@ -67,7 +68,7 @@ impl Snippet<'_> {
             // Unlike a style, the attribute `width` survives feed readers and strict policies.
             fallback = format!(
                 "<a href=\"{home}{query}{link}\"><picture><source media=\"(max-width: 529px)\" \
-                 srcset=\"{path}.narrow.svg\"><img src=\"{path}.svg\" width=\"100%\" alt=\"{}\">\
+                 srcset=\"{path}.narrow.svg\" /><img src=\"{path}.svg\" width=\"100%\" alt=\"{}\" />\
                  </picture></a>",
                 escape(description),
             );
@@ -160,8 +161,8 @@ mod tests {
             "<bivalent-run src=\"#v1/paxos?n=3&amp;at=4\" label=\"&#34;Duel&#34; &#60;b&#62;\" \
              lang=\"zh-Hans\" theme=\"dark\" autoplay width=\"640\" player=\"./duel.html\" \
              height=\"480\" narrow-height=\"600\"><a href=\"{run}&amp;at=4\">\
-             <picture><source media=\"(max-width: 529px)\" srcset=\"./duel.narrow.svg\">\
-             <img src=\"./duel.svg\" width=\"100%\" alt=\"{alt}\"></picture></a></bivalent-run>"
+             <picture><source media=\"(max-width: 529px)\" srcset=\"./duel.narrow.svg\" />\
+             <img src=\"./duel.svg\" width=\"100%\" alt=\"{alt}\" /></picture></a></bivalent-run>"
         );
         assert_eq!(snippet.element(), element);
         assert_eq!(snippet.markdown("gif"), format!("[![{alt}](./duel.gif)]({run}&at=4)"));

@@ -73,7 +73,8 @@ pub struct WholeDiagramProps {
 #[component]
 pub fn WholeDiagram(WholeDiagramProps { state, figure, has_phases }: &WholeDiagramProps) -> Html {
     let room = use_node_ref();
-    let width = use_element_size(&room).0.max(MIN_WIDTH).floor();
+    let (measured, _) = use_element_size(&room);
+    let width = measured.max(MIN_WIDTH).floor();
     let axis = if *has_phases { DiagramAxis::Phase } else { DiagramAxis::Causal };
     let fork = state.figure.alternative().map(|it| it.what_if.fork);
     let whole = state.figure.whole.as_ref().or(state.run_view()).cloned();
@@ -81,7 +82,8 @@ pub fn WholeDiagram(WholeDiagramProps { state, figure, has_phases }: &WholeDiagr
         let options = PictureOptions::new(figure, width, state.language);
         Some(draw_run(whole.as_ref()?, log, &PictureOptions { axis, fork, ..options }))
     });
-    let shown = (*diagram).as_ref().zip(state.run_view());
+    // Until the room is measured, the narrowest layout would be stretched to a great height.
+    let shown = (*diagram).as_ref().filter(|_| measured > 0.0).zip(state.run_view());
     html! {
         <div ref={room} class="embed-diagram" role="img" aria-label={texts::DIAGRAM_TITLE.say(state.language)}>
             { for shown.map(|(diagram, run)| render_diagram(diagram, run.step)) }
