@@ -191,6 +191,10 @@ export interface Alternative {
   end: number;
   /** The ending of the original, and its own. */
   endings: [ComparedEnding, ComparedEnding];
+  /** The warnings of its run, such as a step that was not possible. */
+  warnings: Array<string>;
+  /** True if a tick would mislead: the run has warnings, or tries a fix of a program. */
+  is_inconclusive: boolean;
 }
 
 /** The what-ifs of a run or history. */
@@ -991,6 +995,8 @@ export interface FigureFiles {
   heights: [number, number];
   /** The what-ifs that the player offers. */
   what_ifs: Array<Alternative>;
+  /** The warnings of the run and of its what-ifs. */
+  warnings: Array<string>;
 }
 
 /** An exported file. */

@@ -1,6 +1,6 @@
 //! Tests the sample post: its figures export, and what it says about their runs is true.
 
-use bivalent::export::Film;
+use bivalent::export::{Film, figure_warnings};
 use bivalent::session::{Condition, Document, open};
 use bivalent::wire::ColourTheme;
 use bivalent::wire::block::Block;
@@ -116,6 +116,7 @@ fn every_figure_shows_all_its_captions() {
     for (post, language) in POSTS {
         for block in blocks(post) {
             let film = Film::record(&block.link(), language).expect("a valid figure");
+            assert_eq!(figure_warnings(&block.link(), None, language), []);
             let shown = film.stops().map(|index| film.frame(index, ColourTheme::Light).caption);
             let written: Vec<_> = block.figure.captions.into_iter().map(|it| it.text).collect();
             assert_eq!(shown.collect::<Vec<_>>(), written);

@@ -158,3 +158,24 @@ fn without_what_ifs_a_reader_starts_before_the_first_fault_with_offers_that_matt
     let Invitation { step, offers, .. } = invite(link, 8);
     assert_eq!((step, offers[0].label.as_str()), (0, "Crash N42"));
 }
+
+#[test]
+fn a_property_holds_only_in_this_run_and_a_doubtful_what_if_gets_no_tick() {
+    for (original, change, status) in [
+        ("#v1/commit?n=3&at=2&fig-show=agreement", "seed=2", VerdictStatus::Holds),
+        ("#v1/commit?n=3&at=2&fig-show=agreement", "do=drop.0-9", VerdictStatus::Unknown),
+        ("#v1/own?n=3&at=2", "do=crash.0", VerdictStatus::Holds),
+        ("#v1/own?n=3&at=2", "fifo=1", VerdictStatus::Unknown),
+    ] {
+        let link = format!("{original}&fig-if=Q/0/{change}");
+        let played = &list(&link, 2)[0];
+        let (verdict, text) = played.endings[1].verdict.clone().expect("a compared property");
+        assert!(verdict == status && text.ends_with("in this run"), "{link}: {verdict} {text}");
+
+        let player = Film::record(&link, English).expect("it plays").player_file();
+        let FileContent::Text(page) = player.content else { panic!("not text") };
+        let (_, frames_of_what_if) = page.rsplit_once("\"moments\":").expect("a track");
+        assert_eq!(frames_of_what_if.contains("[\"holds\","), status == VerdictStatus::Holds);
+        assert!(played.warnings.iter().all(|warning| page.contains(warning)), "{link}");
+    }
+}

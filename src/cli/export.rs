@@ -5,7 +5,8 @@ use super::run::{DEFAULT_STEP_COUNT, explicit_step};
 use super::stepless::finish_simulation;
 use super::{CommandResult, Report, text};
 use bivalent_playground::export::{
-    Film, export, export_figure, export_history, export_overlay, rasterize,
+    ExportWarning, Film, export, export_figure, export_history, export_overlay, figure_warnings,
+    rasterize, run_warnings,
 };
 use bivalent_playground::{Document, Link};
 use bivalent_wire::figure::GifSummary;
@@ -73,9 +74,10 @@ pub fn export_run(arguments: &Arguments, language: Language) -> CommandResult {
     if matches!(arguments.format, Format::Gif) && arguments.out.is_none() {
         return Err(NEEDS_FILE.into());
     }
-    let mut notices = Vec::new();
-    let file = make_file(arguments, language, &mut notices)?;
-    notices.extend(file.remark);
+    let mut warnings = Vec::new();
+    let file = make_file(arguments, language, &mut warnings)?;
+    let notice = |ExportWarning { text, .. }| say!(language, "Warning: {text}", "警告：{text}");
+    let mut notices: Vec<_> = warnings.into_iter().map(notice).chain(file.remark).collect();
     let Some(out) = &arguments.out else {
         return match file.content {
             FileContent::Text(text) => Ok(Report { text, notices, ..Report::default() }),
@@ -113,7 +115,7 @@ pub fn open_document(
 fn make_file(
     arguments: &Arguments,
     language: Language,
-    notices: &mut Vec<String>,
+    warnings: &mut Vec<ExportWarning>,
 ) -> Result<ExportedFile, Box<dyn Error>> {
     let Arguments { axis, theme: shade, to, ref link, .. } = *arguments;
     let open = || open_document(link, to, language);
@@ -122,6 +124,9 @@ fn make_file(
         None => Ok(link.clone()),
     };
     let options = FigureOptions { shade, small: arguments.narrow, ..FigureOptions::default() };
+    if !matches!(arguments.format, Format::Engine(format) if !format.is_figure()) {
+        *warnings = figure_warnings(link, to, language);
+    }
     let format = match arguments.format {
         Format::Player => return Ok(Film::record(&figure_link()?, language)?.player_file()),
         Format::Poster if arguments.narrow => {
@@ -142,7 +147,7 @@ fn make_file(
     let figure = FigureOptions { axis, shade, ..FigureOptions::default() };
     Ok(match open()? {
         Document::Run(mut run) => {
-            notices.extend(run.memory_limit(language));
+            *warnings = run_warnings(&run.view(language), language);
             export(run.as_mut(), format, figure, language, Some(&rasterize))?
         }
         Document::Overlay(overlay) => {

@@ -145,7 +145,10 @@ impl Worker {
                 let link = self.link()?;
                 let film = crate::export::Film::record(&link, wanted);
                 let film = film.map_err(|error| error.explain(language))?;
-                Ok(Answer::Figure(Box::new(film.files(shade, step))))
+                let mut files = film.files(shade, step);
+                let warnings = crate::export::figure_warnings(&link, None, language);
+                files.warnings.extend(warnings.into_iter().map(|warning| warning.text));
+                Ok(Answer::Figure(Box::new(files)))
             }
             Command::At { step, query } => self.query_at(step, *query),
             Command::WhatIf(WhatIfCommand::Record { original }) => {

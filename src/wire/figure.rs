@@ -574,6 +574,9 @@ pub struct FigureFiles {
     pub heights: (u32, u32),
     /// The what-ifs that the player offers.
     pub what_ifs: Vec<crate::what_if::Alternative>,
+    /// The warnings of the run and of its what-ifs.
+    #[serde(default)]
+    pub warnings: Vec<String>,
 }
 
 pub(crate) fn encode(text: &str) -> String {

@@ -119,6 +119,15 @@ test("a composed figure plays its recorded what-if on another site without the e
   assert.deepEqual(await article.locator("bivalent-run").boundingBox(), box);
 });
 
+test("the composer repeats the warnings of the run and of its what-ifs", async (t) => {
+  const { open } = await chromium(t);
+  const page = await opened(open, "#v1/commit?n=3&at=6&d=1234&fig-if=Lost/2/do=drop.0-9", { reducedMotion: "reduce" });
+  for (const name of ["Share", "Figure"]) await page.getByRole("button", { name, exact: true }).click();
+  const warnings = page.locator(".composer .warning");
+  await warnings.getByText("In “Lost”: Step 3 was not possible").waitFor();
+  assert.match(await warnings.first().textContent(), /differs/);
+});
+
 test("a link with captions opens as a story at its step, and the workbench is one click away", async (t) => {
   const { open } = await chromium(t);
   const page = await open("#v1/commit?n=3&name=all-yes&at=4&notes=2:%3Cb%3EVotes;6:Done", { reducedMotion: "reduce" });

@@ -5,7 +5,7 @@ use super::{EmbedContext, EmbedControls, EmbedParts, turn};
 use crate::components::{IconButton, Tabs, icons, speed_select};
 use crate::figure::picture::render_picture;
 use crate::figure::playback::{FigurePlayback, end};
-use crate::figure::verdict_chip;
+use crate::figure::{run_verdicts, verdict_chip};
 use crate::run::properties::PropertyList;
 use crate::state::{IdentityRc, PropertyHighlight, SelectionAction};
 use crate::texts;
@@ -107,7 +107,7 @@ fn verdicts(embed: &EmbedContext<'_>, view: &RunView, is_open: bool) -> Html {
     html! {
         <button type="button" class="tool embed-verdicts" aria-expanded={is_open.to_string()} {onclick}
             title={texts::PROPERTIES_TITLE.say(language)}>
-            { for embed.figure.verdicts(&view.lanes, &view.main_properties, language).into_iter().map(verdict_chip) }
+            { for run_verdicts(embed.state, embed.figure, view).into_iter().map(verdict_chip) }
         </button>
     }
 }

@@ -9,8 +9,8 @@ use self::picture::StoryPicture;
 use crate::components::{HomeLink, icons};
 use crate::context::use_page_context;
 use crate::figure::playback::use_figure_playback;
-use crate::figure::verdict_chip;
 use crate::figure::what_ifs::{what_if_buttons, what_if_comparison};
+use crate::figure::{run_verdicts, verdict_chip};
 use crate::platform::browser;
 use crate::shell::header::language_button;
 use crate::shell::run_layout::LayoutProps;
@@ -156,9 +156,8 @@ fn heading(state: &PageState, figure: &Figure) -> (String, String) {
 }
 
 fn verdicts(state: &PageState, figure: &Figure) -> Vec<(VerdictStatus, String)> {
-    let language = state.language;
     match &state.document {
-        Some(Document::Run(view)) => figure.verdicts(&view.lanes, &view.main_properties, language),
+        Some(Document::Run(view)) => run_verdicts(state, figure, view),
         Some(Document::History(view)) => {
             let all = Ending::of_history(view, figure).properties.into_iter();
             all.filter(|it| figure.shows(&it.name)).map(|it| (it.verdict, it.title)).collect()

@@ -18,7 +18,9 @@ mod plantuml;
 mod text;
 
 pub use animation::export_animation;
-pub use figure::{FigureFrame, Film, FilmError};
+pub use figure::{
+    ExportWarning, FigureFrame, Film, FilmError, WarningSubject, figure_warnings, run_warnings,
+};
 pub use picture::{link_svg, session_svg};
 
 use crate::{OpenError, Session};

@@ -62,7 +62,14 @@ pub(crate) fn list(link: &str, end: u32, language: Language) -> Result<Alternati
             say!(language, "“{question}” cannot be played: {why}", "无法播放“{question}”：{why}")
         })?;
         let mut endings = before.compare(&ending(&mut changed, &figure, language));
-        let end = changed.run(language).map_or(0, |run| run.at());
+        let (mut end, mut warnings, mut is_inconclusive) = (0, Vec::new(), false);
+        if let Ok(session) = changed.run(language) {
+            let run = session.view(language);
+            let is_fix = run.program.is_some() && what_if.changes_settings();
+            is_inconclusive = is_fix || !run.warnings.is_empty();
+            endings[1].limit_to_run(is_inconclusive, language);
+            (end, warnings) = (run.step, run.warnings);
+        }
         // A caption at the last step is the answer, and moves into the comparison.
         let mut own = Figure::of_link(&link);
         let answer = own.captions.pop_if(|it| it.step >= end);
@@ -74,7 +81,7 @@ pub(crate) fn list(link: &str, end: u32, language: Language) -> Result<Alternati
             changed.set(Figure::PARAMETER, &own.fields().join("&"), language)?;
         }
         let link = changed.link(LinkEncoding::Readable);
-        all.push(Alternative { what_if, link, end, endings });
+        all.push(Alternative { what_if, link, end, endings, warnings, is_inconclusive });
     }
     Ok(Alternatives { original, all })
 }

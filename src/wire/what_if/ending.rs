@@ -33,6 +33,22 @@ pub struct ComparedEnding {
     pub verdict: Option<(VerdictStatus, String)>,
 }
 
+impl ComparedEnding {
+    /// Limits a property that holds to this run, since no other order of events was tried.
+    pub fn limit_to_run(&mut self, is_inconclusive: bool, language: Language) {
+        let Some((VerdictStatus::Holds, title)) = &self.verdict else { return };
+        self.verdict = Some(match is_inconclusive {
+            true => (
+                VerdictStatus::Unknown,
+                say!(language, "{title}: not violated in this run", "{title}：本次运行中未违反"),
+            ),
+            false => {
+                (VerdictStatus::Holds, say!(language, "{title} in this run", "{title}（本次运行）"))
+            }
+        });
+    }
+}
+
 impl Ending {
     pub fn of_run(run: &RunView, figure: &Figure, language: Language) -> Self {
         let guarantees = run

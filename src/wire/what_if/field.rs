@@ -98,6 +98,11 @@ impl WhatIf {
         fragment::write(LinkEncoding::Readable, original.name(), &fields)
     }
 
+    /// True if it changes more than the interventions, the last step and the captions.
+    pub fn changes_settings(&self) -> bool {
+        self.changes.iter().any(|(key, _)| !["do", "at", "notes"].contains(&key.as_str()))
+    }
+
     /// Joins the original's interventions up to the fork with the `own` ones after it.
     fn interventions(&self, original: &str, own: &str) -> String {
         let shared = entries(original, &|step, _| step <= self.fork);

@@ -6,8 +6,8 @@ mod field;
 pub use ending::{ComparedEnding, Ending};
 pub use field::{MAX_WHAT_IFS, WhatIf};
 
-use crate::phrase;
 use crate::words::Phrase;
+use crate::{VerdictStatus, phrase};
 use serde::{Deserialize, Serialize};
 
 /// The labels of the two rows of a comparison.
@@ -49,6 +49,23 @@ pub struct Alternative {
     pub end: u32,
     /// The ending of the original, and its own.
     pub endings: [ComparedEnding; 2],
+    /// The warnings of its run, such as a step that was not possible.
+    #[serde(default)]
+    pub warnings: Vec<String>,
+    /// True if a tick would mislead: the run has warnings, or tries a fix of a program.
+    #[serde(default)]
+    pub is_inconclusive: bool,
+}
+
+impl Alternative {
+    /// Marks the properties that hold as unknown, if the what-if is inconclusive.
+    pub fn withhold_ticks(&self, verdicts: &mut [(VerdictStatus, String)]) {
+        for (status, _) in verdicts {
+            if self.is_inconclusive && *status == VerdictStatus::Holds {
+                *status = VerdictStatus::Unknown;
+            }
+        }
+    }
 }
 
 /// The point at which a reader takes over a run.

@@ -20,7 +20,7 @@ use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::platform::theme::Theme;
 use crate::platform::viewport::use_resolved_theme;
-use crate::state::IdentityRc;
+use crate::state::{Document, IdentityRc, PageState};
 use crate::texts;
 use bivalent_wire::figure::{Figure, FigureFiles, MAX_STEP};
 use bivalent_wire::words::Phrase;
@@ -80,6 +80,7 @@ pub fn FigureComposer(FigureComposerProps { theme, given }: &FigureComposerProps
     let played = files.as_ref().map_or(&[][..], |files| &files.what_ifs);
     let link = extent.link.unwrap_or_else(|| given.link.clone());
     let title = draft.figure.title.clone().map_or_else(|| given.title.clone(), AttrValue::from);
+    let warnings = warnings(&page.session.state(), files.as_deref());
     html! {
         <div class="composer">
             <div class="composer-form">
@@ -98,12 +99,26 @@ pub fn FigureComposer(FigureComposerProps { theme, given }: &FigureComposerProps
             </div>
             <div class="composer-result">
                 if let Some(Err(error)) = recorded { <p class="warning" role="alert">{ error }</p> }
+                { for warnings.iter().map(|warning| html! { <p class="warning" role="status">{ warning }</p> }) }
                 <Preview files={files.clone()} {is_stale} is_dark={shade == ColourTheme::Dark}
                     is_phone={is_phone.clone()} onstep={move |step| moved_to.set(Some(step))} />
                 <Publish {link} step={extent.step} {title} {attributes} files={files.clone()} {is_stale} is_phone={*is_phone} />
             </div>
         </div>
     }
+}
+
+/// Returns the warnings of the open document and of its figure. The figure is recorded from a new
+/// link, so only the document knows that its own link was damaged or replays differently.
+fn warnings(state: &PageState, files: Option<&FigureFiles>) -> Vec<String> {
+    let of_document = match &state.document {
+        Some(Document::Run(run)) => &run.warnings[..],
+        Some(Document::Overlay(overlay)) => &overlay.view.warnings[..],
+        _ => &[],
+    };
+    let of_figure = files.into_iter().flat_map(|files| &files.warnings);
+    let further = of_figure.filter(|warning| !of_document.contains(warning));
+    of_document.iter().chain(further).cloned().collect()
 }
 
 type Recorded = Result<IdentityRc<FigureFiles>, String>;

@@ -8,7 +8,7 @@ use crate::state::{Recording, Version};
 use bivalent_wire::figure::{Figure, MAX_TITLE_CHARS};
 use bivalent_wire::what_if::{Alternative, MAX_WHAT_IFS, WhatIf};
 use bivalent_wire::words::Phrase;
-use bivalent_wire::{phrase, say};
+use bivalent_wire::{VerdictStatus, phrase, say};
 use yew::prelude::*;
 
 const WHAT_IFS: Phrase = phrase!("What-ifs", "假设情形");
@@ -45,6 +45,8 @@ impl Form {
             let number = index + 1;
             let label = say!(language, "Question {number}", "问题 {number}");
             let verdict = played.get(index).and_then(|it| it.endings[1].verdict.as_ref());
+            // A tick needs the words "in this run", which only the preview has room for.
+            let verdict = verdict.filter(|(status, _)| *status != VerdictStatus::Holds);
             html! {
                 <li>
                     { icons::branches() }

@@ -12,9 +12,11 @@ mod report;
 pub(super) mod ring;
 mod still;
 mod style;
+mod warnings;
 mod what_if;
 
 pub use report::render_report;
+pub use warnings::{ExportWarning, WarningSubject, figure_warnings, run_warnings};
 
 use super::ExportError;
 use super::film::{StageDelta, SvgNode};
@@ -204,6 +206,7 @@ impl Film {
     }
 
     /// Returns everything that the share dialog offers, with the frame at step `preview`.
+    /// Its warnings are left to [`figure_warnings`], because the author may read another language.
     pub fn files(&self, theme: ColourTheme, preview: Option<u32>) -> FigureFiles {
         let preview = preview.map_or(self.poster, |step| step.saturating_sub(self.first) as usize);
         let step = |index: usize| self.first + index as u32;
@@ -217,6 +220,7 @@ impl Film {
             narrow_poster: self.narrow_poster_file(theme),
             heights: page::heights(self),
             what_ifs: self.what_ifs.iter().map(|(what_if, _)| what_if.clone()).collect(),
+            warnings: Vec::new(),
         }
     }
 

@@ -12,6 +12,7 @@ use bivalent_wire::figure::{DEFAULT_STEPS, Figure};
 use bivalent_wire::node_names::NodeNames;
 use bivalent_wire::overlay::{OverlayView, RouteView};
 use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::what_if::Alternative;
 use bivalent_wire::words::{Language, clip, concat_spaced};
 use bivalent_wire::{
     HistoryView, NextStep, PropertyStatus, RunView, SeededBug, StepNote, VerdictStatus, say,
@@ -37,8 +38,13 @@ struct Recording {
     layouts: Vec<Layout>,
 }
 
-/// Records a link without its what-ifs. `fork` is given if the link is that of a what-if.
-pub fn record(link: &str, language: Language, fork: Option<u32>) -> Result<Film, ExportError> {
+/// Records a link without its what-ifs. `what_if` is given if the link is that of a what-if.
+pub fn record(
+    link: &str,
+    language: Language,
+    what_if: Option<&Alternative>,
+) -> Result<Film, ExportError> {
+    let fork = what_if.map(|alternative| alternative.what_if.fork);
     let figure = Figure::of_link(link);
     let mut document = Document::open(link)?;
     // The same figure gets the same file name, however its link is written.
@@ -47,11 +53,16 @@ pub fn record(link: &str, language: Language, fork: Option<u32>) -> Result<Film,
         .chain_update([language as u8])
         .finalize();
     let is_run = matches!(document, Document::Run(_));
-    let recording = match &mut document {
+    let mut recording = match &mut document {
         Document::Run(session) => record_run(session, &figure, fork, language)?,
         Document::Overlay(overlay) => record_overlay(overlay, &figure, language)?,
         Document::Lab(editor) => record_history(&editor.view(language), &figure, language)?,
     };
+    if let Some(alternative) = what_if {
+        for moment in &mut recording.moments {
+            alternative.withhold_ticks(&mut moment.verdicts);
+        }
+    }
     let name = format!("{}-{:02x}{:02x}{:02x}", recording.subject, digest[0], digest[1], digest[2]);
     Ok(Film { name, is_run, ..film(recording, &figure, language) })
 }
@@ -146,8 +157,11 @@ fn check_properties(figure: &Figure, properties: &[PropertyStatus]) -> Result<()
     }
 }
 
-/// Returns the last step of a figure that names none.
-fn default_end(session: &mut Session, figure: &Figure, language: Language) -> u32 {
+/// Returns the last step of a figure, unless its run ends earlier.
+pub fn last_step(session: &mut Session, figure: &Figure, language: Language) -> u32 {
+    if let Some(to) = figure.to {
+        return to;
+    }
     let scenario = session.link().scenario;
     let noted = scenario.notes.keys().copied().chain(figure.poster).max().unwrap_or(0);
     let from = figure.from.unwrap_or(0);
@@ -168,7 +182,7 @@ fn record_run(
     fork: Option<u32>,
     language: Language,
 ) -> Result<Recording, FilmError> {
-    let end = figure.to.unwrap_or_else(|| default_end(session, figure, language));
+    let end = last_step(session, figure, language);
     session.seek(end);
     let (first, _) = range(figure, session.at())?;
     let whole = session.view(language);

@@ -13,15 +13,15 @@ pub fn record_all(link: &str, original: &Film) -> Result<Vec<(Alternative, Film)
     }
     let end = original.first + original.frame_count() as u32 - 1;
     let alternatives = what_if::list(link, end, original.language).map_err(FilmError::WhatIf)?;
-    let record = |alternative: Alternative| {
+    let record = |mut alternative: Alternative| {
         let fork = alternative.what_if.fork;
-        let mut film = record::record(&alternative.link, original.language, Some(fork))?;
+        let mut film = record::record(&alternative.link, original.language, Some(&alternative))?;
         // The reader compares the two pictures, so time runs the same way in both.
         if let Some(time) = original.layouts[0].time.filter(|it| film.layouts[0].time != Some(*it))
         {
             let link = format!("{}&fig-time={}", alternative.link, time.name());
             film.layouts[0] =
-                record::record(&link, original.language, Some(fork))?.layouts.remove(0);
+                record::record(&link, original.language, Some(&alternative))?.layouts.remove(0);
         }
         let (forked, last) = (fork.saturating_sub(film.first) as usize, film.frame_count() - 1);
         // The comparison takes the place of a caption at the last step.
@@ -29,6 +29,10 @@ pub fn record_all(link: &str, original: &Film) -> Result<Vec<(Alternative, Film)
         let shared = original.captions.iter().filter(|(frame, _)| *frame <= forked.min(last));
         if film.first == original.first {
             film.captions.splice(..0, shared.cloned());
+        }
+        // The player has no other place for a warning.
+        if let Some(warning) = alternative.warnings.first() {
+            alternative.endings[1].text.extend([original.language.gap(), warning.as_str()]);
         }
         Ok((alternative, film))
     };

@@ -1,0 +1,79 @@
+//! Collects the warnings that an author should see before publishing a run or its figure.
+
+use super::record::last_step;
+use crate::{Document, what_if};
+use bivalent_wire::figure::Figure;
+use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::words::{Language, clip};
+use bivalent_wire::{RunView, say};
+
+/// A problem that does not prevent an export.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ExportWarning {
+    pub subject: WarningSubject,
+    pub text: String,
+}
+
+/// The part of a link that a warning is about.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum WarningSubject {
+    Run,
+    /// The hidden processes and kinds of message.
+    Hidden,
+    WhatIf {
+        question: String,
+    },
+}
+
+/// Returns the warnings of a run, and one for each hidden item that the run does not have.
+pub fn run_warnings(run: &RunView, language: Language) -> Vec<ExportWarning> {
+    let kinds: Vec<&str> = run.kinds.iter().map(|(kind, _)| kind.as_str()).collect();
+    let is_process = |item: &str| run.processes.iter().any(|it| item == format!("p{}", it.id));
+    let of_run = |text| ExportWarning { subject: WarningSubject::Run, text };
+    let mut warnings: Vec<_> = run.warnings.iter().cloned().map(of_run).collect();
+    for item in Figure::of_link(&run.link).hidden {
+        if kinds.contains(&item.as_str()) || is_process(&item) {
+            continue;
+        }
+        let (item, kinds) = (clip(&item), kinds.join(", "));
+        let text = say!(
+            language,
+            "There is no `{item}` to hide. Name a process, such as p0, or a kind of message: {kinds}.",
+            "没有可隐藏的 `{item}`。请填写进程（例如 p0）或消息类型：{kinds}。"
+        );
+        warnings.push(ExportWarning { subject: WarningSubject::Hidden, text });
+    }
+    warnings
+}
+
+/// Returns the warnings of a figure's run and of its what-ifs. `at` replaces the link's step.
+///
+/// Errors are left to [`Film::record`](super::Film::record).
+pub fn figure_warnings(link: &str, at: Option<u32>, language: Language) -> Vec<ExportWarning> {
+    if LinkFragment::read(link).is_ok_and(|fragment| fragment.is_large_overlay()) {
+        return Vec::new();
+    }
+    let Ok(Document::Run(mut session)) = Document::open(link) else { return Vec::new() };
+    if let Some(step) = at {
+        session.seek(step);
+    }
+    let scenario = session.link().scenario;
+    let end = last_step(&mut session, &Figure::of_link(link), language);
+    // The figure links to its run, which may be longer.
+    let run_end = match scenario.at {
+        0 => scenario.interventions.last().map_or(0, |last| last.step),
+        step => step,
+    };
+    session.seek(end.max(run_end));
+    let run = session.view(language);
+    let mut warnings = run_warnings(&run, language);
+    for alternative in what_if::list(link, end.min(run.step), language).unwrap_or_default().all {
+        let question = &alternative.what_if.question;
+        let own = alternative.warnings.iter().filter(|text| !run.warnings.contains(text));
+        warnings.extend(own.map(|text| ExportWarning {
+            subject: WarningSubject::WhatIf { question: question.clone() },
+            text: say!(language, "In “{question}”: {text}", "在“{question}”中：{text}"),
+        }));
+    }
+    warnings
+}
