@@ -86,7 +86,9 @@ impl Site {
     }
 
     fn write(&self, file: &str, content: impl AsRef<[u8]>) {
-        fs::write(self.0.join(file), content).expect("a writable folder");
+        let path = self.0.join(file);
+        fs::create_dir_all(path.parent().expect("a folder")).expect("a writable folder");
+        fs::write(path, content).expect("a writable folder");
     }
 
     fn read(&self, file: &str) -> String {
@@ -129,6 +131,8 @@ fn only_blocks_are_replaced() {
         ("\u{feff}~~~~ Bivalent {x}\n@\n~~~~~", "\u{feff}@"),
         ("a\n```bivalent\n@\n```\n---\n", "a\n\n@\n\n---\n"),
         ("1. ```bivalent\n   @\n   ```\n   b\n", "1. @\n\n   b\n"),
+        ("-\n  ```bivalent\n  @\n  ```\n", "-\n  @\n"),
+        ("> 1.  \n>    ```bivalent\n>    @\n>    ```\n", "> 1.  \n>    @\n"),
         ("> - a\n>   ```bivalent\n>   @\n>   ```\n>   b\n", "> - a\n>   \n>   @\n>\n>   b\n"),
         ("```bivalent\n@\n```\n```bivalent\n@\n```\n", "@\n\n@\n"),
         ("---\n```bivalent\n@\n```\n\n---\n", "---\n\n@\n\n---\n"),
@@ -174,7 +178,7 @@ fn only_changed_figures_are_made_again() {
     site.write("out/figures/photo.svg", "");
     site.write("a.md", titled("Three"));
     site.run("a.md --out out", 0);
-    assert_eq!(site.figures().len(), 7, "only the files of Two are deleted");
+    assert_eq!(site.figures().len(), 10, "no file is deleted");
     assert!(site.run("a.md --out out --lang zh-Hans", 0).contains("生成 1 张"));
 }
 
@@ -232,10 +236,158 @@ fn no_source_is_overwritten() {
     let site = Site::new("sources");
     site.write("a.md", fenced(LINK));
     site.write("sub/a.md", "Another");
-    for arguments in ["a.md --out .", "a.md --out new/..", "a.md sub/a.md --out sub"] {
+    for arguments in
+        ["a.md --out .", "a.md --out new/..", "a.md sub/a.md --out sub", "a.md --out . --force"]
+    {
         assert!(site.run(arguments, 2).contains("would overwrite the source"));
     }
-    assert!(site.run("a.md sub/a.md --out out", 2).contains("would both become"));
+    assert!(site.run("a.md a.mdx --html --out out", 2).contains("would both become"));
     assert!(site.run("a.md --out a.md", 3).contains("cannot write"));
     assert_eq!([site.read("a.md"), site.read("sub/a.md")], [fenced(LINK), "Another".to_owned()]);
+}
+
+#[test]
+fn only_unedited_output_of_the_same_source_is_replaced() {
+    let site = Site::new("owners");
+    let refused = |arguments: &str, file: &str, reason: &str| {
+        let before = site.read(file);
+        let message = site.run(arguments, 2);
+        assert!([file, reason, "--force"].iter().all(|part| message.contains(part)), "{message}");
+        assert_eq!(site.read(file), before);
+    };
+    site.write("sub/a.md", fenced(LINK));
+    site.write("a.md", "By hand\n");
+    site.write("a.html", "By hand\n");
+    refused("sub/a.md --out .", "a.md", "not written by");
+    refused("a.md --out . --html", "a.html", "not written by");
+    assert!(!site.0.join("figures").exists());
+
+    site.run("sub/a.md --out out", 0);
+    refused("out/a.md --out sub", "sub/a.md", "not written by");
+    refused("a.md --out out", "out/a.md", "was made from");
+    site.write("out/a.md", site.read("out/a.md") + "A correction");
+    refused("sub/a.md --out out", "out/a.md", "was edited");
+
+    site.run("sub/a.md --out out --force", 0);
+    let [edited, missing] = [0, 1].map(|index| format!("out/figures/{}", site.figures()[index]));
+    site.write(&edited, "Retouched");
+    fs::remove_file(site.0.join(missing)).expect("a file");
+    refused("sub/a.md --out out", &edited, "was edited");
+}
+
+#[test]
+fn output_is_recognized_after_a_checkout_a_move_and_a_lost_index() {
+    let site = Site::new("recognized");
+    let convert = |file: &str, text: &str| {
+        site.write(file, text);
+        site.run(&format!("{file} --out out"), 0);
+        assert_eq!(site.read("out/a.md"), text);
+    };
+    convert("sub/a.md", "One\n");
+    site.write("out/a.md", "One\r\n");
+    convert("./sub/../sub/a.md", "Two\n");
+    fs::remove_dir_all(site.0.join("sub")).expect("a folder");
+    convert("moved/a.md", "Three\n");
+    fs::remove_dir_all(site.0.join("out/figures")).expect("a folder");
+    convert("moved/a.md", "Three\n");
+    convert("moved/a.md", "Four\n");
+}
+
+#[test]
+fn pages_of_an_older_index_are_replaced() {
+    let site = Site::new("older");
+    site.write("out/figures/.bivalent.json", r#"{"figures":{},"pages":{"a.md":[],"b.md":[]}}"#);
+    for page in ["a.md", "b.md", "c.md"] {
+        site.write(page, "New");
+        site.write(&format!("out/{page}"), "Old");
+    }
+    site.run("a.md --out out", 0);
+    site.run("b.md c.md --out out", 2);
+    assert_eq!(
+        ["out/a.md", "out/b.md", "out/c.md"].map(|page| site.read(page)),
+        ["New", "New", "Old"]
+    );
+}
+
+#[test]
+fn pages_keep_their_paths_below_the_common_folder() {
+    let site = Site::new("paths");
+    let pages = [("index.md", "./"), ("a/index.md", "../"), ("b/c/index.md", "../../")];
+    for (page, _) in pages {
+        site.write(&format!("sub/{page}"), fenced(LINK));
+    }
+    site.run("sub/a/index.md ./sub/b/c/index.md sub/a/../index.md sub/index.md --out out", 0);
+    for (page, up) in pages {
+        let address = format!("\"{up}figures/{}\"", site.figures()[0]);
+        assert!(site.read(&format!("out/{page}")).contains(&address), "{page}");
+    }
+}
+
+#[test]
+fn parallel_calls_share_a_folder() {
+    let site = &Site::new("parallel");
+    for (text, expected) in [("One", "1 made"), ("Two", "1 unchanged")] {
+        std::thread::scope(|scope| {
+            for post in 0..4 {
+                site.write(&format!("{post}.md"), fenced(&format!("{LINK}\ntitle: {post}")) + text);
+                scope.spawn(move || {
+                    assert!(site.run(&format!("{post}.md --out out"), 0).contains(expected))
+                });
+            }
+        });
+    }
+}
+
+#[test]
+fn skipped_blocks_are_reported_but_quoted_ones_are_not() {
+    let site = Site::new("skipped");
+    for (source, line) in [
+        ("!!! note\n\n    ```bivalent\n    x\n    ```\n", Some(3)),
+        ("=== \"Tab\"\r\n\t~~~ Bivalent\r\n\tx\r\n\t~~~\r\n", Some(2)),
+        ("> <details>\n> ```bivalent\n> x\n> ```\n", Some(2)),
+        ("````{note}\n```bivalent\nx\n```\n````\n", Some(2)),
+        ("\u{feff}```{.bivalent}\nx\n```\n", Some(1)),
+        ("````markdown\n```bivalent\nx\n```\n````\n", None),
+        ("<!--\n```bivalent\nx\n```\n-->\n", None),
+        ("---\nabout: |\n  ```bivalent\n---\n```bivalent``` is a command.\n", None),
+        ("-  ```bivalent\n   #v1/commit?n=2&at=1\n   ```\n", None),
+    ] {
+        site.write("a.md", source);
+        let message = site.run("a.md --out out --home /", 0);
+        match line {
+            Some(line) => assert!(
+                message.contains(&format!("a.md:{line}: this block is skipped")),
+                "{source}"
+            ),
+            None => assert!(!message.contains("warning"), "{source}"),
+        }
+    }
+}
+
+#[test]
+fn warnings_of_runs_are_repeated_by_markdown_and_export() {
+    let site = Site::new("warnings");
+    for (lines, line, reason, formats) in [
+        ("@&d=1234", 2, "differs", &["text", "poster", "player --to 2"][..]),
+        ("@&do=drop.0-9\nlang: zh-Hans", 2, "not possible", &["json", "panels"]),
+        ("#v1/commit?n=2&do=3:drop.0-9\nto: 1", 2, "not possible", &["animated-svg"]),
+        ("@\nhide: p1, commit, comit", 3, "`comit`", &["svg"]),
+        ("@\nhide: p2", 3, "`p2`", &["poster"]),
+        ("@\nwhat if: Q\n  do: drop.0-9", 3, "“Q”: Step 1 was not possible", &["player"]),
+    ] {
+        let lines = lines.replace('@', LINK);
+        site.write("a.md", fenced(&lines));
+        for figures in ["1 made", "1 unchanged"] {
+            let message = site.run("a.md --out out --home /", 0);
+            let parts = [figures, reason, &format!("warning: a.md:{line}: ")];
+            assert!(parts.iter().all(|part| message.contains(part)), "{message}");
+            assert_eq!(message.matches("warning").count(), 1, "{message}");
+        }
+        for format in formats {
+            let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
+            command.args(["export", &parse(&lines).link(), "--format"]).args(format.split(' '));
+            let notices = command.output().expect("the command starts").stderr;
+            assert!(String::from_utf8_lossy(&notices).contains(reason), "{lines} as {format}");
+        }
+    }
 }

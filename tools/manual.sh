@@ -16,8 +16,8 @@ cp -r docs "$book/src"
 # The pages that SUMMARY.md lists outside docs/. tools/manual.mjs corrects the links from and to them.
 cp embed/README.md "$book/src/element.md"
 cp CHANGELOG.md "$book/src/changelog.md"
-run_bivalent markdown docs/*.md --home ../ --out "$book/src" >/dev/null
-run_bivalent --lang zh-Hans markdown docs/zh-Hans/*.md --home ../../ --out "$book/src/zh-Hans" >/dev/null
+run_bivalent markdown docs/*.md --force --home ../ --out "$book/src" >/dev/null
+run_bivalent --lang zh-Hans markdown docs/zh-Hans/*.md --force --home ../../ --out "$book/src/zh-Hans" >/dev/null
 node tools/manual.mjs "$book"
 # Hidden files are notes of the generators.
 find "$book/book" -type f -name ".*" -delete

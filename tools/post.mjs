@@ -17,7 +17,8 @@ const base = BIVALENT_HOST ? `${BIVALENT_HOST.replace(/\/$/, "")}/post/` : "";
 
 for (const [index, { name, language }] of PAGES.entries()) {
   const command = ["markdown", `www/post/${name}.md`, "--out", FOLDER, "--lang", language, "--home", "../", "--no-script", "--html"];
-  execFileSync(program, [...options, ...command]);
+  // The previous build has edited the command's output.
+  execFileSync(program, [...options, ...command, "--force"]);
   const path = `${FOLDER}/${name}.html`;
   const article = readFileSync(path, "utf8").replaceAll("<img ", '<img loading="lazy" ');
   const [, title, description] = /^<h1>([^<"]+)<\/h1>\s*<p>([^<"]+)<\/p>/.exec(article) ?? [];

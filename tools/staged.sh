@@ -11,7 +11,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 [ "$TRUNK_PROFILE" != release ] || rm -rf target/post
 [ -n "${BIVALENT_PLAY:-}" ] || node tools/post.mjs
 [ ! -d target/post ] || cp -r target/post "$TRUNK_STAGING_DIR/"
-rm -f "$TRUNK_STAGING_DIR/post/figures/.bivalent.json"
+rm -f "$TRUNK_STAGING_DIR/post/figures"/.bivalent.*
 if [ "$TRUNK_PROFILE" = release ]; then
     (bash tools/programs.sh page && bash tools/raster.sh) &
     programs=$!

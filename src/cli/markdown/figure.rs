@@ -1,9 +1,11 @@
 //! Makes the files of one block, and traces an error back to its line.
 
-use super::folder::Entry;
+use super::folder::{Entry, Output};
 use super::{Arguments, Format};
 use crate::export::gif;
-use bivalent_playground::export::{ExportError, Film, FilmError, export_figure};
+use bivalent_playground::export::{
+    ExportError, ExportWarning, Film, FilmError, WarningSubject, export_figure, figure_warnings,
+};
 use bivalent_protocols::diagram::trace::Trace;
 use bivalent_wire::block::{Block, BlockError, BlockLines};
 use bivalent_wire::fragment::LinkFragment;
@@ -21,6 +23,12 @@ pub struct Figure {
     is_narrow: bool,
     theme: ColourTheme,
     language: Language,
+}
+
+/// A figure with the contents of its files.
+pub struct Recorded {
+    pub entry: Entry,
+    pub files: Vec<Output>,
 }
 
 impl Figure {
@@ -57,8 +65,8 @@ impl Figure {
         format!("{}-{}", protocol.replace(|c: char| !c.is_ascii_alphanumeric(), "-"), hex.concat())
     }
 
-    /// Returns the figure's entry and the contents of its files. Messages are in `language`.
-    pub fn record(&self, language: Language) -> Result<(Entry, Vec<Vec<u8>>), BlockError> {
+    /// Records the figure. Messages are in `language`.
+    pub fn record(&self, language: Language) -> Result<Recorded, BlockError> {
         let locate = |error| self.locate(&error, language);
         let film = Film::record(&self.link, self.language).map_err(locate)?;
         let all = film.files(self.theme, None);
@@ -83,7 +91,10 @@ impl Figure {
             files: files.iter().map(|(end, _)| format!("{}.{end}", recording.name)).collect(),
             recording,
         };
-        Ok((entry, files.iter().map(|(_, file)| file.content.bytes().to_vec()).collect()))
+        let contents = files.iter().map(|(_, file)| file.content.bytes().to_vec());
+        let output = |(name, content)| Output { name, content, source: None };
+        let files = entry.paths().zip(contents).map(output).collect();
+        Ok(Recorded { entry, files })
     }
 
     /// Returns the problems that do not prevent the figure from being shown.
@@ -98,7 +109,17 @@ impl Figure {
                 "第 {step} 步的说明文字不会显示：插图只包含第 {first} 至 {last} 步"
             ),
         });
-        unseen.chain(entry.remark.clone().map(|message| BlockError { line: 0, message })).collect()
+        let located = |ExportWarning { subject, text }| BlockError {
+            line: self.line_of(|key| match &subject {
+                WarningSubject::Run => false,
+                WarningSubject::Hidden => key == "hide",
+                WarningSubject::WhatIf { question } => key == question,
+            }),
+            message: text,
+        };
+        let remark = entry.remark.clone().map(|message| BlockError { line: 0, message });
+        let of_runs = figure_warnings(&self.link, None, language).into_iter().map(located);
+        of_runs.chain(unseen).chain(remark).collect()
     }
 
     fn locate(&self, error: &ExportError, language: Language) -> BlockError {

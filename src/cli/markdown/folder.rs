@@ -1,16 +1,25 @@
-//! The output folder, with an index of the figures that earlier runs wrote to it.
+//! The output folder, with an index of the files that earlier calls wrote to it.
+//!
+//! No file is deleted: a page that the index does not know may use any figure.
 
+use super::paths::relative;
+use base64ct::{Base64, Encoding};
+use bivalent_wire::say;
 use bivalent_wire::snippet::Recording;
+use bivalent_wire::words::Language;
 use serde::{Deserialize, Serialize};
-use std::collections::{BTreeMap, BTreeSet};
+use sha2::{Digest, Sha256};
+use std::collections::BTreeMap;
+use std::fs::{self, File};
 use std::path::{Path, PathBuf};
-use std::{fs, io, process};
+use std::{io, mem, process};
 
 /// The subfolder for the figures' files.
 pub const FIGURES: &str = "figures";
 const INDEX: &str = ".bivalent.json";
+const LOCK: &str = ".bivalent.lock";
 
-/// A figure whose files have been written.
+/// A figure that has been recorded.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Entry {
     pub recording: Recording,
@@ -21,11 +30,57 @@ pub struct Entry {
     pub files: Vec<String>,
 }
 
+impl Entry {
+    /// Returns the paths of its files in the output folder.
+    pub fn paths(&self) -> impl Iterator<Item = String> {
+        self.files.iter().map(|file| format!("{FIGURES}/{file}"))
+    }
+}
+
+/// A file to write.
+pub struct Output {
+    /// The path in the output folder.
+    pub name: String,
+    pub content: Vec<u8>,
+    /// The canonical path of a page's source.
+    pub source: Option<PathBuf>,
+}
+
+/// A file as it was written.
+#[derive(Serialize, Deserialize)]
+struct Written {
+    hash: String,
+    /// The path from the output folder to a page's source.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    source: Option<String>,
+}
+
 #[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
 struct Index {
     figures: BTreeMap<String, Entry>,
-    /// The names of each page's figures.
-    pages: BTreeMap<String, Vec<String>>,
+    files: BTreeMap<String, Written>,
+    /// The pages of an older index, which has no `files`.
+    #[serde(skip_serializing)]
+    pages: Option<BTreeMap<String, Vec<String>>>,
+}
+
+impl Index {
+    /// Reads the index of a folder. An unreadable one is empty.
+    fn read(folder: &Path) -> Self {
+        let json = fs::read(folder.join(FIGURES).join(INDEX)).unwrap_or_default();
+        let mut index: Self = serde_json::from_slice(&json).unwrap_or_default();
+        // The files of an older index count as unedited, and its figures are recorded again.
+        if let Some(pages) = index.pages.take() {
+            let figures = mem::take(&mut index.figures);
+            for name in pages.into_keys().chain(figures.values().flat_map(Entry::paths)) {
+                if let Some(content) = read(&folder.join(&name)) {
+                    index.files.insert(name, Written { hash: hash(&content), source: None });
+                }
+            }
+        }
+        index
+    }
 }
 
 pub struct Folder {
@@ -34,61 +89,89 @@ pub struct Folder {
 }
 
 impl Folder {
-    /// Opens a folder. Without a readable index, all figures are made again.
-    pub fn open(path: &Path) -> Self {
-        let index = fs::read(path.join(FIGURES).join(INDEX)).unwrap_or_default();
-        Self { path: path.to_owned(), index: serde_json::from_slice(&index).unwrap_or_default() }
+    /// Opens a folder, and creates it if necessary.
+    pub fn open(path: &Path) -> io::Result<Self> {
+        fs::create_dir_all(path)?;
+        Ok(Self { path: fs::canonicalize(path)?, index: Index::read(path) })
+    }
+
+    /// Waits until no other call writes to the folder, and reads the index again. Dropping the
+    /// result releases the lock.
+    pub fn lock(&mut self) -> io::Result<File> {
+        let figures = self.path.join(FIGURES);
+        fs::create_dir_all(&figures)?;
+        let file =
+            File::options().create(true).write(true).truncate(false).open(figures.join(LOCK))?;
+        match file.lock() {
+            Err(error) if error.kind() != io::ErrorKind::Unsupported => return Err(error),
+            _ => self.index = Index::read(&self.path),
+        }
+        Ok(file)
     }
 
     /// Returns a figure if all its files exist.
     pub fn figure(&self, name: &str) -> Option<&Entry> {
-        let exists = |file: &String| self.path.join(FIGURES).join(file).is_file();
-        self.index.figures.get(name).filter(|entry| entry.files.iter().all(exists))
+        let exists = |file: String| self.path.join(file).is_file();
+        self.index.figures.get(name).filter(|entry| entry.paths().all(exists))
     }
 
-    /// Writes a figure. `contents` are those of its files.
-    pub fn add_figure(&mut self, entry: Entry, contents: &[Vec<u8>]) -> io::Result<()> {
-        for (file, content) in entry.files.iter().zip(contents) {
-            write(&self.path.join(FIGURES), file, content)?;
+    /// Returns the reason why `output` must not replace the file in its place, if there is one.
+    pub fn conflict(&self, output: &Output, language: Language) -> Option<String> {
+        let path = self.path.join(&output.name);
+        fs::symlink_metadata(&path).ok()?;
+        let present = read(&path).map(|content| hash(&content));
+        if present == Some(hash(&output.content)) {
+            return None;
         }
-        self.index.figures.insert(entry.recording.name.clone(), entry);
+        let Some(written) = self.index.files.get(&output.name) else {
+            return Some(say!(language, "was not written by this command", "不是本命令生成的"));
+        };
+        if present.as_ref() != Some(&written.hash) {
+            return Some(say!(language, "was edited after it was written", "在生成之后被修改过"));
+        }
+        // A source that is no longer there was probably moved.
+        let source = fs::canonicalize(self.path.join(written.source.as_ref()?)).ok()?;
+        let shown = source.display();
+        (output.source.as_ref() != Some(&source))
+            .then(|| say!(language, "was made from {shown}", "是由 {shown} 生成的"))
+    }
+
+    pub fn add_file(&mut self, Output { name, content, source }: &Output) -> io::Result<()> {
+        write(&self.path.join(name), content)?;
+        let source = source.as_ref().map(|source| relative(&self.path, source));
+        self.index.files.insert(name.clone(), Written { hash: hash(content), source });
         Ok(())
     }
 
-    pub fn add_page(&mut self, name: &str, text: &str, figures: Vec<String>) -> io::Result<()> {
-        self.index.pages.insert(name.to_owned(), figures);
-        write(&self.path, name, text.as_bytes())
-    }
-
-    /// Deletes the figures of the index that no page uses any more.
-    pub fn remove_unused(&mut self) {
-        let Index { figures, pages } = &mut self.index;
-        let used: BTreeSet<_> = pages.values().flatten().collect();
-        for (_, entry) in figures.extract_if(.., |name, _| !used.contains(name)) {
-            // An edited index must not reach outside the folder.
-            for file in entry.files.iter().filter_map(|file| Path::new(file).file_name()) {
-                fs::remove_file(self.path.join(FIGURES).join(file)).ok();
-            }
-        }
+    pub fn add_figure(&mut self, entry: &Entry) {
+        self.index.figures.insert(entry.recording.name.clone(), entry.clone());
     }
 
     pub fn save_index(&self) -> io::Result<()> {
-        if self.index.figures.is_empty() {
-            fs::remove_file(self.path.join(FIGURES).join(INDEX)).ok();
-            return Ok(());
-        }
-        write(&self.path.join(FIGURES), INDEX, &serde_json::to_vec_pretty(&self.index)?)
+        write(&self.path.join(FIGURES).join(INDEX), &serde_json::to_vec_pretty(&self.index)?)
     }
 }
 
+/// Hashes a file without its carriage returns, which Git may add or remove.
+fn hash(content: &[u8]) -> String {
+    let parts = content.split(|byte| *byte == b'\r');
+    Base64::encode_string(&parts.fold(Sha256::new(), Sha256::chain_update).finalize())
+}
+
+/// Reads a regular file.
+fn read(path: &Path) -> Option<Vec<u8>> {
+    path.is_file().then(|| fs::read(path).ok())?
+}
+
 /// Replaces a file atomically. An unchanged file keeps its time, so that watchers do not rebuild.
-fn write(folder: &Path, name: &str, content: &[u8]) -> io::Result<()> {
-    let path = folder.join(name);
-    if fs::read(&path).is_ok_and(|old| old == content) {
+fn write(path: &Path, content: &[u8]) -> io::Result<()> {
+    if read(path).is_some_and(|old| old == content) {
         return Ok(());
     }
-    fs::create_dir_all(folder)?;
-    let partial = folder.join(format!(".bivalent-{}.tmp", process::id()));
+    if let Some(folder) = path.parent() {
+        fs::create_dir_all(folder)?;
+    }
+    let partial = path.with_file_name(format!(".bivalent-{}.tmp", process::id()));
     let written = fs::write(&partial, content).and_then(|()| fs::rename(&partial, path));
     written.inspect_err(|_| drop(fs::remove_file(&partial)))
 }

@@ -3,34 +3,46 @@
 mod fences;
 mod figure;
 mod folder;
+mod paths;
 
-use self::fences::Fence;
-use self::figure::Figure;
-use self::folder::{Entry, FIGURES, Folder};
+use self::fences::{Blocks, Fence};
+use self::figure::{Figure, Recorded};
+use self::folder::{Entry, FIGURES, Folder, Output};
 use super::draw::theme_parser;
 use super::{BAD_INPUT, CommandResult, NOT_WRITTEN, Report, text};
 use bivalent_wire::block::BlockError;
 use bivalent_wire::snippet::Snippet;
-use bivalent_wire::words::Language;
-use bivalent_wire::{ColourTheme, say};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{ColourTheme, phrase, say};
 use indicatif::{ProgressBar, ProgressIterator};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
+use std::rc::Rc;
 
 const MAX_FILE_MIB: u64 = 64;
 /// The address of the app if neither `--home` nor a link names one.
 const DEFAULT_HOME: &str = "/bivalent/";
+
+const SKIPPED: Phrase = phrase!(
+    "this block is skipped: to convert it, start it with ```bivalent after a blank line, outside any indented section or directive",
+    "已跳过这个代码块：如需转换，请在空行之后以 ```bivalent 开头，并且不要放在缩进的段落或指令里"
+);
 
 #[derive(clap::Args)]
 pub struct Arguments {
     /// Markdown files in UTF-8. They are never changed
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// The folder for the converted files. Their figures go to its subfolder `figures`
+    /// The folder for the converted files, which keep their paths below the sources' common
+    /// folder. Their figures go to its subfolder `figures`
     #[arg(long, value_name = "FOLDER")]
     out: PathBuf,
+    /// Also replaces files that this command did not write, that were edited, or that were made
+    /// from another source
+    #[arg(long)]
+    force: bool,
     /// The replacement of each block
     #[arg(long, value_name = "FORMAT", default_value = "embed")]
     format: Format,
@@ -38,7 +50,7 @@ pub struct Arguments {
     /// address in the file's blocks, or else /bivalent/]
     #[arg(long, value_name = "URL")]
     home: Option<String>,
-    /// The address at which the subfolder `figures` is published [default: ./figures/]
+    /// The address at which the subfolder `figures` is published [default: its path from each page]
     #[arg(long, value_name = "URL")]
     figures_url: Option<String>,
     /// Leaves out the script tag, for a site that loads embed.js itself
@@ -65,114 +77,162 @@ enum Format {
 
 /// Runs `bivalent markdown`. A file with an error is not written, but the others are.
 pub fn convert_files(arguments: &Arguments, language: Language) -> CommandResult {
-    let mut conversion = Conversion {
-        arguments,
-        language,
-        folder: Folder::open(&arguments.out),
-        report: Report::default(),
-        made: 0,
-    };
-    if let Err(error) = conversion.convert_all() {
+    let mut report = Report::default();
+    let result = Folder::open(&arguments.out).and_then(|folder| {
+        Conversion { arguments, language, folder, report: &mut report, recorded: BTreeMap::new() }
+            .convert_all()
+    });
+    if let Err(error) = result {
         let out = arguments.out.display();
-        conversion.fail(&say!(
-            language,
-            "cannot write to {out}: {error}",
-            "无法写入 {out}：{error}"
-        ));
-        conversion.report.code = NOT_WRITTEN;
+        let why = say!(language, "cannot write to {out}: {error}", "无法写入 {out}：{error}");
+        report.notices.push(format!("error: {}", text::replace_controls(&why)));
+        report.code = NOT_WRITTEN;
     }
-    Ok(conversion.report)
+    Ok(report)
 }
 
 struct Conversion<'a> {
     arguments: &'a Arguments,
     language: Language,
     folder: Folder,
-    report: Report,
-    /// The number of figures that were recorded for the current file.
-    made: usize,
+    report: &'a mut Report,
+    /// The figures that this call has recorded, by name.
+    recorded: BTreeMap<String, Rc<Recorded>>,
+}
+
+/// A converted file that has not been written yet.
+struct Page {
+    output: Output,
+    block_count: usize,
+    /// The figures that the folder lacked.
+    new_figures: Vec<Rc<Recorded>>,
 }
 
 impl Conversion<'_> {
     fn convert_all(&mut self) -> io::Result<()> {
-        // A path such as `new/..` resolves only once it exists.
-        fs::create_dir_all(&self.arguments.out)?;
-        let pages = output_names(self.arguments, self.language);
-        for (name, path) in pages.inspect_err(|why| self.fail(why)).unwrap_or_default() {
+        let names = paths::output_names(self.arguments, self.language);
+        let mut pages = Vec::new();
+        for (name, path) in names.inspect_err(|why| self.fail(why)).unwrap_or_default() {
             match read(path, self.language) {
-                Ok(source) => self.convert(path, &source, &name)?,
+                Ok(source) => pages.extend(self.convert(path, &source, name)),
                 Err(why) => self.fail(&format!("{}: {why}", path.display())),
             }
         }
-        if self.report.code == 0 {
-            self.folder.remove_unused();
+        // The lock is a file, which a refused call should not leave behind.
+        if !self.arguments.out.join(FIGURES).exists() {
+            pages.retain(|page| self.may_write(page));
         }
-        self.folder.save_index()
+        if pages.is_empty() {
+            return Ok(());
+        }
+        let _lock = self.folder.lock()?;
+        let written = pages.iter().try_for_each(|page| self.write(page));
+        written.and(self.folder.save_index())
     }
 
-    fn convert(&mut self, path: &Path, source: &str, name: &str) -> io::Result<()> {
+    /// Converts a file, or reports its errors.
+    fn convert(&mut self, path: &Path, source: &str, name: String) -> Option<Page> {
         let Self { arguments, language, .. } = *self;
-        let fences = fences::find(source);
-        let count = fences.len();
+        let Blocks { fences, skipped } = fences::find(source);
+        for line in skipped {
+            self.warn(&format!("{}:{line}: {}", path.display(), SKIPPED.say(language)));
+        }
+        let block_count = fences.len();
         let mut figures = Vec::new();
-        self.made = 0;
-        for fence in fences.into_iter().progress_with(ProgressBar::new(count as u64)) {
+        let mut new_figures = Vec::new();
+        for fence in fences.into_iter().progress_with(ProgressBar::new(block_count as u64)) {
             let located = |BlockError { line, message }| {
                 format!("{}:{}: {message}", path.display(), fence.line + line)
             };
-            match self.make(&fence)? {
+            match self.make(&fence) {
                 Ok((figure, entry)) => {
                     for warning in figure.warnings(&entry, language) {
                         self.warn(&located(warning));
                     }
+                    new_figures.extend(self.recorded.get(&entry.recording.name).cloned());
                     figures.push((fence, figure, entry));
                 }
                 Err(error) => self.fail(&located(error)),
             }
         }
-        if figures.len() < count {
+        if figures.len() < block_count {
+            return None;
+        }
+        let text = fences::replace(source, &self.replacements(path, &name, figures));
+        let text = if arguments.html { fences::to_html(&text) } else { text };
+        let output =
+            Output { name, content: text.into_bytes(), source: fs::canonicalize(path).ok() };
+        Some(Page { output, block_count, new_figures })
+    }
+
+    /// Parses a block, and records its figure unless it exists.
+    fn make(&mut self, fence: &Fence) -> Result<(Figure, Entry), BlockError> {
+        if !fence.is_closed {
+            let message =
+                say!(self.language, "this block has no closing fence", "这个代码块缺少结束标记");
+            return Err(BlockError { line: 0, message });
+        }
+        let figure = Figure::parse(&fence.text, self.arguments, self.language)?;
+        let name = figure.name();
+        let recent = self.recorded.get(&name).map(|recorded| &recorded.entry);
+        if let Some(entry) = recent.or_else(|| self.folder.figure(&name)) {
+            return Ok((figure, entry.clone()));
+        }
+        let recorded = figure.record(self.language)?;
+        let entry = recorded.entry.clone();
+        self.recorded.insert(name, Rc::new(recorded));
+        Ok((figure, entry))
+    }
+
+    /// True if writing a page and its figures loses nothing. Otherwise reports the file at risk.
+    fn may_write(&mut self, page: &Page) -> bool {
+        if self.arguments.force {
+            return true;
+        }
+        let figure_files = page.new_figures.iter().flat_map(|figure| &figure.files);
+        for output in [&page.output].into_iter().chain(figure_files) {
+            if let Some(why) = self.folder.conflict(output, self.language) {
+                let path = self.arguments.out.join(&output.name);
+                let path = path.display();
+                self.fail(&say!(
+                    self.language,
+                    "{path} {why}: choose another folder for --out, or give --force to replace it",
+                    "{path} {why}：请为 --out 另选一个文件夹，或加上 --force 覆盖它"
+                ));
+                return false;
+            }
+        }
+        true
+    }
+
+    fn write(&mut self, page: &Page) -> io::Result<()> {
+        if !self.may_write(page) {
             return Ok(());
         }
-        let names = figures.iter().map(|(.., entry)| entry.recording.name.clone()).collect();
-        let text = fences::replace(source, &self.replacements(path, figures));
-        let text = if arguments.html { fences::to_html(&text) } else { text };
-        self.folder.add_page(name, &text, names)?;
-        let out = arguments.out.join(name);
-        let (out, made, kept) = (out.display(), self.made, count - self.made);
+        let mut made = 0;
+        for figure in &page.new_figures {
+            if self.folder.figure(&figure.entry.recording.name).is_none() {
+                figure.files.iter().try_for_each(|file| self.folder.add_file(file))?;
+                self.folder.add_figure(&figure.entry);
+                made += 1;
+            }
+        }
+        self.folder.add_file(&page.output)?;
+        let out = self.arguments.out.join(&page.output.name);
+        let (out, kept) = (out.display(), page.block_count - made);
         self.report.text += &say!(
-            language,
+            self.language,
             "{out} (figures: {made} made, {kept} unchanged)\n",
             "{out}（插图：生成 {made} 张，{kept} 张未变）\n"
         );
         Ok(())
     }
 
-    /// Parses a block, and writes its files unless they exist.
-    fn make(&mut self, fence: &Fence) -> io::Result<Result<(Figure, Entry), BlockError>> {
-        if !fence.is_closed {
-            let message =
-                say!(self.language, "this block has no closing fence", "这个代码块缺少结束标记");
-            return Ok(Err(BlockError { line: 0, message }));
-        }
-        let figure = match Figure::parse(&fence.text, self.arguments, self.language) {
-            Ok(figure) => figure,
-            Err(error) => return Ok(Err(error)),
-        };
-        if let Some(entry) = self.folder.figure(&figure.name()) {
-            return Ok(Ok((figure, entry.clone())));
-        }
-        let recorded = figure.record(self.language);
-        if let Ok((entry, contents)) = &recorded {
-            self.folder.add_figure(entry.clone(), contents)?;
-            self.made += 1;
-        }
-        Ok(recorded.map(|(entry, _)| (figure, entry)))
-    }
-
     /// Returns the line that replaces each block of a file.
     fn replacements(
         &mut self,
         path: &Path,
+        name: &str,
         figures: Vec<(Fence, Figure, Entry)>,
     ) -> Vec<(Fence, String)> {
         let Arguments { home, figures_url, format, no_script, .. } = self.arguments;
@@ -187,7 +247,11 @@ impl Conversion<'_> {
             ));
         }
         let home = folder_url(home.map_or(DEFAULT_HOME, String::as_str));
-        let folder = figures_url.as_deref().map_or_else(|| format!("./{FIGURES}/"), folder_url);
+        let folder = match (figures_url, name.matches('/').count()) {
+            (Some(address), _) => folder_url(address),
+            (None, 0) => format!("./{FIGURES}/"),
+            (None, depth) => format!("{}{FIGURES}/", "../".repeat(depth)),
+        };
         let mut lines = Vec::new();
         for (fence, figure, entry) in figures {
             let snippet = Snippet {
@@ -218,37 +282,6 @@ impl Conversion<'_> {
         self.report.notices.push(format!("error: {}", text::replace_controls(message)));
         self.report.code = BAD_INPUT;
     }
-}
-
-/// Returns each source by the name of its output, unless one would overwrite a source or another.
-fn output_names(
-    arguments: &Arguments,
-    language: Language,
-) -> Result<BTreeMap<String, &PathBuf>, String> {
-    let sources: BTreeSet<_> = arguments.files.iter().flat_map(fs::canonicalize).collect();
-    let mut names = BTreeMap::new();
-    for path in &arguments.files {
-        let renamed = if arguments.html { path.with_extension("html") } else { path.clone() };
-        let name = renamed.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        let out = arguments.out.join(&name);
-        let (shown, file) = (out.display(), path.display());
-        if fs::canonicalize(&out).is_ok_and(|out| sources.contains(&out)) {
-            return Err(say!(
-                language,
-                "the output would overwrite the source {shown}: choose another folder for --out",
-                "输出会覆盖源文件 {shown}：请为 --out 另选一个文件夹"
-            ));
-        }
-        if let Some(other) = names.insert(name, path).filter(|other| *other != path) {
-            let other = other.display();
-            return Err(say!(
-                language,
-                "{other} and {file} would both become {shown}: convert them to different folders",
-                "{other} 和 {file} 都会写到 {shown}：请分别输出到不同的文件夹"
-            ));
-        }
-    }
-    Ok(names)
 }
 
 /// Reads a source. Other encodings than UTF-8 are refused, because the output keeps its bytes.
