@@ -661,6 +661,8 @@
   const MEDIA = "img, svg, video, audio, canvas, iframe, input, textarea, bivalent-run";
 
   const LINK_LINE = /^(?:link:\s*)?(?:https?:[^\s#]+)?#v1z?\//;
+  /** Expressive Code takes a link without fields for a comment with a file's name, and makes it the block's title. */
+  const LINK_AS_TITLE = /^v1\/[\w-]+$/;
   const SETTING_LINE = /^[\w -]+[:：]/;
 
   /** The longest wait for a page to load and become idle, in milliseconds. */
@@ -699,13 +701,21 @@
   }
 
   /**
-   * True if a node has nothing but buttons, line numbers or the name of the language.
+   * Returns the line of a link that has become a title, or else an empty text.
+   * @param {Element | null} element
+   */
+  function linkInTitle(element) {
+    return element?.matches("figcaption") && LINK_AS_TITLE.test(element.textContent ?? "") ? `#${element.textContent}\n` : "";
+  }
+
+  /**
+   * True if a node has nothing but buttons, line numbers, the name of the language or the block's link.
    * @param {Node} node
    * @returns {boolean}
    */
   function isDecoration(node) {
     if (node instanceof Text) return UNKNOWN_LANGUAGE.test(node.data.replace(/[\s\d]/g, ""));
-    if (!(node instanceof Element) || node.matches(NOT_CODE)) return true;
+    if (!(node instanceof Element) || node.matches(NOT_CODE) || linkInTitle(node)) return true;
     return !node.matches(MEDIA) && [...node.childNodes].every(isDecoration);
   }
 
@@ -757,10 +767,12 @@
       const inner = pre.querySelector("code") ?? pre;
       const isLabelled = inner.closest(LABELLED);
       if (!isLabelled && !/v1z?\/|sequenceDiagram/.test(pre.textContent ?? "")) continue;
-      if (pre.closest("bivalent-run, [contenteditable]") || pre.querySelector("pre") || isDecoration(pre)) continue;
+      if (pre.closest("bivalent-run, [contenteditable]") || pre.querySelector("pre")) continue;
+      const code = linkInTitle(pre.previousElementSibling) + codeOf(inner);
+      const isGutter = !/[^\s\d]/.test(code);
+      if (isGutter) continue;
       const wrappers = wrappersOf(pre);
       const parts = [...wrappers, inner];
-      const code = codeOf(inner);
       const isHighlighted = parts.some((part) => part.hasAttributes());
       if (isLabelled || (!parts.some(hasOtherLanguage) && looksLikeBlock(code, isHighlighted))) {
         blocks.set(wrappers[0], `#block=${encodeURIComponent(code.trimEnd())}`);

@@ -77,6 +77,9 @@ test("the blocks of every generator become figures, also after navigation, and o
   // Some routers restore a page from a copy that has the figures.
   await page.locator("main").evaluate((main) => main.replaceWith(main.cloneNode(true)));
   assert.deepEqual(await texts(page), Array(count).fill(TRACE));
+  const titled = SHAPES.starlight("title: T").replace("<figcaption>", "<figcaption>v1/paxos");
+  await page.locator("main").evaluate((main, html) => (main.innerHTML = html), titled);
+  assert.deepEqual(await texts(page), ["#v1/paxos\ntitle: T"]);
 });
 
 for (const order of ["before", "after"]) {
