@@ -668,16 +668,16 @@
   /** The longest wait for a page to load and become idle, in milliseconds. */
   const HYDRATION_TIMEOUT = 3000;
 
-  /** Hides the code and the decoration of a block with a figure. In a layer, `!important` beats that of the page. */
   const WITH_FIGURE = ":is(pre, div, figure):has(> bivalent-run[data-block])";
-  const blockStyle = new CSSStyleSheet();
-  blockStyle.replaceSync(`@layer {
+  /** Hides the code and the decoration of a block with a figure. In a layer, `!important` beats that of the page. */
+  const BLOCK_STYLE = `@layer {
     ${WITH_FIGURE} {
       padding: 0 !important; border: 0 !important; background: none !important; box-shadow: none !important;
       max-height: none !important; overflow: visible !important; color: inherit !important; font: 0/0 serif !important;
     }
     ${WITH_FIGURE} > :not(bivalent-run), ${WITH_FIGURE}::before, ${WITH_FIGURE}::after { display: none !important; }
-  }`);
+  }`;
+  const blockStyle = new CSSStyleSheet();
 
   /**
    * Returns the text of rendered code, without its line numbers and buttons.
@@ -820,6 +820,7 @@
 
   /** Follows the page's blocks, which client-side navigation adds, changes and removes. */
   function watchBlocks() {
+    blockStyle.replaceSync(BLOCK_STYLE);
     updateFigures();
     const observer = new MutationObserver((changes) => changes.some(affectsCode) && updateFigures());
     observer.observe(document, { childList: true, characterData: true, subtree: true });
