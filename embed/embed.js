@@ -749,14 +749,14 @@
   /**
    * True if code starts like a block: any settings and then its only link, or some settings and then a trace.
    * @param {string} code
-   * @param {boolean} isHighlighted false if no highlighter can have dropped the language, so that a lone link is a quotation
+   * @param {boolean} mayHaveLostLabel true if a highlighter may have dropped the language; otherwise a lone link is a quotation
    */
-  function looksLikeBlock(code, isHighlighted) {
+  function looksLikeBlock(code, mayHaveLostLabel) {
     const lines = code.split("\n").map((line) => line.trim()).filter(Boolean);
     const start = lines.findIndex((line) => LINK_LINE.test(line) || !SETTING_LINE.test(line));
     if (start > 0 && lines[start].startsWith("sequenceDiagram")) return true;
     const links = lines.filter((line) => LINK_LINE.test(line));
-    return links.length === 1 && links[0] === lines[start] && (isHighlighted || lines.length > 1);
+    return links.length === 1 && links[0] === lines[start] && (mayHaveLostLabel || lines.length > 1);
   }
 
   /** Returns the outermost element of each block in the page, with the `src` of its figure. */
@@ -773,8 +773,10 @@
       if (isGutter) continue;
       const wrappers = wrappersOf(pre);
       const parts = [...wrappers, inner];
-      const isHighlighted = parts.some((part) => part.hasAttributes());
-      if (isLabelled || (!parts.some(hasOtherLanguage) && looksLikeBlock(code, isHighlighted))) {
+      // Highlighters that mark the code itself as text keep the name of an unknown language.
+      const isText = [pre, inner].some((part) => part.matches(".language-text"));
+      const mayHaveLostLabel = !isText && parts.some((part) => part.matches("[class]:not(code), [class*=language-], [data-language]"));
+      if (isLabelled || (!parts.some(hasOtherLanguage) && looksLikeBlock(code, mayHaveLostLabel))) {
         blocks.set(wrappers[0], `#block=${encodeURIComponent(code.trimEnd())}`);
       }
     }

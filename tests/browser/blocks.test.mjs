@@ -58,6 +58,8 @@ test("the blocks of every generator become figures, also after navigation, and o
   const all = (text) => Object.values(SHAPES).map((shape) => shape(text));
   const others = [
     "<pre><code>#v1/paxos</code></pre>",
+    '<pre tabindex="0"><code class="hljs">#v1/paxos</code></pre>',
+    '<div class="highlight"><pre><code class="language-text">#v1/paxos</code></pre></div>',
     '<code class="language-bivalent">inline</code>',
     SHAPES.astro(BLOCK).replace("plaintext", "yaml"),
     SHAPES.hexo(BLOCK).replace("plaintext", "yaml"),

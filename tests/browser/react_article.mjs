@@ -7,7 +7,7 @@ import { hydrateRoot } from "react-dom/client";
 /** A new `version` replaces the block's nodes, as Docusaurus does after hydration. */
 export function Article({ code, version, onMount }) {
   useEffect(() => onMount?.(), [onMount]);
-  const block = createElement("pre", { key: version, className: "language-text" }, createElement("code", null, code));
+  const block = createElement("pre", { key: version, className: "language-plaintext" }, createElement("code", null, code));
   return createElement("div", { className: "code-example" }, code && block, createElement("p", null, "Beside the code"));
 }
 
