@@ -213,18 +213,22 @@ fn choosing_a_pastry_join_bug_adds_the_nodes_that_refute_it() {
 
 #[test]
 fn pastry_search_tries_a_crash_and_a_restart() {
-    for (link, cause) in [
-        ("n=4&bug=announce", "became ready before"),
-        ("bits=6&ids=000,220&joins=030", "missed the restart"),
-    ] {
-        let run = open(&format!("#v1/pastry?{link}")).expect("it opens");
-        let search = run_portfolio(&run, 400_000);
-        let way = &search.counterexample().expect(link).way;
-        assert!(way.contains("crash") && way.contains("recover"), "{way}");
-        let mut replay = open(&format!("#v1/pastry?{link}&do={way}&at=40")).expect("it opens");
-        let found = replay.view(Language::English).script.violation.and_then(|it| it.cause);
-        assert!(found.as_ref().is_some_and(|it| it.contains(cause)), "{way}: {found:?}");
-    }
+    let link = "#v1/pastry?n=4&bug=announce";
+    let search = run_portfolio(&open(link).expect("it opens"), 400_000);
+    let way = &search.counterexample().expect(link).way;
+    assert!(way.contains("crash") && way.contains("recover"), "{way}");
+    let mut replay = open(&format!("{link}&do={way}&at=40")).expect("it opens");
+    let found = replay.view(Language::English).script.violation.and_then(|it| it.cause);
+    assert!(
+        found.as_ref().is_some_and(|it| it.contains("became ready before")),
+        "{way}: {found:?}"
+    );
+}
+
+#[test]
+fn pastry_lease_for_one_side_does_not_count_for_the_other() {
+    let run = open("#v1/pastry?bits=6&ids=000,220&joins=030").expect("it opens");
+    assert_eq!(run_portfolio(&run, 400_000).counterexample(), None);
 }
 
 #[test]

@@ -96,7 +96,12 @@ fn cut_link(facts: &LeafSets, world: &World<'_, PastryNode>) -> Option<Evidence>
             || world.state.messages().any(|(_, it)| {
                 let names_leaves = matches!(
                     it.message.payload(),
-                    Some(Message::Leave(_) | Message::LeaseReply { .. } | Message::Join { .. })
+                    Some(
+                        Message::Leave(_)
+                            | Message::LeaseReply { .. }
+                            | Message::Join { .. }
+                            | Message::Rejoin(_)
+                    )
                 );
                 it.to.0 == node && it.id.from.0 == leaf || names_leaves
             })

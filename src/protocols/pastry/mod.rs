@@ -323,7 +323,10 @@ impl Overlay for PastryNode {
             Message::LeaseRequest { .. } => true,
             Message::Probe(_) => !matches!(
                 request,
-                Message::Join { .. } | Message::Probe(_) | Message::LeaseRequest { .. }
+                Message::Join { .. }
+                    | Message::Rejoin(_)
+                    | Message::Probe(_)
+                    | Message::LeaseRequest { .. }
             ),
             _ => false,
         }

@@ -5,6 +5,7 @@ use super::{Pastry, view};
 use crate::peers::{Output, PeerProcess, World, name, to_id};
 use bivalent_engine::check::VerdictStatus::{self, Holds, Violated};
 use bivalent_engine::run::{LoggedEffect, Protocol, Scenario, TimeMachine};
+use bivalent_engine::sim::{KeyedRng, RngStream};
 use bivalent_overlay::Node;
 use bivalent_overlay::pastry::PastryNode;
 use bivalent_overlay::peer::{NextHop, Peer};
@@ -203,6 +204,76 @@ fn join_finishes_although_a_neighbour_or_an_earlier_joiner_has_crashed() {
         let run = play(&Pastry.scripted_scenario(&set, script, 2000));
         assert!(run.step() < 2000 && process(&run, 12).is_member(), "{script}");
         assert_eq!((statuses(&run)[0], member_count(&run)), (Holds, members), "{script}");
+    }
+}
+
+/// True if every node becomes a member with the right leaves, and delivery stays correct.
+fn recovers(set: &[(&str, &str)], script: &str) -> bool {
+    let scenario = Pastry.scripted_scenario(set, script, 3000);
+    let last = scenario.interventions.last().expect("there is a script").step;
+    let is_timed = set.contains(&("upkeep", "timed"));
+    let mut run = TimeMachine::new(Pastry, &scenario).expect("the scenario is valid");
+    while run.step() < scenario.at && run.advance() {
+        let is_complete = run.step() > last && member_count(&run) == scenario.processes as usize;
+        // Only maintenance corrects the further leaves.
+        if is_complete && (!is_timed || statuses(&run)[1] == Holds) {
+            return statuses(&run)[0] == Holds;
+        }
+    }
+    false
+}
+
+#[test]
+fn restart_beside_a_join_does_not_deadlock() {
+    let mut stuck = Vec::new();
+    for seed in 0..500 {
+        let mut rng = KeyedRng::keyed(seed, RngStream::Workload, 0, 0);
+        let members = 2 + rng.below(5);
+        let joiners = 1 + rng.below(2);
+        let mut unused: Vec<String> =
+            (0..64).map(|id| format!("{}{}{}", id / 16, id / 4 % 4, id % 4)).collect();
+        let [ids, joins] = [members, joiners].map(|count| {
+            let picked =
+                (0..count).map(|_| unused.swap_remove(rng.below(unused.len() as u32) as usize));
+            picked.collect::<Vec<_>>().join(",")
+        });
+        let restarted = rng.below(members);
+        let mut actions = vec![format!("crash.{restarted}"), format!("recover.{restarted}")];
+        for joiner in members..members + joiners {
+            actions
+                .insert(rng.below(actions.len() as u32 + 1) as usize, format!("ask.{joiner}.join"));
+        }
+        let max_gap = 1 + rng.below(12);
+        let mut step = 0;
+        for action in &mut actions {
+            step += 1 + rng.below(max_gap);
+            *action = format!("{step}:{action}");
+        }
+        let script = actions.join(";");
+        let seed = seed.to_string();
+        let set = [
+            ("bits", "6"),
+            ("ids", &*ids),
+            ("joins", &*joins),
+            ("seed", &*seed),
+            ("upkeep", "timed"),
+            ("attempts", "3"),
+        ];
+        if !recovers(&set, &script) {
+            stuck.push(format!("seed={seed}&ids={ids}&joins={joins}&do={script}"));
+        }
+    }
+    assert!(stuck.is_empty(), "{stuck:#?}");
+}
+
+#[test]
+fn restarted_nodes_join_without_maintenance() {
+    for (ids, script) in [
+        ("000,220", "1:crash.1;recover.1;ask.2.join"),
+        ("000,120,230", "1:crash.2;recover.2;ask.3.join"),
+        ("000,110,120,230,300", "1:crash.1;recover.1;crash.2;recover.2;ask.5.join"),
+    ] {
+        assert!(recovers(&[("bits", "6"), ("ids", ids), ("joins", "030")], script), "{script}");
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::properties::side_name;
 use crate::peers::{ACK, STORAGE_KINDS, key_ref, name, names};
-use bivalent_overlay::pastry::node::{EntrySearch, Message, Purpose};
+use bivalent_overlay::pastry::node::{EntrySearch, JoinRequest, Message, Purpose};
 use bivalent_overlay::{NO_NODE, Node};
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{phrase, say};
@@ -38,7 +38,7 @@ pub const MAINTENANCE_KINDS: &[&str] = &["ping", "pong", "refresh", "tables", AC
 pub fn kind_of(message: &Message) -> usize {
     match message {
         Message::Lookup(_) => 0,
-        Message::Join { .. } => 1,
+        Message::Join { .. } | Message::Rejoin(_) => 1,
         Message::JoinState { .. } => 2,
         Message::Probe(_) => 3,
         Message::ProbeReply(_) => 4,
@@ -48,9 +48,12 @@ pub fn kind_of(message: &Message) -> usize {
         Message::Announce { .. } => 8,
         Message::Welcome { .. } => 9,
         Message::Leave(_) => 10,
-        Message::LeafSetRequest(_) | Message::EntryRequest(_) | Message::NeighboursRequest(_) => 11,
+        Message::LeafSetRequest(_)
+        | Message::EntryRequest(_)
+        | Message::NeighboursRequest(_)
+        | Message::Suspect(_) => 11,
         Message::LeafSetReply(..) | Message::EntryReply(..) | Message::NeighboursReply(..) => 12,
-        Message::Ping(_) => 13,
+        Message::Ping(_) | Message::ReadyRequest => 13,
         Message::Pong(_) => 14,
         Message::StateRequest { .. } => 15,
         Message::StateReply { .. } => 16,
@@ -61,7 +64,9 @@ pub fn kind_of(message: &Message) -> usize {
 pub fn detail(message: &Message, language: Language) -> Option<String> {
     Some(match message {
         Message::Lookup(trace) => key_ref(trace.key).to_string(),
-        Message::Join { joiner, .. } => name(*joiner).to_string(),
+        Message::Join { joiner, .. } | Message::Rejoin(JoinRequest { joiner, .. }) => {
+            name(*joiner).to_string()
+        }
         Message::JoinState { hop, .. } => say!(language, "hop {hop}", "第 {hop} 跳"),
         Message::LeaseReply { is_granted: true, .. } => say!(language, "granted", "同意"),
         Message::LeaseReply { is_granted: false, .. } => say!(language, "refused", "拒绝"),
@@ -94,6 +99,14 @@ pub fn describe(message: &Message, language: Language) -> String {
     match message {
         Message::Lookup(_) => say!(language, "key {detail}", "键 {detail}"),
         Message::Join { .. } => say!(language, "for {detail}", "为 {detail}"),
+        Message::Rejoin(_) => {
+            say!(language, "for {detail}, which rejoins", "为重新加入的 {detail}")
+        }
+        Message::ReadyRequest => say!(language, "asking whether it is ready", "询问是否已就绪"),
+        Message::Suspect(leaf) => {
+            let leaf = name(*leaf);
+            say!(language, "{leaf} did not answer", "{leaf} 没有应答")
+        }
         Message::JoinState { state, hop, is_last, .. } => {
             let row = list(state.tables.row(*hop).iter().copied());
             let leaves = leaves(state.tables.leaves(), language);

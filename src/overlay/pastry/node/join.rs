@@ -5,16 +5,13 @@
 //! set, Z's leaf set, and row `i` from the `i`-th node, which usually shares `i` digits with X.
 //! [`announce`](super::announce) and [`probe`](super::probe) are the alternatives for the second phase.
 
-use super::{Choice, Cx, JoinTimer, Message, Out, PastryNode, State};
+use super::{Cx, JoinRequest, JoinTimer, Message, Out, PastryNode, State};
 use crate::pastry::{JoinMode, JoinProtocol};
 use crate::population::NodeSet;
 use crate::{NO_NODE, Node};
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
-
-/// The maximum length of a join's route. Some routing bugs make the request loop.
-const MAX_JOIN_HOPS: u32 = 32;
 
 /// The kind of answers that a joining node awaits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -33,6 +30,8 @@ pub enum Stage {
 pub(super) struct Join {
     pub attempt: u32,
     pub stage: Stage,
+    /// The contact of this attempt, unless the attempt is a rejoin.
+    contact: Option<Node>,
     /// The states received, by hop.
     route: Vec<Option<Arc<State>>>,
     /// The number of nodes on the route, once the last has answered.
@@ -45,10 +44,10 @@ pub(super) struct Join {
     pub stamps: BTreeMap<Node, u32>,
     /// True if a welcome has changed the leaf set.
     pub must_announce_again: bool,
-    /// The nodes that have granted a lease, sorted.
-    pub leases: Vec<Node>,
-    /// True if the probes were repeated after a timeout.
-    pub is_retry: bool,
+    /// The nodes that have granted a lease, sorted, by [`Side`](super::Side).
+    pub leases: [Vec<Node>; 2],
+    /// The number of times that the probes were repeated after a timeout.
+    pub retries: u8,
     pub seen: Seen,
 }
 
@@ -94,9 +93,13 @@ impl PastryNode {
         let Some(contact) = contact else { return self.become_ready(out) };
         let attempt = self.join.as_ref().map_or(0, |join| join.attempt) + 1;
         let seen = Seen(NodeSet::empty(cx.ids.len() as u32));
-        self.join = Some(Box::new(Join { attempt, seen, ..Join::default() }));
+        let is_rejoin = self.is_awaited();
+        let join =
+            Join { attempt, seen, contact: (!is_rejoin).then_some(contact), ..Join::default() };
+        self.join = Some(Box::new(join));
         out.set_timer(JoinTimer, cx.config.join_timeout);
-        out.request(contact, Message::Join { joiner: cx.me, attempt, hop: 0 });
+        let request = JoinRequest { is_rejoin, ..JoinRequest::new(cx.me, attempt, 0) };
+        out.request(contact, request.for_hop(0));
     }
 
     pub(super) fn become_ready(&mut self, out: &mut Out) {
@@ -106,7 +109,12 @@ impl PastryNode {
     }
 
     pub(super) fn on_join_timer(&mut self, cx: Cx<'_>, out: &mut Out) {
+        let contact = self.join.as_ref().and_then(|join| join.contact);
         match self.stage() {
+            // The request may be waiting for a join that waits for this node.
+            Some(Stage::Routing) if contact.is_some() && self.is_awaited() => {
+                self.start_join(cx, contact, out);
+            }
             Some(Stage::Routing) => out.retry_join(),
             Some(Stage::Probing | Stage::Leasing) => self.retry_probing(cx, out),
             // The requests of the other stages have their own timeouts.
@@ -114,33 +122,14 @@ impl PastryNode {
         }
     }
 
-    /// Returns the next node on a join's route. It skips the joiner, which the tables can hold from
-    /// before a crash.
-    pub(super) fn next_join_hop(&self, cx: Cx<'_>, joiner: Node) -> Option<Node> {
-        match self.router(cx, cx.id(joiner), &[joiner]).route(None) {
-            Choice::Forward { to, .. } => Some(to),
-            Choice::Deliver => None,
-        }
-    }
-
-    pub(super) fn on_join(
-        &mut self,
-        cx: Cx<'_>,
-        joiner: Node,
-        attempt: u32,
-        hop: u32,
-        out: &mut Out,
-    ) {
-        let next = self.next_join_hop(cx, joiner).filter(|_| hop < MAX_JOIN_HOPS);
-        let state = self.state(cx);
-        out.send(joiner, Message::JoinState { state, attempt, hop, is_last: next.is_none() });
-        if let Some(next) = next {
-            out.request(next, Message::Join { joiner, attempt, hop: hop + 1 });
-        } else if cx.config.protocol == JoinProtocol::OneAtATime {
-            self.admitting = Some(joiner);
-            self.suspects.retain(|(node, _)| *node != joiner);
-            self.learn(cx, joiner);
-        }
+    /// True if a deferred request shows that another node has this one in its tables.
+    fn is_awaited(&self) -> bool {
+        self.deferred.iter().any(|(_, message)| {
+            matches!(
+                message,
+                Message::Probe(_) | Message::LeaseRequest { .. } | Message::Join { hop: 1.., .. }
+            )
+        })
     }
 
     pub(super) fn on_join_state(

@@ -99,6 +99,7 @@ pub enum Message {
     LeaseRequest {
         is_retry: bool,
     },
+    /// A grant holds for each side on which none of `leaves` lies between the two nodes.
     LeaseReply {
         is_granted: bool,
         leaves: Vec<Node>,
@@ -108,6 +109,45 @@ pub enum Message {
     /// The sender leaves. The lists are its leaves, by [`Side`].
     Leave([Vec<Node>; 2]),
     Lookup(Box<LookupTrace>),
+    /// The join request of a node that others still have in their tables. It waits for no other join.
+    Rejoin(JoinRequest),
+    /// Asks an admitted node to repeat `Ready` if it has finished its join.
+    ReadyRequest,
+    /// Asks the receiver to ping one of its leaves, which did not answer the sender.
+    Suspect(Node),
+}
+
+/// The contents of [`Message::Join`] or [`Message::Rejoin`].
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct JoinRequest {
+    pub joiner: Node,
+    pub attempt: u32,
+    pub hop: u32,
+    pub is_rejoin: bool,
+    /// The nodes that have returned a rejoin because they are not ready.
+    pub avoided: Vec<Node>,
+}
+
+impl JoinRequest {
+    pub(super) fn new(joiner: Node, attempt: u32, hop: u32) -> Self {
+        Self { joiner, attempt, hop, is_rejoin: false, avoided: Vec::new() }
+    }
+
+    pub(super) fn of(message: &Message) -> Option<Self> {
+        match message {
+            Message::Join { joiner, attempt, hop } => Some(Self::new(*joiner, *attempt, *hop)),
+            Message::Rejoin(request) => Some(request.clone()),
+            _ => None,
+        }
+    }
+
+    /// Returns the message for the node at index `hop` of the route.
+    pub(super) fn for_hop(self, hop: u32) -> Message {
+        match self.is_rejoin {
+            true => Message::Rejoin(Self { hop, ..self }),
+            false => Message::Join { joiner: self.joiner, attempt: self.attempt, hop },
+        }
+    }
 }
 
 /// Indices into [`Message::KINDS`].
@@ -149,7 +189,7 @@ impl Payload for Message {
 
     fn kind(&self) -> usize {
         match self {
-            Message::Join { .. } => 0,
+            Message::Join { .. } | Message::Rejoin(_) => 0,
             Message::JoinState { .. } => 1,
             Message::StateRequest { .. } => 2,
             Message::StateReply { .. } => 3,
@@ -183,7 +223,11 @@ impl Payload for Message {
             | Message::ProbeReply(nodes)
             | Message::LeaseReply { leaves: nodes, .. } => nodes.len(),
             Message::Leave([larger, smaller]) => larger.len() + smaller.len(),
-            Message::Join { .. } | Message::EntryReply(Some(_), _) | Message::Lookup(_) => 1,
+            Message::Join { .. }
+            | Message::EntryReply(Some(_), _)
+            | Message::Lookup(_)
+            | Message::Suspect(_) => 1,
+            Message::Rejoin(request) => 1 + request.avoided.len(),
             _ => 0,
         };
         HEADER_BYTES + NODE_BYTES * nodes as u64

@@ -1,5 +1,6 @@
 //! The rules of one Pastry node, for both the common engine and the large simulator.
 
+mod admission;
 mod announce;
 mod join;
 mod messages;
@@ -9,7 +10,7 @@ mod routing;
 mod tables;
 
 pub use join::Stage;
-pub use messages::{EntrySearch, Message, Purpose, State, kind};
+pub use messages::{EntrySearch, JoinRequest, Message, Purpose, State, kind};
 pub use routing::{Choice, Router, Rule};
 pub use tables::{Side, Tables};
 
@@ -238,21 +239,17 @@ impl PastryNode {
     fn must_defer(&self, cx: Cx<'_>, message: &Message) -> bool {
         match message {
             Message::Lookup(_) => !self.is_ready,
-            Message::Join { joiner, .. } if cx.config.protocol.uses_probes() => {
-                let is_busy = self.admitting.is_some_and(|other| other != *joiner);
-                !self.is_ready || is_busy && self.next_join_hop(cx, *joiner).is_none()
-            }
             Message::Probe(_) => self.stage() == Some(Stage::Routing),
             Message::LeaseRequest { .. } => !self.is_ready && self.stage() != Some(Stage::Leasing),
-            _ => false,
+            _ => JoinRequest::of(message).is_some_and(|request| self.must_defer_join(cx, &request)),
         }
     }
 
     fn defer(&mut self, from: Node, message: Message, out: &mut Out) {
-        if let Message::Join { joiner, attempt: 2.., .. } = message {
-            let is_older =
-                |it: &Message| matches!(it, Message::Join { joiner: it, .. } if *it == joiner);
-            self.deferred.retain(|(_, other)| !is_older(other));
+        if let Some(JoinRequest { joiner, attempt: 2.., .. }) = JoinRequest::of(&message) {
+            self.deferred.retain(|(_, other)| {
+                JoinRequest::of(other).is_none_or(|older| older.joiner != joiner)
+            });
             // The joiner has waited long, so the node being admitted may have crashed.
             if let Some(other) = self.admitting {
                 out.request(other, Message::Ping(Purpose::KeepAlive));
@@ -278,7 +275,10 @@ impl PastryNode {
 
     fn on_message(&mut self, cx: Cx<'_>, from: Node, message: Message, out: &mut Out) {
         match message {
-            Message::Join { joiner, attempt, hop } => self.on_join(cx, joiner, attempt, hop, out),
+            Message::Join { joiner, attempt, hop } => {
+                self.on_join(cx, from, JoinRequest::new(joiner, attempt, hop), out);
+            }
+            Message::Rejoin(request) => self.on_join(cx, from, request, out),
             Message::JoinState { state, attempt, hop, is_last } => {
                 self.on_join_state(cx, state, (attempt, hop, is_last), out);
             }
@@ -310,7 +310,10 @@ impl PastryNode {
                 self.on_neighbours(cx, named, remaining, out);
             }
             Message::Ping(purpose) => self.on_ping(cx, from, purpose, out),
-            Message::Pong(purpose) => self.on_pong(cx, from, &purpose),
+            Message::Pong(purpose) => {
+                self.on_pong(cx, from, &purpose);
+                self.check_admitted(from, out);
+            }
             Message::Probe(leaves) => {
                 self.merge_leaves(cx, from, &leaves, out);
                 out.reply(Message::ProbeReply(distinct(self.tables.leaves())));
@@ -321,12 +324,15 @@ impl PastryNode {
             }
             Message::LeaseRequest { is_retry } => self.on_lease_request(from, is_retry, out),
             Message::LeaseReply { is_granted, leaves } => {
-                self.on_lease_reply(cx, from, is_granted, &leaves);
+                self.on_lease_reply(cx, from, is_granted, &leaves, out);
             }
             Message::Ready => {
                 self.admitting.take_if(|node| *node == from);
                 self.learn_route(cx, from);
             }
+            Message::ReadyRequest if self.is_ready => out.send(from, Message::Ready),
+            Message::ReadyRequest => {}
+            Message::Suspect(leaf) => out.request(leaf, Message::Ping(Purpose::KeepAlive)),
             Message::Leave(leaves) => self.on_leave(cx, from, &leaves, out),
             Message::Lookup(mut trace) => {
                 trace.path.push(cx.me);
@@ -336,20 +342,10 @@ impl PastryNode {
     }
 
     fn on_timeout(&mut self, cx: Cx<'_>, to: Node, message: Message, out: &mut Out) {
+        if let Some(request) = JoinRequest::of(&message) {
+            return self.on_join_timeout(cx, to, request, out);
+        }
         match message {
-            Message::Join { joiner, attempt, .. } if joiner == cx.me => {
-                if self.join_at(attempt, Stage::Routing).is_some() {
-                    out.retry_join();
-                }
-            }
-            Message::Join { joiner, attempt, hop } => {
-                self.suspect_next_hop(cx, to, out);
-                let again = Message::Join { joiner, attempt, hop: hop.saturating_sub(1) };
-                match self.must_defer(cx, &again) {
-                    true => self.deferred.push((joiner, again)),
-                    false => self.on_message(cx, joiner, again, out),
-                }
-            }
             Message::Lookup(mut trace) => {
                 self.suspect_next_hop(cx, to, out);
                 trace.timeouts += 1;

@@ -5,7 +5,8 @@
 //!
 //! The new node probes its leaves. Probes and their replies carry leaf sets, and a node named in one is
 //! probed before it becomes a leaf. The new node then asks its two ring neighbours for a lease, which
-//! confirms that it is their neighbour too. The proof of LuPastry covers joins only, without failures.
+//! confirms that it is their neighbour on that side. The proof of LuPastry covers joins only, without
+//! failures.
 
 use super::join::Stage;
 use super::{Cx, JoinTimer, Message, Out, PastryNode, Purpose, Side, distinct};
@@ -23,7 +24,9 @@ impl PastryNode {
     /// by a grant.
     pub(super) fn retry_probing(&mut self, cx: Cx<'_>, out: &mut Out) {
         let Some(join) = &mut self.join else { return };
-        (join.awaited, join.leases, join.is_retry) = (Vec::new(), Vec::new(), true);
+        join.awaited.clear();
+        join.leases = Default::default();
+        join.retries = join.retries.saturating_add(1);
         self.probing.clear();
         out.set_timer(JoinTimer, cx.config.join_timeout);
         self.start_probing(out);
@@ -69,14 +72,16 @@ impl PastryNode {
             self.join.iter_mut().for_each(|join| join.stage = Stage::Routing);
             return out.retry_join();
         }
-        let mut missing = self.ring_neighbours();
         let Some(join) = &mut self.join else { return };
-        missing.retain(|node| !join.leases.contains(node));
+        let missing = distinct(Side::BOTH.into_iter().filter_map(|side| {
+            let neighbour = self.tables.side(side).first()?;
+            (!join.leases[side as usize].contains(neighbour)).then_some(*neighbour)
+        }));
         if missing.is_empty() || cx.config.protocol == JoinProtocol::Probes {
             return self.finish_join(cx, out);
         }
         for node in missing.iter().filter(|node| !join.awaited.contains(node)) {
-            out.request(*node, Message::LeaseRequest { is_retry: join.is_retry });
+            out.request(*node, Message::LeaseRequest { is_retry: join.retries > 0 });
         }
         (join.stage, join.awaited) = (Stage::Leasing, missing);
     }
@@ -106,17 +111,33 @@ impl PastryNode {
         }
     }
 
+    /// Records a lease for each side on which the sender knows no node between the two.
     pub(super) fn on_lease_reply(
         &mut self,
         cx: Cx<'_>,
         from: Node,
         is_granted: bool,
         leaves: &[Node],
+        out: &mut Out,
     ) {
         leaves.iter().for_each(|node| self.learn(cx, *node));
-        if let Some(join) = self.join.as_mut().filter(|it| is_granted && it.stage == Stage::Leasing)
-        {
-            join.leases = distinct(join.leases.iter().copied().chain([from]));
+        for side in Side::BOTH {
+            let Some(join) = self.join.as_mut().filter(|join| join.stage == Stage::Leasing) else {
+                return;
+            };
+            let distance = |node: Node| side.distance(cx.my_id(), cx.id(node));
+            let is_between = |node: &Node| *node != cx.me && distance(*node) < distance(from);
+            let between = distinct(leaves.iter().copied().filter(is_between));
+            let is_neighbour = self.tables.side(side).first() == Some(&from);
+            if is_granted && between.is_empty() {
+                let leases = &mut join.leases[side as usize];
+                *leases = distinct(leases.iter().copied().chain([from]));
+            } else if is_neighbour && (is_granted || join.retries > 1) {
+                // The nodes between are suspected here, but may have restarted. Both ends check
+                // them. After a refusal, the first retry leaves that to the sender.
+                between.iter().for_each(|node| out.send(from, Message::Suspect(*node)));
+                self.probe(between, out);
+            }
         }
     }
 }
