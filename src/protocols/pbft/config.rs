@@ -81,8 +81,11 @@ pub enum QuorumRule {
     Live,
 }
 
-/// The maximum number of times that a timeout doubles.
+/// The maximum number of times that the interval between retransmissions doubles.
 const MAX_DOUBLINGS: u32 = 8;
+/// The longest view change timeout, in milliseconds: a year. It exceeds every latency that can be
+/// set, and keeps virtual time from overflowing.
+const MAX_TIMEOUT_MS: u64 = 365 * 24 * 60 * 60 * 1000;
 
 impl Config {
     /// Derives the configuration for `n` processes from the settings.
@@ -153,9 +156,18 @@ impl Config {
         if self.fast_reads && !self.allows_stale_reads() { self.quorum } else { self.weak_quorum() }
     }
 
-    /// Returns the view change timeout after `attempts` view changes without progress.
+    /// Returns the view change timeout after `attempts` view changes without progress. Liveness
+    /// needs it to outgrow any fixed delay.
     pub fn view_change_timeout(&self, attempts: u32) -> Time {
-        Time::millis(u64::from(self.timeout) << attempts.min(MAX_DOUBLINGS))
+        let doubled = u64::from(self.timeout).saturating_mul(2u64.saturating_pow(attempts));
+        Time::millis(doubled.min(MAX_TIMEOUT_MS))
+    }
+
+    /// Returns the wait after `sent` status messages without progress. Its limit grows with the view
+    /// change timeout, so that a long view is not filled with status messages.
+    pub fn status_interval(&self, sent: u32, view_changes: u32) -> Time {
+        let doublings = sent.min(MAX_DOUBLINGS.max(view_changes));
+        Time(self.view_change_timeout(doublings).0 / 2)
     }
 
     /// Returns a client's timeout after `tries` retransmissions.

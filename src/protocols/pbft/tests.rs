@@ -17,7 +17,7 @@ use super::view_change::{ViewStart, compute_view_start, is_valid_view_change};
 use bivalent_engine::check::{KeyValueOperation, StoreKey, VerdictStatus};
 use bivalent_engine::run::{Protocol, TimeMachine};
 use bivalent_engine::sim::{
-    Context, Effect, Effects, ForgeError, Process, ProcessId, ProcessSet, Signed,
+    Context, Effect, Effects, ForgeError, Process, ProcessId, ProcessSet, Signed, Time,
 };
 use bivalent_wire::words::Language;
 use std::sync::Arc;
@@ -585,7 +585,7 @@ fn totality_verdict_explains_why_replicas_lag() {
             cut_off,
             100,
             VerdictStatus::Pending,
-            "6 was executed, but not yet by p3 (p3 unaware of it",
+            "6 was executed, but not yet by p3 (p3 unaware of it until the next request",
         ),
         (down, 59, VerdictStatus::Pending, "1 was executed, but not yet by p3 (p3 down)."),
         (
@@ -601,4 +601,13 @@ fn totality_verdict_explains_why_replicas_lag() {
             "{interventions} at {at}: {verdict:?}"
         );
     }
+}
+
+#[test]
+fn view_change_timeout_doubles_without_overflow() {
+    assert_eq!(config_with(&[("timeout", "1")]).view_change_timeout(30), Time::millis(1 << 30));
+    let config = config_with(&[("timeout", "60000")]);
+    let timeouts: Vec<Time> =
+        (0..200).chain([u32::MAX]).map(|attempts| config.view_change_timeout(attempts)).collect();
+    assert!(timeouts.is_sorted(), "{timeouts:?}");
 }

@@ -45,8 +45,10 @@ impl ReplicaStep<'_> {
     }
 
     pub fn set_status_timer(&mut self) {
-        let half = Time(self.config.view_change_timeout(self.state.status_attempts).0 / 2);
-        self.fx.set_timer(Timer::Status, half, half);
+        let interval = self
+            .config
+            .status_interval(self.state.status_attempts, self.state.view_change_attempts);
+        self.fx.set_timer(Timer::Status, interval, interval);
     }
 
     fn is_missing_messages(&self) -> bool {

@@ -57,7 +57,13 @@ fn lag_reasons(
     });
     let causes = [
         (down, phrase!("{} down", "{} 已崩溃")),
-        (unaware, phrase!("{} unaware of it until a message arrives", "{} 要收到消息才会知道")),
+        (
+            unaware,
+            phrase!(
+                "{} unaware of it until the next request, as idle replicas send no status messages here",
+                "这里空闲的副本不发送状态消息，{} 要到下一个请求才会发现自己落后"
+            ),
+        ),
         (
             discarded.without(down).without(unaware),
             phrase!(
