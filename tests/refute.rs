@@ -66,6 +66,10 @@ const REGRESSIONS: &[&str] = &[
     "#v1/multi-paxos?n=4&seed=4123465373&crashes=stop.lost.kept.lost&storm=3&clients=log&pause=23&do=2:link.all.0.0.0;24:ask.0.command.3;crash.0;pause.2;dup.0-3;29:dup.2-7;drop.2-9;dup.2-8;dup.2-8&at=49",
     "#v1/pbft?seed=1679275033&reorder=300&interval=7&window=16&retry=768&do=8:hold.1-2;dup.3-2;next.1-4;crash.4;16:crashes.stop.lost.kept.lost;fire.3-1;recover.4;hurry.2-5.64;23:join;35:crashes.stop.lost.kept.lost;slow.1-3.172;42:dup.0-4;dup.1-2;49:link.all.0.0.0;fails.2.omission;57:ask.1.get-c;crash.4;68:drop.3-20;drop.1-2;74:hold.3-22;76:hurry.3-22.78;hold.3-25&at=77",
     "#v1/raft?n=4&crashes=stop.lost.lost.lost&loss=1000&clients=index&do=21:crash.2;24:crash.1;55:crashes.stable.lost.kept.lost&at=69",
+    "#v1/multi-paxos?n=4&seed=2766035553&crashes=stop.lost.lost.lost&reorder=300&heartbeats=off&do=41:crash.1;delay.3-16.13;next.0-5;47:delay.3-16.124;50:crash.2&at=50",
+    "#v1/mutex?seed=1299743255&crashes=amnesia.lost.kept.lost&loss=1000&reorder=300&pause=9&stay=24&do=pause.3&at=2",
+    "#v1/dls?n=3&seed=321976891&schedule=async&crashes=amnesia.lost.kept.lost&storm=12&do=41:recover.2.nothing;43:resume.0;49:fails.1.omission&at=84",
+    "#v1/kademlia?n=3&base=10&k=6&do=3:crash.0;ask.1.get.1;9:crash.2;ask.1.put.9;13:crash.1&at=13",
 ];
 
 #[test]

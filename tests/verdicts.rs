@@ -374,3 +374,30 @@ fn violation_of_a_correct_protocol_after_amnesia_names_the_lost_disk() {
         assert!(violations > 0, "{protocol}");
     }
 }
+
+#[test]
+fn follower_in_a_minority_catches_up_only_with_heartbeats() {
+    let link = "#v1/multi-paxos?n=4&seed=2766035553&crashes=stop.lost.lost.lost&reorder=300&heartbeats=off&do=41:crash.1;delay.3-16.13;next.0-5;47:delay.3-16.124;50:crash.2&at=50";
+    assert_verdict(link, "progress", VerdictStatus::Impossible, &["Never at p0"]);
+}
+
+#[test]
+fn lost_request_starves_unless_another_can_have_a_later_timestamp() {
+    let link = |script| format!("#v1/mutex?n=2&turns=0&do={script}");
+    for script in ["ask.1.request;drop.1-1&at=2", "ask.1.request;drop.1-1;ask.0.request&at=3"] {
+        assert_verdict(
+            &link(script),
+            "progress",
+            VerdictStatus::Impossible,
+            &["p1: a message from it was lost"],
+        );
+    }
+    assert_verdict(&link("ask.0.request;drop.0-1&at=2"), "progress", VerdictStatus::Pending, &[]);
+}
+
+#[test]
+fn kademlia_with_fewer_than_k_nodes_assumes_that_one_remains() {
+    let at = |step| format!("#v1/kademlia?n=2&k=4&do=crash.0;crash.1&at={step}");
+    assert_verdict(&at(1), "assumptions", VerdictStatus::Holds, &[]);
+    assert_verdict(&at(2), "assumptions", VerdictStatus::Impossible, &["every initial member"]);
+}

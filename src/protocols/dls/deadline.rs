@@ -1,6 +1,7 @@
 //! Monitors the termination bound of the DLS paper: all processes decide within 4(N + 1) rounds
 //! after the global stabilization time (GST).
 
+use super::messages::Message;
 use super::process::{DlsProcess, ROUNDS_PER_PHASE, max_faults};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, ProcessId, ProcessSet, ProcessStatus, Time, digest_of};
@@ -72,7 +73,12 @@ impl Monitor<DlsProcess> for DeadlineMonitor {
         let now = (engine.intervention_count(), up, engine.is_timed());
         if self.seen != Some(now) || engine.has_rescheduled() {
             let is_new = self.seen.replace(now) != Some(now);
-            let next = up.iter().map(round).max().unwrap_or_default() + 1;
+            // A message of a later round, even from a crashed process, makes its receiver skip ahead.
+            let in_flight = engine.messages().filter_map(|(_, envelope)| match envelope.message {
+                Message::Round(round, ..) if up.contains(envelope.to) => Some(*round),
+                _ => None,
+            });
+            let next = up.iter().map(round).chain(in_flight).max().unwrap_or_default() + 1;
             let since = self.gst_round.filter(|_| !is_new).unwrap_or(next);
             self.gst_round = is_synchronous(engine, up).then_some(since);
         }

@@ -373,14 +373,15 @@ impl Monitor<Process> for LiveContacts {
 }
 
 /// Monitors the conditions under which k replicas suffice without maintenance: fewer than k nodes
-/// crash, leave, join or are Byzantine, and no request to any other node times out.
+/// crash, leave, join or are Byzantine, and no request to any other node times out. An overlay of
+/// fewer than k nodes has fewer replicas, so one of its initial members must remain.
 #[derive(Clone, Default)]
 struct Assumptions {
     k: u32,
     changed: ProcessSet,
     /// The initial members.
     members: ProcessSet,
-    /// The step at which `changed` reached k nodes, with those nodes.
+    /// The step at which `changed` reached k nodes or all initial members, with those nodes.
     exceeded: Option<(u32, ProcessSet)>,
     /// The first timeout of a request to an unchanged member: (step, sender, receiver).
     suspicion: Option<(u32, ProcessId, ProcessId)>,
@@ -414,7 +415,7 @@ impl Monitor<Process> for Assumptions {
         if state.is_byzantine || is_live(state) != self.members.contains(node) {
             self.changed.insert(node);
         }
-        if self.changed.len() >= self.k {
+        if self.changed.len() >= self.k || self.members.without(self.changed).is_empty() {
             self.exceeded.get_or_insert((step, self.changed));
         }
     }
@@ -442,6 +443,14 @@ impl Monitor<Process> for Assumptions {
     fn verdict(&self, _: &dyn GlobalState<Process>, language: Language) -> PropertyVerdict {
         let k = self.k;
         if let Some((step, nodes)) = self.exceeded {
+            if nodes.len() < k {
+                let why = say!(
+                    language,
+                    "By step {step}, every initial member had crashed, left or become Byzantine. They were too few for k = {k} replicas, so a value may now be lost.",
+                    "到第 {step} 步，初始成员都已崩溃、离开或成为拜占庭节点。它们不足以存放 k = {k} 个副本，所以此后值可能丢失。"
+                );
+                return verdict(VerdictStatus::Impossible, why, &[step]);
+            }
             let nodes = names(nodes.iter().map(|node| node.0));
             let why = say!(
                 language,

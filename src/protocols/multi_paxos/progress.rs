@@ -33,6 +33,7 @@ impl LogReplica for Server {
         // A new leader would propose commands that no majority can accept.
         let minority = Minority { may_elect: config.commands == 0, ..minority };
         let newest = left.iter().filter_map(|p| minority.leading_ballot(p)).max().unwrap_or(0);
+        let minority = Minority { mute_ballot: (!config.heartbeats).then_some(newest), ..minority };
         let needs = |p: ProcessId| {
             let awaited = minority.log(p).entries_after(0).filter(|(_, it)| rank(*it) >= newest);
             awaited.last().map_or(0, |(index, _)| index)
@@ -93,6 +94,9 @@ struct Minority<'a> {
     all: &'a dyn GlobalState<Server>,
     /// False if a server that is in phase 1 must not finish it.
     may_elect: bool,
+    /// The ballot whose leader cannot bring a follower up to date. Without heartbeats, only a further
+    /// proposal says what is chosen, and the follower then waits for that one.
+    mute_ballot: Option<Ballot>,
 }
 
 impl<'a> Minority<'a> {
@@ -100,7 +104,7 @@ impl<'a> Minority<'a> {
     fn new(all: &'a dyn GlobalState<Server>) -> Option<Self> {
         let is_correct = all.state_of(ProcessId(0)).process.config.bug == Bug::None;
         let is_minority = all.surviving().len() < majority(all.processes());
-        (is_correct && is_minority).then_some(Self { all, may_elect: true })
+        (is_correct && is_minority).then_some(Self { all, may_elect: true, mute_ballot: None })
     }
 
     fn log(&self, p: ProcessId) -> &'a Log {
@@ -155,7 +159,11 @@ impl<'a> Minority<'a> {
         (applied + 1..=target).all(|index| {
             let teaches = |leader: ProcessId| {
                 let ballot = self.leading_ballot(leader).filter(|_| leader != p);
+                // A repeated proposal for a slot that `p` can learn otherwise adds nothing to wait for.
+                let mut later = self.log(leader).entries_after(index);
                 ballot.is_some_and(|it| memory == Memory::Lost || self.promised(p) <= it)
+                    && (ballot != self.mute_ballot
+                        || later.any(|(slot, _)| self.may_find_out(p, memory, slot)))
                     && self.may_find_out(leader, Memory::Kept, index)
             };
             self.may_find_out(p, memory, index) || self.all.surviving().iter().any(teaches)

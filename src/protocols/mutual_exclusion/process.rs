@@ -11,8 +11,8 @@ use crate::ordering::{
 use bivalent_engine::sim::{
     Context, Effects, GlobalState, LocalState, Process, ProcessId, ProcessSet, Time,
 };
-use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
 
 /// A bug that can be deliberately injected into Lamport's mutual exclusion.
@@ -345,6 +345,21 @@ pub fn has_no_waiting_request(it: LocalState<'_, MutexProcess>) -> bool {
     !it.status.is_down() && !it.process.peer.has_restarted && it.process.waiting_request().is_none()
 }
 
+const LOST_REQUEST_REASON: Phrase = phrase!(
+    "a message from it was lost, so its request and any earlier one wait for each other",
+    "它发出的一条消息丢失了，所以它的请求与时间戳更早的请求只能互相等待"
+);
+
+/// Returns the latest timestamp that the next request can have, if nothing else can happen first.
+fn latest_next_request(all: &dyn GlobalState<MutexProcess>) -> Option<Timestamp> {
+    let process = |p: ProcessId| all.state_of(p).process;
+    if all.messages().next().is_some() || all.ids().any(|p| process(p).holds_resource()) {
+        return None;
+    }
+    let idle = all.ids().filter(|p| has_no_waiting_request(all.state_of(*p)));
+    idle.map(|p| Timestamp { clock: process(p).peer.clock + 1, process: p }).max()
+}
+
 /// Returns the waiting processes that can never get the resource, each with the reason.
 pub fn starved_processes(
     all: &dyn GlobalState<MutexProcess>,
@@ -355,6 +370,25 @@ pub fn starved_processes(
         return Vec::new();
     }
     let inbound = inbound_channels(all);
+    let blocked_by = |p: ProcessId, q: ProcessId| {
+        let process = all.state_of(p).process;
+        if p == q || !suspects.contains(q) || !process.needs(p, q) {
+            return None;
+        }
+        blocked_reason(all, (p, &inbound[p.0 as usize]), q, |last| process.is_served_by(p, q, last))
+    };
+    let next_request = latest_next_request(all);
+    // Requests are granted in timestamp order, and an earlier one needs a message from `p`.
+    let is_deadlocked = |p: ProcessId| {
+        let stamp =
+            |q: ProcessId| all.state_of(q).process.waiting_request().map(|request| request.stamp);
+        next_request.is_some() && next_request < stamp(p)
+            || waiting.iter().any(|q| {
+                stamp(q) < stamp(p)
+                    && !all.state_of(q).status.is_down()
+                    && blocked_by(q, p).is_some()
+            })
+    };
     let why = |p: ProcessId| {
         let LocalState { process, status, .. } = all.state_of(p);
         if status.is_down() || process.peer.has_restarted {
@@ -364,11 +398,8 @@ pub fn starved_processes(
         if process.config.give_up_after.is_some() {
             return None;
         }
-        let mut others = suspects.iter().filter(|q| *q != p && process.needs(p, *q));
-        others.find_map(|q| {
-            blocked_reason(all, (p, &inbound[p.0 as usize]), q, |last| {
-                process.is_served_by(p, q, last)
-            })
+        suspects.iter().find_map(|q| blocked_by(p, q)).or_else(|| {
+            (process.config.bug == Bug::None && is_deadlocked(p)).then_some(LOST_REQUEST_REASON)
         })
     };
     waiting.iter().filter_map(|p| Some((p, why(p)?))).collect()
