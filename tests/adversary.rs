@@ -161,3 +161,10 @@ fn adversary_schedule_is_periodic() {
     let found = proof.game.final_cycle().expect("there is a loop");
     assert!(found.times > 50, "{found:?}");
 }
+
+#[test]
+fn client_is_not_blamed_for_its_own_silence() {
+    let run = bivalent::session::open("#v1/pbft").expect("it opens");
+    let result = run.resist(10, bivalent::words::Language::English).expect("a request is pending");
+    assert!(result.told.starts_with("Delays change nothing"), "{}", result.told);
+}

@@ -228,7 +228,10 @@ impl<P: ProtocolText> FlpAdversary<P> {
         for &silent in &ids {
             let mut found = deciding_runs(protocol, &engine, silent);
             let Some(one) = found.next() else {
-                status = GameStatus::Blocked(silent);
+                // A silent client gets no response, whatever the servers tolerate.
+                if !engine.configuration().state_of(silent).process.is_client() {
+                    status = GameStatus::Blocked(silent);
+                }
                 continue;
             };
             if let Some(other) = found.find(|run| run.value != one.value) {

@@ -4,7 +4,7 @@ use super::foresee::has_decided;
 use super::{FlpAdversary, GameRecord, GameStatus, MoveCycle, Valence};
 use bivalent_engine::check::Value;
 use bivalent_engine::run::{Protocol, format_actions};
-use bivalent_engine::sim::Action;
+use bivalent_engine::sim::{Action, Process};
 use bivalent_session::OpenRun;
 use bivalent_wire::AdversaryResult;
 use bivalent_wire::words::{Language, Phrase};
@@ -60,7 +60,7 @@ pub fn play_adversary(
     let found = game.final_cycle().filter(|_| status == GameStatus::Bivalent);
     let GameRecord { stages, trace, steps, longest_wait, .. } = game;
     let mut text = if protocol.info().is_store {
-        describe_store_result(status, stages, language)
+        describe_store_result(run, status, stages, language)
     } else {
         describe_consensus_result(run, status, stages, language)
     };
@@ -85,8 +85,19 @@ pub fn play_adversary(
 
 /// Describes the FLP adversary's result against a storage protocol. Such a protocol decides
 /// nothing, so the FLP theorem does not apply to it.
-fn describe_store_result(status: GameStatus, stages: u32, language: Language) -> String {
+fn describe_store_result(
+    run: &OpenRun,
+    status: GameStatus,
+    stages: u32,
+    language: Language,
+) -> String {
+    let configuration = run.tree().current_run().engine().configuration();
     match status {
+        GameStatus::Blocked(p) if configuration.state_of(p).process.is_client() => say!(
+            language,
+            "The adversary gives up: {p} is the only client for which a response was found, and its messages cannot be delayed for ever.",
+            "对手放弃了：只找到了客户端 {p} 能得到返回值的运行，而它的消息不能被无限期推迟。"
+        ),
         GameStatus::Bivalent => say!(
             language,
             "No client has a response after {stages} stages, though no process crashed and every message was delivered in turn.",
