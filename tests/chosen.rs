@@ -108,3 +108,18 @@ fn search_says_only_of_a_chosen_value() {
     let decided = result("#v1/paxos?n=1&proposers=1".to_owned(), 77);
     assert!(decided.starts_with("p0 has already decided X"), "{decided}");
 }
+
+#[test]
+fn outlook_asks_who_knows_exactly_when_a_value_is_chosen() {
+    for seed in 0..30 {
+        let link = format!("#v1/paxos?n=3&proposers=3&schedule=async&loss=200&seed={seed}");
+        let mut run = open(&link).expect("it opens");
+        for step in (10..=150).step_by(5) {
+            run.seek(step);
+            let (_, chosen) = run.verdicts(English).pop().expect("it is the last property");
+            let outlook = run.view(English).account.expect("Paxos has one");
+            let asks = outlook.parts.iter().any(|part| part.title.starts_with("Who knows"));
+            assert_eq!(asks, !chosen.witness.is_empty(), "{link}&at={step}");
+        }
+    }
+}

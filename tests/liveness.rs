@@ -213,3 +213,31 @@ fn counterexample_replaces_the_scripted_future_and_is_undone_at_once() {
     run.undo();
     assert_eq!(run.link().text(), before);
 }
+
+#[test]
+fn paxos_learner_keeps_asking() {
+    for link in [
+        "paxos?n=3&proposers=1&do=split.0;26:join;split.1;120:join&at=600",
+        "paxos?n=3&proposers=0&do=60:split.1;ask.0.propose.X;160:join&at=600",
+    ] {
+        assert_eq!(status(&open(link), "termination"), VerdictStatus::Holds, "{link}");
+    }
+}
+
+#[test]
+fn pbft_timeouts_outgrow_a_fixed_delay() {
+    for delay in [300, 5_000] {
+        let link = format!("pbft?timeout=1&do=slow.all.{delay}&at=30000");
+        assert_eq!(status(&open(&link), "termination"), VerdictStatus::Holds, "{link}");
+    }
+}
+
+#[test]
+fn pbft_replica_that_missed_everything_catches_up_at_the_next_request() {
+    let link = "pbft?do=split.3;40:join";
+    assert_eq!(status(&open(&format!("{link}&at=500")), "totality"), VerdictStatus::Pending);
+    assert_eq!(
+        status(&open(&format!("{link};ask.4.put-a.2&at=500")), "totality"),
+        VerdictStatus::Holds
+    );
+}

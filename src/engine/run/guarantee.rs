@@ -24,8 +24,6 @@ pub struct Guarantee {
     pub survivor: Option<Survivor>,
     /// An assumption that the scenario itself breaks, as a clause.
     pub unmet: Option<Phrase>,
-    /// The assumption that a run breaks if it ends while a process still waits, as a clause.
-    pub unmet_if_stuck: Option<Phrase>,
     /// The verb of the request that a search makes, and its maximum number in a run.
     pub requests: Option<(&'static str, u32)>,
     /// Other liveness properties, which are checked in the same way if the user names them.
@@ -54,7 +52,6 @@ impl Guarantee {
             tolerates_loss: false,
             survivor: None,
             unmet: None,
-            unmet_if_stuck: None,
             requests: None,
             related: &[],
         }

@@ -330,10 +330,12 @@ pub trait ProtocolText: Protocol {
         None
     }
 
-    /// Returns a summary of the progress of all processes, if the protocol provides one.
+    /// Returns a summary of the progress of all processes, if the protocol provides one. `chosen` is
+    /// the value that the run has chosen, which the current state may no longer show.
     fn progress_summary(
         &self,
         _: &dyn GlobalState<Self::Process>,
+        _chosen: Option<Value>,
         _: Language,
     ) -> Option<SummaryView> {
         None

@@ -98,10 +98,6 @@ impl Simulation<'_> {
             (self.had_loss || has_restart && !guarantee.tolerates_loss)
                 .then_some(Broken::Other(RELIABLE)),
             run.engine().storage_losses().first().map(|_| Broken::Other(STABLE_STORAGE)),
-            guarantee
-                .unmet_if_stuck
-                .filter(|_| run.engine().is_quiescent() && !run.is_satisfied())
-                .map(Broken::Other),
         ];
         all.into_iter().flatten().next()
     }

@@ -254,8 +254,8 @@ macro_rules! define_any_protocol {
                 match self { $(Self::$Protocol => linked!($module, $module::$Protocol).key_owner(space, key, members),)* }
             }
 
-            fn progress_summary(&self, all: &dyn GlobalState<AnyProcess>, language: Language) -> Option<SummaryView> {
-                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).progress_summary(&TypedState(all), language),)* }
+            fn progress_summary(&self, all: &dyn GlobalState<AnyProcess>, chosen: Option<Value>, language: Language) -> Option<SummaryView> {
+                match self { $(Self::$Protocol => linked!($module, $module::$Protocol).progress_summary(&TypedState(all), chosen, language),)* }
             }
 
             fn program(

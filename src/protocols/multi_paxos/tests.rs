@@ -180,8 +180,9 @@ fn entries_classified_as_chosen_survive_random_faults() {
 #[test]
 fn analysis_reports_which_entries_can_change() {
     let machine = built_in("figure-8", 40);
-    let account =
-        MultiPaxos.progress_summary(machine.engine(), Language::English).expect("there is one");
+    let account = MultiPaxos
+        .progress_summary(machine.engine(), None, Language::English)
+        .expect("there is one");
     let lines: Vec<&str> = account.parts[1].lines.iter().map(|line| &*line.text).collect();
     assert!(lines[0].starts_with("slot 1: no"), "{lines:?}");
     // A leader that asks p1, p2 and p3 learns only of p0's entry. One that asks p2, p3 and p4
@@ -192,7 +193,8 @@ fn analysis_reports_which_entries_can_change() {
         "{lines:?}"
     );
     let machine = built_in("figure-8", 49);
-    let account =
-        MultiPaxos.progress_summary(machine.engine(), Language::English).expect("there is one");
+    let account = MultiPaxos
+        .progress_summary(machine.engine(), None, Language::English)
+        .expect("there is one");
     assert!(account.parts[1].lines[0].text.starts_with("slots 1 to 2: no"), "{account:?}");
 }

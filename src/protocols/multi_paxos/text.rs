@@ -407,6 +407,7 @@ impl ProtocolText for MultiPaxos {
     fn progress_summary(
         &self,
         all: &dyn GlobalState<Server>,
+        _: Option<Value>,
         language: Language,
     ) -> Option<SummaryView> {
         let questions = [who_could_lead(all, language), what_could_change(all, language)];

@@ -32,7 +32,7 @@
 //! distinguished proposer (`elect=on`) prevents that. It is elected as in section 2.4 of *The
 //! Part-Time Parliament*: the highest process ID heard from wins. With `learn=on`, a process that
 //! has not heard the outcome for a long time starts a ballot to learn it, where the paper's
-//! learners would ask.
+//! learners would ask. It keeps asking until it knows the outcome.
 //!
 //! Each of the nine seeded bugs in [`bugs`] breaks one rule. For each, a scenario violates
 //! agreement with the bug and satisfies it without.
@@ -285,13 +285,7 @@ impl Protocol for Paxos {
             true => Guarantee::with_majority(TERMINATION, scenario.processes),
             false => Guarantee::despite_delays(TERMINATION),
         };
-        // A learner stops asking once a majority has reported no vote.
-        let unmet_if_stuck =
-            (base.tolerates_loss && !scenario.settings.is_on(&ELECT)).then_some(phrase!(
-                "a learner that asked too early hears of a later ballot",
-                "过早询问结果的学习者能收到后续轮次的消息"
-            ));
-        vec![Guarantee { survivor, unmet, unmet_if_stuck, ..base }]
+        vec![Guarantee { survivor, unmet, ..base }]
     }
 
     fn monitors(&self, _: &ProtocolSettings) -> Vec<Box<dyn Monitor<PaxosProcess>>> {
@@ -348,9 +342,10 @@ impl ProtocolText for Paxos {
     fn progress_summary(
         &self,
         all: &dyn GlobalState<PaxosProcess>,
+        chosen: Option<Value>,
         language: Language,
     ) -> Option<SummaryView> {
-        outlook::summary(all, language)
+        outlook::summary(all, chosen, language)
     }
 
     fn message_label(&self, message: &Message, _: Language) -> MessageLabel {

@@ -10,12 +10,16 @@ use bivalent_wire::words::{Language, list, one_of};
 use bivalent_wire::{SummaryLineView, SummarySectionView, SummaryView, say};
 
 /// Returns the answers, or `None` after an injected bug or a lost disk has voided their reasons.
-pub fn summary(all: &dyn GlobalState<PaxosProcess>, language: Language) -> Option<SummaryView> {
+pub fn summary(
+    all: &dyn GlobalState<PaxosProcess>,
+    chosen: Option<Value>,
+    language: Language,
+) -> Option<SummaryView> {
     if !PaxosProcess::guarantees_agreement(all) || !all.storage_losses().is_empty() {
         return None;
     }
     let outlook = Outlook { all, need: majority(all.processes()) as usize, language };
-    let chosen = outlook.chosen();
+    let chosen = chosen.or_else(|| outlook.chosen());
     let parts = [outlook.possible_values(chosen), chosen.map(|value| outlook.who_knows(value))];
     let parts: Vec<_> = parts.into_iter().flatten().collect();
     let title = say!(language, "What could happen now?", "现在可能发生什么？");
@@ -242,11 +246,12 @@ impl Outlook<'_> {
         let (informed, others): (Vec<_>, Vec<_>) = self.all.ids().partition(knows);
         let count = |p: &ProcessId| {
             let state = self.all.state_of(*p);
-            let ProposerState::Proposing { ballot, count, value, .. } = state.process.proposer
+            let ProposerState::Proposing { ballot, count, value: proposed, .. } =
+                state.process.proposer
             else {
                 return None;
             };
-            let is_running = !state.status.is_down() && Some(value) == self.chosen();
+            let is_running = !state.status.is_down() && proposed == value;
             is_running.then(|| line(say!(
                 language,
                 "{p} has heard of {count} of the {need} votes that it needs in ballot {ballot}.",

@@ -225,7 +225,8 @@ impl PaxosProcess {
             }
             None => {
                 self.proposer = ProposerState::Idle;
-                if self.config.elect && self.config.learn {
+                if self.config.learn {
+                    // A value may be chosen later, in a ballot that this process never hears of.
                     self.wait_to_retry(LEARNER_WAIT_FACTOR, fx);
                 } else {
                     fx.cancel_timer(Timer::Retry);

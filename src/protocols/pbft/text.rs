@@ -437,6 +437,7 @@ impl ProtocolText for Pbft {
     fn progress_summary(
         &self,
         configuration: &dyn GlobalState<PbftProcess>,
+        _: Option<Value>,
         language: Language,
     ) -> Option<SummaryView> {
         views::explain_view_change(configuration, language)

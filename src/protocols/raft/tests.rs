@@ -109,7 +109,8 @@ fn analysis_reports_electable_servers_and_losable_entries() {
     let mut machine =
         TimeMachine::new(Raft, &figure.expect("it is there").scenario).expect("it runs");
     machine.seek(53);
-    let account = Raft.progress_summary(machine.engine(), Language::English).expect("there is one");
+    let account =
+        Raft.progress_summary(machine.engine(), None, Language::English).expect("there is one");
     let answers = account.parts[0].lines.iter().map(|line| line.text.starts_with("yes"));
     // The logs are 1 2, 1 2, 1 2, 1 and 1 3. The last one can win, although a majority has the
     // entry of term 2.

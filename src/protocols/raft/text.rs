@@ -501,6 +501,7 @@ impl ProtocolText for Raft {
     fn progress_summary(
         &self,
         all: &dyn GlobalState<Server>,
+        _: Option<Value>,
         language: Language,
     ) -> Option<SummaryView> {
         let questions = [who_could_win(all, language), what_could_be_lost(all, language)];

@@ -111,7 +111,11 @@ impl OpenRun {
             ),
             tolerated: self.protocol().tolerated_faults(engine),
             quorum_attack: self.protocol().info().presentation.quorum_attack.map(str::to_owned),
-            account: self.protocol().progress_summary(engine, language),
+            account: self.protocol().progress_summary(
+                engine,
+                machine.state().locked_value(),
+                language,
+            ),
             curve: machine.state().monitors().iter().find_map(|it| it.time_series(language)),
             script,
             ..stage

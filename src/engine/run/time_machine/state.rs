@@ -2,9 +2,10 @@
 
 use super::ActionOf;
 use super::observers::MonitorObserver;
-use crate::check::{Monitor, VerdictStatus};
+use crate::check::{Monitor, Value, VerdictClaim, VerdictStatus};
 use crate::run::protocol::Protocol;
 use crate::sim::{Engine, ProcessSet};
+use bivalent_wire::property::AGREEMENT;
 
 type Monitors<P> = Vec<Box<dyn Monitor<<P as Protocol>::Process>>>;
 
@@ -27,6 +28,15 @@ impl<P: Protocol> RunState<P> {
 
     pub fn monitors(&self) -> &[Box<dyn Monitor<P::Process>>] {
         &self.monitors
+    }
+
+    /// Returns the value that the votes of this run have made the only one that can be decided.
+    pub fn locked_value(&self) -> Option<Value> {
+        let agreement = self.monitors().iter().find(|monitor| monitor.name() == AGREEMENT)?;
+        agreement.claims(self.engine()).into_iter().find_map(|claim| match claim {
+            VerdictClaim::ValueLocked { value } => Some(value),
+            _ => None,
+        })
     }
 
     /// Returns a copy with `monitor` as its only monitor.
