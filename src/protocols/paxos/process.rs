@@ -6,58 +6,6 @@ use super::messages::{Disk, Input, Message, Output, Reason, Timer, Vote};
 use bivalent_engine::check::{Ballot, ConsensusEvent, Value};
 use bivalent_engine::sim::{Context, Effects, Process, ProcessId, ProcessSet, Time};
 
-/// The fixed configuration of a process.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Config {
-    /// The seeded bug, if any.
-    pub bug: BugSelection,
-    /// The minimum and maximum wait before the next ballot, in milliseconds.
-    pub retry: (u32, u32),
-    /// True if a process that has not been told the chosen value starts a ballot to learn it.
-    pub learn: bool,
-    /// True if only a distinguished proposer starts ballots.
-    pub elect: bool,
-    /// True if an acceptor votes only in the ballot that it last promised.
-    pub strict: bool,
-    /// True if ballots are written as `3.1`.
-    pub has_pairs: bool,
-    /// The value that the process proposes at startup, if any.
-    pub proposal: Option<Value>,
-}
-
-/// The state of a proposer's current ballot.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum ProposerState {
-    /// No ballot is in progress.
-    Idle,
-    /// Phase 1: the proposer is collecting promises.
-    Preparing {
-        ballot: Ballot,
-        promises: ProcessSet,
-        /// The number of promises counted. It exceeds the size of `promises` only with a seeded
-        /// bug.
-        count: u32,
-        /// The highest-ballot vote reported in the promises. The proposer must adopt its value.
-        highest_vote: Option<Vote>,
-    },
-    /// Phase 2: the proposer is collecting votes.
-    Proposing {
-        ballot: Ballot,
-        value: Value,
-        votes: ProcessSet,
-        /// The number of votes counted.
-        count: u32,
-    },
-}
-
-/// The time between heartbeats, in milliseconds.
-const HEARTBEAT_INTERVAL_MS: u64 = 80;
-/// The time without a heartbeat from a higher process after which a process becomes the
-/// distinguished proposer, in milliseconds.
-const ELECTION_TIMEOUT_MS: u64 = 200;
-/// The factor by which a learner waits longer than a proposer before it starts a ballot.
-const LEARNER_WAIT_FACTOR: u64 = 4;
-
 /// A process that acts as proposer, acceptor and learner.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PaxosProcess {
@@ -75,59 +23,8 @@ pub struct PaxosProcess {
     pub(super) tally: Vec<(Value, ProcessSet)>,
 }
 
-pub(super) fn majority(n: u32) -> u32 {
-    n / 2 + 1
-}
-
+/// The six steps of a ballot.
 impl PaxosProcess {
-    /// Creates a process in its initial state.
-    pub fn new(config: Config) -> Self {
-        Self {
-            config,
-            disk: Disk::default(),
-            highest_round_seen: 0,
-            own_value: None,
-            proposer: ProposerState::Idle,
-            leader: None,
-            tally: Vec::new(),
-        }
-    }
-
-    /// Writes the process's persistent state to stable storage.
-    fn persist(&self, fx: &mut Effects<Self>) {
-        fx.persist(self.config.bug.state_to_persist(self.disk));
-    }
-
-    /// Persists the acceptor's state, then sends its reply. A seeded bug reverses the order.
-    fn persist_and_reply(&self, to: ProcessId, message: Message, fx: &mut Effects<Self>) {
-        if self.config.bug.persists_before_reply() {
-            self.persist(fx);
-            fx.send(to, message);
-        } else {
-            fx.send(to, message);
-            self.persist(fx);
-        }
-    }
-
-    fn may_lead(&self, cx: Context) -> bool {
-        !self.config.elect || self.leader == Some(cx.me)
-    }
-
-    fn wait_to_retry(&self, times: u64, fx: &mut Effects<Self>) {
-        let (low, high) = self.config.retry;
-        let span = |ms: u32| Time::millis(u64::from(ms) * times);
-        fx.set_timer(Timer::Retry, span(low), span(high));
-    }
-
-    /// Sets the retry timer of a process that has nothing to propose, so that it later starts a
-    /// ballot to learn the chosen value.
-    fn wait_to_learn(&self, fx: &mut Effects<Self>) {
-        let busy = self.proposer != ProposerState::Idle || self.own_value.is_some();
-        if self.config.learn && !self.config.elect && !busy && self.disk.outcome.is_none() {
-            self.wait_to_retry(LEARNER_WAIT_FACTOR, fx);
-        }
-    }
-
     /// Step 1: starts a ballot higher than any tried or seen.
     fn begin_ballot(&mut self, cx: Context, fx: &mut Effects<Self>) {
         self.begin_round(cx, self.highest_round_seen + 1, fx);
@@ -147,30 +44,6 @@ impl PaxosProcess {
         };
         fx.send_all(cx.everyone(), &Message::Prepare(ballot));
         self.wait_to_retry(1, fx);
-    }
-
-    fn propose(&mut self, cx: Context, value: Value, fx: &mut Effects<Self>) {
-        if let Some(outcome) = self.disk.outcome {
-            return fx.ignored(Reason::AlreadyDecided(outcome));
-        }
-        self.own_value = Some(value);
-        fx.output(ConsensusEvent::Proposed(value));
-        self.propose_or_forward(cx, fx);
-    }
-
-    /// Starts a ballot for the process's own value, or forwards the value to the distinguished
-    /// proposer.
-    fn propose_or_forward(&mut self, cx: Context, fx: &mut Effects<Self>) {
-        match (self.own_value, self.leader) {
-            (None, _) => {}
-            (Some(_), _) if self.may_lead(cx) => {
-                if self.proposer == ProposerState::Idle {
-                    self.begin_ballot(cx, fx);
-                }
-            }
-            (Some(value), Some(leader)) => fx.send(leader, Message::Forward(value)),
-            (Some(_), None) => {}
-        }
     }
 
     /// Step 2: the acceptor promises a ballot that is higher than any it has promised.
@@ -236,16 +109,6 @@ impl PaxosProcess {
         }
     }
 
-    fn late_reply_reason(&self, of: Ballot) -> Reason {
-        match self.proposer {
-            ProposerState::Proposing { ballot, .. } if ballot == of => Reason::QuorumReached,
-            _ => match self.disk.outcome {
-                Some(outcome) => Reason::AlreadyDecided(outcome),
-                None => Reason::Stale(of),
-            },
-        }
-    }
-
     /// Step 4: the acceptor votes unless it has promised a higher ballot. The vote also promises
     /// this ballot.
     fn on_accept(&mut self, ballot: Ballot, value: Value, fx: &mut Effects<Self>) {
@@ -301,6 +164,221 @@ impl PaxosProcess {
         }
     }
 
+    fn announce_chosen(
+        &mut self,
+        cx: Context,
+        ballot: Ballot,
+        value: Value,
+        voters: ProcessSet,
+        fx: &mut Effects<Self>,
+    ) {
+        self.decide(ballot, value, voters, fx);
+        fx.send_all(cx.others(), &Message::Chosen(ballot, value, voters));
+    }
+
+    fn on_chosen(
+        &mut self,
+        ballot: Ballot,
+        value: Value,
+        voters: ProcessSet,
+        fx: &mut Effects<Self>,
+    ) {
+        match self.disk.outcome {
+            Some(outcome) => fx.ignored(Reason::AlreadyDecided(outcome)),
+            None => self.decide(ballot, value, voters, fx),
+        }
+    }
+
+    /// Step 6: the learner persists the chosen value.
+    fn decide(&mut self, ballot: Ballot, value: Value, voters: ProcessSet, fx: &mut Effects<Self>) {
+        self.disk.outcome = Some(value);
+        self.proposer = ProposerState::Idle;
+        self.persist(fx);
+        for timer in [Timer::Retry, Timer::Heartbeat, Timer::Election] {
+            fx.cancel_timer(timer);
+        }
+        fx.output(ConsensusEvent::Decided { value, ballot, voters });
+    }
+}
+
+/// The fixed configuration of a process.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Config {
+    /// The seeded bug, if any.
+    pub bug: BugSelection,
+    /// The minimum and maximum wait before the next ballot, in milliseconds.
+    pub retry: (u32, u32),
+    /// True if a process that has not been told the chosen value starts a ballot to learn it.
+    pub learn: bool,
+    /// True if only a distinguished proposer starts ballots.
+    pub elect: bool,
+    /// True if an acceptor votes only in the ballot that it last promised.
+    pub strict: bool,
+    /// True if ballots are written as `3.1`.
+    pub has_pairs: bool,
+    /// The value that the process proposes at startup, if any.
+    pub proposal: Option<Value>,
+}
+
+/// The state of a proposer's current ballot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum ProposerState {
+    /// No ballot is in progress.
+    Idle,
+    /// Phase 1: the proposer is collecting promises.
+    Preparing {
+        ballot: Ballot,
+        promises: ProcessSet,
+        /// The number of promises counted. It exceeds the size of `promises` only with a seeded
+        /// bug.
+        count: u32,
+        /// The highest-ballot vote reported in the promises. The proposer must adopt its value.
+        highest_vote: Option<Vote>,
+    },
+    /// Phase 2: the proposer is collecting votes.
+    Proposing {
+        ballot: Ballot,
+        value: Value,
+        votes: ProcessSet,
+        /// The number of votes counted.
+        count: u32,
+    },
+}
+
+/// The time between heartbeats, in milliseconds.
+const HEARTBEAT_INTERVAL_MS: u64 = 80;
+/// The time without a heartbeat from a higher process after which a process becomes the
+/// distinguished proposer, in milliseconds.
+const ELECTION_TIMEOUT_MS: u64 = 200;
+/// The factor by which a learner waits longer than a proposer before it starts a ballot.
+const LEARNER_WAIT_FACTOR: u64 = 4;
+
+/// Proposals, retries and the election of a distinguished proposer.
+impl PaxosProcess {
+    fn propose(&mut self, cx: Context, value: Value, fx: &mut Effects<Self>) {
+        if let Some(outcome) = self.disk.outcome {
+            return fx.ignored(Reason::AlreadyDecided(outcome));
+        }
+        self.own_value = Some(value);
+        fx.output(ConsensusEvent::Proposed(value));
+        self.propose_or_forward(cx, fx);
+    }
+
+    /// Starts a ballot for the process's own value, or forwards the value to the distinguished
+    /// proposer.
+    fn propose_or_forward(&mut self, cx: Context, fx: &mut Effects<Self>) {
+        match (self.own_value, self.leader) {
+            (None, _) => {}
+            (Some(_), _) if self.may_lead(cx) => {
+                if self.proposer == ProposerState::Idle {
+                    self.begin_ballot(cx, fx);
+                }
+            }
+            (Some(value), Some(leader)) => fx.send(leader, Message::Forward(value)),
+            (Some(_), None) => {}
+        }
+    }
+
+    fn on_forward(&mut self, cx: Context, value: Value, fx: &mut Effects<Self>) {
+        if let Some(outcome) = self.disk.outcome {
+            return fx.ignored(Reason::AlreadyDecided(outcome));
+        }
+        if !self.may_lead(cx) {
+            return fx.ignored(Reason::NotDistinguished);
+        }
+        self.own_value.get_or_insert(value);
+        self.propose_or_forward(cx, fx);
+    }
+
+    fn wait_to_retry(&self, times: u64, fx: &mut Effects<Self>) {
+        let (low, high) = self.config.retry;
+        let span = |ms: u32| Time::millis(u64::from(ms) * times);
+        fx.set_timer(Timer::Retry, span(low), span(high));
+    }
+
+    /// Sets the retry timer of a process that has nothing to propose, so that it later starts a
+    /// ballot to learn the chosen value.
+    fn wait_to_learn(&self, fx: &mut Effects<Self>) {
+        let busy = self.proposer != ProposerState::Idle || self.own_value.is_some();
+        if self.config.learn && !self.config.elect && !busy && self.disk.outcome.is_none() {
+            self.wait_to_retry(LEARNER_WAIT_FACTOR, fx);
+        }
+    }
+
+    fn start_election_timers(&self, fx: &mut Effects<Self>) {
+        if self.config.elect {
+            fx.set_timer(Timer::Heartbeat, Time(0), Time::millis(HEARTBEAT_INTERVAL_MS));
+            fx.set_timer(
+                Timer::Election,
+                Time::millis(ELECTION_TIMEOUT_MS),
+                Time::millis(ELECTION_TIMEOUT_MS),
+            );
+        }
+    }
+
+    /// Handles a heartbeat. The process with the highest ID becomes the distinguished proposer
+    /// (*The Part-Time Parliament*, section 2.4).
+    fn on_heartbeat(&mut self, cx: Context, from: ProcessId, fx: &mut Effects<Self>) {
+        if self.disk.outcome.is_some() || from < cx.me || Some(from) < self.leader {
+            return;
+        }
+        self.leader = Some(from);
+        fx.set_timer(
+            Timer::Election,
+            Time::millis(ELECTION_TIMEOUT_MS),
+            Time::millis(ELECTION_TIMEOUT_MS),
+        );
+        if from != cx.me {
+            self.propose_or_forward(cx, fx);
+        }
+    }
+
+    fn may_lead(&self, cx: Context) -> bool {
+        !self.config.elect || self.leader == Some(cx.me)
+    }
+}
+
+/// Construction, stable storage and other helpers.
+impl PaxosProcess {
+    /// Creates a process in its initial state.
+    pub fn new(config: Config) -> Self {
+        Self {
+            config,
+            disk: Disk::default(),
+            highest_round_seen: 0,
+            own_value: None,
+            proposer: ProposerState::Idle,
+            leader: None,
+            tally: Vec::new(),
+        }
+    }
+
+    /// Writes the process's persistent state to stable storage.
+    fn persist(&self, fx: &mut Effects<Self>) {
+        fx.persist(self.config.bug.state_to_persist(self.disk));
+    }
+
+    /// Persists the acceptor's state, then sends its reply. A seeded bug reverses the order.
+    fn persist_and_reply(&self, to: ProcessId, message: Message, fx: &mut Effects<Self>) {
+        if self.config.bug.persists_before_reply() {
+            self.persist(fx);
+            fx.send(to, message);
+        } else {
+            fx.send(to, message);
+            self.persist(fx);
+        }
+    }
+
+    fn late_reply_reason(&self, of: Ballot) -> Reason {
+        match self.proposer {
+            ProposerState::Proposing { ballot, .. } if ballot == of => Reason::QuorumReached,
+            _ => match self.disk.outcome {
+                Some(outcome) => Reason::AlreadyDecided(outcome),
+                None => Reason::Stale(of),
+            },
+        }
+    }
+
     fn count_by_value(
         &mut self,
         cx: Context,
@@ -328,81 +406,10 @@ impl PaxosProcess {
             self.announce_chosen(cx, ballot, value, voters, fx);
         }
     }
+}
 
-    fn announce_chosen(
-        &mut self,
-        cx: Context,
-        ballot: Ballot,
-        value: Value,
-        voters: ProcessSet,
-        fx: &mut Effects<Self>,
-    ) {
-        self.decide(ballot, value, voters, fx);
-        fx.send_all(cx.others(), &Message::Chosen(ballot, value, voters));
-    }
-
-    /// Step 6: the learner persists the chosen value.
-    fn decide(&mut self, ballot: Ballot, value: Value, voters: ProcessSet, fx: &mut Effects<Self>) {
-        self.disk.outcome = Some(value);
-        self.proposer = ProposerState::Idle;
-        self.persist(fx);
-        for timer in [Timer::Retry, Timer::Heartbeat, Timer::Election] {
-            fx.cancel_timer(timer);
-        }
-        fx.output(ConsensusEvent::Decided { value, ballot, voters });
-    }
-
-    fn on_chosen(
-        &mut self,
-        ballot: Ballot,
-        value: Value,
-        voters: ProcessSet,
-        fx: &mut Effects<Self>,
-    ) {
-        match self.disk.outcome {
-            Some(outcome) => fx.ignored(Reason::AlreadyDecided(outcome)),
-            None => self.decide(ballot, value, voters, fx),
-        }
-    }
-
-    /// Handles a heartbeat. The process with the highest ID becomes the distinguished proposer
-    /// (*The Part-Time Parliament*, section 2.4).
-    fn on_heartbeat(&mut self, cx: Context, from: ProcessId, fx: &mut Effects<Self>) {
-        if self.disk.outcome.is_some() || from < cx.me || Some(from) < self.leader {
-            return;
-        }
-        self.leader = Some(from);
-        fx.set_timer(
-            Timer::Election,
-            Time::millis(ELECTION_TIMEOUT_MS),
-            Time::millis(ELECTION_TIMEOUT_MS),
-        );
-        if from != cx.me {
-            self.propose_or_forward(cx, fx);
-        }
-    }
-
-    fn on_forward(&mut self, cx: Context, value: Value, fx: &mut Effects<Self>) {
-        if let Some(outcome) = self.disk.outcome {
-            return fx.ignored(Reason::AlreadyDecided(outcome));
-        }
-        if !self.may_lead(cx) {
-            return fx.ignored(Reason::NotDistinguished);
-        }
-        self.own_value.get_or_insert(value);
-        self.propose_or_forward(cx, fx);
-    }
-
-    fn start_election_timers(&self, fx: &mut Effects<Self>) {
-        if self.config.elect {
-            fx.set_timer(Timer::Heartbeat, Time(0), Time::millis(HEARTBEAT_INTERVAL_MS));
-            fx.set_timer(
-                Timer::Election,
-                Time::millis(ELECTION_TIMEOUT_MS),
-                Time::millis(ELECTION_TIMEOUT_MS),
-            );
-        }
-    }
+pub(super) fn majority(n: u32) -> u32 {
+    n / 2 + 1
 }
 
 impl Process for PaxosProcess {
