@@ -6,28 +6,37 @@ use super::messages::{Entry, EntryPayload, LogPosition, Message, Reason, ServerO
 use super::process::{Bug, LeaderState, Role, Server};
 use bivalent_engine::sim::{Context, Effects, ProcessId, ProcessSet, Time};
 
+/// RequestVote, and the rules for candidates.
 impl Server {
-    pub fn reset_election_timer(&self, fx: &mut Effects<Self>) {
-        let (from, to) = self.config.election_timeout;
-        fx.set_timer(Timer::Election, Time::millis(from.into()), Time::millis(to.into()));
-    }
-
-    /// Converts to follower in the current term.
-    pub fn become_follower(&mut self, fx: &mut Effects<Self>) {
-        if self.is_leader() {
-            fx.cancel_timer(Timer::Heartbeat);
-            self.clear_leader_state(fx);
+    pub fn on_request_vote(
+        &mut self,
+        from: ProcessId,
+        term: u32,
+        last: LogPosition,
+        fx: &mut Effects<Self>,
+    ) {
+        let own = self.disk.log.last();
+        let is_up_to_date = match self.config.bug {
+            Bug::LongestLogWins => last.index >= own.index,
+            Bug::NoLogCheckOnVote => true,
+            _ => last >= own,
+        };
+        let rejection = match self.disk.voted_for {
+            _ if term != self.disk.current_term => Some(Reason::TermTooLow(self.disk.current_term)),
+            Some(voted) if voted != from => Some(Reason::AlreadyVoted(voted)),
+            _ => (!is_up_to_date).then_some(Reason::NewerLog(own)),
+        };
+        let granted = rejection.is_none();
+        if granted {
+            self.disk.voted_for = Some(from);
+        }
+        if granted || self.has_bug(Bug::TimerByAnyRequest) && !self.is_leader() {
             self.reset_election_timer(fx);
         }
-        self.role = Role::Follower;
-    }
-
-    /// Records a message from the leader of the current term, and resets the election timer.
-    pub fn follow_leader(&mut self, leader: ProcessId, fx: &mut Effects<Self>) {
-        self.become_follower(fx);
-        self.leader = Some(leader);
-        self.reset_election_timer(fx);
-        self.note_leader_contact(fx);
+        fx.send(from, Message::RequestVoteReply { term: self.disk.current_term, granted });
+        if let Some(reason) = rejection {
+            fx.rejected(reason);
+        }
     }
 
     /// Converts to candidate and starts an election. `is_transfer` is true if the previous leader
@@ -49,6 +58,20 @@ impl Server {
         };
         fx.send_all(self.other_voters(cx).iter(), &request);
         self.count_vote(cx, cx.me, fx);
+    }
+
+    pub fn on_request_vote_reply(
+        &mut self,
+        cx: Context,
+        from: ProcessId,
+        granted: bool,
+        fx: &mut Effects<Self>,
+    ) {
+        match self.role {
+            Role::Candidate { .. } if granted => self.count_vote(cx, from, fx),
+            Role::Candidate { .. } => {}
+            _ => fx.ignored(Reason::NotCandidate),
+        }
     }
 
     /// Counts a vote, and converts to leader on a majority.
@@ -87,50 +110,31 @@ impl Server {
         self.replicate_to_followers(cx, fx);
         self.start_check_quorum_period(fx);
     }
+}
 
-    pub fn on_request_vote(
-        &mut self,
-        from: ProcessId,
-        term: u32,
-        last: LogPosition,
-        fx: &mut Effects<Self>,
-    ) {
-        let own = self.disk.log.last();
-        let is_up_to_date = match self.config.bug {
-            Bug::LongestLogWins => last.index >= own.index,
-            Bug::NoLogCheckOnVote => true,
-            _ => last >= own,
-        };
-        let rejection = match self.disk.voted_for {
-            _ if term != self.disk.current_term => Some(Reason::TermTooLow(self.disk.current_term)),
-            Some(voted) if voted != from => Some(Reason::AlreadyVoted(voted)),
-            _ => (!is_up_to_date).then_some(Reason::NewerLog(own)),
-        };
-        let granted = rejection.is_none();
-        if granted {
-            self.disk.voted_for = Some(from);
-        }
-        if granted || self.has_bug(Bug::TimerByAnyRequest) && !self.is_leader() {
-            self.reset_election_timer(fx);
-        }
-        fx.send(from, Message::RequestVoteReply { term: self.disk.current_term, granted });
-        if let Some(reason) = rejection {
-            fx.rejected(reason);
-        }
+/// A follower's role and election timer.
+impl Server {
+    pub fn reset_election_timer(&self, fx: &mut Effects<Self>) {
+        let (from, to) = self.config.election_timeout;
+        fx.set_timer(Timer::Election, Time::millis(from.into()), Time::millis(to.into()));
     }
 
-    pub fn on_request_vote_reply(
-        &mut self,
-        cx: Context,
-        from: ProcessId,
-        granted: bool,
-        fx: &mut Effects<Self>,
-    ) {
-        match self.role {
-            Role::Candidate { .. } if granted => self.count_vote(cx, from, fx),
-            Role::Candidate { .. } => {}
-            _ => fx.ignored(Reason::NotCandidate),
+    /// Converts to follower in the current term.
+    pub fn become_follower(&mut self, fx: &mut Effects<Self>) {
+        if self.is_leader() {
+            fx.cancel_timer(Timer::Heartbeat);
+            self.clear_leader_state(fx);
+            self.reset_election_timer(fx);
         }
+        self.role = Role::Follower;
+    }
+
+    /// Records a message from the leader of the current term, and resets the election timer.
+    pub fn follow_leader(&mut self, leader: ProcessId, fx: &mut Effects<Self>) {
+        self.become_follower(fx);
+        self.leader = Some(leader);
+        self.reset_election_timer(fx);
+        self.note_leader_contact(fx);
     }
 }
 

@@ -7,63 +7,6 @@ use crate::access::Workload;
 use crate::service::{Client, ClientHost, StateMachine};
 use bivalent_engine::sim::{Context, Effects, GlobalState, Process, ProcessId, ProcessSet};
 
-/// A deliberate bug that can be enabled in Raft. `settings::BUGS` describes each one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Bug {
-    None,
-    CountOldTerms,
-    ForgetVote,
-    ForgetTerm,
-    AnswerBeforeDisk,
-    LongestLogWins,
-    NoLogCheckOnVote,
-    AlwaysTruncate,
-    CommitsUncheckedEntries,
-    HeartbeatUnchecked,
-    AckWholeLog,
-    MatchFromNow,
-    OldRepliesCount,
-    CountDuplicateVotes,
-    VotesSurvive,
-    VoteForgottenOnHeartbeat,
-    RelabelledEntry,
-    TimerByAnyRequest,
-    IgnoreStalePreVote,
-    ExecutesTwice,
-    ReadLocal,
-    ReadIndexEarly,
-    LeaseAfterTransfer,
-    MembersTooSoon,
-    MembersWhenApplied,
-    SnapshotCutsTail,
-    SnapshotKeepsConflict,
-    SameNameNewDisk,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Config {
-    pub bug: Bug,
-    /// True if a new leader appends a no-op entry, by which it learns what is committed.
-    pub no_op: bool,
-    /// The number of commands that each new leader appends.
-    pub commands: u32,
-    /// The minimum and maximum election timeout, in milliseconds.
-    pub election_timeout: (u32, u32),
-    /// True if a server runs a PreVote round before an election.
-    pub pre_vote: bool,
-    /// True if a leader steps down when no majority replies.
-    pub check_quorum: bool,
-    /// True if a server with a recent leader ignores RequestVote.
-    pub leader_stickiness: bool,
-    /// The way in which reads are served, or `None` if there are no clients.
-    pub read_mode: Option<ReadMode>,
-    pub workload: Workload,
-    /// The number of applied entries after which a server takes a snapshot. 0 disables snapshots.
-    pub snapshot_interval: u32,
-    /// The number of servers in the initial configuration.
-    pub initial_members: u32,
-}
-
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
     Follower,
@@ -114,67 +57,6 @@ pub struct Server {
     pub leader_state: LeaderState,
     pub store: StateMachine,
     pub client: Client,
-}
-
-impl Server {
-    pub fn new(config: Config) -> Self {
-        Self {
-            config,
-            disk: Disk::default(),
-            role: Role::Follower,
-            commit_index: 0,
-            leader: None,
-            heard_from_leader: false,
-            leader_state: LeaderState::default(),
-            store: StateMachine::default(),
-            client: Client::default(),
-        }
-    }
-
-    pub fn is_leader(&self) -> bool {
-        matches!(self.role, Role::Leader { .. })
-    }
-
-    pub fn has_bug(&self, bug: Bug) -> bool {
-        self.config.bug == bug
-    }
-
-    /// Returns the state to persist, given the state `before` this step. Some seeded bugs omit
-    /// parts of it.
-    fn state_to_persist(&self, before: &Disk) -> Disk {
-        let disk = self.disk.clone();
-        match self.config.bug {
-            Bug::ForgetVote => Disk { voted_for: None, ..disk },
-            Bug::ForgetTerm => Disk { current_term: 0, voted_for: None, ..disk },
-            Bug::AnswerBeforeDisk => Disk { log: before.log.clone(), ..disk },
-            _ => disk,
-        }
-    }
-
-    /// Runs a handler, and persists any changes before the handler's messages are sent.
-    fn with_persistence(
-        &mut self,
-        cx: Context,
-        fx: &mut Effects<Self>,
-        handler: impl FnOnce(&mut Self, &mut Effects<Self>),
-    ) {
-        let before = self.disk.clone();
-        self.take_snapshot_if_due(cx);
-        handler(self, fx);
-        if self.disk != before {
-            fx.persist_first(self.state_to_persist(&before));
-        }
-    }
-
-    /// Adopts a later term and converts to follower.
-    fn adopt_term(&mut self, cx: Context, term: u32, fx: &mut Effects<Self>) {
-        if self.has_bug(Bug::RelabelledEntry) && self.is_leader() {
-            let content = self.generate_command(cx, term, 0);
-            self.disk.log.push(Entry { term, content });
-        }
-        (self.disk.current_term, self.disk.voted_for, self.leader) = (term, None, None);
-        self.become_follower(fx);
-    }
 }
 
 impl Process for Server {
@@ -338,6 +220,124 @@ impl Process for Server {
         self.note_leader_contact(fx);
         self.schedule_next_operation(fx);
     }
+}
+
+impl Server {
+    pub fn new(config: Config) -> Self {
+        Self {
+            config,
+            disk: Disk::default(),
+            role: Role::Follower,
+            commit_index: 0,
+            leader: None,
+            heard_from_leader: false,
+            leader_state: LeaderState::default(),
+            store: StateMachine::default(),
+            client: Client::default(),
+        }
+    }
+
+    pub fn is_leader(&self) -> bool {
+        matches!(self.role, Role::Leader { .. })
+    }
+
+    pub fn has_bug(&self, bug: Bug) -> bool {
+        self.config.bug == bug
+    }
+
+    /// Returns the state to persist, given the state `before` this step. Some seeded bugs omit
+    /// parts of it.
+    fn state_to_persist(&self, before: &Disk) -> Disk {
+        let disk = self.disk.clone();
+        match self.config.bug {
+            Bug::ForgetVote => Disk { voted_for: None, ..disk },
+            Bug::ForgetTerm => Disk { current_term: 0, voted_for: None, ..disk },
+            Bug::AnswerBeforeDisk => Disk { log: before.log.clone(), ..disk },
+            _ => disk,
+        }
+    }
+
+    /// Runs a handler, and persists any changes before the handler's messages are sent.
+    fn with_persistence(
+        &mut self,
+        cx: Context,
+        fx: &mut Effects<Self>,
+        handler: impl FnOnce(&mut Self, &mut Effects<Self>),
+    ) {
+        let before = self.disk.clone();
+        self.take_snapshot_if_due(cx);
+        handler(self, fx);
+        if self.disk != before {
+            fx.persist_first(self.state_to_persist(&before));
+        }
+    }
+
+    /// Adopts a later term and converts to follower.
+    fn adopt_term(&mut self, cx: Context, term: u32, fx: &mut Effects<Self>) {
+        if self.has_bug(Bug::RelabelledEntry) && self.is_leader() {
+            let content = self.generate_command(cx, term, 0);
+            self.disk.log.push(Entry { term, content });
+        }
+        (self.disk.current_term, self.disk.voted_for, self.leader) = (term, None, None);
+        self.become_follower(fx);
+    }
+}
+
+/// A deliberate bug that can be enabled in Raft. `settings::BUGS` describes each one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Bug {
+    None,
+    CountOldTerms,
+    ForgetVote,
+    ForgetTerm,
+    AnswerBeforeDisk,
+    LongestLogWins,
+    NoLogCheckOnVote,
+    AlwaysTruncate,
+    CommitsUncheckedEntries,
+    HeartbeatUnchecked,
+    AckWholeLog,
+    MatchFromNow,
+    OldRepliesCount,
+    CountDuplicateVotes,
+    VotesSurvive,
+    VoteForgottenOnHeartbeat,
+    RelabelledEntry,
+    TimerByAnyRequest,
+    IgnoreStalePreVote,
+    ExecutesTwice,
+    ReadLocal,
+    ReadIndexEarly,
+    LeaseAfterTransfer,
+    MembersTooSoon,
+    MembersWhenApplied,
+    SnapshotCutsTail,
+    SnapshotKeepsConflict,
+    SameNameNewDisk,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Config {
+    pub bug: Bug,
+    /// True if a new leader appends a no-op entry, by which it learns what is committed.
+    pub no_op: bool,
+    /// The number of commands that each new leader appends.
+    pub commands: u32,
+    /// The minimum and maximum election timeout, in milliseconds.
+    pub election_timeout: (u32, u32),
+    /// True if a server runs a PreVote round before an election.
+    pub pre_vote: bool,
+    /// True if a leader steps down when no majority replies.
+    pub check_quorum: bool,
+    /// True if a server with a recent leader ignores RequestVote.
+    pub leader_stickiness: bool,
+    /// The way in which reads are served, or `None` if there are no clients.
+    pub read_mode: Option<ReadMode>,
+    pub workload: Workload,
+    /// The number of applied entries after which a server takes a snapshot. 0 disables snapshots.
+    pub snapshot_interval: u32,
+    /// The number of servers in the initial configuration.
+    pub initial_members: u32,
 }
 
 /// Returns the running members whose logs allow them to vote for `candidate` in a new term.
