@@ -15,6 +15,7 @@ use std::sync::Arc;
 /// The maximum number of buffered votes for future views.
 const MAX_FUTURE_VOTES: usize = 512;
 
+/// The three phases, in the order of the paper's section 4.2.
 impl ReplicaStep<'_> {
     /// Handles REQUEST. The primary assigns it a sequence number. A backup relays it to the primary
     /// and starts its timer.
@@ -44,54 +45,6 @@ impl ReplicaStep<'_> {
         }
         self.enqueue(request, digest);
         self.propose_queued_requests();
-    }
-
-    /// Stores a request and queues it for execution.
-    fn enqueue(&mut self, request: &SignedRequest, digest: Digest) {
-        if !self.state.bodies.contains_key(&digest) {
-            self.state_mut().bodies.insert(digest, Arc::clone(request));
-        }
-        let id = RequestId { client: request.signer(), timestamp: request.timestamp };
-        let last = self.last_reply(&self.state.service, id.client);
-        let is_known = self.state.waiting.iter().any(|(known, _)| *known == id);
-        if id.timestamp > last.timestamp && !is_known {
-            self.state_mut().waiting.push((id, digest));
-        }
-    }
-
-    /// At the primary: proposes the queued requests that have no sequence number yet, up to the
-    /// high water mark.
-    pub fn propose_queued_requests(&mut self) {
-        if !self.state.active || !self.is_primary() || self.state.waiting.is_empty() {
-            return;
-        }
-        if self.byzantine.has_behaviour(Behaviour::Slow) {
-            return self.delay_proposal();
-        }
-        if self.byzantine.equivocates() && self.config.clients > 1 && self.state.bodies.len() < 2 {
-            // Equivocation needs two different requests, so wait for a second one.
-            return;
-        }
-        while let Some(digest) = self.next_to_propose() {
-            self.propose_request(digest);
-        }
-    }
-
-    /// Returns the first queued request without a sequence number, unless the log is full.
-    pub fn next_to_propose(&self) -> Option<Digest> {
-        let replica = &self.state;
-        self.check_water_marks(replica.last_assigned + 1).ok()?;
-        let starved = |id: &RequestId| {
-            self.byzantine.has_behaviour(Behaviour::Starve) && id.client.0 == self.config.replicas
-        };
-        let has_sequence = |digest: Digest| {
-            let mut proposals = replica.log.values().filter_map(|entry| entry.pre_prepare);
-            proposals.any(|proposal| proposal.digest == digest)
-        };
-        let mut waiting = replica.waiting.iter();
-        waiting
-            .find(|(id, digest)| !starved(id) && !has_sequence(*digest))
-            .map(|(_, digest)| *digest)
     }
 
     /// Assigns the next sequence number and multicasts PRE-PREPARE with the request.
@@ -182,16 +135,6 @@ impl ReplicaStep<'_> {
         self.check_prepared(vote.sequence);
     }
 
-    /// With MACs: records that a request pre-prepared here, for use in a later VIEW-CHANGE.
-    pub fn record_pre_prepared(&mut self, vote: Signed<Vote>) {
-        if self.config.macs {
-            let Vote { view, sequence, digest, .. } = *vote;
-            let proposed = &mut self.state_mut().entry_mut(sequence).pre_prepared;
-            proposed.retain(|known| known.digest != digest);
-            proposed.push(Arc::new(PreparedClaim { view, sequence, digest, proof: None }));
-        }
-    }
-
     /// Handles PREPARE or COMMIT: logs at most one per replica, and checks for a quorum.
     pub fn on_vote(&mut self, vote: Signed<Vote>) {
         if let Err(reason) = self.validate_vote(vote) {
@@ -231,21 +174,6 @@ impl ReplicaStep<'_> {
             Phase::Prepare if counted(|entry| &entry.prepares) => Err(Reason::AlreadyCounted),
             Phase::Commit if counted(|entry| &entry.commits) => Err(Reason::AlreadyCounted),
             _ => Ok(()),
-        }
-    }
-
-    /// Buffers a vote for a view that this replica has not entered yet.
-    fn buffer_future_vote(&mut self, vote: Signed<Vote>) {
-        let replica = &self.state;
-        let is_early = vote.view > replica.view || vote.view == replica.view && !replica.active;
-        if is_early
-            && replica.future_votes.len() < MAX_FUTURE_VOTES
-            && !replica.future_votes.contains(&vote)
-        {
-            let early = &mut self.state_mut().future_votes;
-            let index =
-                early.partition_point(|known| (**known, known.signer()) < (*vote, vote.signer()));
-            early.insert(index, vote);
         }
     }
 
@@ -302,6 +230,82 @@ impl ReplicaStep<'_> {
             digest: digest.prefix_u64(),
         });
         self.execute_ready_requests();
+    }
+}
+
+/// The request queue, early votes and other helpers.
+impl ReplicaStep<'_> {
+    /// Stores a request and queues it for execution.
+    fn enqueue(&mut self, request: &SignedRequest, digest: Digest) {
+        if !self.state.bodies.contains_key(&digest) {
+            self.state_mut().bodies.insert(digest, Arc::clone(request));
+        }
+        let id = RequestId { client: request.signer(), timestamp: request.timestamp };
+        let last = self.last_reply(&self.state.service, id.client);
+        let is_known = self.state.waiting.iter().any(|(known, _)| *known == id);
+        if id.timestamp > last.timestamp && !is_known {
+            self.state_mut().waiting.push((id, digest));
+        }
+    }
+
+    /// At the primary: proposes the queued requests that have no sequence number yet, up to the
+    /// high water mark.
+    pub fn propose_queued_requests(&mut self) {
+        if !self.state.active || !self.is_primary() || self.state.waiting.is_empty() {
+            return;
+        }
+        if self.byzantine.has_behaviour(Behaviour::Slow) {
+            return self.delay_proposal();
+        }
+        if self.byzantine.equivocates() && self.config.clients > 1 && self.state.bodies.len() < 2 {
+            // Equivocation needs two different requests, so wait for a second one.
+            return;
+        }
+        while let Some(digest) = self.next_to_propose() {
+            self.propose_request(digest);
+        }
+    }
+
+    /// Returns the first queued request without a sequence number, unless the log is full.
+    pub fn next_to_propose(&self) -> Option<Digest> {
+        let replica = &self.state;
+        self.check_water_marks(replica.last_assigned + 1).ok()?;
+        let starved = |id: &RequestId| {
+            self.byzantine.has_behaviour(Behaviour::Starve) && id.client.0 == self.config.replicas
+        };
+        let has_sequence = |digest: Digest| {
+            let mut proposals = replica.log.values().filter_map(|entry| entry.pre_prepare);
+            proposals.any(|proposal| proposal.digest == digest)
+        };
+        let mut waiting = replica.waiting.iter();
+        waiting
+            .find(|(id, digest)| !starved(id) && !has_sequence(*digest))
+            .map(|(_, digest)| *digest)
+    }
+
+    /// With MACs: records that a request pre-prepared here, for use in a later VIEW-CHANGE.
+    pub fn record_pre_prepared(&mut self, vote: Signed<Vote>) {
+        if self.config.macs {
+            let Vote { view, sequence, digest, .. } = *vote;
+            let proposed = &mut self.state_mut().entry_mut(sequence).pre_prepared;
+            proposed.retain(|known| known.digest != digest);
+            proposed.push(Arc::new(PreparedClaim { view, sequence, digest, proof: None }));
+        }
+    }
+
+    /// Buffers a vote for a view that this replica has not entered yet.
+    fn buffer_future_vote(&mut self, vote: Signed<Vote>) {
+        let replica = &self.state;
+        let is_early = vote.view > replica.view || vote.view == replica.view && !replica.active;
+        if is_early
+            && replica.future_votes.len() < MAX_FUTURE_VOTES
+            && !replica.future_votes.contains(&vote)
+        {
+            let early = &mut self.state_mut().future_votes;
+            let index =
+                early.partition_point(|known| (**known, known.signer()) < (*vote, vote.signer()));
+            early.insert(index, vote);
+        }
     }
 
     /// Checks that normal-case messages of `view` are accepted now.

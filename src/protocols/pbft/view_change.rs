@@ -13,249 +13,6 @@ use bivalent_engine::sim::{ProcessSet, Signed};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// The start of a new view: a stable checkpoint, and the request for each sequence number after it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ViewStart {
-    /// The sequence number of the latest stable checkpoint in the VIEW-CHANGEs.
-    pub stable: SequenceNumber,
-    /// The digest of the checkpoint's state, if there is a proof.
-    pub state: Option<Digest>,
-    /// The request digest for each sequence number from the checkpoint to the highest prepared
-    /// request, with the null request in the gaps.
-    pub order: Vec<(SequenceNumber, Digest)>,
-}
-
-/// The maximum number of sequence numbers that a new view fills. Without water marks, a Byzantine
-/// primary could otherwise create an arbitrarily large gap.
-const MAX_GAP: SequenceNumber = 200;
-
-/// Computes the start of a new view from the VIEW-CHANGEs alone, so that every backup can recompute
-/// it. Returns `None` if they do not suffice, which happens only with MACs.
-pub fn compute_view_start(
-    config: &Config,
-    changes: &[Arc<Signed<ViewChange>>],
-) -> Option<ViewStart> {
-    if config.cross_checks_claims() {
-        return view_start_from_claims(config, changes);
-    }
-    let latest = changes.iter().max_by_key(|change| change.stable)?;
-    let stable = latest.stable;
-    let state = latest.proof.first().map(|checkpoint| checkpoint.digest);
-    let prepared = || changes.iter().flat_map(|change| &change.prepared);
-    let last = prepared().map(|one| one.sequence).max().unwrap_or(stable);
-    let last = last.min(stable.saturating_add(MAX_GAP.max(config.window)));
-    let pick = |sequence| {
-        let here = prepared().filter(|one| one.sequence == sequence);
-        let by_view = |one: &&Arc<PreparedClaim>| (one.view, one.digest);
-        match config.selects_lowest_view() {
-            true => here.min_by_key(by_view),
-            false => here.max_by_key(by_view),
-        }
-    };
-    let order = (stable + 1..=last).filter_map(|sequence| match pick(sequence) {
-        Some(one) => Some((sequence, one.digest)),
-        None if config.skips_null_requests() => None,
-        None => Some((sequence, Digest::NULL)),
-    });
-    Some(ViewStart { stable, state, order: order.collect() })
-}
-
-/// Computes the start of a new view with MACs, where claims cannot be proved to others (Castro and
-/// Liskov, TOCS 2002, Figure 4).
-fn view_start_from_claims(
-    config: &Config,
-    changes: &[Arc<Signed<ViewChange>>],
-) -> Option<ViewStart> {
-    let count = |wanted: &dyn Fn(&ViewChange) -> bool| {
-        changes.iter().filter(|change| wanted(change)).count() as u32
-    };
-    let held: BTreeSet<(SequenceNumber, Digest)> =
-        changes.iter().flat_map(|c| &c.checkpoints).map(|c| (c.sequence, c.digest)).collect();
-    let (stable, state) = held.into_iter().rev().find(|&(sequence, digest)| {
-        count(&|c| c.stable <= sequence) >= config.quorum
-            && count(&|c| c.checkpoints.contains(&Checkpoint { sequence, digest }))
-                >= config.weak_quorum()
-    })?;
-    let mut order = Vec::new();
-    // A committed request is claimed by some replica whose stable checkpoint is not after this one,
-    // so claims beyond the log's capacity cannot matter.
-    let claimed = changes.iter().flat_map(|change| &change.prepared).map(|one| one.sequence);
-    let last = claimed.max().unwrap_or(stable).min(stable.saturating_add(config.log_capacity()));
-    for sequence in stable + 1..=last {
-        order.push((sequence, select_from_claims(config, changes, sequence)?));
-    }
-    while order.last().is_some_and(|(_, digest)| *digest == Digest::NULL) {
-        order.pop();
-    }
-    Some(ViewStart { stable, state: Some(state), order })
-}
-
-/// With MACs: a replica's claim that a request prepared at some sequence number.
-#[derive(Clone, Copy)]
-struct Claim {
-    view: View,
-    digest: Digest,
-}
-
-impl Claim {
-    /// Condition A1: true if another prepared claim for this sequence number does not contradict
-    /// this one.
-    fn is_consistent_with(self, other: &PreparedClaim) -> bool {
-        other.view < self.view || other.view == self.view && other.digest == self.digest
-    }
-
-    /// Condition A2: true if another replica's pre-prepared claim vouches for this one.
-    fn is_vouched_by(self, other: &PreparedClaim) -> bool {
-        other.view >= self.view && other.digest == self.digest
-    }
-}
-
-/// Selects the request for a sequence number. Condition A selects a claim that a quorum does not
-/// contradict (A1) and a correct replica vouches for (A2). Condition B selects the null request.
-/// Returns `None` if neither holds yet.
-fn select_from_claims(
-    config: &Config,
-    changes: &[Arc<Signed<ViewChange>>],
-    sequence: SequenceNumber,
-) -> Option<Digest> {
-    let here = |all: &[Arc<PreparedClaim>]| -> Vec<Arc<PreparedClaim>> {
-        all.iter().filter(|one| one.sequence == sequence).cloned().collect()
-    };
-    let mut claims: Vec<Arc<PreparedClaim>> =
-        changes.iter().flat_map(|change| here(&change.prepared)).collect();
-    claims.sort_by_key(|claim| std::cmp::Reverse((claim.view, claim.digest)));
-    let count = |wanted: &dyn Fn(&ViewChange) -> bool| {
-        changes.iter().filter(|c| c.stable < sequence && wanted(c)).count() as u32
-    };
-    let chosen = claims.iter().find(|one| {
-        let claim = Claim { view: one.view, digest: one.digest };
-        count(&|c| here(&c.prepared).iter().all(|other| claim.is_consistent_with(other)))
-            >= config.quorum
-            && count(&|c| here(&c.pre_prepared).iter().any(|other| claim.is_vouched_by(other)))
-                >= config.weak_quorum()
-    });
-    let nobody = || count(&|c| here(&c.prepared).is_empty()) >= config.quorum;
-    chosen.map(|claim| claim.digest).or_else(|| nobody().then_some(Digest::NULL))
-}
-
-/// The reason why a new view assigns a request to a sequence number.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Justification {
-    /// The request has a prepared certificate, and no request has one from a later view.
-    Certificate {
-        view: View,
-        by: ProcessSet,
-        /// The latest view of a certificate for a different request, if any.
-        passed_over: Option<View>,
-    },
-    /// No request prepared at this sequence number, but one did at a later one, so the null request
-    /// fills the gap.
-    Gap,
-    /// With MACs: a quorum does not contradict the claim that the request prepared, and f+1
-    /// replicas vouch for it.
-    Vouched {
-        view: View,
-        /// The replicas that do not contradict the claim.
-        consistent: ProcessSet,
-        /// The replicas that vouch for the claim.
-        vouchers: ProcessSet,
-    },
-    /// With MACs: a quorum reports no prepared request at this sequence number, so it gets the null
-    /// request.
-    Unclaimed { by: ProcessSet },
-}
-
-/// Returns the reason why a new view assigns the request `digest` to `sequence`. `digest` must be
-/// the one that follows from the VIEW-CHANGEs.
-pub fn justify_assignment(
-    config: &Config,
-    changes: &[Arc<Signed<ViewChange>>],
-    sequence: SequenceNumber,
-    digest: Digest,
-) -> Justification {
-    let here = |change: &ViewChange| -> Vec<Arc<PreparedClaim>> {
-        change.prepared.iter().filter(|one| one.sequence == sequence).cloned().collect()
-    };
-    let all: Vec<Arc<PreparedClaim>> = changes.iter().flat_map(|change| here(change)).collect();
-    let who = |wanted: &dyn Fn(&ViewChange) -> bool| -> ProcessSet {
-        changes.iter().filter(|change| wanted(change)).map(|change| change.signer()).collect()
-    };
-    let chosen = all.iter().filter(|one| one.digest == digest).map(|one| one.view).max();
-    if config.cross_checks_claims() {
-        return match chosen {
-            Some(view) => {
-                let claim = Claim { view, digest };
-                let fits = |c: &ViewChange| here(c).iter().all(|one| claim.is_consistent_with(one));
-                let vouches = |c: &ViewChange| {
-                    c.pre_prepared
-                        .iter()
-                        .any(|one| one.sequence == sequence && claim.is_vouched_by(one))
-                };
-                Justification::Vouched {
-                    view,
-                    consistent: who(&|c| c.stable < sequence && fits(c)),
-                    vouchers: who(&|c| c.stable < sequence && vouches(c)),
-                }
-            }
-            None => {
-                Justification::Unclaimed { by: who(&|c| c.stable < sequence && here(c).is_empty()) }
-            }
-        };
-    }
-    let Some(view) = chosen else { return Justification::Gap };
-    let shows = |one: &Arc<PreparedClaim>| one.digest == digest && one.view == view;
-    let others = all.iter().filter(|one| one.digest != digest).map(|one| one.view);
-    Justification::Certificate {
-        view,
-        by: who(&|c| here(c).iter().any(shows)),
-        passed_over: others.max(),
-    }
-}
-
-/// True if a VIEW-CHANGE is well formed and, with signatures, proves its checkpoint and prepared
-/// requests.
-pub fn is_valid_view_change(config: &Config, change: &Signed<ViewChange>) -> bool {
-    let in_window = |sequence: SequenceNumber| {
-        let high = change.stable.saturating_add(config.log_capacity());
-        sequence > change.stable && (sequence <= high || config.ignores_high_water_mark())
-    };
-    let places = change.prepared.iter().chain(&change.pre_prepared);
-    let plausible = config.is_replica(change.signer())
-        && places.into_iter().all(|one| in_window(one.sequence) && one.view < change.view);
-    if config.macs {
-        return plausible;
-    }
-    plausible
-        && proves_checkpoint(config, change)
-        && change.prepared.iter().all(|one| proves_prepared(config, one))
-}
-
-fn proves_checkpoint(config: &Config, change: &ViewChange) -> bool {
-    let Some(first) = change.proof.first() else { return change.stable == 0 };
-    let fits = |checkpoint: &Signed<Checkpoint>| {
-        **checkpoint == **first && config.is_replica(checkpoint.signer())
-    };
-    first.sequence == change.stable
-        && change.proof.iter().all(fits)
-        && signers(&change.proof).len() >= config.quorum
-}
-
-fn proves_prepared(config: &Config, prepared: &PreparedClaim) -> bool {
-    let PreparedClaim { view, sequence, digest, proof } = prepared;
-    let Some(PreparedCertificate { pre_prepare, prepares }) = proof else { return false };
-    let primary = config.primary(*view);
-    let says = |vote: &Vote, phase| {
-        *vote == Vote { phase, view: *view, sequence: *sequence, digest: *digest }
-    };
-    let backs = |vote: &Signed<Vote>| {
-        says(vote, Phase::Prepare) && vote.signer() != primary && config.is_replica(vote.signer())
-    };
-    says(pre_prepare, Phase::PrePrepare)
-        && pre_prepare.signer() == primary
-        && prepares.iter().all(backs)
-        && signers(prepares).len() + 1 >= config.quorum
-}
-
 impl ReplicaStep<'_> {
     /// Leaves the current view and multicasts a VIEW-CHANGE for `view`.
     pub fn start_view_change(&mut self, view: View) {
@@ -505,4 +262,247 @@ impl ReplicaStep<'_> {
             self.fetch_state(sequence);
         }
     }
+}
+
+/// The start of a new view: a stable checkpoint, and the request for each sequence number after it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ViewStart {
+    /// The sequence number of the latest stable checkpoint in the VIEW-CHANGEs.
+    pub stable: SequenceNumber,
+    /// The digest of the checkpoint's state, if there is a proof.
+    pub state: Option<Digest>,
+    /// The request digest for each sequence number from the checkpoint to the highest prepared
+    /// request, with the null request in the gaps.
+    pub order: Vec<(SequenceNumber, Digest)>,
+}
+
+/// The maximum number of sequence numbers that a new view fills. Without water marks, a Byzantine
+/// primary could otherwise create an arbitrarily large gap.
+const MAX_GAP: SequenceNumber = 200;
+
+/// Computes the start of a new view from the VIEW-CHANGEs alone, so that every backup can recompute
+/// it. Returns `None` if they do not suffice, which happens only with MACs.
+pub fn compute_view_start(
+    config: &Config,
+    changes: &[Arc<Signed<ViewChange>>],
+) -> Option<ViewStart> {
+    if config.cross_checks_claims() {
+        return view_start_from_claims(config, changes);
+    }
+    let latest = changes.iter().max_by_key(|change| change.stable)?;
+    let stable = latest.stable;
+    let state = latest.proof.first().map(|checkpoint| checkpoint.digest);
+    let prepared = || changes.iter().flat_map(|change| &change.prepared);
+    let last = prepared().map(|one| one.sequence).max().unwrap_or(stable);
+    let last = last.min(stable.saturating_add(MAX_GAP.max(config.window)));
+    let pick = |sequence| {
+        let here = prepared().filter(|one| one.sequence == sequence);
+        let by_view = |one: &&Arc<PreparedClaim>| (one.view, one.digest);
+        match config.selects_lowest_view() {
+            true => here.min_by_key(by_view),
+            false => here.max_by_key(by_view),
+        }
+    };
+    let order = (stable + 1..=last).filter_map(|sequence| match pick(sequence) {
+        Some(one) => Some((sequence, one.digest)),
+        None if config.skips_null_requests() => None,
+        None => Some((sequence, Digest::NULL)),
+    });
+    Some(ViewStart { stable, state, order: order.collect() })
+}
+
+/// Computes the start of a new view with MACs, where claims cannot be proved to others (Castro and
+/// Liskov, TOCS 2002, Figure 4).
+fn view_start_from_claims(
+    config: &Config,
+    changes: &[Arc<Signed<ViewChange>>],
+) -> Option<ViewStart> {
+    let count = |wanted: &dyn Fn(&ViewChange) -> bool| {
+        changes.iter().filter(|change| wanted(change)).count() as u32
+    };
+    let held: BTreeSet<(SequenceNumber, Digest)> =
+        changes.iter().flat_map(|c| &c.checkpoints).map(|c| (c.sequence, c.digest)).collect();
+    let (stable, state) = held.into_iter().rev().find(|&(sequence, digest)| {
+        count(&|c| c.stable <= sequence) >= config.quorum
+            && count(&|c| c.checkpoints.contains(&Checkpoint { sequence, digest }))
+                >= config.weak_quorum()
+    })?;
+    let mut order = Vec::new();
+    // A committed request is claimed by some replica whose stable checkpoint is not after this one,
+    // so claims beyond the log's capacity cannot matter.
+    let claimed = changes.iter().flat_map(|change| &change.prepared).map(|one| one.sequence);
+    let last = claimed.max().unwrap_or(stable).min(stable.saturating_add(config.log_capacity()));
+    for sequence in stable + 1..=last {
+        order.push((sequence, select_from_claims(config, changes, sequence)?));
+    }
+    while order.last().is_some_and(|(_, digest)| *digest == Digest::NULL) {
+        order.pop();
+    }
+    Some(ViewStart { stable, state: Some(state), order })
+}
+
+/// With MACs: a replica's claim that a request prepared at some sequence number.
+#[derive(Clone, Copy)]
+struct Claim {
+    view: View,
+    digest: Digest,
+}
+
+impl Claim {
+    /// Condition A1: true if another prepared claim for this sequence number does not contradict
+    /// this one.
+    fn is_consistent_with(self, other: &PreparedClaim) -> bool {
+        other.view < self.view || other.view == self.view && other.digest == self.digest
+    }
+
+    /// Condition A2: true if another replica's pre-prepared claim vouches for this one.
+    fn is_vouched_by(self, other: &PreparedClaim) -> bool {
+        other.view >= self.view && other.digest == self.digest
+    }
+}
+
+/// Selects the request for a sequence number. Condition A selects a claim that a quorum does not
+/// contradict (A1) and a correct replica vouches for (A2). Condition B selects the null request.
+/// Returns `None` if neither holds yet.
+fn select_from_claims(
+    config: &Config,
+    changes: &[Arc<Signed<ViewChange>>],
+    sequence: SequenceNumber,
+) -> Option<Digest> {
+    let here = |all: &[Arc<PreparedClaim>]| -> Vec<Arc<PreparedClaim>> {
+        all.iter().filter(|one| one.sequence == sequence).cloned().collect()
+    };
+    let mut claims: Vec<Arc<PreparedClaim>> =
+        changes.iter().flat_map(|change| here(&change.prepared)).collect();
+    claims.sort_by_key(|claim| std::cmp::Reverse((claim.view, claim.digest)));
+    let count = |wanted: &dyn Fn(&ViewChange) -> bool| {
+        changes.iter().filter(|c| c.stable < sequence && wanted(c)).count() as u32
+    };
+    let chosen = claims.iter().find(|one| {
+        let claim = Claim { view: one.view, digest: one.digest };
+        count(&|c| here(&c.prepared).iter().all(|other| claim.is_consistent_with(other)))
+            >= config.quorum
+            && count(&|c| here(&c.pre_prepared).iter().any(|other| claim.is_vouched_by(other)))
+                >= config.weak_quorum()
+    });
+    let nobody = || count(&|c| here(&c.prepared).is_empty()) >= config.quorum;
+    chosen.map(|claim| claim.digest).or_else(|| nobody().then_some(Digest::NULL))
+}
+
+/// The reason why a new view assigns a request to a sequence number.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Justification {
+    /// The request has a prepared certificate, and no request has one from a later view.
+    Certificate {
+        view: View,
+        by: ProcessSet,
+        /// The latest view of a certificate for a different request, if any.
+        passed_over: Option<View>,
+    },
+    /// No request prepared at this sequence number, but one did at a later one, so the null request
+    /// fills the gap.
+    Gap,
+    /// With MACs: a quorum does not contradict the claim that the request prepared, and f+1
+    /// replicas vouch for it.
+    Vouched {
+        view: View,
+        /// The replicas that do not contradict the claim.
+        consistent: ProcessSet,
+        /// The replicas that vouch for the claim.
+        vouchers: ProcessSet,
+    },
+    /// With MACs: a quorum reports no prepared request at this sequence number, so it gets the null
+    /// request.
+    Unclaimed { by: ProcessSet },
+}
+
+/// Returns the reason why a new view assigns the request `digest` to `sequence`. `digest` must be
+/// the one that follows from the VIEW-CHANGEs.
+pub fn justify_assignment(
+    config: &Config,
+    changes: &[Arc<Signed<ViewChange>>],
+    sequence: SequenceNumber,
+    digest: Digest,
+) -> Justification {
+    let here = |change: &ViewChange| -> Vec<Arc<PreparedClaim>> {
+        change.prepared.iter().filter(|one| one.sequence == sequence).cloned().collect()
+    };
+    let all: Vec<Arc<PreparedClaim>> = changes.iter().flat_map(|change| here(change)).collect();
+    let who = |wanted: &dyn Fn(&ViewChange) -> bool| -> ProcessSet {
+        changes.iter().filter(|change| wanted(change)).map(|change| change.signer()).collect()
+    };
+    let chosen = all.iter().filter(|one| one.digest == digest).map(|one| one.view).max();
+    if config.cross_checks_claims() {
+        return match chosen {
+            Some(view) => {
+                let claim = Claim { view, digest };
+                let fits = |c: &ViewChange| here(c).iter().all(|one| claim.is_consistent_with(one));
+                let vouches = |c: &ViewChange| {
+                    c.pre_prepared
+                        .iter()
+                        .any(|one| one.sequence == sequence && claim.is_vouched_by(one))
+                };
+                Justification::Vouched {
+                    view,
+                    consistent: who(&|c| c.stable < sequence && fits(c)),
+                    vouchers: who(&|c| c.stable < sequence && vouches(c)),
+                }
+            }
+            None => {
+                Justification::Unclaimed { by: who(&|c| c.stable < sequence && here(c).is_empty()) }
+            }
+        };
+    }
+    let Some(view) = chosen else { return Justification::Gap };
+    let shows = |one: &Arc<PreparedClaim>| one.digest == digest && one.view == view;
+    let others = all.iter().filter(|one| one.digest != digest).map(|one| one.view);
+    Justification::Certificate {
+        view,
+        by: who(&|c| here(c).iter().any(shows)),
+        passed_over: others.max(),
+    }
+}
+
+/// True if a VIEW-CHANGE is well formed and, with signatures, proves its checkpoint and prepared
+/// requests.
+pub fn is_valid_view_change(config: &Config, change: &Signed<ViewChange>) -> bool {
+    let in_window = |sequence: SequenceNumber| {
+        let high = change.stable.saturating_add(config.log_capacity());
+        sequence > change.stable && (sequence <= high || config.ignores_high_water_mark())
+    };
+    let places = change.prepared.iter().chain(&change.pre_prepared);
+    let plausible = config.is_replica(change.signer())
+        && places.into_iter().all(|one| in_window(one.sequence) && one.view < change.view);
+    if config.macs {
+        return plausible;
+    }
+    plausible
+        && proves_checkpoint(config, change)
+        && change.prepared.iter().all(|one| proves_prepared(config, one))
+}
+
+fn proves_checkpoint(config: &Config, change: &ViewChange) -> bool {
+    let Some(first) = change.proof.first() else { return change.stable == 0 };
+    let fits = |checkpoint: &Signed<Checkpoint>| {
+        **checkpoint == **first && config.is_replica(checkpoint.signer())
+    };
+    first.sequence == change.stable
+        && change.proof.iter().all(fits)
+        && signers(&change.proof).len() >= config.quorum
+}
+
+fn proves_prepared(config: &Config, prepared: &PreparedClaim) -> bool {
+    let PreparedClaim { view, sequence, digest, proof } = prepared;
+    let Some(PreparedCertificate { pre_prepare, prepares }) = proof else { return false };
+    let primary = config.primary(*view);
+    let says = |vote: &Vote, phase| {
+        *vote == Vote { phase, view: *view, sequence: *sequence, digest: *digest }
+    };
+    let backs = |vote: &Signed<Vote>| {
+        says(vote, Phase::Prepare) && vote.signer() != primary && config.is_replica(vote.signer())
+    };
+    says(pre_prepare, Phase::PrePrepare)
+        && pre_prepare.signer() == primary
+        && prepares.iter().all(backs)
+        && signers(prepares).len() + 1 >= config.quorum
 }
