@@ -234,3 +234,10 @@ const REFUTED_ONCE: &[&str] = &[
     "pastry?n=5&loss=1000&do=crash.4&at=1",
     "pastry?n=7&seed=290&ids=3320,2110,0000,0200,0330,0020&joins=2100&l=2&upkeep=timed&do=20:crash.6&at=72",
 ];
+
+#[test]
+fn missed_restart_is_blamed_for_two_owners_without_leases() {
+    let link = "pastry?bits=6&ids=000,220&joins=030&bug=probes&do=ask.2.join;next.2-1;next.0-1;crash.0;fire.2-3;recover.0;next.0-3;next.1-1;next.0-4;next.2-3;next.1-4;next.1-3&at=12";
+    let cause = open(link).view(English).script.violation.and_then(|violation| violation.cause);
+    assert_eq!(cause.as_deref(), Some("030 missed the restart of 000"));
+}

@@ -226,7 +226,7 @@ fn pastry_search_tries_a_crash_and_a_restart() {
 }
 
 #[test]
-fn pastry_lease_for_one_side_does_not_count_for_the_other() {
+fn pastry_search_accepts_a_restart_beside_a_join() {
     let run = open("#v1/pastry?bits=6&ids=000,220&joins=030").expect("it opens");
     assert_eq!(run_portfolio(&run, 400_000).counterexample(), None);
 }

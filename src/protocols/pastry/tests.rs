@@ -278,6 +278,13 @@ fn restarted_nodes_join_without_maintenance() {
 }
 
 #[test]
+fn lease_for_one_side_does_not_count_for_the_other() {
+    // 030 suspects 000, which restarts, and so takes 220 for its neighbour on both sides.
+    let script = "1:ask.2.join;next.2-1;next.0-1;crash.0;fire.2-3;recover.0;next.0-3;next.1-1;next.0-4;next.1-3;next.0-5;next.1-4;next.2-3;next.1-5;next.2-6;next.1-6";
+    assert!(recovers(&[("bits", "6"), ("ids", "000,220"), ("joins", "030")], script));
+}
+
+#[test]
 fn periodic_maintenance_restores_the_leaf_sets() {
     for (seed, l, crashes) in
         [("1", "4", "1:crash.3"), ("2", "4", "1:crash.3;crash.4"), ("3", "2", "1:crash.7")]

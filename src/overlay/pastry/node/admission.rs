@@ -14,7 +14,8 @@ use crate::pastry::JoinProtocol;
 const MAX_JOIN_HOPS: u32 = 32;
 
 impl PastryNode {
-    /// Sends this node's state to the joiner, and forwards the request or admits the joiner.
+    /// Sends this node's state to the joiner, and forwards the request or admits the joiner. A node
+    /// that is not ready passes a rejoin back.
     pub(super) fn on_join(
         &mut self,
         cx: Cx<'_>,
@@ -24,11 +25,11 @@ impl PastryNode {
     ) {
         let JoinRequest { joiner, attempt, hop, .. } = request;
         if !self.is_ready && cx.config.protocol.uses_probes() {
-            // Two nodes that are not ready must not return a request to each other for ever.
-            if !request.avoided.contains(&from) {
+            let relay = if hop == 0 { self.other_contact(&request) } else { Some(from) };
+            if let Some(relay) = relay.filter(|node| !request.avoided.contains(node)) {
                 request.is_rejoin = true;
                 request.avoided.push(cx.me);
-                out.send(from, request.for_hop(hop.saturating_sub(1)));
+                out.send(relay, request.for_hop(hop.saturating_sub(1)));
             }
             return;
         }
@@ -52,11 +53,15 @@ impl PastryNode {
         let is_known =
             self.probing.contains(&joiner) || self.tables.leaves().any(|leaf| leaf == joiner);
         if request.is_rejoin || is_known {
-            // The first node of the route has nobody to return the request to.
-            return !self.is_ready && request.hop == 0;
+            return !self.is_ready && request.hop == 0 && self.other_contact(request).is_none();
         }
         let is_busy = self.admitting.is_some_and(|other| other != joiner);
         !self.is_ready || is_busy && self.next_join_hop(cx, request).is_none()
+    }
+
+    /// Returns a leaf that can replace this node as the first on the route of a rejoin.
+    fn other_contact(&self, request: &JoinRequest) -> Option<Node> {
+        self.tables.leaves().find(|leaf| *leaf != request.joiner && !request.avoided.contains(leaf))
     }
 
     /// Returns the next node on a join's route. It skips the joiner, which the tables can hold from

@@ -124,7 +124,7 @@ pub struct JoinRequest {
     pub attempt: u32,
     pub hop: u32,
     pub is_rejoin: bool,
-    /// The nodes that have returned a rejoin because they are not ready.
+    /// The nodes that have passed a rejoin back because they are not ready.
     pub avoided: Vec<Node>,
 }
 
