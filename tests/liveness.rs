@@ -100,8 +100,13 @@ fn at_both_sizes(protocols: &[&str]) -> Vec<String> {
 }
 
 #[test]
+fn correct_paxos_recovers() {
+    assert_recovers(at_both_sizes(&["paxos"]), 10_000);
+}
+
+#[test]
 fn correct_consensus_protocols_recover() {
-    let all = ["paxos", "ben-or", "chandra-toueg", "dls", "initially-dead", "commit", "ring"];
+    let all = ["ben-or", "chandra-toueg", "dls", "initially-dead", "commit", "ring"];
     assert_recovers(at_both_sizes(&all), 10_000);
 }
 

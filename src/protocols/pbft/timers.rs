@@ -2,7 +2,6 @@
 
 use super::messages::Timer;
 use super::replica::ReplicaStep;
-use bivalent_engine::sim::Time;
 
 impl ReplicaStep<'_> {
     /// Sets and cancels timers after each event. A backup times the first request in its queue. A
