@@ -172,6 +172,56 @@ fn log_is_sorted_and_its_messages_come_from_the_clocks() {
     assert!(warnings[0].contains("the log lacks, at b."), "{warnings:?}");
 }
 
+/// Returns the lines of a log in a layout with the words HOST, TEXT and CLOCK.
+fn ping_pong(layout: &str) -> [String; 4] {
+    [
+        ("ann", "ping bob", r#"{"ann":1}"#),
+        ("bob", "heard ann", r#"{"ann":1,"bob":1}"#),
+        ("bob", "pong ann", r#"{"ann":1,"bob":2}"#),
+        ("ann", "heard bob", r#"{"ann":2,"bob":2}"#),
+    ]
+    .map(|(host, text, clock)| {
+        layout.replace("HOST", host).replace("TEXT", text).replace("CLOCK", clock)
+    })
+}
+
+#[test]
+fn host_is_the_one_whose_entry_is_new() {
+    let expected = sentences(&part(&ping_pong("HOST CLOCK\nTEXT").join("\n"), 0));
+    assert_eq!(expected[1], "bob receives “ping bob” from ann: heard ann");
+    for layout in [
+        "10:00:03 HOST: TEXT CLOCK",
+        "INFO [HOST] TEXT vc=CLOCK",
+        "TEXT HOST CLOCK",
+        "TEXT CLOCK",
+        r#"{"host":"HOST","event":"TEXT","clock":CLOCK,"msg_id":1}"#,
+        r#"{"sizes":{"ann":9},"vector_clock":CLOCK,"msg":"TEXT","by":"HOST","to":"ann"},"#,
+        r#"{"fields":{"node":"HOST","vc":CLOCK},"what":"TEXT"}"#,
+    ] {
+        let mut lines = ping_pong(layout);
+        assert_eq!(sentences(&part(&lines.join("\n"), 0)), expected, "{layout}");
+        lines.reverse();
+        assert_eq!(sentences(&part(&lines.join("\n"), 0)), expected, "{layout}");
+    }
+}
+
+#[test]
+fn file_of_one_host_has_no_event_of_its_peer() {
+    for layout in ["HOST: TEXT CLOCK", "TEXT HOST CLOCK"] {
+        let run = part(&ping_pong(layout)[1..3].join("\n"), 0);
+        assert_eq!(sentences(&run), ["bob: heard ann", "bob: pong ann"], "{layout}");
+    }
+}
+
+#[test]
+fn host_can_be_any_json_string() {
+    for host in ["Thread[main,5,main]", "pool{1}", "[::1]:80", "ann's node"] {
+        let mut run = part(&ping_pong("HOST CLOCK\nTEXT").join("\n").replace("ann", host), 0);
+        assert_eq!(counts(&mut run), [2, 2, 4], "{host}");
+        assert_eq!(run.view(English).processes[0].name, host);
+    }
+}
+
 /// Returns both ends of each delivered message, as a process and a rank among its ends. These
 /// determine the happened-before relation.
 fn communication(run: &Session) -> Vec<[(u32, usize); 2]> {

@@ -76,6 +76,7 @@ impl FileKind {
             }
             () if has_line("def on_") => Self::Program,
             () if has("(?<clock>") || head.lines().any(has_vector_clock) => Self::VectorClocks,
+            () if has_key("host") && has_key("clock") => Self::VectorClocks,
             () if any(&["init_ok", "in_reply_to", "msg_id"])
                 || has_key("src") && has_key("dest") && has_key("body") =>
             {
@@ -165,8 +166,8 @@ impl FileKind {
                 "请用 `bivalent import` 打开它。要检查其中的读写，请把它的链接交给 `bivalent check`"
             ),
             Self::VectorClocks => phrase!(
-                "`bivalent import` opens such logs if each clock follows its host, as in a {\"a\":2, \"b\":1}",
-                "`bivalent import` 可以打开这种日志，每个时钟应写在主机名之后，例如 a {\"a\":2, \"b\":1}"
+                "`bivalent import` opens such logs if each clock follows its host, as in a {\"a\":2, \"b\":1}, or if each line is a JSON object with a clock of integers",
+                "`bivalent import` 可以打开这种日志，每个时钟应写在主机名之后，例如 a {\"a\":2, \"b\":1}；也可以每行一个 JSON 对象，其中的时钟由整数组成"
             ),
             Self::History => {
                 phrase!("Check it with `bivalent check`", "请用 `bivalent check` 检查它")
@@ -223,6 +224,8 @@ fn has_vector_clock(line: &str) -> bool {
         Some(host.trim_matches([' ', '"', '\\']).to_owned()).filter(|host| !host.is_empty())
     };
     let hosts: Option<Vec<String>> = clock.split(',').map(host).collect();
-    !before.trim_end().ends_with(':')
-        && hosts.is_some_and(|hosts| hosts.iter().any(|host| before.contains(host)))
+    let is_key = clock.contains(&format!("\"{}\":", before.trim()));
+    is_key
+        || !before.trim_end().ends_with(':')
+            && hosts.is_some_and(|hosts| hosts.iter().any(|host| before.contains(host)))
 }

@@ -280,7 +280,7 @@ fn OpenFileForm() -> Html {
             <p class="quiet" id="share-open-about">{ OPEN_ABOUT.say(language) }</p>
             <label class="deed file">
                 { CHOOSE.say(language) }
-                <input type="file" class="hidden" multiple=true accept=".mmd,.mermaid,.md,.json,.edn,.txt,.log,application/json,text/plain,application/octet-stream" {onchange}
+                <input type="file" class="hidden" multiple=true accept=".mmd,.mermaid,.md,.json,.jsonl,.edn,.txt,.log,application/json,text/plain,application/octet-stream" {onchange}
                     aria-describedby="share-open-about" />
             </label>
             <form class="note-form" {onsubmit}>

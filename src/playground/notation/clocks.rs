@@ -20,7 +20,7 @@ const CONTRADICTION: Phrase = phrase!(
 );
 
 struct Event<'a> {
-    logged: &'a LogEvent<'a>,
+    logged: &'a LogEvent,
     host: usize,
     clock: Vec<u64>,
     /// The index of the host's previous event.
@@ -67,8 +67,8 @@ impl<'a> Graph<'a> {
         graph.skipped.extend(&execution.skipped);
         let mut numbers = BTreeMap::new();
         for event in &execution.events {
-            numbers.entry(event.host).or_insert_with(|| {
-                graph.hosts.push(event.host);
+            numbers.entry(event.host.as_str()).or_insert_with(|| {
+                graph.hosts.push(&event.host);
                 graph.hosts.len() - 1
             });
         }
@@ -77,9 +77,9 @@ impl<'a> Graph<'a> {
         }
         graph.by_count.resize(numbers.len(), BTreeMap::new());
         for logged in &execution.events {
-            let (host, mut clock) = (numbers[logged.host], vec![0; numbers.len()]);
-            for (name, count) in logged.clock.iter().filter(|it| it.1 > 0) {
-                match numbers.get(name) {
+            let (host, mut clock) = (numbers[logged.host.as_str()], vec![0; numbers.len()]);
+            for (name, count) in &logged.clock {
+                match numbers.get(name.as_str()) {
                     Some(number) => clock[*number] = *count,
                     None => _ = graph.missing.insert(name),
                 }
@@ -156,7 +156,7 @@ impl<'a> Graph<'a> {
         let mut messages = BTreeMap::new();
         for index in self.order() {
             let Event { logged, host, senders, .. } = &self.events[index];
-            let (host, text) = (*host as u32, super::shortened(logged.text, MAX_TEXT_CHARS));
+            let (host, text) = (*host as u32, super::shortened(&logged.text, MAX_TEXT_CHARS));
             senders.iter().for_each(|sender| writer.deliver(messages[&(*sender, index)], host));
             if receivers[index].is_empty() {
                 writer.note(host, &text);

@@ -2,7 +2,9 @@
 //! [`recognize`].
 
 mod clocks;
+mod hosts;
 mod log;
+mod log_line;
 mod markdown;
 
 use crate::OpenError;
