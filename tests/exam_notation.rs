@@ -176,6 +176,18 @@ fn malformed_text_is_refused_at_its_line() {
         ("P1: W(x)1 / P2: E(x)1", "line 2: expected an operation"),
         ("P1: |-Wx1-| / P2: Rx1", "line 2: expected intervals"),
         ("initially x = 0, y = 1 / P1: R(x)0", "line 1: expected one initial value"),
+        ("x = 0 / y = 1 / P1: R(x)0 R(y)1", "line 2: expected one initial value"),
+        ("P1: W(x)1 / and then the other one does R(x)2", "line 2: expected the name"),
+        ("P1: W(x)1 / 随后另一个进程执行R(x)2", "line 2: expected the name"),
+        ("P1: W(x)1 / P1 then R(x)2", "line 2: expected the name"),
+        ("P1: W(x)1 / P2: R(x)1 /  / R(x)2", "line 4: expected the name"),
+        ("Ann: W(x)1 / Bob: inc(x)", "line 2: expected an operation"),
+        ("P1: W(x)1 / P1 (later): R(x)2", "line 2: expected the same name"),
+        ("(a) / P1: W(x)1 / (b) / P1: R(x)2", "line 4: expected one history"),
+        ("H1: P1: W(x)1 P2: R(x)1 / H2: P1: R(x)2", "line 2: expected one history"),
+        ("P1: W(x)1    P1: W(x)2", "line 1: expected one history"),
+        ("P1: |-Wx1-| P2: |-Rx0-|", "line 1: expected a line for each"),
+        ("A: q.enq(1) / B: q.deq()", "line 2: expected an operation"),
     ] {
         assert!(error(text).contains(expected), "{text}\n{}", error(text));
     }
@@ -198,6 +210,13 @@ fn spellings_of_a_history_give_the_same_operations() {
         "P1: W(x)1 R(y)0 / P2: R(x)1",
         "Is this allowed? / P1: W(x)=1, R(y)=0; / P2: ──── R(x) → 1 ──▶ ← late",
         "P₁：w₁（x）1　r₁（y）0\r\nP₂：r₂（x）1",
+        "P1: W(x,1) R(y,0) P2: R(x,1)",
+        "History: P1: W(x) 1; P2:; P1: R(y) 0; P2: R(x) 1",
+        "P1: W(x)1 /     R(y)0 / P2: R(x)1",
+        "P1: / W(x)1 / R(y)0 /  / P2: / R(x)1",
+        "1. P1: W(x)1 / 2. P1: R(y)0 / 3. P2: R(x)1",
+        "9\tP1: W(x)1 / 10\tR(y)0 / 11\tP2: R(x)1",
+        "We're to read (slowly) this. / P1: x.write(1) y.read() → 0 / P2: x.read(1) / # R(x)2?",
         "P1: Wx1 Ry0 / P2: Rx(1)",
         "P1: write(x, 1) => ok read(y) => 0 / P2: get(\"x\"): 1",
         "| P1 | W(x) 1 | R(y,0) | / |---|---|---| / | P2 | | R(x=1) |",
@@ -216,7 +235,7 @@ fn history_is_checked_for_linearizability_only_if_it_has_intervals() {
         ("P1: W(x)a / P2:          R(x)NIL R(x)a", &[("sequential", true)][..]),
         ("P1: W(x)1 R(y)0 / P2: W(y)1 R(x)0", &[("sequential", false)]),
         ("x = 5 / P1: R(x)5 W(initial)1", &[("sequential", true)]),
-        ("P1: R(x)5 W(x)5", &[("sequential", false)]),
+        ("initially nil / P1: R(x)5 W(x)5", &[("sequential", false)]),
         ("Initially x = 5. / P1: R(x)5 cas(x,5,6) cas(x,5,7) fails", &[("sequential", true)]),
         ("C1: |-Wx1-| / C2:     |-Rx0-|", &[("linearizable", true), ("sequential", true)]),
         ("|-Wx1-| /          |-Rx0-|", &[("linearizable", false), ("sequential", true)]),
@@ -231,4 +250,47 @@ fn history_is_checked_for_linearizability_only_if_it_has_intervals() {
         let holds = matches!(record.linearizable(DEFAULT_LIMIT), ConsistencyVerdict::Yes { .. });
         assert_eq!(holds, expected[0].1, "{text}");
     }
+}
+
+#[test]
+fn command_and_page_agree_on_lines_and_initial_values() {
+    for (text, is_consistent) in [
+        ("P1: R(x)0 W(x)1 / P2: R(x)1 W(x)0", true),
+        ("P1: R(x)5 W(x)1 / P2: R(x)1 W(x)5", true),
+        ("P1: R(x)1 W(y)1 / P2: R(y)1 W(x)1", false),
+        ("P1: R(x)5 R(x)6", false),
+        ("P1: W(x)a P2: W(x)b P3: R(x)b R(x)a P4: R(x)a R(x)b", false),
+        ("P1: W(x)1 P2: W(x)2 P3: R(x)0 R(x)2 R(x)1 P4: R(x)1 R(x)2", false),
+        ("P1: R(y)0 W(x)1 W(x)2 / P2: R(x)2 R(x)1", false),
+        ("Assume that every variable is 7 at first. / P1: R(x)7 W(x)1", true),
+        ("Assume that every variable is 7 at first. / P1: R(x)0", false),
+        ("Question 3: initially all variables are zero / P1: R(x)3", false),
+        ("All variables originally hold the value 0. / P1: R(x)1 W(x)1", false),
+        ("所有变量的初始值为0。 / P1: R(x)1", false),
+        ("Problem 2 asks for the initial value. / P1: R(x)7", true),
+        ("P1: W(x)1 W(x)2 / P2: R(x)2 / Process three (slow): R(x)2 R(x)1", false),
+        ("P1: W(x)1 W(x)2 / Client #2: R(x)2 R(x)1", false),
+        ("1: W(x)1 W(x)2 / 2: R(x)1", true),
+        ("P1:       W(x)1 W(x)2 / P2: R(x)2 / P1: R(x)1", false),
+        ("A: q.enq(1) q.enq(2) / B: q.deq() → empty q.deq(1)", true),
+        ("A: q.enq(x) q.enq(y) / B: q.deq(): y", false),
+    ] {
+        let record = read(&text.replace(" / ", "\n"), None).expect(text);
+        let holds = matches!(record.sequential(DEFAULT_LIMIT), ConsistencyVerdict::Yes { .. });
+        assert_eq!(holds, is_consistent, "{text}");
+        assert_eq!(history(text).lanes[0].status == VerdictStatus::Holds, holds, "{text}");
+    }
+}
+
+#[test]
+fn assumed_initial_values_are_named() {
+    let record = read("P1: R(x)3 R(y)4", None).expect("a history");
+    let why = record.explain(&record.sequential(DEFAULT_LIMIT), English);
+    assert!(why.ends_with("if x started with 3 and y with 4."), "{why}");
+}
+
+#[test]
+fn client_is_named_once() {
+    let operations = history("Client 1: W(x)1 Client 2: R(x)1").operations;
+    assert_eq!(operations[0].told, "Client 1 wrote 1 at x");
 }

@@ -372,3 +372,18 @@ mod command {
         assert!(code == Some(2) && text.contains("archive"), "{text}");
     }
 }
+
+#[test]
+fn line_numbers_are_ignored() {
+    let events = [
+        "0 :invoke :write 1",
+        ":nemesis :info :start nil",
+        "0 :ok :write 1",
+        "1 :invoke :read nil",
+        "1 :ok :read nil",
+    ];
+    for separator in ["\t", ". ", ":", " | "] {
+        let lines = (1..).zip(events).map(|(nth, event)| format!("  {nth}{separator}{event}\n"));
+        assert_eq!(why(&lines.collect::<String>()), why(&events.join("\n")), "{separator}");
+    }
+}

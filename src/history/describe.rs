@@ -61,6 +61,9 @@ impl RecordedHistory {
     }
 
     pub(super) fn client_title(&self, client: u32, language: Language) -> String {
+        if let Some(title) = self.client_titles.get(&client) {
+            return title.clone();
+        }
         let client = self.client_name(client);
         match self.time_base {
             TimeBase::Steps(_) => format!("p{client}"),
@@ -115,12 +118,14 @@ impl RecordedHistory {
         if let (TimeBase::Columns, TypedHistory::Register(history)) =
             (&self.time_base, &self.operations)
         {
-            let initial = history.object.initial_value().map(format_value);
-            all.extend(
-                initial.map(|it| {
-                    say!(language, "Registers start with {it}.", "寄存器的初始值为 {it}。")
-                }),
-            );
+            all.push(match history.object.initial_value().map(format_value) {
+                Some(value) => say!(language, "Registers start with {value}.", "寄存器的初始值为 {value}。"),
+                None => say!(
+                    language,
+                    "Registers start with nil, unless a result needs another value. To set one, add a line such as `initially 0`.",
+                    "寄存器的初始值取 nil，解释不通时才假定其他值。要指定初始值，请加上一行，例如 `初始值为 0`。"
+                ),
+            });
         }
         all
     }

@@ -36,6 +36,7 @@ use bivalent_consistency::{
 };
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{phrase, say};
+use std::collections::BTreeMap;
 
 /// The maximum file size in bytes, enough for more than a million operations.
 const MAX_FILE_BYTES: usize = 256 * 1024 * 1024;
@@ -141,6 +142,8 @@ pub struct RecordedHistory {
     keys: Vec<String>,
     /// The client names, by index, if they differ from the indices.
     clients: Vec<String>,
+    /// The names that a figure gives the clients, which replace `client 0` and so on.
+    client_titles: BTreeMap<u32, String>,
     /// The line on which each operation was invoked.
     lines: Vec<usize>,
     /// The index of each operation, if the file has several on one line. Otherwise empty.
@@ -193,6 +196,7 @@ impl RecordedHistory {
             operations,
             keys,
             clients: Vec::new(),
+            client_titles: BTreeMap::new(),
             lines,
             indices: Vec::new(),
             failures: Vec::new(),

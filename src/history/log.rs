@@ -15,6 +15,7 @@
 use super::HistoryError;
 use super::edn::{EdnForm, parse_line as forms, parse_number};
 use super::events::{EventPairer, EventType, JepsenEvent};
+use bivalent_wire::notation::after_line_number;
 use bivalent_wire::phrase;
 use std::borrow::Cow;
 
@@ -172,7 +173,15 @@ struct EventColumns<'a> {
 }
 
 impl<'a> EventColumns<'a> {
+    /// Splits a line, which may begin with its line number.
     fn of(line: &'a str, is_logged: bool) -> Option<Self> {
+        match Self::split(line, is_logged) {
+            Some(event) if EventType::from_name(event.kind).is_some() => Some(event),
+            other => after_line_number(line).and_then(|rest| Self::split(rest, false)).or(other),
+        }
+    }
+
+    fn split(line: &'a str, is_logged: bool) -> Option<Self> {
         let (process, rest) = field(line)?;
         let (kind, rest) = field(rest)?;
         let (name, rest) = field(rest)?;

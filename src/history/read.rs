@@ -47,7 +47,9 @@ pub fn read(text: &str, model: Option<DataModelKind>) -> Result<RecordedHistory,
             let found = format!("{} KiB", text.len().div_ceil(1024));
             return Err(HistoryError::Line { line: 1, expected, found });
         }
-        return interpret(textbook::read(&notation::normalize(text))?, model);
+        let mut record = interpret(textbook::read(&textbook::normalize(text))?, model)?;
+        textbook::initial::restrict(&mut record);
+        return Ok(record);
     }
     // Classic Mac OS line endings.
     let text = match text.contains('\r') && !text.trim_end().contains('\n') {

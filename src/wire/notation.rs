@@ -8,7 +8,8 @@ use std::collections::BTreeSet;
 
 /// The maximum length of a text, in bytes.
 pub const MAX_BYTES: usize = 64 * 1024;
-const MAX_NAME_CHARS: usize = 24;
+/// The maximum length of the name of a process.
+pub const MAX_NAME_CHARS: usize = 24;
 const TAB_WIDTH: usize = 8;
 
 /// A line that cannot be read.
@@ -87,9 +88,8 @@ pub fn normalize(text: &str) -> String {
     let text = &text[..text.floor_char_boundary(MAX_BYTES)];
     let mut plain = String::new();
     for line in text.replace("\r\n", "\n").split(['\n', '\r']) {
-        let comment = ["#", "//", "←"].iter().filter_map(|sign| line.find(sign)).min();
         let mut column = 0;
-        for c in line[..comment.unwrap_or(line.len())].chars() {
+        for c in line[..comment_start(line).unwrap_or(line.len())].chars() {
             let (c, count) = match c {
                 '\t' => (' ', TAB_WIDTH - column % TAB_WIDTH),
                 '\u{feff}' | '\u{200b}' | '*' | '`' | '$' => continue,
@@ -107,6 +107,24 @@ pub fn normalize(text: &str) -> String {
         plain.push('\n');
     }
     plain
+}
+
+fn comment_start(line: &str) -> Option<usize> {
+    // The sign in `Client #2:` belongs to the name.
+    let name_end = line.find([':', '：']).unwrap_or(0);
+    let is_name =
+        |at: usize| at < name_end && line[at + 1..].starts_with(|c: char| c.is_ascii_digit());
+    let hash = line.match_indices('#').map(|(at, _)| at).find(|at| !is_name(*at));
+    [hash, line.find("//"), line.find('←')].into_iter().flatten().min()
+}
+
+/// Returns the rest of a line that begins with a number such as `7`, `7.`, `7:` or `(7)`.
+pub fn after_line_number(line: &str) -> Option<&str> {
+    let start = line.trim_start().trim_start_matches(['(', '"']);
+    let rest = start.trim_start_matches(|c: char| c.is_ascii_digit());
+    let is_number = rest.len() < start.len() && !rest.starts_with(char::is_alphanumeric);
+    let after_sign = rest.strip_prefix(['.', ':', ')', '"', '、']);
+    is_number.then(|| after_sign.or(rest.trim_start().strip_prefix("| ")).unwrap_or(rest))
 }
 
 /// One line, split into the name of a process and its entries.
@@ -170,10 +188,7 @@ pub fn lines(text: &str, is_entry: IsEntry) -> impl Iterator<Item = Row<'_>> {
 
 /// Returns the lines of processes, without the prose around them. A line that only resembles the
 /// others is included, so that a typing mistake does not drop a process.
-///
-/// # Errors
-/// Returns an error if a process has two lines.
-pub fn rows(text: &str, is_entry: IsEntry) -> Result<Vec<Row<'_>>, SyntaxError> {
+pub fn process_lines(text: &str, is_entry: IsEntry) -> Vec<Row<'_>> {
     let mut all: Vec<Row> = lines(text, is_entry).collect();
     // Sentences about the table may begin with a name or with a quoted entry.
     let named: BTreeSet<&str> =
@@ -189,7 +204,7 @@ pub fn rows(text: &str, is_entry: IsEntry) -> Result<Vec<Row<'_>>, SyntaxError> 
     let (Some(first), Some(last)) =
         (all.iter().position(is_certain), all.iter().rposition(is_certain))
     else {
-        return Ok(Vec::new());
+        return Vec::new();
     };
     let family = stem(all[first].name);
     let mut rows: Vec<Row> = Vec::new();
@@ -205,12 +220,22 @@ pub fn rows(text: &str, is_entry: IsEntry) -> Result<Vec<Row<'_>>, SyntaxError> 
         let is_between = (first..last).contains(&index);
         let is_named = !row.name.is_empty();
         if is_certain(row) || is_named && (is_between || is_labelled && is_like_others) {
-            if is_named && rows.iter().any(|other| other.name == row.name) {
-                let expected = phrase!("only one line for each process", "每个进程只占一行");
-                return Err(SyntaxError { found: clip(row.name), ..rest.error(expected) });
-            }
             rows.push(*row);
         }
+    }
+    rows
+}
+
+/// Returns the [`process_lines`] of a notation that allows one for each process.
+///
+/// # Errors
+/// Returns an error if a process has two lines.
+pub fn rows(text: &str, is_entry: IsEntry) -> Result<Vec<Row<'_>>, SyntaxError> {
+    let rows = process_lines(text, is_entry);
+    let mut names = BTreeSet::new();
+    if let Some(row) = rows.iter().find(|row| !row.name.is_empty() && !names.insert(row.name)) {
+        let expected = phrase!("only one line for each process", "每个进程只占一行");
+        return Err(SyntaxError { found: clip(row.name), ..row.entries.error(expected) });
     }
     Ok(rows)
 }

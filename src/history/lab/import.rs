@@ -4,13 +4,17 @@
 use super::{DEFAULT_INITIAL, DrawnHistory, MAX_OPERATIONS};
 use crate::{
     ConsistencyModel, ConsistencyVerdict, Evidence, RecordedHistory, TimeBase, TypedHistory,
+    textbook,
 };
-use bivalent_consistency::{LockAction, Operation, QueueAction, RegisterAction, Value};
+use bivalent_consistency::{
+    History, LockAction, Operation, QueueAction, Register, RegisterAction, Value,
+};
 use bivalent_wire::figure::{Figure, MAX_NAME_CHARS};
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, group_digits};
 use bivalent_wire::{
     ConsistencyVerdictView, HistoryValue, MAX_CLIENTS, MAX_OBJECTS, OperationKind, OperationView,
+    VerdictStatus,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -18,6 +22,9 @@ use std::sync::Arc;
 /// The maximum number of states searched for a verdict on a whole file, which takes a second or
 /// two.
 const MAX_STATES: usize = 10_000_000;
+
+/// The maximum number of initial values other than nil that are tried for the link of a history.
+const MAX_INITIAL_VALUES: usize = 3;
 
 /// An imported history with its verdicts, which cover all operations even if few are drawn.
 #[derive(Clone, Debug)]
@@ -93,9 +100,18 @@ impl ImportedHistory {
 
     /// Returns the names of the clients whose operations the editor draws.
     pub fn drawn_client_names(&self) -> Vec<String> {
-        let clients: BTreeSet<u32> =
-            self.drawn.iter().map(|index| self.record.client_number(*index)).collect();
-        clients.into_iter().map(|client| self.record.client_name(client)).collect()
+        self.drawn_clients().into_iter().map(|client| self.record.client_name(client)).collect()
+    }
+
+    fn drawn_clients(&self) -> BTreeSet<u32> {
+        self.drawn.iter().map(|index| self.record.client_number(*index)).collect()
+    }
+
+    /// Returns the history with a figure's names for the drawn clients.
+    pub fn with_names(&self, figure: &Figure) -> Self {
+        let client_titles = client_titles(self.drawn_clients(), figure);
+        let record = Arc::new(RecordedHistory { client_titles, ..(*self.record).clone() });
+        Self { record, ..self.clone() }
     }
 
     /// Describes the `nth` of the imported operations that the editor draws.
@@ -132,6 +148,15 @@ impl ImportedHistory {
     }
 }
 
+/// Pairs the clients, in the order of their rows, with the names that a figure gives them.
+pub fn client_titles(
+    clients: impl IntoIterator<Item = u32>,
+    figure: &Figure,
+) -> BTreeMap<u32, String> {
+    let title = |(row, client)| Some((client, figure.name(row)?.to_owned()));
+    (0..figure.names.len()).zip(clients).filter_map(title).collect()
+}
+
 /// An operation of the file, before its values and times are renamed for drawing.
 struct ImportedOperation {
     client: u32,
@@ -164,17 +189,39 @@ impl ImportedOperation {
     }
 }
 
+/// Returns an initial value for all registers that changes no verdict, because a link has only one.
+fn common_initial(record: &RecordedHistory) -> Option<Value> {
+    let TypedHistory::Register(history) = &record.operations else { return Some(Value::default()) };
+    if let Some(known) = history.object.initial_value() {
+        return Some(known.clone());
+    }
+    let statuses = |record: &RecordedHistory| -> Vec<_> {
+        let models = record.strong_models().iter().chain(&ConsistencyModel::WEAK);
+        models.map(|model| record.judge(*model, MAX_STATES, Language::English).status).collect()
+    };
+    let expected = statuses(record);
+    let candidates = textbook::initial::candidates(&history.operations, record.is_untimed);
+    let values: BTreeSet<Value> = candidates.into_iter().map(|(_, value)| value.clone()).collect();
+    let mut values: Vec<Value> = values.into_iter().take(MAX_INITIAL_VALUES).collect();
+    // A history that fails anyway should not be blamed for reading its initial value.
+    let place_of_nil = if expected[0] == VerdictStatus::Holds { 0 } else { values.len() };
+    values.insert(place_of_nil, Value::default());
+    values.into_iter().find(|value| {
+        let history = History { object: Register::new(value.clone()), ..history.clone() };
+        let operations = TypedHistory::Register(history);
+        statuses(&RecordedHistory { operations, ..record.clone() }) == expected
+    })
+}
+
 /// Draws a history that has one line per client, with its own names, so that its link and edits keep
 /// them. Returns `None` for other files, and if it does not fit.
 pub fn draw_textbook(record: &RecordedHistory) -> Option<(DrawnHistory, Figure)> {
-    let (TimeBase::Columns, TypedHistory::Register(history)) =
-        (&record.time_base, &record.operations)
-    else {
+    if !matches!(record.time_base, TimeBase::Columns) || record.len() > MAX_OPERATIONS {
         return None;
-    };
+    }
     let all = imported_operations(record);
     let (mut drawn, mapping) =
-        draw_subset(&all, &(0..all.len()).collect(), history.object.initial_value()?)?;
+        draw_subset(&all, &(0..all.len()).collect(), &common_initial(record)?)?;
     let short = |name: &str| name.chars().take(MAX_NAME_CHARS).collect::<String>();
     let clients = ranks(all.iter().map(|one| one.client)).into_keys();
     let names = clients.map(|client| short(&record.client_name(client))).collect();

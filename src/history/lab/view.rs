@@ -1,13 +1,14 @@
 //! The view of a history that the page draws.
 
 use super::gallery::find_built_in;
-use super::import::ImportedHistory;
+use super::import::{ImportedHistory, client_titles};
 use super::{HistoryEditor, HistoryEditorError};
 use crate::RecordedHistory;
 use crate::describe::UNTIMED;
+use bivalent_wire::figure::replace_numbered;
 use bivalent_wire::fragment::{PARTIAL_LINK_WARNING, shareable_link};
 use bivalent_wire::what_if::WhatIf;
-use bivalent_wire::words::{Language, LocalizedError, Phrase};
+use bivalent_wire::words::{Language, LocalizedError, Phrase, VALUE_MARK, join_chinese};
 use bivalent_wire::{
     ConsistencyVerdictView, HistoryValue, HistoryView, OperationView, VerdictStatus,
 };
@@ -41,8 +42,14 @@ impl HistoryEditor {
             Some(imported) => (imported.title(language), imported.description(language)),
             None => (title.say(language).to_owned(), about),
         };
-        let record = self.with_named_values().unwrap_or_else(|| self.current.to_recorded());
-        let imported = self.imported.as_ref();
+        let mut record = self.with_named_values().unwrap_or_else(|| self.current.to_recorded());
+        record.client_titles = client_titles(0.., &self.figure);
+        let renamed = self
+            .imported
+            .as_ref()
+            .filter(|_| !self.figure.names.is_empty())
+            .map(|file| file.with_names(&self.figure));
+        let imported = renamed.as_ref().or(self.imported.as_ref());
         let told = |index| imported.and_then(|it| it.describe_operation(index, language));
         let operations =
             self.current.operations.iter().enumerate().map(|(index, operation)| OperationView {
@@ -68,7 +75,7 @@ impl HistoryEditor {
             clients: imported.map(ImportedHistory::drawn_client_names).unwrap_or_default(),
             is_drawn: imported.is_none_or(ImportedHistory::is_drawn),
             listed: imported.map(|it| it.evidence_descriptions(language)).unwrap_or_default(),
-            lanes: self.verdicts(&record, language),
+            lanes: self.verdicts(&record, imported, language),
             weaker: match imported {
                 Some(imported) => imported.weak_verdicts(language),
                 None => self.current.weak_verdicts(&record, language),
@@ -79,7 +86,7 @@ impl HistoryEditor {
             objects: self.current.objects.clone(),
             is_untimed: self.current.is_untimed,
         };
-        self.name_clients(&mut view);
+        self.name_clients(&mut view, language);
         view
     }
 
@@ -106,7 +113,7 @@ impl HistoryEditor {
     }
 
     /// Gives the clients the names that the figure's author chose.
-    fn name_clients(&self, view: &mut HistoryView) {
+    fn name_clients(&self, view: &mut HistoryView, language: Language) {
         if self.figure.names.is_empty() {
             return;
         }
@@ -114,18 +121,25 @@ impl HistoryEditor {
         view.clients = (0..self.figure.names.len()).map(name).collect();
         let told = view.operations.iter_mut().map(|operation| &mut operation.told);
         let reasons = view.lanes.iter_mut().chain(&mut view.weaker).map(|it| &mut it.why);
-        for text in told.chain(reasons).chain([&mut view.about]) {
-            ["client ", "Client ", "客户端 "].iter().for_each(|it| self.figure.rename(it, text));
+        if language == Language::Chinese {
+            told.chain(reasons).for_each(|text| *text = join_chinese(text));
         }
+        // A name can itself be `Client 1`, so all spellings are found before any is replaced.
+        let mark = |client| self.figure.name(client).map(|_| format!("{VALUE_MARK}{client}"));
+        for spelling in ["client ", "Client ", "客户端 "] {
+            replace_numbered(spelling, &mut view.about, &mark);
+        }
+        self.figure.rename(VALUE_MARK, &mut view.about);
     }
 
     /// Returns the verdicts. For an imported and unedited history they cover the whole file.
     fn verdicts(
         &self,
         record: &RecordedHistory,
+        imported: Option<&ImportedHistory>,
         language: Language,
     ) -> Vec<ConsistencyVerdictView> {
-        let Some(imported) = &self.imported else { return self.current.verdicts(record, language) };
+        let Some(imported) = imported else { return self.current.verdicts(record, language) };
         let proposed = (!self.current.order.is_empty())
             .then(|| self.current.check_proposed_order(record, language));
         imported.verdict_views(language).into_iter().chain(proposed).collect()
@@ -135,7 +149,7 @@ impl HistoryEditor {
     pub fn statuses(&self) -> Vec<(String, VerdictStatus)> {
         let record = self.current.to_recorded();
         let language = Language::English;
-        let verdicts = self.verdicts(&record, language).into_iter();
+        let verdicts = self.verdicts(&record, self.imported.as_ref(), language).into_iter();
         verdicts
             .chain(self.current.weak_verdicts(&record, language))
             .map(|verdict| (verdict.name, verdict.status))
