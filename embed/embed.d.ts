@@ -278,6 +278,8 @@ export interface ArrowLabel {
   related: string | null;
   /** True for an acknowledgement or a heartbeat, which is left out when space is short. */
   is_minor: boolean;
+  /** True if the message carries only a value, whose name in a figure replaces the text. */
+  is_value: boolean;
 }
 
 /** Assumptions that restrict the runs of a search, besides its fault budget. */

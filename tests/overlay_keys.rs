@@ -120,3 +120,10 @@ fn chord_with_fallback_forms_a_ring_on_each_side_of_a_partition() {
     let successors: Vec<u32> = act(&mut run, "").nodes.iter().map(|it| it.pointers[0].to).collect();
     assert_eq!(successors, [1, 2, 3, 0, 5, 6, 7, 4]);
 }
+
+#[test]
+fn error_of_the_identifier_form_begins_with_its_reason() {
+    let mut run = bivalent::session::Document::open("#v1/chord?n=4").unwrap();
+    let error = run.set(IDENTIFIERS, "6&0, 4, 64&", Default::default()).unwrap_err();
+    assert!(error.starts_with("64 is not an identifier"), "{error}");
+}

@@ -1,8 +1,9 @@
-//! Tests that an author's names replace the values in every text of a run, and nothing else.
+//! Tests that an author's names replace the values and processes in every text of a run, and nothing else.
 
 use bivalent::protocols::AnyProtocol;
 use bivalent::run::Protocol;
-use bivalent::session::{Link, link_of, open_at_link_step};
+use bivalent::session::{Document, Link, link_of, open_at_link_step};
+use bivalent::wire::fragment::pack;
 use bivalent::words::Language;
 
 /// Returns the view and the events of a run, as JSON.
@@ -40,4 +41,69 @@ fn names_replace_values_but_not_rounds_or_counts() {
             assert!(all.contains(text), "{run}: {text}");
         }
     }
+}
+
+/// A program in which `p2` is every kind of data, while the third process does nothing.
+const DATA: &str = r#"# About p2.
+title: show = "Partition p2"
+p2 = []
+role: show = "owns p2"
+log: show = p2
+
+def on_start():
+    if me == 0:
+        send(1, "p2", "p2", {"p2": 1})
+        set_timer("check_p2", 500)
+
+def on_p2(sender, key, table):
+    p2.append(key)
+    print("got", key)
+    deliver(key)
+    send(0, "done", key)
+
+def on_done(sender, key):
+    deliver("not p2")
+    ignore("p2 is taken")
+
+def on_check_p2():
+    p2.append({}["p2"])
+
+def never_p2_owned(processes):
+    return "p2" in processes[1].p2
+"#;
+
+#[test]
+fn names_leave_the_data_of_a_program_alone() {
+    for language in [Language::English, Language::Chinese] {
+        for step in 0..4 {
+            let [data, control] = [DATA, &DATA.replace("p2", "q2")].map(|source| {
+                let link =
+                    format!("#v1/own?n=3&code={}&fig-names=Ann,Bo,Cyril&at={step}", pack(source));
+                texts(&link, language)
+            });
+            assert!(data.contains("key p2, table {'p2': 1}"), "{data}");
+            assert_eq!(data.matches("Cyril").count(), control.matches("Cyril").count(), "{data}");
+            assert!(!data.contains('\u{2063}'), "{data}");
+        }
+    }
+}
+
+#[test]
+fn name_of_a_value_is_not_taken_for_a_process() {
+    let all = texts("#v1/dls?n=3&at=40&fig-values=0:p1&fig-names=Ann,Bo,Cy", Language::English);
+    assert!(all.contains("locks p1 in phase 1") && !all.contains("locks Bo"));
+}
+
+#[test]
+fn bugs_and_their_options_have_the_names() {
+    let all = texts("#v1/mutex?n=3&bug=scheduler&fig-names=Ann,Bo,Cy", Language::English);
+    assert!(all.contains("Ann alone grants") && !all.contains("p0"), "{all}");
+}
+
+#[test]
+fn errors_name_processes_but_quote_input_unchanged() {
+    let mut run = Document::open("#v1/paxos?n=3&fig-names=Ann,Bo,Cy").expect("it opens");
+    let mut error = |action| run.act(action, Language::English).expect_err("it is refused");
+    assert!(error("recover.0").contains("Ann"));
+    assert!(error("p0").contains("`p0`"));
 }

@@ -25,6 +25,9 @@ pub struct Scenario {
     pub heading: String,
     pub title: Text,
     pub about: Text,
+    /// True if the user is meant to intervene.
+    #[serde(default)]
+    pub invites: bool,
     /// The built-in program that the processes run, in the protocol `own`.
     pub program: Option<String>,
     #[serde(default)]
@@ -233,7 +236,7 @@ impl Scenarios {
     }
 
     fn scenario_to_rust(&self, scenario: &Scenario) -> String {
-        let Scenario { name, title, about, program, counterpart, .. } = scenario;
+        let Scenario { name, title, about, invites, program, counterpart, .. } = scenario;
         let idea = &self.headings[&scenario.heading];
         let run = scenario.run().to_rust();
         let control = option(scenario.control_run().map(|run| run.to_rust()));
@@ -259,7 +262,7 @@ impl Scenarios {
             "ScenarioSpec {{ name: {name:?}, title: {title}, about: {about}, idea: {idea}, \
              program: {program:?}, run: {run}, expect: {expect}, control: {control}, \
              counterpart: {counterpart:?}, scenes: {scenes}, captions: {captions}, \
-             what_ifs: {what_ifs} }}"
+             what_ifs: {what_ifs}, invites: {invites} }}"
         )
     }
 }

@@ -7,14 +7,16 @@ use super::{
 };
 use crate::notation::{Recognized, recognize, unrecognized};
 use crate::parts::{HISTORIES, OVERLAYS, Part, RUNS, protocols};
+use bivalent_engine::run::{RunError, ScenarioError, SettingError};
 use bivalent_history::lab::{self, HistoryEditor};
 use bivalent_overlay::open::{OverlayLink, OverlaySession};
 use bivalent_wire::Answer;
 use bivalent_wire::figure::Figure;
 use bivalent_wire::fragment::{LinkEncoding, LinkFragment};
+use bivalent_wire::identifiers::IDENTIFIERS;
 use bivalent_wire::overlay::OverlayAnswer;
-use bivalent_wire::phrase;
 use bivalent_wire::words::{Language, LocalizedError, Phrase};
+use bivalent_wire::{phrase, say};
 
 const NO_RUN: Phrase = phrase!(
     "no run is open: this command is for runs of processes",
@@ -131,7 +133,7 @@ impl Document {
         match self {
             Self::Run(run) => {
                 let run = RUNS.require(run);
-                run.act(act).map_err(|error| run.with_names(error.explain(language)))
+                run.act(act).map_err(|error| run.explain(&error, language))
             }
             Self::Overlay(overlay) => {
                 OVERLAYS.require(overlay).act(act).map_err(|error| error.explain(language))
@@ -159,7 +161,15 @@ impl Document {
         }
         match self {
             Self::Run(run) => {
-                RUNS.require(run).set(parameter, value).map_err(|error| error.explain(language))
+                RUNS.require(run).set(parameter, value).map_err(|error| match error {
+                    // The form of identifiers does not show the names that its fields have in links.
+                    RunError::Scenario(ScenarioError::Setting(SettingError::BreaksRule {
+                        en,
+                        zh,
+                        ..
+                    })) if parameter == IDENTIFIERS => say!(language, "{en}", "{zh}"),
+                    error => error.explain(language),
+                })
             }
             Self::Overlay(overlay) => OVERLAYS
                 .require(overlay)

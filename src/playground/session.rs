@@ -3,7 +3,7 @@
 use crate::error::OpenError;
 use bivalent_draw::Timestamps;
 use bivalent_engine::check::{PropertyVerdict, VerdictStatus};
-use bivalent_engine::run::RunError;
+use bivalent_engine::run::{InputError, RunError};
 use bivalent_engine::sim::Action;
 #[cfg(feature = "cli")]
 use bivalent_modelcheck::explore::{Reductions, SearchStrategy};
@@ -13,7 +13,7 @@ use bivalent_session::TracePart;
 use bivalent_session::{Link, LoadError, OpenRun};
 use bivalent_wire::ShownClocks;
 use bivalent_wire::figure::Figure;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, LocalizedError, Phrase};
 use bivalent_wire::{
     BranchComparison, DiagnosticView, EventBatch, EventView, ExplorationStatus, FaultBudget,
     GraphView, MessageMatrix, OperationView, RoundResult, RunView, SearchAssumptions, SearchRound,
@@ -292,6 +292,17 @@ impl Session {
     /// Replaces `p0`, `p1`, ... in a text by the names of the processes.
     pub fn with_names(&self, text: String) -> String {
         self.run.with_names(text)
+    }
+
+    /// Explains an error with the run's names, unless it quotes what the user typed.
+    pub(crate) fn explain(&self, error: &RunError, language: Language) -> String {
+        let text = error.explain(language);
+        match error {
+            RunError::Refused(_) | RunError::Input(InputError::Notation { .. }) => {
+                self.with_names(text)
+            }
+            _ => text,
+        }
     }
 
     /// Returns the names of proposed values, by number. A value past the end has none.

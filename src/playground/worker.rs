@@ -9,6 +9,7 @@ use crate::parts::OVERLAYS;
 use crate::{
     Condition, Document, Link, OpenError, Session, failure_table_row, gallery, task, what_if,
 };
+use bivalent_engine::run::RunError;
 use bivalent_protocols::own::compile_errors;
 use bivalent_wire::DiagnosticView;
 use bivalent_wire::fragment::LinkEncoding;
@@ -217,8 +218,7 @@ impl Worker {
                 Answer::Ran { view: Box::new(run.view(language)), met }
             }),
             Command::Possible { acts } => self.query(|run| {
-                let why_not =
-                    |act: &String| Some(run.with_names(run.possible(act).err()?.explain(language)));
+                let why_not = |act: &String| Some(run.explain(&run.possible(act).err()?, language));
                 Answer::Possible(acts.iter().map(why_not).collect())
             }),
             Command::Events { from, to } => {
@@ -287,13 +287,13 @@ impl Worker {
     }
 
     /// Applies a fallible change to the open run and returns the new view or the error message.
-    fn try_update<E: LocalizedError>(
+    fn try_update(
         &mut self,
-        change: impl FnOnce(&mut Session) -> Result<(), E>,
+        change: impl FnOnce(&mut Session) -> Result<(), RunError>,
     ) -> Result<Answer, String> {
         let language = self.language;
         let run = self.run()?;
-        change(run).map_err(|error| run.with_names(error.explain(language)))?;
+        change(run).map_err(|error| run.explain(&error, language))?;
         self.view()
     }
 

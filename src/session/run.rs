@@ -339,7 +339,7 @@ impl OpenRun {
         let to = to.min(from.saturating_add(MAX_EVENTS));
         let mut events: Vec<EventView> =
             (from..to).map_while(|step| describe::event_view(log, step, language)).collect();
-        self.name_arrows(&mut events, language);
+        self.name_arrows(&mut events);
         self.names().apply(&mut events);
         if let Some(trace) = self.trace() {
             events.iter_mut().for_each(|event| self.describe_trace_event(&trace, event, language));

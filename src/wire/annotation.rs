@@ -156,6 +156,9 @@ pub struct ArrowLabel {
     pub related: Option<String>,
     /// True for an acknowledgement or a heartbeat, which is left out when space is short.
     pub is_minor: bool,
+    /// True if the message carries only a value, whose name in a figure replaces the text.
+    #[serde(default)]
+    pub is_value: bool,
 }
 
 impl ArrowLabel {

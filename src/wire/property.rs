@@ -1,5 +1,7 @@
 //! The names of the properties that several crates refer to. Scripts and lessons use the same names.
 
+use crate::words::{Language, property_name, quoted};
+
 /// Safety: no two processes decide differently.
 pub const AGREEMENT: &str = "agreement";
 
@@ -35,6 +37,19 @@ pub fn is_named(property: &str, given: &str) -> bool {
 /// True if the property is a condition on the run, and not a guarantee of the algorithm.
 pub fn is_assumption(property: &str) -> bool {
     matches!(property, ASSUMPTIONS | SEPARATE_JOINS)
+}
+
+/// The properties whose English titles can be clauses, such as "no starvation".
+const CLAUSES: [&str; 7] =
+    [ONE_CHOSEN, PROGRESS, "one-leader", "one-value", "no-fault", "no-error", "no-failure"];
+
+/// Returns the title of the property `name` as a noun phrase, for use inside a sentence.
+pub fn as_noun(name: &str, title: &str, language: Language) -> String {
+    match language {
+        Language::English if CLAUSES.contains(&name) => quoted(title),
+        Language::English if name == "clock-condition" => format!("the {title}"),
+        _ => property_name(language, title),
+    }
 }
 
 /// The maximum number of main properties.

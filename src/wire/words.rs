@@ -82,6 +82,23 @@ pub trait LocalizedError: ToString {
 /// It is the invisible word joiner, so it cannot be confused with a user's own words.
 pub const VALUE_MARK: &str = "\u{2060}";
 
+/// Separates the letter from the number in a user's own `p0` or `k0`. It is invisible, and is removed
+/// when a text gets its names.
+pub const VERBATIM_MARK: char = '\u{2063}';
+
+/// Formats a user's data for a text that will get the names of processes, keys and values, so that
+/// no part of it is replaced.
+pub fn verbatim(data: impl ToString) -> String {
+    let mut marked = String::new();
+    for c in data.to_string().chars() {
+        if c.is_ascii_digit() && (marked.ends_with(['p', 'k']) || marked.ends_with(VALUE_MARK)) {
+            marked.push(VERBATIM_MARK);
+        }
+        marked.push(c);
+    }
+    marked
+}
+
 /// Truncates untrusted text to 40 characters, for quoting in an error message.
 pub fn clip(text: &str) -> String {
     text.chars().take(40).collect()

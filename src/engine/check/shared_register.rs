@@ -274,11 +274,10 @@ impl RegisterTermination {
         let later = self.busy.union(self.due).without(at_one).without(stuck);
         if !later.is_empty() {
             let who = list(language, later.iter());
-            text.push(say!(language, "still to read or write: {who}", "还要读写的进程：{who}"));
+            let still = if text.is_empty() { "Still" } else { "still" };
+            text.push(say!(language, "{still} to read or write: {who}", "还要读写的进程：{who}"));
         }
         let text = text.join(&say!(language, "; ", "；"));
-        // A sentence may begin with a name, which is never capitalized.
-        let text = text.strip_prefix("still").map_or(text.clone(), |rest| format!("Still{rest}"));
         say!(language, "{text}.", "{text}。")
     }
 }

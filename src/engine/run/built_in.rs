@@ -13,6 +13,7 @@ pub struct ScenarioSpec {
     pub title: Phrase,
     pub about: Phrase,
     pub idea: Phrase,
+    pub invites: bool,
     /// The name of the built-in program to run, if the protocol runs programs.
     pub program: Option<&'static str>,
     pub run: RunSpec,
@@ -68,6 +69,8 @@ pub struct BuiltInScenario {
     pub about: Phrase,
     /// The idea that the scenario illustrates.
     pub idea: Phrase,
+    /// True if the scenario invites the user to act, so playback does not pause at its end.
+    pub invites: bool,
     /// The scenario; `at` is the step at which the verdicts are expected.
     pub scenario: Scenario,
     /// The expected verdicts, by property.
@@ -92,6 +95,7 @@ impl BuiltInScenario {
             title: spec.title,
             about: spec.about,
             idea: spec.idea,
+            invites: spec.invites,
             scenario: scenario_of(&spec.run),
             expect: spec.expect.to_vec(),
             control: spec.control.as_ref().map(scenario_of),

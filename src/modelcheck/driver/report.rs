@@ -86,8 +86,8 @@ impl Driver<'_> {
         });
         let (p, other) = summaries.min()?;
         let other = self.run.value_name(other.0, language);
-        let text = say!(language, "{p} has already decided {other}.", "{p} 已经决定了 {other}。");
-        Some(self.run.with_names(text))
+        let p = self.run.with_names(p.to_string());
+        Some(say!(language, "{p} has already decided {other}.", "{p} 已经决定了 {other}。"))
     }
 
     /// True if `value` is chosen, and no crash that a search injects can undo that.

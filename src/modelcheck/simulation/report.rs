@@ -8,8 +8,8 @@ use crate::flp::LOOP_REPETITIONS;
 use bivalent_engine::run::{Protocol, describe_action};
 use bivalent_engine::sim::{Action, ProcessSet, ProcessStatus};
 use bivalent_wire::intervention::format_continuation;
-use bivalent_wire::property::{AGREEMENT, TERMINATION};
-use bivalent_wire::words::{Language, Phrase, group_digits, list, property_name, quoted};
+use bivalent_wire::property::{AGREEMENT, TERMINATION, as_noun};
+use bivalent_wire::words::{Language, Phrase, group_digits, list, verbatim};
 use bivalent_wire::{Counterexample, FindingKind, phrase, say};
 
 /// The maximum number of processes. Larger systems need too many steps to tell slow from stalled.
@@ -151,7 +151,7 @@ impl Simulation<'_> {
     }
 
     fn headline(&self, Finding { run, ending, broken }: &Finding, language: Language) -> String {
-        let title = self.title(language);
+        let title = verbatim(self.title(language));
         let stopped = run.processes(|it| it.status == ProcessStatus::Stopped);
         match (ending, broken) {
             (Ending::Violated, _) => {
@@ -255,14 +255,11 @@ impl Simulation<'_> {
 
 /// Returns the title of a run's property. It is quoted if it would read as part of the sentence.
 fn title_of(run: &Run, language: Language) -> String {
-    match run.monitor().title().say(language) {
-        title if title.starts_with("no ") || title.starts_with("every ") => quoted(title),
-        title => property_name(language, title),
-    }
+    as_noun(run.monitor().name(), run.monitor().title().say(language), language)
 }
 
 fn describe_evidence(Finding { run, ending, .. }: &Finding, language: Language) -> Option<String> {
-    let title = title_of(run, language);
+    let title = verbatim(title_of(run, language));
     let last = run.step_count();
     Some(match *ending {
         Ending::Violated => return None,

@@ -111,9 +111,7 @@ fn IdentifierForm(props: &IdentifierFormProps) -> Html {
             session.pause();
             session.send_request_quietly(command.clone(), move |answer| {
                 if let Answer::Error { message } = answer {
-                    // The message starts with the parameter's name in links.
-                    let reason = message.split_once("`: ").or(message.split_once("`："));
-                    return set_error.set(Some(capitalized(reason.map_or(message, |it| it.1))));
+                    return set_error.set(Some(capitalized(message)));
                 }
                 page.dispatch(PageAction::ResetSelection);
                 page.dispatch(LayoutAction::Close);

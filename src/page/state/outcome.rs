@@ -1,7 +1,7 @@
 //! Summarizes a run for a user who tries to violate its properties. It uses no browser APIs.
 
-use bivalent_wire::property::is_assumption;
-use bivalent_wire::words::{Language, Phrase, property_name};
+use bivalent_wire::property::{as_noun, is_assumption};
+use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{MessageView, ProcessView, PropertyStatus, RunView, VerdictStatus};
 use bivalent_wire::{phrase, say};
 
@@ -55,7 +55,7 @@ impl<'a> RunOutcome<'a> {
         let is_theirs = view.script.is_changed && view.broken_rules.is_empty();
         match self {
             Self::Violated(lane, _) => {
-                let title = as_noun(&lane.title, language);
+                let title = as_noun(&lane.name, &lane.title, language);
                 let stage = FAILURE_STAGES.iter().find(|(name, _)| lane.name == *name);
                 let said = match (lane.verdict, is_theirs) {
                     _ if let Some((_, stage)) = stage => stage.say(language).to_owned(),
@@ -124,10 +124,10 @@ pub fn violation_share_text(view: &RunView, language: Language) -> Option<String
     let is_theirs = view.script.is_changed && view.broken_rules.is_empty();
     match RunOutcome::from_view(view) {
         RunOutcome::Violated(
-            PropertyStatus { title, why, verdict: VerdictStatus::Violated, .. },
+            PropertyStatus { name, title, why, verdict: VerdictStatus::Violated, .. },
             _,
         ) if is_theirs => {
-            let title = property_name(language, title);
+            let title = as_noun(name, title, language);
             Some(say!(
                 language,
                 "I found a violation of {title}: {why}",
@@ -151,16 +151,6 @@ fn describe_missed_message(view: &RunView, language: Language) -> Option<String>
         "{to} has not received {from}'s {title}: you are holding it back.",
         "{to} 还没有收到 {from} 的“{title}”：这条消息被你挂起了。"
     ))
-}
-
-/// Returns a property's title as the object of a headline. A title that is a clause is quoted.
-fn as_noun(title: &str, language: Language) -> String {
-    let is_clause = ["no ", "one ", "every ", "at most "].iter().any(|it| title.starts_with(it));
-    match language {
-        Language::English if is_clause => format!("“{title}”"),
-        Language::English if title.ends_with(" condition") => format!("the {title}"),
-        _ => property_name(language, title),
-    }
 }
 
 #[cfg(test)]

@@ -93,7 +93,9 @@ pub fn arrow_label(message: &Message, language: Language) -> ArrowLabel {
         Message::Prepare => ArrowLabel::new(say!(language, "prepare", "准备")),
         Message::Yes => ArrowLabel::new(vote_text(Outcome::Commit, language)),
         Message::No => ArrowLabel::new(vote_text(Outcome::Abort, language)),
-        Message::Outcome(outcome) => ArrowLabel::new(outcome_text(outcome, language)),
+        Message::Outcome(outcome) => {
+            ArrowLabel { is_value: true, ..ArrowLabel::new(outcome_text(outcome, language)) }
+        }
         Message::Acknowledgement => ArrowLabel::default().minor(),
         Message::DecisionRequest => ArrowLabel::new(say!(language, "outcome?", "结果？")),
     }

@@ -7,7 +7,7 @@ use crate::common_order::{CommonOrder, Divergence};
 use bivalent_engine::check::{Monitor, PropertyVerdict, VerdictStatus};
 use bivalent_engine::sim::{GlobalState, LocalState, ProcessId, ProcessSet, digest_of};
 use bivalent_language::{Problem, Program, Value};
-use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::words::{Language, Phrase, list, verbatim};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeMap;
 
@@ -144,7 +144,7 @@ impl Broadcast {
 
     fn explain(&self, language: Language) -> String {
         if let Some((step, p, message, is_repeat)) = &self.violation {
-            let message = message.to_short_string();
+            let message = verbatim(message.to_short_string());
             return match is_repeat {
                 true => say!(
                     language,
@@ -159,7 +159,8 @@ impl Broadcast {
             };
         }
         if let Some((message, p, waiting)) = self.first_missing() {
-            let (message, waiting) = (message.to_short_string(), list(language, waiting.iter()));
+            let (message, waiting) =
+                (verbatim(message.to_short_string()), list(language, waiting.iter()));
             return match self.rule {
                 Rule::Validity => say!(
                     language,
@@ -334,7 +335,7 @@ impl Monitor<ScriptProcess> for TotalOrder {
     ) -> PropertyVerdict {
         let why = match self.order.divergence() {
             Some(Divergence { position: nth, earlier, later }) => {
-                let (mine, theirs) = (&later.entry, &earlier.entry);
+                let (mine, theirs) = (verbatim(&later.entry), verbatim(&earlier.entry));
                 let (p, q) = (later.by[0].0, earlier.by[0].0);
                 say!(
                     language,

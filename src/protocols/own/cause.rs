@@ -10,7 +10,7 @@ use bivalent_language::{
     Effect, Faults, FlowEvent, FlowGraph, KeyEvent, Process, Program, Stimulus, Witness,
 };
 use bivalent_wire::property::{AGREEMENT, VALIDITY};
-use bivalent_wire::words::Language;
+use bivalent_wire::words::{Language, verbatim};
 use bivalent_wire::{DataFlow, KeyLine, ReadVariable, say};
 use std::sync::Arc;
 
@@ -55,7 +55,7 @@ pub fn find_cause(run: &Run<'_>, language: Language) -> Option<Cause> {
         let mut latest = run.states.iter().filter(|it| it.0 == last);
         let (p, error) = latest.find_map(|(_, p, it)| Some((p, it.inner.failure()?)))?;
         let line = error.at.line;
-        flow.check = Some(key_line(program, last, line, error.message(language).to_owned()));
+        flow.check = Some(key_line(program, last, line, verbatim(error.message(language))));
         (say!(language, "{p} stops on line {line}", "{p} 在第 {line} 行出错停止"), Vec::new())
     } else {
         let witnesses = offending_calls(run, &graph)?;
@@ -229,7 +229,7 @@ fn key_line(program: &Program, step: u32, line: u32, text: String) -> KeyLine {
 fn read_variables(witnesses: &[Witness]) -> Vec<ReadVariable> {
     let mut all: Vec<ReadVariable> = Vec::new();
     for Witness { process, name, value, whole, written, .. } in witnesses {
-        let name = format!("p{process}.{name}");
+        let name = format!("p{process}.{}", verbatim(name));
         if all.len() < MAX_LISTED && all.iter().all(|it| it.name != name) {
             let [part, value] =
                 [value, whole].map(|it| super::truncated(&it.to_literal(), MAX_QUOTED));

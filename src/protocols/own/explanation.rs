@@ -3,7 +3,7 @@
 use bivalent_engine::sim::ProcessId;
 use bivalent_language::{Comparison, Finding, FlowEvent, Message, Value, Witness};
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, list};
+use bivalent_wire::words::{Language, list, verbatim};
 
 /// The maximum number of values in a sentence.
 const MAX_VALUES: usize = 6;
@@ -16,7 +16,7 @@ pub fn headline(finding: &Finding, language: Language) -> Option<String> {
         && a.process != b.process
     {
         let [(p, a), (q, b)] =
-            [a, b].map(|it| (ProcessId(it.process), it.value.to_short_literal()));
+            [a, b].map(|it| (ProcessId(it.process), verbatim(it.value.to_short_literal())));
         return Some(say!(
             language,
             "{p} has {a} where {q} has {b}",
@@ -26,7 +26,7 @@ pub fn headline(finding: &Finding, language: Language) -> Option<String> {
     let mut clauses: Vec<(Vec<ProcessId>, String)> = Vec::new();
     for own in finding.witnesses.chunk_by(|a, b| a.process == b.process) {
         let value = |it: &Witness| {
-            format!("{}{} = {}", it.name, it.subscripts, it.value.to_short_literal())
+            verbatim(format!("{}{} = {}", it.name, it.subscripts, it.value.to_short_literal()))
         };
         let (p, values) =
             (ProcessId(own[0].process), list(language, own.iter().take(MAX_CLAUSES).map(value)));
@@ -50,25 +50,23 @@ pub fn headline(finding: &Finding, language: Language) -> Option<String> {
 /// States the deciding comparison and the values that the property read.
 pub fn describe_check(finding: &Finding, language: Language) -> String {
     let value = |Witness { process, name, subscripts, value, .. }: &Witness| {
-        let value = value.to_short_literal();
-        say!(
-            language,
-            "`p{process}.{name}{subscripts}` is {value}",
-            "`p{process}.{name}{subscripts}` 为 {value}"
-        )
+        let variable = verbatim(format!("{name}{subscripts}"));
+        let value = verbatim(value.to_short_literal());
+        say!(language, "`p{process}.{variable}` is {value}", "`p{process}.{variable}` 为 {value}")
     };
     let mut values: Vec<_> = finding.witnesses.iter().take(MAX_VALUES).map(value).collect();
     values.dedup();
     values.extend((finding.witnesses.len() > MAX_VALUES).then(|| "…".to_owned()));
     let (line, values) = (finding.line, values.join(&say!(language, ", ", "，")));
+    let text = finding.comparison.as_ref().map_or_else(String::new, |check| verbatim(&check.text));
     match &finding.comparison {
         _ if values.is_empty() => String::new(),
-        Some(Comparison { text, is_true: true }) => say!(
+        Some(Comparison { is_true: true, .. }) => say!(
             language,
             "On line {line}, `{text}` is true: {values}.",
             "第 {line} 行的 `{text}` 成立：{values}。"
         ),
-        Some(Comparison { text, .. }) => say!(
+        Some(_) => say!(
             language,
             "On line {line}, `{text}` is false: {values}.",
             "第 {line} 行的 `{text}` 不成立：{values}。"
@@ -104,13 +102,22 @@ pub fn describe_event(process: u32, event: &FlowEvent, language: Language) -> St
         Sends(message, _) | Forges(message) | ReceivesAgain(message) => message_text(message),
         Restarts(lost) => list(language, lost.iter().take(MAX_VALUES)),
     };
+    let what = verbatim(what);
+    let name = match event {
+        StartsWith(name, _)
+        | Sets(name, _)
+        | Stores(name, _)
+        | Discards(name, _)
+        | Gets(name, _) => verbatim(name),
+        _ => String::new(),
+    };
     match event {
         Creates(_) => say!(language, "{p} creates {what}", "{p} 产生 {what}"),
-        StartsWith(name, _) => {
+        StartsWith(..) => {
             say!(language, "{p} starts with {name} = {what}", "{p} 的 {name} 初值为 {what}")
         }
-        Sets(name, _) => say!(language, "{p} sets {name} to {what}", "{p} 把 {name} 设为 {what}"),
-        Stores(name, _) => {
+        Sets(..) => say!(language, "{p} sets {name} to {what}", "{p} 把 {name} 设为 {what}"),
+        Stores(..) => {
             say!(language, "{p} stores {what} in {name}", "{p} 把 {what} 存入 {name}")
         }
         Calls(name, _) => match name.as_str() {
@@ -120,17 +127,17 @@ pub fn describe_event(process: u32, event: &FlowEvent, language: Language) -> St
             _ => say!(language, "{p} responds with {what}", "{p} 返回 {what}"),
         },
         Picks(_, other) => {
-            let other = other.to_short_literal();
+            let other = verbatim(other.to_short_literal());
             say!(language, "{p} picks {what} over {other}", "{p} 选了 {what} 而不是 {other}")
         }
-        Discards(name, _) => {
+        Discards(..) => {
             say!(language, "{p} removes {what} from {name}", "{p} 从 {name} 中删去 {what}")
         }
         Sends(_, to) if *to == process => {
             say!(language, "{p} sends {what} to itself", "{p} 向自己发送 {what}")
         }
         Sends(_, to) => say!(language, "{p} sends {what} to p{to}", "{p} 向 p{to} 发送 {what}"),
-        Gets(name, _) => say!(language, "{p} gets {name} = {what}", "{p} 得到参数 {name} = {what}"),
+        Gets(..) => say!(language, "{p} gets {name} = {what}", "{p} 得到参数 {name} = {what}"),
         ReceivesAgain(_) => say!(language, "{p} receives {what} again", "{p} 再次收到 {what}"),
         Forges(_) => say!(language, "{p} forges {what}", "{p} 伪造 {what}"),
         Restarts(lost) if lost.is_empty() => say!(language, "{p} restarts", "{p} 重启"),

@@ -44,8 +44,8 @@ use bivalent_engine::sim::{GlobalState, Process, ProcessId};
 use bivalent_language::{self as language, Quorum, Storage};
 use bivalent_wire::fragment::unpack;
 use bivalent_wire::presentation::{Presentation, ViewKind};
-use bivalent_wire::words::{Language, Phrase};
-use bivalent_wire::{DiagnosticView, ProgramView, ReplicatedLogView};
+use bivalent_wire::words::{Language, Phrase, VERBATIM_MARK, verbatim};
+use bivalent_wire::{ArrowLabel, DiagnosticView, ProgramView, ReplicatedLogView};
 use bivalent_wire::{phrase, say};
 use messages::{InternedName, Message, Output, Reason, ScriptInput, Timer};
 use process::{Disk, FORGED_BY_HAND, ScriptProcess};
@@ -256,6 +256,7 @@ const MAX_SUMMARY_CHARS: usize = 24;
 /// Shortens a text to `max` characters and an ellipsis.
 fn truncated(text: &str, max: usize) -> String {
     text.char_indices()
+        .filter(|(_, c)| *c != VERBATIM_MARK)
         .nth(max)
         .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }
@@ -263,7 +264,7 @@ fn truncated(text: &str, max: usize) -> String {
 fn entry(name: &str, value: &language::Value) -> StateEntry {
     let text = match value {
         language::Value::None => "–".to_owned(),
-        other => other.to_string(),
+        other => verbatim(other),
     };
     let mark = match value {
         language::Value::Int(number) if name == "value" || name == "decided" => {
@@ -362,16 +363,22 @@ impl ProtocolText for Own {
     }
 
     fn kind(&self, message: &Message) -> (&'static str, Phrase) {
-        (InternedName::new(&message.inner.kind).0, identifier_title(&message.inner.kind))
+        (InternedName::new(&message.inner.kind).0, identifier_title(&verbatim(&message.inner.kind)))
+    }
+
+    fn arrow_label(&self, message: &Message, language: Language) -> ArrowLabel {
+        let kind = ArrowLabel::new(self.kind(message).1.say(language));
+        ArrowLabel { is_value: message.fields.len() == 1, ..kind }
     }
 
     fn describe_message(&self, message: &Message, _: Language) -> String {
         let fields = message.fields.iter().zip(message.inner.fields.iter());
         match message.fields.len() {
-            1 => message.inner.fields.iter().map(ToString::to_string).collect(),
-            _ => {
-                fields.map(|(name, value)| format!("{name} {value}")).collect::<Vec<_>>().join(", ")
-            }
+            1 => message.inner.fields.iter().map(verbatim).collect(),
+            _ => fields
+                .map(|(name, value)| verbatim(format!("{name} {value}")))
+                .collect::<Vec<_>>()
+                .join(", "),
         }
     }
 
@@ -384,7 +391,7 @@ impl ProtocolText for Own {
     }
 
     fn timer_title(&self, timer: Timer) -> Phrase {
-        identifier_title(&format!("{timer:?}"))
+        identifier_title(&verbatim(format!("{timer:?}")))
     }
 
     fn tolerated_faults(&self, all: &dyn GlobalState<ScriptProcess>) -> Option<u32> {
@@ -397,10 +404,10 @@ impl ProtocolText for Own {
     }
 
     fn describe_input(&self, p: ProcessId, request: &ScriptInput, language: Language) -> String {
-        let name = identifier_title(request.name.0).say(language);
+        let name = verbatim(identifier_title(request.name.0).say(language));
         let what = match request.number {
             Some(number) => format!("{name} {number}"),
-            None => name.to_owned(),
+            None => name,
         };
         say!(language, "{p} is asked to {what}", "要求 {p} 执行“{what}”")
     }
@@ -412,8 +419,12 @@ impl ProtocolText for Own {
                 let clock = stamp.clock;
                 say!(language, "stamps the event {clock}", "时间戳为 {clock}")
             }
-            Output::Delivered(value) => say!(language, "delivers {value}", "交付 {value}"),
-            Output::Submitted(value) => say!(language, "broadcasts {value}", "广播 {value}"),
+            Output::Delivered(value) => {
+                verbatim(say!(language, "delivers {value}", "交付 {value}"))
+            }
+            Output::Submitted(value) => {
+                verbatim(say!(language, "broadcasts {value}", "广播 {value}"))
+            }
             Output::Operation(ReadWriteEvent::ReadReturned(value)) => {
                 say!(language, "returns {value} from its read", "读操作返回 {value}")
             }
@@ -421,7 +432,7 @@ impl ProtocolText for Own {
                 say!(language, "completes its write of {value}", "完成对 {value} 的写入")
             }
             Output::Operation(_) => return None,
-            Output::Log(text) => say!(language, "prints “{text}”", "输出“{text}”"),
+            Output::Log(text) => verbatim(say!(language, "prints “{text}”", "输出“{text}”")),
             Output::Failed(diagnostic) => {
                 let description = describe_diagnostic(diagnostic, language);
                 let description = description.trim_end_matches(['.', '。']);
@@ -468,7 +479,7 @@ impl ProtocolText for Own {
 
     fn describe_reason(&self, reason: &Reason, language: Language) -> String {
         match reason {
-            Reason::Custom(why) => why.to_string(),
+            Reason::Custom(why) => verbatim(why),
             Reason::Unknown(name) => {
                 say!(language, "the program has no `on_{name:?}`", "程序里没有 `on_{name:?}`")
             }

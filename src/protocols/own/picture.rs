@@ -7,7 +7,7 @@ use bivalent_engine::run::Appearance;
 use bivalent_engine::sim::{GlobalState, ProcessId, digest_of};
 use bivalent_language::{Diagnostic, Process, Shown, Value};
 use bivalent_wire::figure::MAX_NAME_CHARS;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, verbatim};
 use bivalent_wire::{ReplicatedLogView, RoleKind, RoleView, phrase};
 
 /// The maximum lengths of a title, of a role or badge, and of a log entry, in characters.
@@ -93,7 +93,7 @@ pub fn replicated_log(
                 .any(|(_, other, committed)| index < *committed && other[index] != *entry);
             Some(LogCell {
                 number: colour(&first.unwrap_or(entry).to_label()),
-                label: truncated(&entry.to_label(), MAX_ENTRY_CHARS),
+                label: verbatim(truncated(&entry.to_label(), MAX_ENTRY_CHARS)),
                 mark: None,
                 is_committed: index < *committed || !has_commit,
                 note: (index < *committed && differs).then_some(CONFLICT),
@@ -103,7 +103,7 @@ pub fn replicated_log(
         LogRow {
             p: *p,
             is_leader: role.kind == RoleKind::Leader,
-            role: role.title,
+            role: verbatim(role.title),
             length: entries.len() as u32,
             commit_index: *committed as u32,
             progress: None,

@@ -10,14 +10,14 @@ use bivalent_language::{
     Diagnostic, Faults, FlowGraph, Process, Program, ProgramProperty, TemporalOperator,
     TruthValues, Value,
 };
-use bivalent_wire::words::{Language, Phrase, list};
+use bivalent_wire::words::{Language, Phrase, list, verbatim};
 use bivalent_wire::{phrase, say};
 use std::sync::{Arc, OnceLock};
 
 /// Formats a diagnostic as `line 12: ...`.
 pub fn describe_diagnostic(diagnostic: &Diagnostic, language: Language) -> String {
     let line = diagnostic.at.line;
-    let sentence = diagnostic.message(language);
+    let sentence = verbatim(diagnostic.message(language));
     say!(language, "line {line}: {sentence}", "第 {line} 行：{sentence}")
 }
 

@@ -51,8 +51,7 @@ impl Script {
     pub(crate) fn new(protocol: &AnyProtocol, opened: &Scenario, branch: Option<u32>) -> Self {
         let find = |name: &str| protocol.scenarios().into_iter().find(|one| one.name == name);
         let built_in = opened.name.as_deref().and_then(find);
-        // A title that is a full sentence invites the user to act, so playback must not pause.
-        let scripted = built_in.as_ref().filter(|one| !one.title.en.ends_with('.'));
+        let scripted = built_in.as_ref().filter(|one| !one.invites);
         let length = scripted.map_or(0, |one| one.scenario.at);
         let what_ifs = built_in.as_ref().map_or(&[][..], |one| one.what_ifs);
         let built_in = built_in.map(|one| one.scenario);

@@ -6,7 +6,7 @@ use bivalent_engine::run::{Intervention, Protocol, Scenario, TimeMachine, descri
 use bivalent_engine::sim::{Action, Event, HONEST_BEHAVIOUR};
 use bivalent_protocols::AnyProtocol;
 use bivalent_wire::property::is_assumption;
-use bivalent_wire::words::Language;
+use bivalent_wire::words::{Language, verbatim};
 use bivalent_wire::{FaultKind, ScriptView, ScriptedFault, Stop, StopKind, say};
 
 /// The maximum number of faults that a view lists.
@@ -78,7 +78,7 @@ pub(super) fn derive(
     for (nth, step) in changes.into_iter().take(MAX_VERDICT_STOPS) {
         machine.seek(step);
         let property = machine.properties(language).swap_remove(nth);
-        let name = property.title.say(language);
+        let name = verbatim(property.title.say(language));
         let status = property.verdict.status.title_on(property.name).say(language);
         let title = say!(language, "{name}: {status}", "{name}：{status}");
         let caption = property.verdict.why;

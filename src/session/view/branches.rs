@@ -122,7 +122,7 @@ impl OpenRun {
                 let Some(set) = all.into_iter().find(|one| one.name == *parameter) else {
                     return departure.to_string();
                 };
-                set.set_to(value, language)
+                super::parameters::describe_setting(&set, value, language)
             }
         }
     }

@@ -6,7 +6,7 @@ use bivalent_protocols::{AnyInput, AnyMessage, AnyProcess, AnyProtocol};
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::phrase;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, LocalizedError, VALUE_MARK};
+use bivalent_wire::words::{Language, LocalizedError, VALUE_MARK, VERBATIM_MARK};
 use bivalent_wire::{EventKind, EventMessage, EventView, StatusChange};
 
 /// Describes why a message was lost.
@@ -33,7 +33,7 @@ fn message_text(
     let text = protocol.describe_message(message, language);
     let is_word = match language {
         Language::English => !text.contains(' '),
-        Language::Chinese => text.split(VALUE_MARK).all(str::is_ascii),
+        Language::Chinese => text.replace(VERBATIM_MARK, "").split(VALUE_MARK).all(str::is_ascii),
     };
     let named = match (text.is_empty(), is_word) {
         (true, _) => title.to_owned(),

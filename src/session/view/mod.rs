@@ -30,13 +30,13 @@ use bivalent_wire::compact::CompactSort;
 use bivalent_wire::fragment::{self, FragmentError};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::say;
-use bivalent_wire::words::{Language, LocalizedError, Phrase};
+use bivalent_wire::words::{Language, LocalizedError, Phrase, verbatim};
 use bivalent_wire::{FLP_LESSON, FLP_TITLE, has_graph};
 use bivalent_wire::{
     InputView, LinkQualityView, MessageView, NetworkLinkView, NextStep, OperationView, ProcessView,
     PropertyStatus, RunView, StateField, StepNote, TimerView,
 };
-use parameters::parameter_views;
+use parameters::{describe_setting, parameter_views};
 use std::collections::BTreeSet;
 
 /// The maximum number of warnings in a view.
@@ -360,10 +360,11 @@ impl OpenRun {
             |name: &str| self.protocol().scenarios().into_iter().find(|one| one.name == name);
         let Some(original) = now.name.as_deref().and_then(built_in) else {
             let usual = (title.say(language).to_owned(), summary.say(language).to_owned());
-            return own::heading(now, language).unwrap_or(usual);
+            return own::heading(now, language)
+                .map_or(usual, |(title, about)| (verbatim(title), verbatim(about)));
         };
-        // A title that is a full sentence invites interventions, so it still applies after them.
-        let invites = original.title.en.ends_with('.');
+        // A title that invites interventions still applies after them.
+        let invites = original.invites;
         let is_like = |it: &Scenario| it.parts_from(now).is_none_or(|step| invites && step > 0);
         if is_like(&original.scenario)
             || own::with_equivalent_program(&original.scenario, now).is_some_and(|it| is_like(&it))
@@ -380,8 +381,9 @@ impl OpenRun {
     fn changes(&self, original: &Scenario, language: Language) -> Vec<String> {
         let now = self.scenario();
         let before = parameter_views(original, language);
-        let reset =
-            run::describe_changed_parameters(&before, &parameter_views(now, language), language);
+        let pairs = before.iter().zip(parameter_views(now, language));
+        let changed = pairs.filter(|(before, now)| before.value != now.value);
+        let reset = changed.map(|(_, now)| describe_setting(&now, &now.value, language));
         let interventions = now
             .interventions
             .iter()
@@ -409,7 +411,7 @@ impl OpenRun {
                 "去掉了原有的 {count} 次干预"
             )),
         };
-        reset.into_iter().chain(text).chain(undone).collect()
+        reset.chain(text).chain(undone).collect()
     }
 }
 

@@ -1,16 +1,17 @@
 //! Replaces `p0`, `p1`, ... in a run's texts by the names that a figure's author chose, or by an
 //! overlay's identifiers. Likewise writes keys (`k12`) and values as the run names them.
 //!
-//! Protocols and monitors know only numbers, so the names cannot affect a run.
+//! Protocols and monitors know only numbers, so the names cannot affect a run. Users' data
+//! enters a text through [`verbatim`], which protects it.
 
 use super::texts::Texts;
 use crate::OpenRun;
-use bivalent_engine::run::{IdSpace, KeyRef, Protocol, ProtocolText, Scenario};
+use bivalent_engine::run::{IdSpace, KeyRef, ProtocolText, Scenario};
 use bivalent_engine::sim::ProcessId;
 use bivalent_protocols::parts::ID_SPACES;
 use bivalent_wire::EventView;
 use bivalent_wire::figure::{Figure, replace_numbered};
-use bivalent_wire::words::{Language, VALUE_MARK};
+use bivalent_wire::words::{Language, VALUE_MARK, VERBATIM_MARK, verbatim};
 
 /// The names of a run's processes, keys and values.
 pub(crate) struct Names<'a> {
@@ -84,21 +85,14 @@ impl OpenRun {
         name.unwrap_or_else(|| value.to_string())
     }
 
-    /// Labels each arrow whose message has a single value with the author's name for it, unless the
-    /// protocol has a better label than the message's kind.
-    pub(crate) fn name_arrows(&self, events: &mut [EventView], language: Language) {
-        let Scenario { figure, settings, .. } = self.scenario();
+    /// Labels each arrow that stands for a value with the author's name for it.
+    pub(crate) fn name_arrows(&self, events: &mut [EventView]) {
+        let figure = &self.scenario().figure;
         for message in events.iter_mut().flat_map(|it| it.received.iter_mut().chain(&mut it.sends))
         {
-            let Some(name) = message.mark.and_then(|value| figure.value_name(value)) else {
-                continue;
-            };
-            let mut kinds = self.protocol().kinds(settings).iter();
-            if !message.text.contains(',')
-                && kinds
-                    .any(|(_, title)| message.label.text.as_deref() == Some(title.say(language)))
-            {
-                message.label.text = Some(name.to_owned());
+            let value = message.mark.filter(|_| message.label.is_value);
+            if let Some(name) = value.and_then(|value| figure.value_name(value)) {
+                message.label.text = Some(verbatim(name));
             }
         }
     }
@@ -120,7 +114,7 @@ impl Names<'_> {
     fn in_text(&self, text: &mut String) {
         if !text.is_ascii() {
             replace_numbered(VALUE_MARK, text, &|value| {
-                Some(self.values.get(value).cloned().unwrap_or_else(|| value.to_string()))
+                Some(self.values.get(value).map_or_else(|| value.to_string(), verbatim))
             });
         }
         if let Some(space) = self.space.as_ref().filter(|_| ID_SPACES.is_linked()) {
@@ -135,6 +129,9 @@ impl Names<'_> {
             replace_numbered("p", text, &|p| {
                 self.figure.name(p).map(str::to_owned).or_else(|| self.participants.get(p).cloned())
             });
+        }
+        if !text.is_ascii() {
+            text.retain(|c| c != VERBATIM_MARK);
         }
     }
 }

@@ -4,7 +4,7 @@ use bivalent_engine::run::{
     FLAG_OPTIONS, MAX_PROCESSES, NODE_COUNTS, Scenario, localize_options, seed_parameter_view,
 };
 use bivalent_wire::phrase;
-use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::words::{Language, Phrase, verbatim};
 use bivalent_wire::{ParameterGroup, ParameterView};
 
 /// The values of the `fifo` parameter in a scenario URL, in the order of [`FLAG_OPTIONS`].
@@ -18,6 +18,17 @@ const CRASHES: [(&str, Phrase); 3] = [
     ("stable", phrase!("crash-recovery", "崩溃-恢复")),
     ("amnesia", phrase!("crash-recovery, amnesia", "崩溃-恢复（健忘）")),
 ];
+
+/// Describes a change of a parameter. Only the titles of options name processes; a text value, or
+/// the name of a program's setting, is the user's own.
+pub(super) fn describe_setting(
+    parameter: &ParameterView,
+    value: &str,
+    language: Language,
+) -> String {
+    let text = parameter.set_to(value, language);
+    if parameter.flag || parameter.options.is_empty() { verbatim(text) } else { text }
+}
 
 /// Returns the parameters of a scenario, each with its texts, value and allowed range. The
 /// protocol's own parameters follow the number of processes.

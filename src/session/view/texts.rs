@@ -7,10 +7,10 @@ use bivalent_wire::routing::{RoutedHop, RoutingChoice, SpreadView};
 use bivalent_wire::{
     ArrowLabel, BarChange, BranchView, ComparedBranch, DataFlow, EventLabel, EventMessage,
     EventView, GridCell, GridGroup, GridQuorum, GridRemark, GridRow, GridView, KeyLine,
-    LogEntryView, LogRowView, MessageLabel, MessageView, ProcessView, PropertyStatus, ReadVariable,
-    ReplayableMessage, ReplicaView, ReplicatedLogView, RunView, ScriptView, ScriptedFault,
-    StateField, Stop, StopKind, SummaryLineView, SummarySectionView, SummaryView, TimeSeriesView,
-    TimerView, ViolationView,
+    LogEntryView, LogRowView, MessageLabel, MessageView, ParameterView, ProcessView,
+    PropertyStatus, ReadVariable, ReplayableMessage, ReplicaView, ReplicatedLogView, RunView,
+    ScriptView, ScriptedFault, SeededBug, StateField, Stop, StopKind, SummaryLineView,
+    SummarySectionView, SummaryView, TimeSeriesView, TimerView, ViolationView,
 };
 
 /// A value that contains texts about processes.
@@ -51,6 +51,13 @@ impl Texts for BarChange {
     }
 }
 
+impl Texts for ParameterView {
+    fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
+        visit(&mut self.help);
+        self.options.iter_mut().for_each(|(_, title)| visit(title));
+    }
+}
+
 impl Texts for Stop {
     fn for_each_text(&mut self, visit: &mut dyn FnMut(&mut String)) {
         let Self { title, caption, kind, step: _, process: _, focus: _, is_milestone: _ } = self;
@@ -76,19 +83,21 @@ macro_rules! texts {
 }
 
 texts! {
-    RunView [title about happened warnings lanes processes messages branches ledger grid account curve script overlay]
-        protocol algorithm opens main_properties actions lesson beside broken_rules scenario program step steps
+    RunView [title about happened warnings lanes processes messages branches ledger grid account curve script overlay
+        broken_rules parameters]
+        protocol algorithm opens main_properties actions lesson beside scenario program step steps
         trace outline target now coming timed quiescent digest under_way topology cuts quality links by_hand
-        clocks base per_unit jitter fifo can_undo can_redo link notes parameters inputs schedule
+        clocks base per_unit jitter fifo can_undo can_redo link notes inputs schedule
         schedule_title crashes crashes_title kinds values conducts tolerated has_history quorum_attack operations phases;
+    SeededBug [title] parameter restored;
     PropertyStatus [why] name title verdict verdict_title witness strip history;
     ProcessView [name glance state stable timers choices seen]
         id status status_title role x y clock clock_offset clock_drift gathering decided doomed
         fails traitor conduct;
     StateField [value was] name title mark changed;
     TimerView [title] id set due;
-    ReplayableMessage [text] id from to title;
-    MessageView [text label] id from to kind title mark sent due held sent_step forged parts;
+    ReplayableMessage [title text] id from to;
+    MessageView [title text label] id from to kind mark sent due held sent_step forged parts;
     MessageLabel [name detail] accepts terms;
     BranchView [title] id parent at steps current;
     ComparedBranch [branch parts_with lanes] step time messages decided;
@@ -118,7 +127,7 @@ texts! {
     EventView [text received sends ignored labels]
         step time kind process decided proposed causes lamport clock reading turn cut_off turned;
     EventLabel [text note meaning bar milestone phase] process mark tone repeats;
-    ArrowLabel [text instance related] is_minor;
+    ArrowLabel [text instance related] is_minor is_value;
     GridView [rows groups] title corner links key placeholder;
     GridRow [name about] process role status byzantine leads markers;
     GridGroup [title subtitle columns cells quorums footer] id;

@@ -117,11 +117,26 @@ fn history_of(run: &RunView, language: Language) -> Option<HistoryView> {
     Some(HistoryView { clients, ..history })
 }
 
-/// Puts first the variable of each process that the captions mention, so that its label drops it last.
-pub fn prefer_mentioned(network: &mut RunView, captions: &str) {
+/// Returns the names of the variables that change in any of `steps`.
+pub fn changed_variables(
+    session: &mut Session,
+    steps: impl Iterator<Item = u32>,
+    language: Language,
+) -> Vec<String> {
+    let mut names = Vec::new();
+    for step in steps {
+        session.seek(step);
+        let fields =
+            session.network_view(language).processes.into_iter().flat_map(|process| process.glance);
+        names.extend(fields.filter(|field| field.changed).map(|field| field.name));
+    }
+    names
+}
+
+/// Puts one of these variables first in each process, so that its label drops it last.
+pub fn prefer_variables(network: &mut RunView, names: &[String]) {
     for process in &mut network.processes {
-        let mut stems = process.glance.iter().map(|field| field.title.trim_end_matches("ed"));
-        if let Some(index) = stems.position(|stem| stem.len() > 3 && captions.contains(stem)) {
+        if let Some(index) = process.glance.iter().position(|field| names.contains(&field.name)) {
             process.glance[..=index].rotate_right(1);
         }
     }

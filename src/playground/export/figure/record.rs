@@ -217,12 +217,16 @@ impl Replay<'_> {
         let Self { figure, view, first, language } = self;
         let mut moments = Vec::new();
         let captions = Figure::captions_of(&whole);
-        let told: String = captions.iter().map(|it| it.text.as_str()).collect();
+        let captioned = captions
+            .iter()
+            .map(|caption| caption.step)
+            .filter(|step| (first..=whole.step).contains(step));
+        let variables = pictures::changed_variables(session, captioned, language);
         session.seek(first);
         for step in first..=whole.step {
             session.step(u32::from(step > first));
             let mut network = session.network_view(language);
-            pictures::prefer_mentioned(&mut network, &told);
+            pictures::prefer_variables(&mut network, &variables);
             let event = session.events(step, step + 1, language).events.pop().unwrap_or_default();
             let verdicts = session.verdicts(language);
             on_step(&verdicts);
