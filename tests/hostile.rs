@@ -216,7 +216,7 @@ fn malformed_intervention_error_shows_an_example() {
         ("ask.1", "ask.1.propose.7"),
         ("ask.1.", "ask.1.propose.7"),
         ("ask.1.propose 7", "ask.1.propose.7"),
-        ("ask.1.提.7", "ask.1.propose.7"),
+        ("ask.1.%3C.7", "ask.1.propose.7"),
         ("move.2.300", "move.2.300.400"),
         ("move.2.300.4e2", "move.2.300.400"),
         ("clock.2.-5", "clock.2.-5.100"),

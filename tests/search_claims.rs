@@ -321,3 +321,21 @@ fn random_search_reports_a_table_and_proves_nothing() {
         assert!(explore(&link(&source, ""), &["--random", "2"]).1.contains("not proved"));
     }
 }
+
+#[test]
+fn input_of_any_name_gives_a_counterexample_whose_link_replays() {
+    for name in ["add_item", "_add_", "Add2", "2", "添加", "größe", &"long".repeat(40)] {
+        let source = format!(
+            "done = False\ndef on_{name}(k):\n    done = True\n\
+             def never_done(processes):\n    return processes[0].done\n"
+        );
+        let mut run = session(&source, "");
+        let trace = exhaust(&mut run).way.expect(name);
+        run.act(&trace).expect(name);
+        let link = run.link().text();
+        assert!(link.is_ascii(), "{link}");
+        let mut reopened = open(&link).expect(name);
+        reopened.seek(1);
+        assert!(reopened.already_violated(English).is_some(), "{name}");
+    }
+}

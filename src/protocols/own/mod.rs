@@ -164,8 +164,7 @@ impl Protocol for Own {
         let (verb, number) = text.split_once('.').unwrap_or((text, ""));
         let is_name = |c: char| c.is_alphanumeric() || c == '_';
         let number = if number.is_empty() { Some(None) } else { number.parse().ok().map(Some) };
-        match number.filter(|_| !verb.is_empty() && verb.len() <= 100 && verb.chars().all(is_name))
-        {
+        match number.filter(|_| !verb.is_empty() && verb.chars().all(is_name)) {
             Some(number) => Ok(ScriptInput { name: InternedName::new(verb), number }),
             None => Err(InputError::Unknown {
                 text: text.to_owned(),

@@ -8,8 +8,12 @@ use super::{
 };
 use crate::FailureModel;
 use crate::words::{LocalizedError, clip};
+use percent_encoding::{CONTROLS, percent_decode_str, utf8_percent_encode};
 use std::fmt;
 use std::str::FromStr;
+
+/// The maximum length of a request, in bytes. A program names its own requests.
+const MAX_REQUEST_BYTES: usize = 1024;
 
 /// A user action, such as an injected fault, with the step of the run at which it happens.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -184,7 +188,9 @@ impl fmt::Display for Action {
             Action::Release(id) => write!(f, "release.{id}"),
             Action::Fire(id) => write!(f, "fire.{id}"),
             Action::Choose(p, option) => write!(f, "choose.{}.{option}", p.0),
-            Action::Input(p, input) => write!(f, "ask.{}.{input}", p.0),
+            Action::Input(p, input) => {
+                write!(f, "ask.{}.{}", p.0, utf8_percent_encode(input, CONTROLS))
+            }
             Action::Move(p, CanvasPosition { x, y }) => write!(f, "move.{}.{x}.{y}", p.0),
             Action::SetClock(p, LocalClock { offset, drift }) => {
                 write!(f, "clock.{}.{}.{drift}", p.0, offset / 1000)
@@ -273,9 +279,10 @@ fn parse_arguments(verb: &str, rest: &str) -> Option<Action<String>> {
         },
         "ask" => {
             let (p, input) = rest.split_once('.')?;
-            let plain = |c: char| c.is_ascii_alphanumeric() || c == '.' || c == '-';
-            let fits = (1..=64).contains(&input.len()) && input.chars().all(plain);
-            Action::Input(process(p)?, fits.then(|| input.to_owned())?)
+            let input = percent_decode_str(input).decode_utf8().ok()?;
+            let plain = |c: char| c.is_alphanumeric() || "._-".contains(c);
+            let fits = (1..=MAX_REQUEST_BYTES).contains(&input.len()) && input.chars().all(plain);
+            Action::Input(process(p)?, fits.then(|| input.into_owned())?)
         }
         "move" => match parts[..] {
             [p, x, y] => {
