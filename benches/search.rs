@@ -56,8 +56,8 @@ const DEFAULT_SEARCHES: [&str; 7] = [
     "#v1/paxos?n=3&proposers=2&at=0 --timeouts 2 --memory 400M",
     "#v1/raft?n=3&at=0 --timeouts 2",
     "#v1/multi-paxos?n=3&at=0 --timeouts 1",
-    "#v1/mutex?n=3&at=0 --memory 400M",
-    "#v1/register?n=3&at=0 --memory 400M",
+    "#v1/mutex?n=3&at=0 --timeouts 0 --memory 400M",
+    "#v1/register?n=3&at=0 --timeouts 0 --memory 400M",
 ];
 
 /// The time between two readings of a process's peak memory.

@@ -43,6 +43,10 @@ fn start(search: &str, more: &[&str]) -> Child {
     let link = format!("#v1/{}&at=0", words.next().expect("there is a link"));
     let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
     command.args(["explore", &link, "--json"]).args(words).args(more);
+    // Any bound selects the exhaustive search.
+    if !search.contains("--duplicates") {
+        command.args(["--duplicates", "0"]);
+    }
     command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the command starts")
 }
 

@@ -288,7 +288,7 @@ fn result_states_every_bound_and_omission() {
     for part in ["crashes with recovery 0 timeouts ≤ 1", "stay cut", "Not searched: healing"] {
         assert!(words.contains(part), "{part}: {out}");
     }
-    let (_, out, _) = explore("#v1/raft?n=3&at=0", &["--workers", "2"]);
+    let (_, out, _) = explore("#v1/raft?n=3&at=0", &["--timeouts", "0"]);
     assert!(out.starts_with("No fault was injected"), "{out}");
     let (code, _, err) = explore("#v1/register?n=2&operations=1&at=0", &["--other-than", "5"]);
     assert!(code == Some(2) && err.contains("decides no value"), "{err}");
@@ -338,4 +338,29 @@ fn input_of_any_name_gives_a_counterexample_whose_link_replays() {
         reopened.seek(1);
         assert!(reopened.already_violated(English).is_some(), "{name}");
     }
+}
+
+/// A program in which nothing happens without a timeout.
+const ALARM: &str = "rings = 0
+def on_start():
+    if me == 0:
+        set_timer('ring', 10)
+def on_ring():
+    rings += 1
+def never_rung(processes):
+    return processes[0].rings > 0
+";
+
+#[test]
+fn resource_options_keep_the_faults_and_the_json_keys() {
+    let keys = |options: [&str; 2]| {
+        let options = [&options[..], &["--json", "--seconds", "600"]].concat();
+        let (code, out, _) = explore(&link(ALARM, ""), &options);
+        assert_eq!(code, Some(1), "{options:?}: {out}");
+        let json: serde_json::Map<String, Value> = serde_json::from_str(&out).expect("it is JSON");
+        json.keys().cloned().collect::<Vec<_>>()
+    };
+    let bounded = keys(["--timeouts", "1"]);
+    assert_eq!(keys(["--workers", "1"]), bounded);
+    assert_eq!(keys(["--memory", "50M"]), bounded);
 }

@@ -8,13 +8,14 @@ use super::{
 };
 use bivalent_playground::{EarlyStop, Link, ParallelOptions, Reductions, SearchStrategy, Session};
 use bivalent_wire::say;
-use bivalent_wire::widening::tuning::MIN_SIMULATED_ROUNDS;
+use bivalent_wire::widening::tuning::{MAX_BOUNDED_SEARCH_BYTES, MIN_SIMULATED_ROUNDS};
 use bivalent_wire::widening::{NO_BYZANTINE_PROCESS_WARNING, SearchPortfolio};
 use bivalent_wire::words::{Language, Phrase, group_digits, one_of};
 use bivalent_wire::{DiagnosticView, ExplorationStatus, FaultBudget, PropertyResult, SearchTarget};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::error::Error;
+use std::num::NonZero;
 use std::sync::atomic::Ordering;
 
 /// The default memory limit of an exhaustive search. It is fixed, so that the result is the same on
@@ -60,11 +61,12 @@ pub struct Arguments {
     /// (partial-order); or none
     #[arg(long, value_name = "LIST", value_parser = parse_reductions, conflicts_with = "random")]
     reduce: Option<Reductions>,
-    /// Number of threads of a search within fixed bounds [default: all cores]
+    /// Number of threads [default: all cores]
     #[arg(long, value_name = "N", conflicts_with = "depth_first",
           value_parser = clap::value_parser!(u16).range(1..=1024))]
     workers: Option<u16>,
-    /// Memory limit of an exhaustive search in each process, such as 500M or 8G [default: 2G]
+    /// Memory limit of each process, such as 500M or 8G [default: 2G]. The automatic search keeps
+    /// to it by using fewer threads
     #[arg(long, value_name = "SIZE", value_parser = exhaustive::parse_size, conflicts_with = "random")]
     memory: Option<u64>,
     /// Runs N short random searches instead of an exhaustive one
@@ -119,8 +121,7 @@ impl Arguments {
         })
     }
 
-    /// True if an option sets the fault budget, strategy or resources, which disables the
-    /// automatic search.
+    /// True if an option sets the fault budget or strategy, which disables the automatic search.
     fn is_manual(&self) -> bool {
         self.crashes.or(self.lies).is_some() || self.has_state_search_option()
     }
@@ -136,9 +137,18 @@ impl Arguments {
             || self.reduce.is_some()
             || self.shortest
             || self.depth_first
-            || self.workers.is_some()
-            || self.memory.is_some()
             || is_shared
+    }
+
+    /// Returns the number of threads that run rounds. Each round has its own memory.
+    fn round_threads(&self) -> usize {
+        // One thread makes the counts of a search with explicit bounds reproducible.
+        if self.is_manual() {
+            return 1;
+        }
+        let cores = std::thread::available_parallelism().map_or(1, NonZero::get);
+        let affordable = self.memory.unwrap_or(DEFAULT_MEMORY_BYTES) / MAX_BOUNDED_SEARCH_BYTES;
+        self.workers.map_or(cores, usize::from).min(affordable.max(1) as usize)
     }
 }
 
@@ -364,8 +374,15 @@ fn explore_automatically(
     arguments: &Arguments,
     language: Language,
 ) -> CommandResult {
-    // One thread makes the counts of a search with explicit bounds reproducible.
-    let threads = arguments.is_manual().then_some(1);
+    if arguments.memory.is_some_and(|bytes| bytes < MAX_BOUNDED_SEARCH_BYTES) {
+        let megabytes = MAX_BOUNDED_SEARCH_BYTES / 1_000_000;
+        print_notice(&say!(
+            language,
+            "The automatic search may use {megabytes} MB, which exceeds --memory. To keep to that limit, set bounds such as --timeouts 1.",
+            "自动搜索可能占用 {megabytes} MB 内存，超过 --memory 的上限。要遵守这个上限，请指定搜索范围，例如 --timeouts 1。"
+        ));
+    }
+    let threads = arguments.round_threads();
     let search =
         run_portfolio_search(start, portfolio, target, arguments.seconds, threads, language)?;
     let finding = search.counterexample();
@@ -395,13 +412,16 @@ fn explore_automatically(
         table: search.table(language).map(Box::new),
         goes_on: false,
     };
-    // The keys of a search within fixed bounds, which scripts that pass `--other-than` may read.
-    let details = match target {
-        SearchTarget::Violation => json!({}),
-        SearchTarget::DecisionOtherThan(_) => json!({
+    let is_interrupted = interrupt_flag().load(Ordering::Relaxed);
+    // Scripts that pass these options may read the keys of a search within fixed bounds.
+    let has_all_keys =
+        arguments.other_than.is_some() || arguments.workers.is_some() || arguments.memory.is_some();
+    let details = match has_all_keys {
+        false => json!({}),
+        true => json!({
             "distinct_states": explored.configurations,
             "reductions": [],
-            "stopped": null,
+            "stopped": is_interrupted.then_some("interrupted"),
             "completed_depth": null,
             "omits_runs": true,
             "exchanged_bytes": 0,
@@ -410,7 +430,7 @@ fn explore_automatically(
     let is_unchecked = run.needs_simulation() && search.simulated().is_none_or(|it| it.runs == 0);
     let report = report(&mut run, explored, target, details, &arguments.format, language)?;
     let report = report.inconclusive(start.property.is_some() && (stall.is_some() || is_unchecked));
-    Ok(report.interrupted(interrupt_flag().load(Ordering::Relaxed)))
+    Ok(report.interrupted(is_interrupted))
 }
 
 /// Applies the actions in `trace` to the run and returns the run's scenario URL.

@@ -10,7 +10,6 @@ use bivalent_wire::SearchTarget;
 use bivalent_wire::widening::SearchPortfolio;
 use bivalent_wire::words::{Language, Phrase};
 use std::error::Error;
-use std::num::NonZero;
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, mpsc};
 use std::thread;
@@ -23,8 +22,7 @@ pub const DEFAULT_TIME_LIMIT_SECONDS: u32 = 10;
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 
-/// Searches for a counterexample on `threads` threads, or on all cores, for at most `seconds`
-/// seconds.
+/// Searches for a counterexample on `threads` threads, for at most `seconds` seconds.
 ///
 /// # Errors
 /// Returns an error if the run cannot be opened or searched.
@@ -33,14 +31,14 @@ pub fn run_portfolio_search(
     portfolio: SearchPortfolio,
     target: SearchTarget,
     seconds: u32,
-    threads: Option<usize>,
+    threads: usize,
     language: Language,
 ) -> Result<SearchPortfolio, Box<dyn Error>> {
     let shared = Arc::new(Mutex::new(portfolio));
     // Opening the first run reports an invalid link before any thread starts.
     let mut first = Some(from.open()?);
     let (done, rounds) = mpsc::channel();
-    for _ in 0..threads.unwrap_or_else(|| thread::available_parallelism().map_or(1, NonZero::get)) {
+    for _ in 0..threads {
         let run = match first.take() {
             Some(run) => run,
             None => from.open()?,
