@@ -7,7 +7,8 @@ use bivalent::session::{Document, Session, open};
 use bivalent::widening::{SEARCHES_PER_PROGRAM_CHECK, SearchPortfolio};
 use bivalent::wire::fragment::{pack, unpack};
 use bivalent::wire::{
-    ExplorationStatus, FaultBudget, SearchTarget, TaskAttempt, TaskRestrictions, TaskSpec,
+    ExplorationStatus, FaultBudget, PropertyResult, SearchTarget, TaskAttempt, TaskRestrictions,
+    TaskSpec,
 };
 use bivalent::words::Language::English;
 use serde_json::Value;
@@ -363,4 +364,39 @@ fn resource_options_keep_the_faults_and_the_json_keys() {
     let bounded = keys(["--timeouts", "1"]);
     assert_eq!(keys(["--workers", "1"]), bounded);
     assert_eq!(keys(["--memory", "50M"]), bounded);
+}
+
+#[test]
+fn search_that_ran_no_operation_gives_no_tick() {
+    let alarm = ALARM.replace("> 0", "> 9");
+    let unasked = GAP.replace("[2]", "[3]") + "def on_clear():\n    got = []\n";
+    let result = |link: &str, timeouts, name| result_for(link, &["--timeouts", timeouts], name).1;
+    assert_eq!(result(&link(&alarm, ""), "1", "never_rung"), "holds");
+    assert_eq!(result(&link(&alarm, ""), "0", "never_rung"), "not_checked");
+    assert_eq!(result(&link(GAP, "&at=2"), "1", "never_a_gap"), "not_checked");
+    assert_eq!(result(&link(&unasked, ""), "0", "never_a_gap"), "holds");
+    assert_eq!(result("#v1/register?n=2&operations=0", "1", "linearizability"), "not_proved");
+    assert_eq!(result("#v1/register?n=2&operations=1", "0", "linearizability"), "not_checked");
+    assert_eq!(result("#v1/paxos?n=3&proposers=0", "0", "agreement"), "not_proved");
+
+    let has_tick = |source: &str, rounds| {
+        let table = run_portfolio(&session(source, ""), rounds).table(English);
+        table.expect("a round has ended").has(PropertyResult::Holds)
+    };
+    assert!(!has_tick(&unasked, 1));
+    assert!(has_tick(&alarm, 6), "budgets without a timeout do not hide the others");
+}
+
+#[test]
+fn program_that_differs_from_python_gets_no_tick() {
+    for (line, expected) in [
+        ("same = got; same.append(k)", "not_proved"),
+        ("got.append(float('inf'))", "not_proved"),
+        ("got.append(k)\ndef unused(processes):\n    return True", "holds"),
+    ] {
+        let source = GAP.replace("[2]", "[3]").replace("got.append(k)", line);
+        assert!(!session(&source, "").program_warnings(English).is_empty(), "{line}");
+        let (_, result) = result_for(&link(&source, ""), &["--timeouts", "0"], "never_a_gap");
+        assert_eq!(result, expected, "{line}");
+    }
 }

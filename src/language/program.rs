@@ -5,7 +5,7 @@ use crate::check::check_program;
 use crate::class::Class;
 use crate::declarations::Declarations;
 use crate::diagnostic::{Diagnostic, SourceLocation, diagnostic};
-use crate::differences::find_eager_calls;
+use crate::differences::{find_differences, find_eager_calls};
 use crate::faults::{Scope, find_scopes};
 use crate::library::Builtin;
 use crate::parse::{
@@ -109,6 +109,8 @@ pub struct Program {
     pub(crate) shown: Vec<(Shown, Function)>,
     /// Probable bugs that do not prevent the program from running.
     pub warnings: Vec<Diagnostic>,
+    /// True if a warning says that some code means something else in Python.
+    pub differs_from_python: bool,
     /// True if the program calls `decide`, and so implements consensus.
     pub decides: bool,
     /// True if the program calls `deliver`, and so implements a broadcast.
@@ -179,6 +181,8 @@ pub fn compile(source: &str) -> Result<Arc<Program>, Vec<Diagnostic>> {
     if !diagnostics.is_empty() {
         return Err(first_per_line(diagnostics));
     }
+    program.warnings.extend(find_differences(&program));
+    program.differs_from_python = !program.warnings.is_empty();
     program.warnings = find_warnings(&program, &uses);
     let program = Arc::new(program);
     let failure = |n| Process::new(&program, 0, n, &[]).failure().cloned();
@@ -234,6 +238,7 @@ impl Program {
             inputs: Vec::new(),
             properties: Vec::new(),
             warnings: parsed.warnings,
+            differs_from_python: false,
             functions,
             closures: parsed.closures,
             classes: parsed.classes,

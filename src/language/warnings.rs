@@ -2,7 +2,6 @@
 
 use crate::ast::{Block, ExpressionKind, Function, StatementKind, all_statements};
 use crate::diagnostic::{Diagnostic, diagnostic};
-use crate::differences::find_differences;
 use crate::faults::declaration_warnings;
 use crate::lexer::MAX_DIAGNOSTICS;
 use crate::parse::ReferenceKind;
@@ -10,7 +9,7 @@ use crate::program::{Program, TemporalOperator, property_operator};
 use crate::references::ReferenceIndex;
 use crate::value::Value;
 
-/// Returns the parser's warnings and all others, in source order.
+/// Returns the warnings that the program has so far and all others, in source order.
 pub fn find_warnings(program: &Program, uses: &ReferenceIndex) -> Vec<Diagnostic> {
     let warn = |(index, function): (usize, &Function)| match property_operator(
         function,
@@ -21,7 +20,6 @@ pub fn find_warnings(program: &Program, uses: &ReferenceIndex) -> Vec<Diagnostic
     };
     let mut all: Vec<_> = program.functions.iter().enumerate().filter_map(warn).collect();
     all.extend(declaration_warnings(program));
-    all.extend(find_differences(program));
     all.extend(program.warnings.iter().cloned());
     all.sort();
     all.dedup_by(|a, b| a.at.line == b.at.line && a.has_same_message(b));

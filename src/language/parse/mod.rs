@@ -130,6 +130,7 @@ pub struct ParsedProgram {
     pub classes: Vec<Arc<Class>>,
     pub shown: Vec<(Shown, Function)>,
     pub diagnostics: Vec<Diagnostic>,
+    /// Warnings about code that means something else in Python.
     pub warnings: Vec<Diagnostic>,
 }
 

@@ -6,8 +6,8 @@ use super::query::Query;
 use crate::explore::{CounterexampleTrace, SearchStatus, checks_liveness};
 use bivalent_engine::check::{GoalKind, Monitor, VerdictStatus};
 use bivalent_engine::run::Protocol;
-use bivalent_engine::sim::Recovery;
-use bivalent_protocols::AnyProcess;
+use bivalent_engine::sim::{Action, Recovery};
+use bivalent_protocols::{AnyProcess, own};
 use bivalent_wire::PropertyResult::{self, Holds, NotChecked, NotProved, Reached, Refuted};
 use bivalent_wire::property::is_assumption;
 use bivalent_wire::widening::tuning::{
@@ -48,6 +48,16 @@ const STATIC_OVERLAY: Phrase = phrase!(
     "No node could join or crash. Add a joining node.",
     "没有节点可以加入或崩溃。请添加一个待加入的节点。"
 );
+const UNLIKE_PYTHON: Phrase = phrase!(
+    "The program behaves differently in Python. Fix its warnings first.",
+    "程序的行为与 Python 不同。请先消除警告。"
+);
+const NO_REQUEST: Phrase =
+    phrase!("The exhaustive search made no request.", "穷举搜索没有发出任何请求。");
+const NO_EVENT: Phrase = phrase!(
+    "No message or timer was handled. Start earlier, or allow timeouts.",
+    "没有处理任何消息或定时器。请从更早的步骤开始，或者允许超时。"
+);
 
 /// A result, with its reason or condition.
 type Conclusion = (PropertyResult, Option<Phrase>);
@@ -67,6 +77,8 @@ impl Driver<'_> {
     pub(super) fn property_rows(&self, evidence: Evidence, language: Language) -> Vec<PropertyRow> {
         let monitors = self.run.tree().current_run().state().monitors().iter();
         let is_dormant = !self.dormant_bug_warnings(language).is_empty();
+        let is_unlike_python = self.program().is_some_and(own::differs_from_python);
+        let vacuous = self.vacuous_conclusion(evidence);
         let row = |monitor: &dyn Monitor<AnyProcess>| {
             let (result, note) = match self
                 .foregone_conclusion(monitor)
@@ -74,6 +86,8 @@ impl Driver<'_> {
             {
                 (Holds, _) if is_dormant => (NotProved, Some(DORMANT_BUG)),
                 (Holds, _) if self.is_static_overlay() => (NotChecked, Some(STATIC_OVERLAY)),
+                (Holds | Reached, _) if is_unlike_python => (NotProved, Some(UNLIKE_PYTHON)),
+                (Holds, _) if let Some(conclusion) = vacuous => conclusion,
                 other => other,
             };
             PropertyRow {
@@ -84,6 +98,43 @@ impl Driver<'_> {
             }
         };
         monitors.filter(|it| !is_assumption(it.name())).map(|it| row(it.as_ref())).collect()
+    }
+
+    /// Returns the result of an exhaustive search that gave the algorithm nothing to do.
+    fn vacuous_conclusion(&self, evidence: Evidence) -> Option<Conclusion> {
+        let Evidence::Exhausted(search, presses) = evidence else { return None };
+        let makes_requests = presses > 0 && !self.buttons().is_empty();
+        if !makes_requests && self.awaits_first_request() {
+            return Some((NotProved, Some(NO_REQUEST)));
+        }
+        let is_empty = match self.program() {
+            Some(code) => own::misses_all_handlers(code, &search.current().reached_handlers()),
+            None => {
+                search.current().visited_count() <= 1
+                    && self.start().engine().configuration().buffer.is_empty()
+                    && !self.ends_at_step_zero()
+            }
+        };
+        is_empty.then_some((NotChecked, Some(NO_EVENT)))
+    }
+
+    fn ends_at_step_zero(&self) -> bool {
+        self.run.current_step() == 0 && self.start().engine().is_quiescent()
+    }
+
+    /// True if the algorithm's work comes from requests, and the run has had none so far.
+    fn awaits_first_request(&self) -> bool {
+        let scenario = self.run.scenario();
+        let mut past =
+            scenario.interventions.iter().filter(|it| it.step <= self.run.current_step());
+        if self.inputs().is_empty() || past.any(|it| matches!(it.action, Action::Input(..))) {
+            return false;
+        }
+        // The search itself starts an overlay's joins and maintenance.
+        let is_idle = self.ends_at_step_zero()
+            && self.run.tree().current_run().log().effects(0).is_empty()
+            && self.run.protocol().id_space(scenario.processes, &scenario.settings).is_none();
+        is_idle || self.program().is_some() || !self.needed_requests().is_empty()
     }
 
     /// True for an overlay whose membership the search cannot change.

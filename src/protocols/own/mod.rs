@@ -232,6 +232,19 @@ pub fn event_handlers(code: &str) -> Vec<(u32, String)> {
     all.filter(|it| !it.is_called).map(|it| (it.at.line, format!("on_{}", it.name))).collect()
 }
 
+/// True if the program handles messages, timers or inputs, and no such handler starts at one of the
+/// `reached` lines.
+pub fn misses_all_handlers(code: &str, reached: &BTreeSet<u32>) -> bool {
+    let Ok(program) = &load_program(code).program else { return false };
+    let mut all = program.messages.iter().chain(&program.timers).chain(&program.inputs).peekable();
+    all.peek().is_some() && all.all(|handler| !reached.contains(&handler.at.line))
+}
+
+/// True if a warning says that the program behaves differently in Python.
+pub fn differs_from_python(code: &str) -> bool {
+    load_program(code).program.as_ref().is_ok_and(|program| program.differs_from_python)
+}
+
 /// Returns the declarations of a user-written program, or `None` if it has errors.
 pub fn declarations(code: &str) -> Option<bivalent_language::Declarations> {
     load_program(code).program.as_ref().ok().map(|program| program.declarations.clone())

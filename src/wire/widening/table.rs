@@ -62,11 +62,15 @@ impl SearchPortfolio {
         self.scope.properties.iter().map(|row| self.merged_row(row, language)).collect()
     }
 
-    /// Returns the least certain result of the exhaustive searches for a property.
+    /// Returns the least certain result of the exhaustive searches that checked a property.
     fn merged_row(&self, initial: &PropertyRow, language: Language) -> PropertyRow {
         let is_same = |row: &&PropertyRow| row.name == initial.name;
-        let weakest =
-            self.outcomes.iter().map(|(_, row)| row).filter(is_same).min_by_key(|row| row.result);
+        let weakest = self
+            .outcomes
+            .iter()
+            .map(|(_, row)| row)
+            .filter(is_same)
+            .min_by_key(|row| (row.result == PropertyResult::NotChecked, row.result));
         match self.reached.iter().find(is_same).or(weakest).unwrap_or(initial) {
             // A larger budget may still reach what the smaller ones have not.
             row if row.result == PropertyResult::Refuted
