@@ -206,3 +206,12 @@ fn example_without_its_show_lines_keeps_its_title() {
     assert_eq!(title(plain), title(source));
     assert_ne!(title(&plain.replace("number > me", "number < me")), title(source));
 }
+
+#[test]
+fn program_that_replaces_an_example_has_its_own_title() {
+    let mut run = open("#v1/own?n=3&name=lamport-clocks").expect("a valid link");
+    for (source, title) in [(LOG, "Viewstamped log"), ("x = 0\n", "Your own protocol")] {
+        run.program(source).expect("a valid program");
+        assert_eq!(run.view(English).title, title);
+    }
+}

@@ -358,11 +358,12 @@ impl OpenRun {
         let ProtocolInfo { title, summary, .. } = *self.protocol().info();
         let built_in =
             |name: &str| self.protocol().scenarios().into_iter().find(|one| one.name == name);
-        let Some(original) = now.name.as_deref().and_then(built_in) else {
+        let heading = |scenario: &Scenario| {
             let usual = (title.say(language).to_owned(), summary.say(language).to_owned());
-            return own::heading(now, language)
-                .map_or(usual, |(title, about)| (verbatim(title), verbatim(about)));
+            own::heading(scenario, language)
+                .map_or(usual, |(title, about)| (verbatim(title), verbatim(about)))
         };
+        let Some(original) = now.name.as_deref().and_then(built_in) else { return heading(now) };
         // A title that invites interventions still applies after them.
         let invites = original.invites;
         let is_like = |it: &Scenario| it.parts_from(now).is_none_or(|step| invites && step > 0);
@@ -372,6 +373,11 @@ impl OpenRun {
             let title = original.title.say(language);
             let about = original.about.say(language);
             return (title.to_owned(), about.to_owned());
+        }
+        if own::is_user_program(now)
+            && own::with_equivalent_program(&original.scenario, now).is_none()
+        {
+            return heading(&Scenario { name: None, ..now.clone() });
         }
         let title = if invites { title } else { original.title };
         run::title_with_changes(title, &self.changes(&original.scenario, language), language)
