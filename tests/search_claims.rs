@@ -77,7 +77,7 @@ fn attempt(start: &str, solution: &str, condition: &str, faults: FaultBudget) ->
 }
 
 #[test]
-fn wrong_programs_are_refuted_within_the_rounds_of_the_page() {
+fn wrong_programs_are_refuted_within_a_fixed_number_of_rounds() {
     for (source, parameters, needs) in [
         (include_str!("programs/raft_election-vote_not_on_disk.py"), "", "crash"),
         (include_str!("programs/alternating_bit-any_ack.py"), "&fifo=1&crashes=stop", "drop"),
@@ -375,9 +375,11 @@ fn search_that_ran_no_operation_gives_no_tick() {
     assert_eq!(result(&link(&alarm, ""), "0", "never_rung"), "not_checked");
     assert_eq!(result(&link(GAP, "&at=2"), "1", "never_a_gap"), "not_checked");
     assert_eq!(result(&link(&unasked, ""), "0", "never_a_gap"), "holds");
-    assert_eq!(result("#v1/register?n=2&operations=0", "1", "linearizability"), "not_proved");
-    assert_eq!(result("#v1/register?n=2&operations=1", "0", "linearizability"), "not_checked");
-    assert_eq!(result("#v1/paxos?n=3&proposers=0", "0", "agreement"), "not_proved");
+    assert_eq!(result("#v1/register?n=2&operations=0", "1", "linearizable"), "not_proved");
+    assert_eq!(result("#v1/register?n=2&operations=1", "0", "linearizable"), "holds");
+    assert_eq!(result("#v1/paxos?n=3&proposers=0", "0", "agreement"), "not_checked");
+    assert_eq!(result("#v1/pbft?n=4&requests=0", "0", "agreement"), "not_proved");
+    assert_eq!(result("#v1/attempts?n=2&rule=own&values=same", "0", "agreement"), "holds");
 
     let has_tick = |source: &str, rounds| {
         let table = run_portfolio(&session(source, ""), rounds).table(English);

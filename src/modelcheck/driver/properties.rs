@@ -5,7 +5,7 @@ use super::exhaustive::{ExhaustiveSearch, Outcome};
 use super::query::Query;
 use crate::explore::{CounterexampleTrace, SearchStatus, checks_liveness};
 use bivalent_engine::check::{GoalKind, Monitor, VerdictStatus};
-use bivalent_engine::run::Protocol;
+use bivalent_engine::run::{LoggedEffect, Protocol, ProtocolText};
 use bivalent_engine::sim::{Action, Recovery};
 use bivalent_protocols::{AnyProcess, own};
 use bivalent_wire::PropertyResult::{self, Holds, NotChecked, NotProved, Reached, Refuted};
@@ -130,9 +130,12 @@ impl Driver<'_> {
         if self.inputs().is_empty() || past.any(|it| matches!(it.action, Action::Input(..))) {
             return false;
         }
+        let has_decided = self.run.tree().current_run().log().effects(0).iter().any(|effect| {
+            matches!(effect, LoggedEffect::Output(_, output) if self.run.protocol().values(output).0.is_some())
+        });
         // The search itself starts an overlay's joins and maintenance.
         let is_idle = self.ends_at_step_zero()
-            && self.run.tree().current_run().log().effects(0).is_empty()
+            && !has_decided
             && self.run.protocol().id_space(scenario.processes, &scenario.settings).is_none();
         is_idle || self.program().is_some() || !self.needed_requests().is_empty()
     }
