@@ -2446,6 +2446,8 @@ export interface Script {
   is_changed: boolean;
   /** True if no intervention follows the violation, as in a run that a search has found. */
   is_counterexample: boolean;
+  /** The step of the user's last intervention up to the current step; 0 if there is none. */
+  intervened_at: number;
   /** The what-ifs of the built-in scenario, unless the run differs from it. */
   what_ifs: Array<WhatIf>;
 }

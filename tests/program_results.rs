@@ -215,3 +215,21 @@ fn program_that_replaces_an_example_has_its_own_title() {
         assert_eq!(run.view(English).title, title);
     }
 }
+
+#[test]
+fn interventions_count_as_the_users_until_the_program_changes() {
+    let mut run = open("#v1/own?n=3").expect("a valid link");
+    run.seek(4);
+    assert_eq!(run.view(English).script.intervened_at, 0);
+    run.act("crash.1").expect("p1 is running");
+    for (step, expected) in [(4, 0), (9, 5)] {
+        run.seek(step);
+        assert_eq!(run.view(English).script.intervened_at, expected);
+    }
+    run.program(LOG).expect("a valid program");
+    assert_eq!(run.view(English).script.intervened_at, 0);
+
+    let mut scripted = open("#v1/raft?name=leader-crashes&do=24:crash.3").expect("a valid link");
+    scripted.seek(30);
+    assert_eq!(scripted.view(English).script.intervened_at, 0);
+}

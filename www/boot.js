@@ -68,7 +68,7 @@ const firstDownload = download(firstEngine, advance);
 const firstModule = needed(firstEngine.wasm, firstDownload.module);
 
 /** Starts a worker with the first engine, or the full one if it is there. It queues the requests that arrive before its program. */
-function startEngine() {
+function startEngine({ isNeededToStart = false } = {}) {
   const full = downloads.get(ENGINE);
   const [engine, module] = full?.isReady ? [ENGINE, full.module] : [firstEngine, firstModule];
   const worker = new Worker(address(engine.script), { type: "module" });
@@ -77,7 +77,7 @@ function startEngine() {
     event.stopImmediatePropagation();
     globalThis.bivalentGuard.fail(address(engine.script), event.message);
   };
-  worker.addEventListener("error", fail);
+  if (isNeededToStart) worker.addEventListener("error", fail);
   worker.addEventListener("message", () => worker.removeEventListener("error", fail), { once: true });
   module.then((compiled) => worker.postMessage(compiled));
   return engine === ENGINE ? worker : new SwitchingWorker({ worker, name: firstName }, startNextEngine);
@@ -134,7 +134,7 @@ async function prefetch() {
   await keepForLater();
 }
 
-let first = startEngine();
+let first = startEngine({ isNeededToStart: true });
 
 /** What the program asks of its page. */
 globalThis.bivalentPage = Object.freeze({
@@ -146,6 +146,7 @@ globalThis.bivalentPage = Object.freeze({
     return worker;
   },
   isEngineThere: () => firstDownload.isReady && awaited === 0,
+  isReload: () => performance.getEntriesByType("navigation")[0]?.type === "reload",
   /** Puts an editor in place of a text field. Without it the field does. */
   async edit(field) {
     try {

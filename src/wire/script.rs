@@ -23,6 +23,9 @@ pub struct ScriptView {
     /// True if no intervention follows the violation, as in a run that a search has found.
     #[serde(default)]
     pub is_counterexample: bool,
+    /// The step of the user's last intervention up to the current step; 0 if there is none.
+    #[serde(default)]
+    pub intervened_at: u32,
     /// The what-ifs of the built-in scenario, unless the run differs from it.
     #[serde(default)]
     pub what_ifs: Vec<crate::what_if::WhatIf>,

@@ -92,7 +92,8 @@ test("a search ends where everything is excluded, and is limited or stopped at a
   await find(correct);
   await stop.click();
   await correct.getByText(/^Stopped\..*not a proof/).waitFor();
-  await correct.getByRole("button", { name: "Search from a later step" }).click();
+  await correct.evaluate(() => bivalent.seek(10));
+  await correct.getByRole("button", { name: "Search from here" }).click();
   await correct.getByText("Searching from step 10").waitFor();
   await stop.click();
   await correct.getByRole("button", { name: "Try it with three processes" }).click();
@@ -132,4 +133,33 @@ test("on a short phone a counterexample is explained in the bottom sheet, and it
   await page.getByRole("list", { name: "Key steps" }).waitFor({ state: "hidden" });
   const box = await cause.boundingBox();
   assert.ok(box.y > 0 && box.y + box.height < 200, JSON.stringify(box));
+});
+
+test("a search starts at the beginning, or after the user's last intervention", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/paxos?n=5&at=6");
+  await find(page);
+  await search(page).getByText("Searching from step 0").waitFor();
+  await page.evaluate(async () => {
+    await bivalent.command({ act: { act: "crash.4" } });
+    await bivalent.seek(12);
+  });
+  await find(page);
+  await search(page).getByText("Searching from step 7").waitFor();
+  await search(page).getByRole("button", { name: "Search from the beginning" }).click();
+  await search(page).getByText("Searching from step 0").waitFor();
+});
+
+test("a search whose worker cannot load says so, and can be tried again", async (t) => {
+  const { open } = await chromium(t, { fresh: true });
+  const page = await open("#v1/attempts?n=3&rule=all-but-one&values=odd-one-out");
+  await page.locator('[data-process="0"]').waitFor();
+  await page.context().route("**/*.js", (route) => route.abort());
+  await find(page);
+  await search(page).getByText("could not be loaded").waitFor();
+  assert.ok(await page.locator("#failure").isHidden());
+  await page.context().unroute("**/*.js");
+  await search(page).getByRole("button", { name: "Search again" }).click();
+  await page.getByRole("heading", { name: /Counterexample: agreement/ }).waitFor();
+  page.faults = page.faults.filter((fault) => !fault.includes("ERR_FAILED"));
 });

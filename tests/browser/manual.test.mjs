@@ -128,13 +128,13 @@ test("the tutorial's steps have the results that it promises", async (t) => {
   assert.ok(read("docs/zh-Hans/tutorial.md").includes(program));
   const waiting = program.replace("n - 1", "n");
   const page = await open("?algorithm=own", { reducedMotion: "reduce" });
-  for (const [source, result] of [[program, /decided 0.*decided 1|decided 1.*decided 0/], [waiting, /No run violates/], [waiting.replace("= 0", "= 1"), /termination does not hold/]]) {
+  for (const [source, result] of [[program, /agreement violated in/i], [waiting, /No run violates/], [waiting.replace("= 0", "= 1"), /termination does not hold/]]) {
     await page.locator(".cm-content").click();
     await page.keyboard.press("ControlOrMeta+a");
     await page.keyboard.insertText(source);
     await until(async () => (await page.locator(".program-text textarea").getAttribute("data-source")) === source, "the program to run");
-    await page.getByRole("button", { name: "Check the program" }).click();
-    await page.locator(".trial-results", { hasText: result }).waitFor();
+    await page.getByRole("button", { name: "Find a counterexample" }).click();
+    await page.locator(".play-tab", { hasText: result }).waitFor();
   }
 });
 

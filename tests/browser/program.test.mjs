@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { command } from "./command.mjs";
-import { chromium, patience, until } from "./support.mjs";
+import { chromium, until } from "./support.mjs";
 
 const TWO_LEADERS = `leader = None
 
@@ -43,6 +43,9 @@ def never_two_waiting(processes):
 const text = (page) => page.locator(".program-text textarea").evaluate((field) => field.value);
 
 const verdict = (page, lane) => page.locator(".verdicts .lane", { hasText: lane }).count();
+
+const find = (page) => page.getByRole("button", { name: "Find a counterexample" }).click();
+const result = (page) => page.getByRole("region", { name: "Find a counterexample" });
 
 async function type(page, program) {
   const editor = page.locator(".cm-content");
@@ -128,8 +131,8 @@ test("a file is opened, undone and saved, and the reference and results leave th
   assert.equal(readFileSync(await download.path(), "utf8"), TWO_LEADERS);
   await page.getByRole("button", { name: "Reference" }).click();
   await page.locator(".place-second .program-reference", { hasText: "links: assume" }).waitFor();
-  await page.getByRole("button", { name: "Check the program" }).click();
-  await page.locator(".trial-results li").waitFor();
+  await find(page);
+  await result(page).getByText("already violated").waitFor();
   assert.equal(await height(), fullHeight);
   assert.equal(await page.locator(".program .lesson-beat").evaluate((it) => it.scrollTop), 0, "the whole editor stays in view");
   await page.locator(".cm-content").click();
@@ -137,20 +140,30 @@ test("a file is opened, undone and saved, and the reference and results leave th
   assert.equal(await text(page), before);
 });
 
-test("whether a program is right is tried out, and a run that breaks it can be watched", async (t) => {
+test("the search judges the typed program from its start, and its result ends with the next edit", async (t) => {
   const { open } = await chromium(t);
-  const page = await open("#v1/own");
-  const tried = page.locator(".trials, .trial-results");
-  const ask = () => tried.getByRole("button", { name: "Check the program" }).click();
-  await type(page, TWO_LEADERS);
-  await until(() => verdict(page, "never two leaders"), "the promise is judged");
-  await ask();
-  await until(async () => (await tried.allInnerTexts()).join().includes("A normal run: “never two leaders”"), "it is not");
+  const page = await open("#v1/own?n=3&at=60");
+  const ticks = result(page).locator(".verdict-holds");
+  const violation = page.getByText(/never two waiting.* violated in \d+ steps/);
   await type(page, ONE_AFTER_THE_OTHER);
-  await until(() => verdict(page, "never two waiting"), "another promise is judged");
-  await ask();
-  await tried.getByRole("button", { name: "Replay it" }).click({ timeout: 2 * patience });
-  await until(async () => (await page.locator("body").innerText()).includes("never_two_waiting was violated"), "the run");
+  await find(page);
+  await violation.waitFor();
+
+  await type(page, `crashes: assume = 0\n${ONE_AFTER_THE_OTHER.replace("> 1", "> 2")}`);
+  await violation.waitFor({ state: "detached" });
+  await find(page);
+  await result(page).getByText("No counterexample from step 0").waitFor();
+  assert.equal(await ticks.count(), 2);
+  await page.evaluate(() => bivalent.seek(1));
+  await result(page).getByRole("button", { name: "Search from here" }).click();
+  await result(page).getByText("No counterexample from step 1").waitFor();
+  assert.equal(await ticks.count(), 0);
+
+  await type(page, "def (");
+  await result(page).waitFor({ state: "detached" });
+  await find(page);
+  await page.locator(".toast", { hasText: "Fix the program's errors" }).waitFor();
+  assert.equal(await result(page).count(), 0);
 });
 
 test("a key step of a violation scrolls the editor to its line", async (t) => {
@@ -223,11 +236,11 @@ test("a search that is stopped gets no tick, and a property that returns nothing
   const page = await open("#v1/own");
   await type(page, "x = 0\n\ndef on_add():\n    x += 1\n\ndef never_negative(processes):\n    any(p.x < 0 for p in processes)\n");
   await page.locator("#program-mistakes", { hasText: "never_negative returns nothing" }).waitFor();
-  const tried = page.locator(".trials, .trial-results");
-  await tried.getByRole("button", { name: "Check the program" }).click();
-  await tried.getByText(/[1-9][\d,]* states/).waitFor();
-  await tried.getByRole("button", { name: "Stop" }).click();
-  await tried.locator("li", { hasText: "this is not a proof" }).locator("> .verdict-unknown").waitFor();
+  await find(page);
+  await result(page).getByText("made no request").first().waitFor();
+  await result(page).getByRole("button", { name: "Stop" }).click();
+  await result(page).getByText(/^Stopped.*not a proof/).waitFor();
+  assert.equal(await result(page).locator(".verdict-holds").count(), 0);
 });
 
 test("a program that lacks an idea is set as a task, written, and marked", async (t) => {
@@ -269,9 +282,11 @@ def never_forgotten(processes):
 
   const student = await open(task.slice(url.length));
   await student.locator(".cm-content").waitFor();
+  await find(student);
+  await result(student).getByText("Not solved yet").waitFor();
   await type(student, right);
   await until(async () => !(await student.evaluate(() => globalThis.bivalent.link())).includes(task.slice(url.length, -200)), "the program to run");
-  await student.getByRole("button", { name: "Check the program" }).click();
+  await find(student);
   await student.locator(".question .met").waitFor();
   const handed = await student.locator(".question .link-field").inputValue();
   assert.match(command("mark", file("answers.txt", `${handed}\n`), "--task", task), /solved/);

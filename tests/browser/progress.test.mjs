@@ -76,6 +76,63 @@ test("a task's program survives a reload, a change of exercise or language, and 
   await has(other, "# one two three");
 });
 
+test("the user's own program survives the home page, an undo, an error and a closed tab", async (t) => {
+  const { open, url } = await chromium(t, { fresh: true });
+  const page = await open("?algorithm=own", { reducedMotion: "reduce" });
+  for (const words of ["# one", " two", " three"]) {
+    await append(page, words);
+    await has(page, words);
+  }
+  await page.evaluate(() => (location.hash = ""));
+  await page.locator('[data-algorithm="own"]').click();
+  await has(page, "# one two three");
+  await append(page, "\ndef (");
+  await page.locator("#program-mistakes li").first().waitFor();
+  await page.getByRole("button", { name: "Undo" }).first().click();
+  await until(async () => !(await text(page)).includes("# one"), "the starter");
+
+  const other = await tab(page, `${url}?algorithm=own`);
+  await page.close();
+  await other.locator("#program-mistakes li").first().waitFor();
+  assert.ok((await text(other)).endsWith("# one two three\ndef ("));
+});
+
+test("a link shows its own program, and editing it replaces no other", async (t) => {
+  const { open, url } = await chromium(t, { fresh: true });
+  const page = await open("?algorithm=own", { reducedMotion: "reduce" });
+  await page.locator(".cm-content").waitFor();
+  const [original, link] = [await text(page), await page.evaluate(() => bivalent.link())];
+  await append(page, "# mine");
+  await has(page, "# mine");
+  for (const words of ["# first", "# second"]) {
+    await page.goto("about:blank");
+    await page.goto(url + link.slice(link.indexOf("#")));
+    await has(page, original);
+    await append(page, words);
+    await has(page, words);
+  }
+  await page.goto(`${url}?algorithm=own`);
+  await has(page, "# mine");
+  await button(page, "Restore the original program").click();
+  await has(page, original);
+  await button(page, "Back to my program").click();
+  await has(page, "# mine");
+  await page.getByLabel("My programs").selectOption({ index: 2 });
+  await has(page, "# first");
+});
+
+test("an edit that an older version left in the tab is adopted", async (t) => {
+  const { open } = await chromium(t);
+  const page = await open("#v1/own?n=3");
+  await page.locator(".cm-content").waitFor();
+  await page.evaluate((source) => {
+    sessionStorage.clear();
+    sessionStorage.setItem(`bivalent.program.${source}`, "def (");
+  }, await text(page));
+  await page.reload();
+  await until(async () => (await text(page)) === "def (", "the edit");
+});
+
 test("the original program can be restored, and that can be undone", async (t) => {
   const { open, url } = await chromium(t, { fresh: true });
   const page = await open(ACCEPTOR);

@@ -368,6 +368,11 @@ pub fn is_engine_loaded() -> bool {
     call_boot_script("isEngineThere", &[]).is_some_and(|answer| answer.is_truthy())
 }
 
+/// Returns true if the page was loaded by reloading its tab.
+pub fn is_reload() -> bool {
+    call_boot_script("isReload", &[]).is_some_and(|answer| answer.is_truthy())
+}
+
 /// Returns true if a new version of the page is waiting to be activated.
 pub fn is_update_waiting() -> bool {
     call_boot_script("isUpdateWaiting", &[]).is_some_and(|answer| answer.is_truthy())

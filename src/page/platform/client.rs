@@ -2,17 +2,22 @@
 
 use super::browser;
 use crate::manual::ManualPage;
-use bivalent_wire::words::Language;
-use bivalent_wire::{Answer, Command, Request, Response, pack, unpack};
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{Answer, Command, Request, Response, pack, phrase, unpack};
 use js_sys::{Array, Uint8Array};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
-use web_sys::{ErrorEvent, MessageEvent, Worker};
+use web_sys::{ErrorEvent, Event, MessageEvent, Worker};
 
 /// The error message for a response that cannot be decoded.
 const UNREADABLE_RESPONSE: &str = "the worker answered with something that cannot be read";
+
+pub const WORKER_NOT_LOADED: Phrase = phrase!(
+    "A part of the app could not be loaded. Check your connection and try again. If it still fails, reload the page.",
+    "部分功能加载失败。请检查网络连接后重试；如果仍然失败，请刷新页面。"
+);
 
 /// A callback that receives the engine's answer to a request before the page's state changes.
 pub type AnswerCallback = Box<dyn FnOnce(&Answer)>;
@@ -21,7 +26,9 @@ pub type AnswerCallback = Box<dyn FnOnce(&Answer)>;
 pub struct PendingRequest {
     pub listener: Option<AnswerCallback>,
     /// True if the request replaces the open document.
-    opens: bool,
+    pub opens: bool,
+    /// True if the request replaces the program.
+    pub edits: bool,
     /// True if another document was opened after this request was sent, so that the request
     /// concerns the previous document.
     pub is_stale: bool,
@@ -47,16 +54,20 @@ pub struct WorkerConnection {
     last_packet: Rc<RefCell<JsValue>>,
     // The browser calls these closures for as long as the worker lives.
     _on_message: Closure<dyn Fn(MessageEvent)>,
-    _on_error: Closure<dyn Fn(ErrorEvent)>,
+    _on_error: Closure<dyn Fn(Event)>,
 }
 
 impl EngineClient {
     /// Starts the engine's worker. Requests may be sent immediately.
     pub fn start(
+        language: Language,
         on_response: impl Fn(Response) + 'static,
         on_error: impl Fn(String) + Clone + 'static,
     ) -> Self {
-        Self { connection: WorkerConnection::open(on_response, on_error), ..Self::default() }
+        Self {
+            connection: WorkerConnection::open(language, on_response, on_error),
+            ..Self::default()
+        }
     }
 
     /// Sends a command to the engine and returns its request id. `lacks` is the first step whose
@@ -65,10 +76,12 @@ impl EngineClient {
         let id = self.next_id;
         self.next_id = id.wrapping_add(1);
         let opens = command.opens();
+        let edits = matches!(command, Command::Program { .. });
         let is_stale = false;
         let is_from_script = false;
         let help = ManualPage::for_command(&command);
-        self.pending.insert(id, PendingRequest { listener, opens, is_stale, is_from_script, help });
+        self.pending
+            .insert(id, PendingRequest { listener, opens, edits, is_stale, is_from_script, help });
         if let Some(connection) = &self.connection {
             connection.send(&Request { id, command, lacks: Some(lacks) });
         }
@@ -110,6 +123,7 @@ impl EngineClient {
 impl WorkerConnection {
     /// Starts a worker. Returns `None` if that fails.
     pub fn open(
+        language: Language,
         on_response: impl Fn(Response) + 'static,
         on_error: impl Fn(String) + Clone + 'static,
     ) -> Option<Self> {
@@ -125,8 +139,10 @@ impl WorkerConnection {
                 Err(message) => refuse(message),
             }
         });
-        let on_error = Closure::<dyn Fn(ErrorEvent)>::new(move |event: ErrorEvent| {
-            on_error(event.message());
+        let on_error = Closure::<dyn Fn(Event)>::new(move |event: Event| {
+            // A script that does not load fires a plain event.
+            let message = event.dyn_ref::<ErrorEvent>().map(ErrorEvent::message);
+            on_error(message.unwrap_or_else(|| WORKER_NOT_LOADED.say(language).to_owned()));
         });
         worker.set_onmessage(Some(on_response.as_ref().unchecked_ref()));
         worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
@@ -147,7 +163,7 @@ impl WorkerConnection {
             answer if response.id == last => then(Ok(answer)),
             _ => {}
         };
-        let engine = Self::open(on_response, move |message| failing(Err(message)))?;
+        let engine = Self::open(language, on_response, move |message| failing(Err(message)))?;
         let commands = [Command::Speak { language }].into_iter().chain(commands);
         for (id, command) in (0..).zip(commands) {
             engine.send(&Request { id, command, lacks: None });

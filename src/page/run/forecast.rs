@@ -3,7 +3,7 @@
 use crate::components::ValueBadge;
 use crate::context::{PageContext, use_page_context};
 use crate::search::form::SearchForm;
-use crate::state::IdentityRc;
+use crate::state::{IdentityRc, SearchStart};
 use crate::texts;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{Answer, Command, ContinuationView, RunView, SearchTarget, ValenceView};
@@ -40,7 +40,7 @@ pub fn Forecast(props: &ForecastProps) -> Html {
                 if let Some(value) = only_value(&valence).filter(|_| !valence.is_answer) {
                     <details>
                         <summary>{ OTHER.say(page.language) }</summary>
-                        <SearchForm view={props.view.clone()} sought={SearchTarget::DecisionOtherThan(value)} />
+                        <SearchForm start={SearchStart::at(props.view.clone())} sought={SearchTarget::DecisionOtherThan(value)} />
                     </details>
                 }
             </div>

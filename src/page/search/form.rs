@@ -1,23 +1,26 @@
 //! Runs the model checker from one step of a run, and shows its progress and the bounds covered.
 
+use super::grade::{Grade, use_grade};
 use super::nontermination::NonterminationSearch;
 use super::play::button;
 use super::pool::{SearchProgress, SearchRequest, WorkerPool};
-use super::search_after;
 use super::table::{fault_bounds, property_results};
+use super::{search_after, search_from};
 use crate::components::icons;
 use crate::context::{PageContext, use_page_context};
 use crate::gallery::counterexample::{bug_scenario_hint, find_bug_scenario};
+use crate::platform::browser;
 use crate::session::SessionHandle;
 use crate::state::{
-    IdentityRc, LayoutAction, OpenQuestion, PageAction, SideTab, current_branch_id,
+    LayoutAction, OpenQuestion, PageAction, SearchStart, SideTab, current_branch_id,
 };
 use bivalent_wire::intervention::parse_continuation;
 use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::widening::SEARCHES_PER_TASK_CHECK;
 use bivalent_wire::words::{Language, Phrase, group_digits, property_name};
 use bivalent_wire::{
-    Answer, Command, Counterexample, FaultBudget, ParameterView, RunView, SearchAssumptions,
-    SearchTarget, VerdictStatus,
+    Answer, Command, Counterexample, FaultBudget, ParameterView, SearchAssumptions, SearchTarget,
+    VerdictStatus,
 };
 use bivalent_wire::{phrase, say};
 use std::cell::RefCell;
@@ -45,7 +48,7 @@ const WATCH_STUCK: Phrase = phrase!("Watch it get stuck", "看看它怎样卡住
 const MESSAGES_LATE: Phrase =
     phrase!("Delayed messages alone are enough.", "只需要消息延迟，不需要任何故障。");
 const FROM_START: Phrase = phrase!("Search from the beginning", "从运行开头找起");
-const LATER: Phrase = phrase!("Search from a later step", "从后面的步骤找起");
+const FROM_HERE: Phrase = phrase!("Search from here", "从当前步骤找起");
 const FEWER: Phrase = phrase!("Try it with three processes", "改用三个进程再试");
 const OTHER_RULE: Phrase = phrase!("Inject a bug", "注入缺陷");
 const CHANGE: Phrase = phrase!("Change", "修改");
@@ -57,9 +60,6 @@ const MAX_FAULTS: u8 = 12;
 /// The process count suggested to speed up a search. Most bugs already show with this many
 /// processes.
 const FEW_PROCESSES: usize = 3;
-
-/// The number of steps by which "Search from a later step" advances.
-const LATER_STEPS: u32 = 10;
 
 /// The number of random searches after which a prepared counterexample is offered. Most injected
 /// bugs are found sooner.
@@ -77,8 +77,11 @@ const FAULT_FIELDS: [FaultField; 4] = [
 
 #[derive(PartialEq, Properties)]
 pub struct SearchFormProps {
-    /// The run at the step from which to search. The search restarts when it changes.
-    pub view: IdentityRc<RunView>,
+    /// The search restarts when this changes.
+    pub start: SearchStart,
+    /// The step on the screen.
+    #[prop_or_default]
+    pub current_step: u32,
     #[prop_or_default]
     pub sought: SearchTarget,
     /// True while the counterexample is on the screen.
@@ -100,28 +103,29 @@ pub fn SearchForm(props: &SearchFormProps) -> Html {
         let session = page.session.clone();
         let pool = pool.clone();
         let progress = progress.setter();
-        let view = props.view.clone();
-        let limits = *limits;
+        let start = props.start.clone();
+        let task_faults = start.task.as_ref().map(|task| task.faults);
+        let limits = task_faults.or(*limits);
         Callback::from(move |()| {
             session.pause();
-            let (link, step) = (view.link.clone(), view.step);
-            let assumed = SearchAssumptions::default();
+            let (link, step) = (start.view.link.clone(), start.step);
+            let assumed = task_faults.map(SearchAssumptions::of_task).unwrap_or_default();
             let request = SearchRequest {
                 link,
                 step,
                 goal,
                 limits,
                 assumed,
-                rounds: None,
+                rounds: task_faults.map(|_| SEARCHES_PER_TASK_CHECK),
                 drops_assumptions: false,
                 language,
             };
-            let (session, view, report) = (session.clone(), view.clone(), progress.clone());
+            let (session, start, report) = (session.clone(), start.clone(), progress.clone());
             let on_progress = Callback::from(move |news: SearchProgress| {
                 let finding = news.search.counterexample().filter(|_| !news.is_running).cloned();
                 report.set(Some(news));
                 if let Some(finding) = finding {
-                    show_counterexample(&session, &view, goal, finding);
+                    show_counterexample(&session, &start, goal, finding);
                 }
             });
             let workers = WorkerPool::start(request, on_progress);
@@ -131,13 +135,11 @@ pub fn SearchForm(props: &SearchFormProps) -> Html {
     };
     // A search for a violation, or one with limits, starts immediately.
     let is_violation = goal == SearchTarget::Violation;
-    let violated =
-        props.view.lanes.iter().find(|property| property.verdict == VerdictStatus::Violated);
-    let violated = violated.filter(|_| is_violation);
+    let violated = violated_property(&props.start).filter(|_| is_violation);
     let state = page.session.state();
     let is_off = state.course.open_question.as_ref().is_some_and(OpenQuestion::forbids_search);
     let is_wanted = !is_off && (limits.is_some() || is_violation && violated.is_none());
-    use_effect_with((props.view.clone(), *limits, is_wanted), {
+    use_effect_with((props.start.clone(), *limits, is_wanted), {
         let search = search.clone();
         let pool = pool.clone();
         let progress = progress.setter();
@@ -150,6 +152,10 @@ pub fn SearchForm(props: &SearchFormProps) -> Html {
             }
         }
     });
+    let has_passed = progress
+        .as_ref()
+        .is_some_and(|it| it.search.is_over() && it.search.counterexample().is_none());
+    let grade = use_grade(has_passed.then(|| props.start.clone()));
     if is_off {
         return html! { <p class="explore">{ OFF.say(language) }</p> };
     }
@@ -172,22 +178,25 @@ pub fn SearchForm(props: &SearchFormProps) -> Html {
             current.set((*current).clone().map(|it| SearchProgress { is_running: false, ..it }));
         })
     };
-    let (view, onstart) = (props.view.clone(), stop.clone());
+    let (start, onstart) = (props.start.clone(), stop.clone());
     let act = move |session: &SessionHandle| {
         stop.emit(());
         match finding.clone() {
-            Some(finding) => show_counterexample(session, &view, goal, finding),
+            Some(finding) => show_counterexample(session, &start, goal, finding),
             None if !is_running => search.emit(()),
             None => {}
         }
     };
     let status = match (&*progress, violated) {
-        (Some(progress), _) => status_line(progress, props.view.step, language),
-        (None, Some(property)) => already_violated(&property.title, language),
+        _ if let Some(grade) = &grade => grade.describe(language),
+        (Some(progress), _) => status_line(progress, props.start.step, language),
+        (None, Some(title)) => already_violated(title, props.start.step, language),
         (None, None) if is_violation => String::new(),
         (None, None) => SEARCHING_OTHER_DECISION.say(language).to_owned(),
     };
     let table = progress.as_ref().and_then(|it| it.search.table(language));
+    // A program that does nothing violates no safety property, but does not solve its task.
+    let shows_results = props.start.task.is_none() || grade == Some(Grade::Solved);
     let close = |session: &SessionHandle| session.dispatch(PageAction::Search(None));
     let toggle = is_changing.clone();
     let toggle = Callback::from(move |_: MouseEvent| toggle.set(!*toggle));
@@ -205,19 +214,21 @@ pub fn SearchForm(props: &SearchFormProps) -> Html {
             }
             // Among a varying number of siblings, this search would be remounted and so cancelled.
             if offers_nontermination && !props.is_shown {
-                <NonterminationSearch view={props.view.clone()} limits={*limits} {onstart} />
+                <NonterminationSearch view={props.start.view.clone()} limits={*limits} {onstart} />
             }
             if !props.is_shown {
-                { for table.iter().map(|it| property_results(it, language)) }
+                { for table.iter().filter(|_| shows_results).map(|it| property_results(it, &props.start, language)) }
                 { for progress.as_ref().filter(|_| !is_running).map(|it| result(page, props, it)) }
                 { suggestions(page, props, is_running) }
                 { for progress.as_ref().and_then(|it| prepared_counterexample(page, props, it)) }
             }
             <div class="bounds-head">
                 <h3>{ BOUNDS.say(language) }</h3>
-                <button type="button" class="text-link" aria-expanded={is_changing.to_string()} onclick={toggle}>
-                    { CHANGE.say(language) }
-                </button>
+                if props.start.task.is_none() {
+                    <button type="button" class="text-link" aria-expanded={is_changing.to_string()} onclick={toggle}>
+                        { CHANGE.say(language) }
+                    </button>
+                }
             </div>
             if *is_changing {
                 <FaultLimits limits={*limits} onset={Callback::from(move |chosen| limits.set(Some(chosen)))} />
@@ -285,12 +296,19 @@ fn bounds(progress: &SearchProgress, is_violation: bool, language: Language) -> 
     }
 }
 
-fn already_violated(title: &str, language: Language) -> String {
+/// Returns the title of a property that is violated before the search takes a step.
+fn violated_property(SearchStart { view, step, .. }: &SearchStart) -> Option<&String> {
+    let shown = view.lanes.iter().find(|property| property.verdict == VerdictStatus::Violated);
+    let earlier = view.script.violation.as_ref().filter(|violation| violation.step <= *step);
+    shown.filter(|_| view.step <= *step).map(|it| &it.title).or(earlier.map(|it| &it.property))
+}
+
+fn already_violated(title: &str, step: u32, language: Language) -> String {
     let title = property_name(language, title);
     say!(
         language,
-        "Here {title} is already violated. A search looks only at the other properties.",
-        "{title}在这里已经被违反。搜索只检查其他性质。"
+        "At step {step}, {title} is already violated. A search looks only at the other properties.",
+        "{title}在第 {step} 步已经被违反。搜索只检查其他性质。"
     )
 }
 
@@ -318,7 +336,7 @@ fn apply_counterexample(session: &SessionHandle, finding: Counterexample) {
 }
 
 /// Plays a counterexample from the current step, which is `start`.
-pub fn play_counterexample(session: &SessionHandle, start: u32, finding: Counterexample) {
+fn play_counterexample(session: &SessionHandle, start: u32, finding: Counterexample) {
     let end = start + finding.steps;
     session.dispatch(LayoutAction::Close);
     apply_counterexample(session, finding);
@@ -326,9 +344,9 @@ pub fn play_counterexample(session: &SessionHandle, start: u32, finding: Counter
 }
 
 /// Goes back to the branch and step of `start`, which the user may have left during the search.
-fn return_to(session: &SessionHandle, start: &RunView) {
+fn return_to(session: &SessionHandle, start: &SearchStart) {
     session.pause();
-    let branch = current_branch_id(start);
+    let branch = current_branch_id(&start.view);
     if session.state().run_view().is_some_and(|view| current_branch_id(view) != branch) {
         session.send_request(Command::Branch { branch });
     }
@@ -338,7 +356,7 @@ fn return_to(session: &SessionHandle, start: &RunView) {
 /// Shows a violation in the diagram or on an overlay's ring, or plays a run that decides another value.
 pub(super) fn show_counterexample(
     session: &SessionHandle,
-    start: &RunView,
+    start: &SearchStart,
     goal: SearchTarget,
     finding: Counterexample,
 ) {
@@ -348,9 +366,13 @@ pub(super) fn show_counterexample(
     }
     apply_counterexample(session, finding);
     let has_own_picture =
-        start.overlay.is_some() || start.ledger.as_ref().is_some_and(|it| it.is_list);
+        start.view.overlay.is_some() || start.view.ledger.as_ref().is_some_and(|it| it.is_list);
     let picture = if has_own_picture { ViewKind::Network } else { ViewKind::Diagram };
     session.dispatch(LayoutAction::ShowPanel(picture));
+    // The key steps refer to the program's lines, so the editor keeps a pane that the two share.
+    if start.view.program.is_some() && !browser::is_narrow_layout() {
+        session.dispatch(LayoutAction::ShowPanel(ViewKind::Program));
+    }
 }
 
 /// The full result of a search that ended without a counterexample.
@@ -360,7 +382,7 @@ fn result(page: &PageContext, props: &SearchFormProps, progress: &SearchProgress
         return Html::default();
     }
     let watch = progress.search.stuck_trace().map(|trace| {
-        let (start, act) = (props.view.clone(), trace.to_owned());
+        let (start, act) = (props.start.clone(), trace.to_owned());
         let watch = move |session: &SessionHandle| {
             return_to(session, &start);
             session.dispatch(LayoutAction::Close);
@@ -395,20 +417,24 @@ fn prepared_counterexample(
         return None;
     }
     let gallery = page.session.state().gallery.clone()?;
-    let view = &props.view;
+    let view = &props.start.view;
     let shown =
         view.parameters.iter().find_map(|one| find_bug_scenario(&gallery, &view.protocol, one))?;
     Some(bug_scenario_hint(page, shown))
 }
 
-/// Other places to search. During a search, only the beginning is offered.
+/// Other steps and settings to search.
 fn suggestions(page: &PageContext, props: &SearchFormProps, is_running: bool) -> Html {
-    if props.sought != SearchTarget::Violation {
+    if props.sought != SearchTarget::Violation || props.start.task.is_some() {
         return html! {};
     }
-    let view = &props.view;
+    let view = &props.start.view;
     let link = |label: Phrase, command: Command| {
         let search = move |session: &SessionHandle| search_after(session, command.clone());
+        button(page, "text-link", Html::default(), label, Box::new(search))
+    };
+    let from = |label: Phrase, step: u32| {
+        let search = move |session: &SessionHandle| search_from(session, step);
         button(page, "text-link", Html::default(), label, Box::new(search))
     };
     let is_variant = |one: &ParameterView| one.name == "bug" && one.value == one.usual;
@@ -417,10 +443,8 @@ fn suggestions(page: &PageContext, props: &SearchFormProps, is_running: bool) ->
         |session: &SessionHandle| session.dispatch(LayoutAction::ShowSideTab(SideTab::Bugs));
     html! {
         <p class="next">
-            if view.step > 0 { { link(FROM_START, Command::Seek { step: 0 }) } }
-            if !is_running && !view.quiescent {
-                { link(LATER, Command::Seek { step: view.step + LATER_STEPS }) }
-            }
+            if props.start.step > 0 { { from(FROM_START, 0) } }
+            if ![0, props.start.step].contains(&props.current_step) { { from(FROM_HERE, props.current_step) } }
             if !is_running && view.processes.len() > FEW_PROCESSES && view.parameters.iter().any(allows_few) {
                 { link(FEWER, Command::Set { parameter: "n".to_owned(), value: FEW_PROCESSES.to_string() }) }
             }

@@ -1,12 +1,13 @@
 //! The Play tab of a run, and the search for counterexamples that runs in it.
 
 pub mod form;
+mod grade;
 mod nontermination;
-pub mod notes;
+mod notes;
 mod play;
-pub mod pool;
-pub mod table;
+mod pool;
+mod table;
 
 pub use play::PlayTab;
 
-pub use crate::session::search::{find_counterexample, search_after};
+pub use crate::session::search::{find_counterexample, search_after, search_from};

@@ -5,7 +5,7 @@ use super::play::button;
 use super::pool::{SearchProgress, SearchRequest, WorkerPool};
 use crate::context::use_page_context;
 use crate::session::SessionHandle;
-use crate::state::IdentityRc;
+use crate::state::{IdentityRc, SearchStart};
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{FaultBudget, RunView, SearchAssumptions, SearchTarget, phrase};
 use yew::prelude::*;
@@ -37,9 +37,10 @@ pub fn NonterminationSearch(props: &NonterminationSearchProps) -> Html {
     let toggle = move |session: &SessionHandle| {
         let workers = (!is_running).then(|| {
             onstart.emit(());
-            let (start, goal) = (RunView { step: 0, ..(*view).clone() }, SearchTarget::Violation);
+            let (start, goal) =
+                (SearchStart { view: view.clone(), step: 0, task: None }, SearchTarget::Violation);
             let request = SearchRequest {
-                link: start.link.clone(),
+                link: view.link.clone(),
                 step: start.step,
                 goal,
                 limits,

@@ -39,15 +39,13 @@ fn offer(page: &PageContext, suggestion: &SuggestedAssumption) -> Html {
     let add = move |session: &SessionHandle| {
         let state = session.state();
         let Some(program) = state.run_view().and_then(|view| view.program.as_ref()) else { return };
-        let command = Command::Program { source: owned.add_to(&program.source) };
+        let source = owned.add_to(&program.source);
         // The new program would otherwise replay the counterexample's faults.
         if state.current_counterexample().is_some() {
             session.send_request(Command::Undo);
         }
-        match state.search {
-            Some(_) => search_after(session, command),
-            None => session.execute_command(command),
-        }
+        session.save_external_edit(&source);
+        search_after(session, Command::Program { source });
     };
     html! {
         <div class="suggested-assumption">

@@ -108,7 +108,7 @@ pub fn PlayTab(PlayTabProps { state, view, is_concealed }: &PlayTabProps) -> Htm
                 { assumption_notes(page, finding) }
             }
             if let Some(start) = &state.search {
-                <SearchForm view={start.clone()} is_shown={found.is_some()} />
+                <SearchForm start={start.clone()} current_step={view.step} is_shown={found.is_some()} />
             }
         </div>
     }

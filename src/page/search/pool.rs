@@ -2,7 +2,7 @@
 //! of the open run.
 
 use crate::platform::browser;
-use crate::platform::client::WorkerConnection;
+use crate::platform::client::{WORKER_NOT_LOADED, WorkerConnection};
 use bivalent_wire::widening::SearchPortfolio;
 use bivalent_wire::widening::tuning::MIN_SIMULATED_ROUNDS;
 use bivalent_wire::words::Language;
@@ -89,9 +89,11 @@ impl WorkerPool {
         let fail = move |message: String| {
             update_pool(&failing, |work| work.stop_with_error(message.clone()))
         };
-        let Some(engine) = WorkerConnection::open(hear, fail) else { return };
         let mut work = self.0.borrow_mut();
         let SearchRequest { link, step, assumed, language, .. } = work.request.clone();
+        let Some(engine) = WorkerConnection::open(language, hear, fail) else {
+            return work.stop_with_error(WORKER_NOT_LOADED.say(language).to_owned());
+        };
         for command in [
             Command::Speak { language },
             Command::Open { link },

@@ -1,5 +1,6 @@
 //! Loads the catalog and other static data, and opens algorithms and lessons by any of their names.
 
+use super::editing::{OWN_PROTOCOL, OpeningReason};
 use super::{SessionHandle, lesson};
 use crate::platform::browser;
 use crate::state::{CourseAction, IdentityRc, LayoutAction, NavigationAction, PageAction};
@@ -120,13 +121,18 @@ impl SessionHandle {
                 let again = Self::algorithm_opener(name, open);
                 return session.fetch_catalog(EXAMPLES_FILE, language, again);
             }
+            if algorithm.name == OWN_PROTOCOL {
+                session.editing.next_opening.set(OpeningReason::OwnProgram);
+            }
+            let opened_before = session.opened_count();
             open(session, &algorithm.link);
             let player = session.clone();
             // The worker answers in order, so the run is open when this answer arrives.
             session.send_request_then(Command::Look, move |answer| {
                 let can_play =
                     matches!(answer, Answer::View(view) if !view.quiescent && !view.by_hand && !bivalent_wire::has_graph(view.scenario.as_deref()));
-                if can_play && !browser::prefers_reduced_motion() {
+                let is_open = player.opened_count() > opened_before;
+                if is_open && can_play && !browser::prefers_reduced_motion() {
                     browser::next_frame(move |_| player.play());
                 }
             });

@@ -6,6 +6,7 @@
 mod address;
 mod api;
 pub mod catalog;
+mod editing;
 pub mod import;
 pub mod layout;
 pub mod lesson;
@@ -18,6 +19,7 @@ mod story;
 mod what_if;
 
 use self::address::UrlState;
+use self::editing::Editing;
 use self::overlay::OverlayBatchSizer;
 use self::player::Player;
 pub use self::player::PlayheadListener;
@@ -61,6 +63,7 @@ pub struct PageSession {
     arrival: RefCell<Option<String>>,
     /// The branch trees of recent runs, saved in the browser, including that of the open run.
     saved_runs: RefCell<SavedRuns>,
+    editing: Editing,
     driver: OverlayBatchSizer,
 }
 
@@ -96,6 +99,7 @@ impl SessionHandle {
             address: UrlState::default(),
             arrival: RefCell::default(),
             saved_runs: RefCell::new(SavedRuns::load()),
+            editing: Editing::default(),
             driver: OverlayBatchSizer::default(),
         }));
         session.connect();
@@ -132,6 +136,7 @@ impl SessionHandle {
         let hearing = self.clone();
         let failing = self.clone();
         let client = EngineClient::start(
+            self.state().language,
             move |response| hearing.receive(response),
             move |message| {
                 script::emit_error(&message);
@@ -232,6 +237,11 @@ impl SessionHandle {
 
     fn handle(&self, Response { id, answer, news }: Response, request: PendingRequest) {
         let is_of_playback = self.player.borrow_mut().complete_request(id);
+        match &answer {
+            _ if request.opens => self.open_draft(&answer),
+            Answer::View(view) => self.follow_program(view, request.edits),
+            _ => {}
+        }
         if let Some(listener) = request.listener {
             listener(&answer);
         }
@@ -363,6 +373,9 @@ impl SessionHandle {
     /// Pauses playback if the command changes the current step, and clears the selection if it
     /// replaces the run.
     fn prepare(&self, command: &Command) {
+        if let Command::Program { source } = command {
+            self.save_external_edit(source);
+        }
         if command.moves()
             && !matches!(
                 command,

@@ -2,6 +2,7 @@
 //! failed worker.
 
 use super::catalog::{ALGORITHM, bare_name};
+use super::editing::{OWN_PROTOCOL, OpeningReason};
 use super::{SessionHandle, api, lesson};
 use crate::platform::browser;
 use crate::state::worksheet::OpenWorksheet;
@@ -68,6 +69,9 @@ impl SessionHandle {
                 return self.open_algorithm(&name);
             }
             return self.open_scenario_url(DEFAULT_SCENARIO_URL, false);
+        }
+        if bare_name(&fragment, "#v1/") == Some(OWN_PROTOCOL) {
+            self.editing.next_opening.set(OpeningReason::OwnProgram);
         }
         let saved = self.saved_runs.borrow().branch_tree(&fragment).map(str::to_owned);
         match saved.filter(|_| !self.has_written_story()) {
@@ -205,6 +209,9 @@ impl SessionHandle {
 
     fn restart_worker(&self) {
         self.restarts.set(self.restarts.get() + 1);
+        if self.state().run_view().is_some_and(|view| view.program.is_some()) {
+            self.editing.next_opening.set(OpeningReason::Restart);
+        }
         self.leave_run(false);
         self.player.borrow_mut().clear_pending_requests();
         self.fetcher.borrow_mut().reset();

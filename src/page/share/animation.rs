@@ -20,8 +20,8 @@ use web_sys::{MessageEvent, Worker};
 use yew::prelude::*;
 
 const NOT_LOADED: Phrase = phrase!(
-    "The program that makes this file could not be loaded. Check your connection and try again.",
-    "未能加载生成此文件的程序。请检查网络连接后重试。"
+    "The program that makes this file could not be loaded. Check your connection and try again, or reload the page.",
+    "未能加载生成此文件的程序。请检查网络连接后重试，或者刷新页面。"
 );
 
 #[derive(Clone, Copy, PartialEq)]

@@ -238,7 +238,10 @@ impl PanelRenderer<'_> {
     }
 
     fn program(&self) -> Option<Html> {
-        let program = self.view.program.clone()?;
+        // The throttled view may still have the previous program.
+        let latest = self.latest.program.as_ref()?;
+        let throttled = self.view.program.as_ref().filter(|it| it.source == latest.source);
+        let program = throttled.unwrap_or(latest).clone();
         let task =
             match self.state.course.open_question.as_ref().filter(|asked| asked.allows_editing()) {
                 Some(asked) => match asked.start.as_ref().and_then(|start| start.program.clone()) {
@@ -248,7 +251,10 @@ impl PanelRenderer<'_> {
                 },
                 None => None,
             };
-        let key = task.as_ref().map(|task| task.link.clone()).unwrap_or_default();
+        let key = match &task {
+            Some(task) => task.link.clone(),
+            None => self.page.session.opened_count().to_string(),
+        };
         let restarts = self.page.session.worker_restart_count();
         let notes = self
             .state

@@ -3,6 +3,7 @@
 
 mod course;
 mod document;
+pub mod drafts;
 pub mod event_log;
 mod figure;
 mod focus;
@@ -17,6 +18,7 @@ mod playback;
 pub mod progress;
 mod question;
 pub mod reading;
+mod search;
 mod selection;
 pub mod worksheet;
 
@@ -29,8 +31,9 @@ pub use self::navigation::{NavigationAction, NavigationState};
 use self::overlay::OverlayState;
 pub use self::panes::tab_title;
 pub use self::playback::{PlaybackAction, PlaybackState};
-pub use self::question::{OpenQuestion, QuestionStart};
+pub use self::question::{OpenQuestion, QuestionStart, TaskSearch};
 pub use self::reading::OpenLesson;
+pub use self::search::SearchStart;
 pub use self::selection::{PropertyHighlight, SelectionAction, SelectionState};
 use crate::manual::ManualPage;
 use crate::platform::browser;
@@ -94,7 +97,7 @@ pub struct PageState {
     /// The latest message counts by sender and receiver.
     pub matrix: Option<IdentityRc<MessageMatrix>>,
     /// The run and step from which the search in the Play tab started, while that is open.
-    pub search: Option<IdentityRc<RunView>>,
+    pub search: Option<SearchStart>,
     /// The counterexample found by the last search, with the id of the branch that replays it.
     pub found: Option<(u32, IdentityRc<Counterexample>)>,
     /// The id of the branch that replays a violation without its injected bug.
@@ -132,8 +135,8 @@ pub enum PageAction {
     SetComparison(Box<BranchComparison>),
     /// Sets the message counts by sender and receiver.
     Matrix(MessageMatrix),
-    /// Starts a search from this view's step, or closes the search.
-    Search(Option<IdentityRc<RunView>>),
+    /// Starts a search, or closes it.
+    Search(Option<SearchStart>),
     /// Records a counterexample and the id of the branch that replays it.
     Found(u32, Counterexample),
     /// Records the id of the branch that replays a violation without its injected bug.
@@ -418,6 +421,7 @@ impl Reducible for PageState {
                 if (state.figure.is_story || state.figure.is_block) && view.step == view.steps {
                     state.figure.whole = Some(view.clone());
                 }
+                state.search.take_if(|start| !start.applies_to(&view));
                 state.document = Some(Document::Run(view));
                 state.refusals.clear();
             }
@@ -445,6 +449,9 @@ impl Reducible for PageState {
             }
             PageAction::Search(start) => {
                 state.found.take_if(|_| start.is_some());
+                if start.is_none() && self.search.as_ref().is_some_and(|open| open.task.is_some()) {
+                    state.layout.side_tab = SideTab::Exercises;
+                }
                 state.search = start;
             }
             PageAction::WithoutBug(branch) => state.without_bug = Some(branch),

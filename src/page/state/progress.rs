@@ -97,11 +97,11 @@ pub fn is_all_work_saved() -> bool {
     })
 }
 
-fn load(key: &str) -> Option<String> {
+pub(super) fn load(key: &str) -> Option<String> {
     UNSAVED.with_borrow(|unsaved| unsaved.get(key).cloned()).or_else(|| browser::load_local(key))
 }
 
-fn save(key: &str, value: &str) -> bool {
+pub(super) fn save(key: &str, value: &str) -> bool {
     let is_saved = browser::try_save_local(key, value);
     UNSAVED.with_borrow_mut(|unsaved| match is_saved {
         true => unsaved.remove(key),

@@ -1,6 +1,7 @@
 //! The question or task contained in the opened URL, and the user's answer to it.
 
-use bivalent_wire::{Question, QuestionKind};
+use bivalent_wire::fragment::LinkFragment;
+use bivalent_wire::{FaultBudget, Question, QuestionKind};
 
 /// The question or task contained in the opened URL, and the user's progress on it.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,6 +27,15 @@ pub struct OpenQuestion {
 pub struct QuestionStart {
     pub step: u32,
     pub program: Option<String>,
+}
+
+/// The search that grades a programming task.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TaskSearch {
+    /// The URL of the task.
+    pub link: String,
+    pub step: u32,
+    pub faults: FaultBudget,
 }
 
 impl OpenQuestion {
@@ -72,7 +82,16 @@ impl OpenQuestion {
 
     /// Returns true if this is a task that does not allow the counterexample search.
     pub fn forbids_search(&self) -> bool {
-        matches!(&self.question.asks, QuestionKind::Task(task) if !task.means.search)
+        matches!(&self.question.asks, QuestionKind::Task(task) if !task.means.search && task.means.program.is_none())
+    }
+
+    /// Returns the search that grades this task, if it asks for a program.
+    pub fn task_search(&self) -> Option<TaskSearch> {
+        let QuestionKind::Task(task) = &self.question.asks else { return None };
+        let faults = task.means.program?;
+        let fragment = LinkFragment::read(&self.link).ok()?;
+        let step = fragment.field("at").and_then(|step| step.parse().ok()).unwrap_or(0);
+        Some(TaskSearch { link: self.link.clone(), step, faults })
     }
 
     /// Returns true if the question is unanswered. The run cannot advance until then.

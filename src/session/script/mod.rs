@@ -9,7 +9,7 @@ mod what_ifs;
 
 use crate::OpenRun;
 use bivalent_engine::run::{
-    Caption, Intervention, Protocol, ProtocolText, Scenario, TimeMachine, WhatIfSpec,
+    BranchCause, Caption, Intervention, Protocol, ProtocolText, Scenario, TimeMachine, WhatIfSpec,
 };
 use bivalent_engine::sim::{Action, CrashSemantics, Recovery};
 use bivalent_protocols::AnyProtocol;
@@ -122,7 +122,24 @@ impl OpenRun {
         }
         view.what_ifs = self.built_in_what_ifs(language);
         view.is_changed = self.tree.can_undo() && self.script.opened_branch != Some(branch);
+        view.intervened_at = self.intervened_at();
         view
+    }
+
+    /// Returns the step of the user's last intervention so far, or 0. Those made before the program
+    /// or a parameter changed were meant for another run, and do not count.
+    fn intervened_at(&self) -> u32 {
+        // A parent precedes its children, so one pass finds all ancestors.
+        let mut older = self.tree.branches().iter().rev();
+        let mut ancestors = std::iter::successors(Some(self.tree.current_branch()), |child| {
+            older.find(|branch| Some(branch.id) == child.parent)
+        });
+        let restart = ancestors.find(|branch| matches!(branch.cause, BranchCause::Set { .. }));
+        let inherited = restart.map_or(&[][..], |branch| &branch.scenario.interventions);
+        let all = &self.scenario().interventions;
+        let shared = all.iter().zip(inherited).take_while(|(ours, theirs)| ours == theirs).count();
+        let mut past = all[shared..].iter().filter(|it| it.step <= self.current_step());
+        past.rfind(|it| !self.script.contains(&it.action)).map_or(0, |last| last.step)
     }
 
     /// Returns the step of the last intervention, unless it is scripted.

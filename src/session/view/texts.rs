@@ -109,7 +109,7 @@ texts! {
     SummarySectionView [title answer lines];
     SummaryLineView [text] who mark;
     TimeSeriesView [title promised] points bound since series;
-    ScriptView [faults stops violation] length allow_restarts is_changed is_counterexample what_ifs;
+    ScriptView [faults stops violation] length allow_restarts is_changed is_counterexample intervened_at what_ifs;
     ScriptedFault [title] step kind;
     ViolationView [cause explanation data_flow] step property;
     DataFlow [lines check variables];

@@ -40,8 +40,7 @@ pub const MAX_SEARCHES: u32 = 1_000_000;
 /// grading.
 pub const SEARCHES_PER_TASK_CHECK: u32 = 40;
 
-/// The number of bounded searches with which the page checks a user's program that is not part of a
-/// task.
+/// The number of bounded searches that suffices for the bugs of typical programs.
 pub const SEARCHES_PER_PROGRAM_CHECK: u32 = 120;
 
 // Simulated rounds.

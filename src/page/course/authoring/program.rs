@@ -7,7 +7,6 @@ use super::fields::{
 };
 use crate::context::use_page_context;
 use crate::platform::client::WorkerConnection;
-use crate::run::program::checks::FAULT_BUDGET_PRESETS;
 use crate::share::ShareTarget;
 use bivalent_wire::words::{Language, Phrase, property_name};
 use bivalent_wire::{
@@ -16,6 +15,24 @@ use bivalent_wire::{
 };
 use bivalent_wire::{phrase, say};
 use yew::prelude::*;
+
+/// The fault limits that an exercise's author can choose from, with their labels. All allow
+/// timeouts, without which most programs do nothing.
+const FAULT_BUDGET_PRESETS: [(Phrase, FaultBudget); 3] = [
+    (
+        phrase!("Delayed or lost messages", "消息延迟或丢失"),
+        FaultBudget { timeouts: 2, ..NO_FAULTS },
+    ),
+    (
+        phrase!("A duplicated message", "一条消息重复"),
+        FaultBudget { timeouts: 1, duplicates: 1, ..NO_FAULTS },
+    ),
+    (
+        phrase!("A process that crashes and restarts", "一个进程崩溃后重启"),
+        FaultBudget { timeouts: 1, crashes: 1, ..NO_FAULTS },
+    ),
+];
+const NO_FAULTS: FaultBudget = FaultBudget { crashes: 0, timeouts: 0, duplicates: 0, lies: 0 };
 
 const ABOUT: Phrase = phrase!(
     "Solvers start from the program that is open now. Solve the task yourself first: your solution is checked, but not shared.",

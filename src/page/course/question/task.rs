@@ -15,8 +15,10 @@ const PROGRAM_GOAL: Phrase = phrase!("In a normal run", "在普通的运行中")
 const RULES: Phrase = phrase!("Rules", "规则");
 const NO_SEARCH: Phrase =
     phrase!("“Find a counterexample” is disabled in this task.", "本题不能使用“寻找反例”。");
-const EDIT: Phrase =
-    phrase!("Edit the program, then click “Check the program”.", "修改程序，然后点击“检查程序”。");
+const EDIT: Phrase = phrase!(
+    "Edit the program, then click “Find a counterexample”.",
+    "修改程序，然后点击“寻找反例”。"
+);
 
 #[derive(PartialEq, Properties)]
 pub struct TaskSectionProps {

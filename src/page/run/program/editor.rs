@@ -2,7 +2,7 @@
 
 use crate::platform::browser;
 use crate::session::SessionHandle;
-use crate::state::progress;
+use crate::state::{PageAction, drafts, progress};
 use bivalent_wire::{Answer, Command, DiagnosticView};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -12,9 +12,6 @@ use yew::prelude::*;
 /// The pause in typing after which the program is run, in milliseconds.
 const PAUSE_MS: i32 = 200;
 
-/// The maximum number of successive edits followed in `sessionStorage` when recovering a draft.
-const MAX_CHAIN: usize = 1000;
-
 /// The exercise for which a program is written.
 #[derive(Clone, PartialEq)]
 pub struct ProgramTask {
@@ -22,6 +19,16 @@ pub struct ProgramTask {
     pub link: String,
     /// The starter program contained in the exercise's URL.
     pub original: String,
+}
+
+/// The place where an editor keeps its text.
+#[derive(Clone)]
+pub enum DraftStore {
+    Task(ProgramTask),
+    /// The session's draft.
+    Program,
+    /// The link, and this tab's storage while the text has errors.
+    Trace,
 }
 
 #[derive(Default)]
@@ -40,7 +47,7 @@ pub struct EditState {
 pub struct ProgramEditor {
     pub session: SessionHandle,
     pub field: NodeRef,
-    pub task: Option<ProgramTask>,
+    pub store: DraftStore,
     pub edits: Rc<RefCell<EditState>>,
     /// The errors in the typed text, if it cannot be run.
     pub diagnostics: UseStateSetter<Option<Vec<DiagnosticView>>>,
@@ -54,9 +61,13 @@ impl ProgramEditor {
 
     /// Saves the editor's text as a draft at once, and runs it after a pause in typing.
     pub fn handle_edit(&self) {
-        if let Some((task, text)) = self.task.as_ref().zip(self.current_text()) {
-            self.is_saved.set(progress::save_program_draft(&task.link, &text));
-        }
+        let Some(text) = self.current_text() else { return };
+        self.is_saved.set(match &self.store {
+            DraftStore::Task(task) => progress::save_program_draft(&task.link, &text),
+            DraftStore::Program => self.session.draft().save(&text),
+            DraftStore::Trace => true,
+        });
+        self.session.dispatch(PageAction::Search(None));
         self.run_later(PAUSE_MS, false);
     }
 
@@ -66,9 +77,17 @@ impl ProgramEditor {
         self.handle_edit();
     }
 
+    fn stored_text(&self) -> Option<String> {
+        match &self.store {
+            DraftStore::Task(task) => progress::load_program_draft(&task.link),
+            DraftStore::Program => self.session.draft().text(),
+            DraftStore::Trace => drafts::load_tab_edit(&self.edits.borrow().running),
+        }
+    }
+
     /// Shows the draft that another tab has stored.
     pub fn reload_draft(&self) {
-        let draft = self.task.as_ref().and_then(|task| progress::load_program_draft(&task.link));
+        let draft = self.stored_text();
         if let Some(draft) = draft.filter(|draft| self.current_text().as_ref() != Some(draft)) {
             self.show(&draft);
             self.run_later(PAUSE_MS, false);
@@ -97,19 +116,14 @@ impl ProgramEditor {
         if last.as_deref() == Some(source) {
             return;
         }
-        let draft = match &self.task {
-            Some(_) if last.is_some() => None,
-            Some(task) => {
-                progress::load_program_draft(&task.link).or_else(|| adopt_tab_draft(task))
-            }
-            // Do not bring back an edit that was undone.
-            None => tab_draft(source).filter(|draft| last.as_ref() != Some(draft)),
+        let draft = match &self.store {
+            DraftStore::Task(_) | DraftStore::Trace if last.is_some() => None,
+            DraftStore::Task(task) => self.stored_text().or_else(|| adopt_tab_draft(task)),
+            _ => self.stored_text(),
         };
         self.show(draft.as_deref().unwrap_or(source));
-        match draft {
-            Some(_) => self.run_later(0, false),
-            None if self.task.is_none() => browser::save_session(&tab_key(source), ""),
-            None => {}
+        if draft.is_some_and(|draft| draft != source) {
+            self.run_later(0, false);
         }
     }
 
@@ -122,6 +136,7 @@ impl ProgramEditor {
     }
 
     fn run_later(&self, delay_ms: i32, is_forced: bool) {
+        self.session.set_typed_text(self.current_text());
         let count = {
             let mut edits = self.edits.borrow_mut();
             edits.count += 1;
@@ -141,8 +156,9 @@ impl ProgramEditor {
         let mut edits = self.edits.borrow_mut();
         let last = edits.last.replace(source.clone());
         let is_running = source == edits.running;
-        if self.task.is_none() {
-            browser::save_session(&tab_key(&edits.running), if is_running { "" } else { &source });
+        let edited_trace = matches!(self.store, DraftStore::Trace).then(|| edits.running.clone());
+        if let Some(trace) = &edited_trace {
+            drafts::save_tab_edit(trace, if is_running { "" } else { &source });
         }
         // An earlier edit may still be about to replace the running program.
         let is_settled = last.as_ref() == Some(&source) || self.session.is_idle();
@@ -153,6 +169,9 @@ impl ProgramEditor {
         drop(edits);
         self.session.pause();
         self.session.clone().send_request_then(Command::Program { source }, move |answer| {
+            if let (Some(trace), Answer::View(_)) = (&edited_trace, answer) {
+                drafts::save_tab_edit(trace, "");
+            }
             if self.edits.borrow().count == count {
                 self.edits.borrow_mut().is_pending = false;
                 self.diagnostics.set(match answer {
@@ -164,21 +183,10 @@ impl ProgramEditor {
     }
 }
 
-/// Returns the `sessionStorage` key for an edit of `program` made outside an exercise. The edit is
-/// saved there until the URL contains it.
-fn tab_key(program: &str) -> String {
-    format!("bivalent.program.{program}")
-}
-
-fn tab_draft(program: &str) -> Option<String> {
-    browser::load_session(&tab_key(program)).filter(|text| !text.is_empty())
-}
-
 /// Finds this tab's latest edit of the exercise's program, saves it as the exercise's draft and
 /// returns it.
 fn adopt_tab_draft(task: &ProgramTask) -> Option<String> {
-    let chain = std::iter::successors(tab_draft(&task.original), |text| tab_draft(text));
-    let draft = chain.take(MAX_CHAIN).last()?;
+    let draft = drafts::last_tab_edit(&task.original)?;
     progress::save_program_draft(&task.link, &draft);
     Some(draft)
 }

@@ -1,19 +1,19 @@
 //! The editor panel for a user-written protocol, with its diagnostics.
 
-pub mod checks;
 pub(super) mod editor;
 mod files;
 mod reference;
+mod saved;
 
-use self::checks::ProgramCheck;
 pub use self::editor::ProgramTask;
-use self::editor::{EditState, ProgramEditor};
+use self::editor::{DraftStore, EditState, ProgramEditor};
 pub use self::reference::reference;
 use crate::components::data_flow::LineNotes;
 use crate::components::with_code;
 use crate::context::{PageContext, use_page_context};
 use crate::manual::{ManualPage, manual_links};
 use crate::platform::browser;
+use crate::state::drafts::Draft;
 use crate::state::{LayoutAction, progress};
 use crate::texts;
 use bivalent_wire::phrase;
@@ -36,12 +36,19 @@ pub(super) const KEYS: Phrase = phrase!(
     "Tab indents. To leave the editor, press Escape and then Tab.",
     "Tab 键用来缩进。要离开编辑器，先按 Esc，再按 Tab。"
 );
-const RESET: Phrase = phrase!("Restore the original program", "恢复题目原来的程序");
+const RESET: Phrase = phrase!("Restore the original program", "恢复原来的程序");
 const UNDO_RESET: Phrase = phrase!("Back to my program", "回到我的程序");
 const UNSAVED: Phrase = phrase!(
     "Your program is not being saved: this browser's storage is full or blocked. Save it as a file before you leave or reload the page.",
     "你的程序没有被保存：浏览器的存储空间已满或被禁用。离开或重新加载页面之前，请先把程序保存为文件。"
 );
+
+/// The user's program, after the original was restored and until the next edit.
+#[derive(Clone, PartialEq)]
+struct ReplacedProgram {
+    text: String,
+    draft: Draft,
+}
 
 #[derive(PartialEq, Properties)]
 pub struct ProgramPanelProps {
@@ -63,13 +70,12 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
     let field = use_node_ref();
     let diagnostics = use_state_eq(|| None::<Vec<DiagnosticView>>);
     let is_saved = use_state_eq(|| props.task.is_none() || progress::is_all_work_saved());
-    // The student's text, after the original was restored and until the next edit.
-    let replaced = use_state_eq(|| None::<String>);
+    let replaced = use_state_eq(|| None::<ReplacedProgram>);
     let file_error = use_state_eq(|| None::<Phrase>);
     let editor = ProgramEditor {
         session: page.session.clone(),
         field: field.clone(),
-        task: props.task.clone(),
+        store: props.task.clone().map_or(DraftStore::Program, DraftStore::Task),
         edits: use_mut_ref(EditState::default),
         diagnostics: diagnostics.setter(),
         is_saved: is_saved.setter(),
@@ -118,10 +124,13 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
             }
         })
     };
-    let reset = props.task.as_ref().and_then(|task| {
-        let is_edited = diagnostics.is_some() || program.source != task.original;
-        (is_edited || replaced.is_some()).then(|| reset_button(&editor, task, &replaced, language))
-    });
+    let draft = page.session.draft();
+    let original = props.task.as_ref().map_or(&draft.original, |task| &task.original);
+    let is_edited = diagnostics.is_some() || program.source != *original;
+    let reset = (is_edited || replaced.is_some())
+        .then(|| reset_button(&editor, original, &replaced, language));
+    let others = use_memo(draft.id.clone(), |open| saved::other_programs(open));
+    let saved_programs = props.task.is_none().then(|| saved::menu(&editor, others, language));
     let clear_file_error = file_error.setter();
     let oninput = Callback::from(move |_: InputEvent| {
         clear_file_error.set(None);
@@ -147,12 +156,12 @@ pub fn ProgramPanel(props: &ProgramPanelProps) -> Html {
                         { for warnings.iter().map(|it| warning(it, language)) }
                     </div>
                     { tools }
-                    if errors.is_empty() { <ProgramCheck source={program.source.clone()} /> }
+                    { saved_programs }
+                    { reset }
                 </div>
                 if !errors.is_empty() { { manual_links(&[ManualPage::Python, ManualPage::Programs], language) } }
                 if let Some(why) = *file_error { <div><p class="warning" role="alert">{ why.say(language) }</p></div> }
                 if !*is_saved { <div><p class="warning" role="alert">{ UNSAVED.say(language) }</p></div> }
-                if let Some(reset) = reset { { reset } }
             </div>
         </section>
     }
@@ -200,25 +209,31 @@ fn tools(
     }
 }
 
-/// A button that restores the exercise's original program. A second click brings back the student's
-/// version.
+/// A button that restores the original program. A second click brings back the user's version.
 fn reset_button(
     editor: &ProgramEditor,
-    task: &ProgramTask,
-    replaced: &UseStateHandle<Option<String>>,
+    original: &str,
+    replaced: &UseStateHandle<Option<ReplacedProgram>>,
     language: Language,
 ) -> Html {
     let label = if replaced.is_some() { UNDO_RESET } else { RESET };
     let editor = editor.clone();
-    let original = task.original.clone();
+    let original = original.to_owned();
     let replaced = replaced.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        let restored = (*replaced).clone();
-        let current = editor.current_text();
-        editor.replace_text(restored.as_ref().unwrap_or(&original));
-        replaced.set(current.filter(|_| restored.is_none()));
+        let current = ReplacedProgram {
+            text: editor.current_text().unwrap_or_default(),
+            draft: editor.session.draft(),
+        };
+        let next = (*replaced).clone().unwrap_or_else(|| ReplacedProgram {
+            text: original.clone(),
+            draft: current.draft.fork(),
+        });
+        editor.session.set_draft(next.draft);
+        editor.replace_text(&next.text);
+        replaced.set(replaced.is_none().then_some(current));
     });
-    html! { <p><button type="button" class="text-link" {onclick}>{ label.say(language) }</button></p> }
+    html! { <button type="button" class="text-link" {onclick}>{ label.say(language) }</button> }
 }
 
 fn diagnostic_list(errors: &[DiagnosticView], is_typed: bool, language: Language) -> Html {

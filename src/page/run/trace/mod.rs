@@ -5,7 +5,7 @@ mod insert;
 
 pub use actions::trace_actions;
 
-use super::program::editor::{EditState, ProgramEditor};
+use super::program::editor::{DraftStore, EditState, ProgramEditor};
 use super::program::{KEYS, encode_diagnostics};
 use crate::context::use_page_context;
 use crate::manual::{ManualPage, manual_links};
@@ -43,7 +43,7 @@ pub fn TraceEditor(TraceEditorProps { view, hovered_step }: &TraceEditorProps) -
     let editor = ProgramEditor {
         session: page.session.clone(),
         field: field.clone(),
-        task: None,
+        store: DraftStore::Trace,
         edits: use_mut_ref(EditState::default),
         diagnostics: errors.setter(),
         is_saved: is_saved.setter(),

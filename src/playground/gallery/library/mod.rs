@@ -27,8 +27,8 @@ const GROUP: Phrase = phrase!("Example programs", "示例程序");
 const CORRECT: Phrase = phrase!("Textbook algorithms", "教科书中的算法");
 const WRONG: Phrase = phrase!("Find the bug", "找出缺陷");
 const FIND_THE_BUG: Phrase = phrase!(
-    "One line is wrong or missing. Click “Check the\nprogram” for a counterexample, then fix it.",
-    "有一行写错或者漏掉了。\n点击“检查程序”得到反例，然后改正它。"
+    "One line is wrong or missing. Click “Find a\ncounterexample”, then fix it.",
+    "有一行写错或者漏掉了。\n点击“寻找反例”，然后改正它。"
 );
 
 /// The number of steps of an example's ordinary run that the scenario list reports on.
