@@ -1,16 +1,18 @@
 //! Draws two Byzantine quorums that overlap as little as possible, and the sizes that follow.
+//!
+//! This is the worst case for n and f, and not a state of the run, so the replicas have no names.
 
 use super::element::{
     SvgElement, badge_with_text, circle_element, group_element, rect_element, shape_element,
     text_element, value_class,
 };
 use super::geometry::Rect;
-use super::process::name_element;
 use super::text::{bold_width, text_width};
 use crate::shape::{Point, jagged_outline};
 use crate::wrap::wrap_text;
 use bivalent_wire::words::Language;
 use bivalent_wire::{QuorumSystem, say};
+use std::ops::Range;
 
 /// The numbers that give the two requests their colours and shapes, and their names.
 const VALUES: [(u32, &str); 2] = [(1, "X"), (2, "Y")];
@@ -27,12 +29,10 @@ pub struct QuorumPicture {
     pub size: Point,
 }
 
-/// Returns the replicas from left to right: f only in the first quorum, the shared ones, and f only
-/// in the second. The first f processes are Byzantine, and as many of them as possible are shared.
-fn replica_order(system: QuorumSystem) -> Vec<u32> {
-    let (n, f) = (system.replicas(), system.faults());
-    let right = f.min(system.quorum() / 2);
-    (f..n - right).chain(0..f).chain(n - right..n).collect()
+/// Returns the positions of the Byzantine replicas in the row. As many as possible are in both quorums.
+fn byzantine_positions(system: QuorumSystem) -> Range<u32> {
+    let end = system.replicas() - system.faults().min(system.quorum() / 2);
+    end - system.faults()..end
 }
 
 /// The positions of a row of replicas.
@@ -74,20 +74,20 @@ impl Row {
                 .with_class(&value_class(value))
                 .with_class_if(first > 0 && system.is_safe(), "unreached")
         };
-        let replica = |(position, id): (u32, u32)| {
-            let body = match id < system.faults() {
+        let replica = |position: u32| {
+            let body = match byzantine_positions(system).contains(&position) {
                 true => shape_element(&jagged_outline((0.0, 0.0), self.radius * 1.17), "body"),
                 false => circle_element("body", self.radius),
             };
             group_element("replica")
                 .translated_to((self.edge(position) + self.pitch / 2.0, top + self.height() / 2.0))
-                .with_children([body, name_element(&format!("p{id}"), self.radius, 0.0)])
+                .with_children([body])
         };
         group_element("")
             .with_children(
                 [(0, 0.0, VALUES[0].0), (system.faults(), OFFSET, VALUES[1].0)].map(outline),
             )
-            .with_children((0..).zip(replica_order(system)).map(replica))
+            .with_children((0..system.replicas()).map(replica))
     }
 
     /// Names the two quorums above their outer ends.
@@ -232,12 +232,22 @@ mod tests {
     fn shared_replicas_include_a_correct_one_only_above_3f() {
         for (n, f) in (3..=QuorumSystem::MAX_REPLICAS).flat_map(|n| (1..=4).map(move |f| (n, f))) {
             let system = QuorumSystem::new(n, f);
-            let (n, mut order) = (system.replicas(), replica_order(system));
-            let shared = &order[f as usize..system.quorum() as usize];
-            let correct = shared.iter().filter(|id| **id >= f).count() as u32;
+            let (n, byzantine) = (system.replicas(), byzantine_positions(system));
+            let shared = f..system.quorum();
+            let correct = shared.filter(|position| !byzantine.contains(position)).count() as u32;
             assert_eq!(correct, n.saturating_sub(3 * f), "n = {n}, f = {f}");
-            order.sort_unstable();
-            assert_eq!(order, (0..n).collect::<Vec<_>>());
+            assert!(byzantine.len() == f as usize && byzantine.end <= n);
         }
+    }
+
+    #[test]
+    fn replicas_have_no_names() {
+        fn text_of(element: &SvgElement) -> String {
+            element.children.iter().fold(element.text.clone(), |text, child| text + &text_of(child))
+        }
+        let system = QuorumSystem::new(4, 1);
+        assert_eq!(text_of(&draw_quorum_sets(system, 400.0).element), "");
+        let text = text_of(&draw_quorums(system, 400.0, Language::English).element);
+        assert!(text.contains("Byzantine") && !text.contains("p0"), "{text}");
     }
 }
