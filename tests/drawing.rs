@@ -137,7 +137,8 @@ fn decisions_are_drawn_as_rings_at_every_zoom_level() {
 fn hovered_event_highlights_its_causal_past_and_future() {
     let fixture = RunFixture::new("#v1/paxos?do=14:crash.0;30:recover.0", 43, 43);
     let cone = CausalCone::new(&fixture.event_log, 27);
-    assert_eq!((cone.past, cone.future, cone.concurrent), (22, 13, 8));
+    let counts = cone.count(fixture.run().drawn_steps(DiagramAxis::Order));
+    assert_eq!((counts.past, counts.future, counts.concurrent), (22, 13, 8));
     assert_eq!(
         (cone.relation(43), cone.relation(24)),
         (CausalRelation::Future, CausalRelation::Concurrent)

@@ -3,7 +3,7 @@
 use bivalent::draw::stage::Rect;
 use bivalent::draw::{
     Camera, CausalCone, CausalRelation, DiagramHighlights, DiagramInput, EventCache, LayoutCache,
-    PlanOptions, Primitive, RunExtent, Timestamps, draw_diagram, word_areas,
+    PlanOptions, Primitive, RunExtent, ShapeRole, ShapeTone, Timestamps, draw_diagram, word_areas,
 };
 use bivalent::session::open;
 use bivalent::wire::{DiagramAxis, LabelTone, RunView, VerdictStatus};
@@ -234,4 +234,34 @@ fn grid_of_ballots_agrees_with_the_monitor_of_chosen_values() {
         conflicts += usize::from(is_violated);
     }
     assert!(chosen > 20 && conflicts > 2, "{chosen}, {conflicts}");
+}
+
+#[test]
+fn causal_counts_are_those_of_the_drawn_events() {
+    let diagram = english("#v1/lamport?n=3&name=happened-before&at=25", DiagramAxis::Causal);
+    let drawn = diagram.input().drawn_steps(DiagramAxis::Causal);
+    for node in &diagram.cache.plan.nodes {
+        let cone = CausalCone::new(&diagram.events, node.step);
+        let counts = cone.count(drawn.clone());
+        let counts = [counts.past, counts.future, counts.concurrent];
+        let highlights = DiagramHighlights { cone: Some(&cone), ..diagram.highlights() };
+        let shapes = draw_diagram(diagram.input(), &diagram.camera, &highlights);
+        let dots = [ShapeTone::Past, ShapeTone::Future, ShapeTone::Concurrent].map(|tone| {
+            shapes.iter().filter(|shape| shape.role == ShapeRole::Dot && shape.tone == tone).count()
+        });
+        assert_eq!(counts, dots, "step {}", node.step);
+    }
+    let fourth =
+        diagram.events.values().find(|event| event.process == Some(1) && event.clock == Some(4));
+    let counts = CausalCone::new(&diagram.events, fourth.expect("p1 reaches 4").step).count(drawn);
+    assert_eq!((counts.past, counts.future, counts.concurrent), (5, 3, 6));
+}
+
+#[test]
+fn events_of_hidden_processes_are_not_counted() {
+    let mut diagram = english("#v1/paxos?n=3&at=24", DiagramAxis::Order);
+    let all = diagram.input().drawn_steps(DiagramAxis::Order).len();
+    let hidden = diagram.events.values().filter(|event| event.process == Some(2)).count();
+    diagram.cache = diagram.cache.hiding(&["p2".to_owned()]);
+    assert!(hidden > 0 && diagram.input().drawn_steps(DiagramAxis::Order).len() <= all - hidden);
 }

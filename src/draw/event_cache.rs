@@ -210,11 +210,13 @@ pub enum CausalRelation {
 pub struct CausalCone {
     pub step: u32,
     relations: Vec<CausalRelation>,
-    /// The number of events that happened before the event at `step`.
+}
+
+/// The numbers of events before, after and concurrent with one event.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct CausalCounts {
     pub past: usize,
-    /// The number of events that the event at `step` happened before.
     pub future: usize,
-    /// The number of process events that are concurrent with the event at `step`.
     pub concurrent: usize,
 }
 
@@ -225,16 +227,21 @@ impl CausalCone {
         mark_past(cache, step, &mut relations);
         relations[step as usize] = CausalRelation::Same;
         mark_future(cache, step, &mut relations);
-        let mut cone = Self { step, relations, past: 0, future: 0, concurrent: 0 };
-        for event in cache.values() {
-            match cone.relation(event.step) {
-                CausalRelation::Past => cone.past += 1,
-                CausalRelation::Future => cone.future += 1,
-                CausalRelation::Concurrent if event.process.is_some() => cone.concurrent += 1,
-                _ => {}
+        Self { step, relations }
+    }
+
+    /// Counts the events at `steps` by their relation to the reference event.
+    pub fn count(&self, steps: impl IntoIterator<Item = u32>) -> CausalCounts {
+        let mut counts = CausalCounts::default();
+        for step in steps {
+            match self.relation(step) {
+                CausalRelation::Past => counts.past += 1,
+                CausalRelation::Future => counts.future += 1,
+                CausalRelation::Concurrent => counts.concurrent += 1,
+                CausalRelation::Same => {}
             }
         }
-        cone
+        counts
     }
 
     /// Returns the happened-before relation of the event at `step` to the reference event, at
@@ -287,7 +294,7 @@ mod tests {
         let relations: Vec<CausalRelation> = (0..7).map(|step| cone.relation(step)).collect();
         use CausalRelation::{Concurrent, Future, Past, Same};
         assert_eq!(relations, [Concurrent, Past, Concurrent, Same, Concurrent, Future, Concurrent]);
-        assert_eq!((cone.past, cone.future, cone.concurrent), (1, 1, 4));
+        assert_eq!(cone.count(0..7), CausalCounts { past: 1, future: 1, concurrent: 4 });
     }
 
     #[test]
@@ -296,7 +303,7 @@ mod tests {
         let causes = vec![1, 300];
         cache.insert(EventView { step: 600, causes, process: Some(1), ..EventView::default() });
         let cone = CausalCone::new(&cache, 600);
-        assert_eq!((cone.past, cone.future, cone.concurrent), (2, 0, 0));
+        assert_eq!(cone.count([0, 1, 600]), CausalCounts { past: 2, future: 0, concurrent: 0 });
         assert_eq!(cache.len(), 3);
         assert_eq!(cache.missing_range(0, 2), Some((2, 2)));
         assert_eq!(cache.missing_range(0, 1), None);

@@ -201,6 +201,17 @@ impl<'a> DiagramInput<'a> {
         self.cache.in_transit.iter().filter_map(move |index| messages.get(*index))
     }
 
+    /// Returns the step of each event that is drawn on a process line, in view or not.
+    pub fn drawn_steps(&self, axis: DiagramAxis) -> Vec<u32> {
+        if !axis.shows_all() {
+            return self.cache.plan.nodes.iter().map(|node| node.step).collect();
+        }
+        let shown = self.events.values().filter(|event| !self.hides_event(event));
+        let on_lines =
+            shown.filter(|event| event.process.is_some() || event.kind == EventKind::Start);
+        on_lines.map(|event| event.step).collect()
+    }
+
     /// Returns the index of the diagram row that shows a process.
     pub fn row(&self, process: u32) -> Option<usize> {
         self.cache.rows.get(process as usize).copied().flatten()

@@ -37,7 +37,7 @@ pub use clocks::{Timestamps, hybrid_timestamps};
 pub use cut::{CrossingMessages, Cut};
 pub use delivery::{DeliveryObstacle, MovableDelivery};
 pub use diagram::{DiagramHighlights, DragPreview, draw_diagram, word_areas};
-pub use event_cache::{CausalCone, CausalRelation, EventCache, STEPS_PER_CHUNK};
+pub use event_cache::{CausalCone, CausalCounts, CausalRelation, EventCache, STEPS_PER_CHUNK};
 pub use figure::{render_history_svg, render_run_svg};
 pub use hit::{DiagramHit, NavigationDirection, find_neighbour_event, hit_test};
 pub use id_spaces::id_space_of;

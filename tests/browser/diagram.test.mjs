@@ -32,7 +32,7 @@ test("an event says what led to it, lights up everywhere, and leads to its step"
   const at = await point(page, 27, 1);
   await page.mouse.move(at.x, at.y);
   await until(async () => (await caption(page)).startsWith("Step 27 at p1"), "the caption");
-  assert.match(await caption(page), /22 steps lead to it, ?13 follow from it, ?8 are concurrent/);
+  assert.match(await caption(page), /22 events lead to it, ?13 follow from it, ?8 are concurrent/);
   assert.match(await caption(page), /It happened before step 43/);
   await page.mouse.click(at.x, at.y);
   await until(async () => (await step(page)) === 27, "the step");

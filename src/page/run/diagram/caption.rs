@@ -3,7 +3,7 @@
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::state::IdentityRc;
-use bivalent_draw::{CausalCone, CausalRelation, EventCache, Timestamps};
+use bivalent_draw::{CausalCone, CausalCounts, CausalRelation, EventCache, Timestamps};
 use bivalent_wire::phrase;
 use bivalent_wire::say;
 use bivalent_wire::words::{Language, Phrase};
@@ -40,6 +40,8 @@ pub struct CaptionProps {
     pub events: IdentityRc<EventCache>,
     /// The causal past and future of the hovered event.
     pub cone: Rc<Option<CausalCone>>,
+    /// The numbers of drawn events in each relation to it.
+    pub counts: CausalCounts,
     pub timestamps: Rc<Timestamps>,
     /// The key: labels with their meanings.
     pub meanings: Vec<(String, String)>,
@@ -102,9 +104,9 @@ pub fn Caption(props: &CaptionProps) -> Html {
         <div class="diagram-caption">
             <p id="diagram-caption" aria-live="polite">
                 { event_label(page, props, cone) }
-                <span class="past">{ past_count(language, cone.past) }</span>{ comma(language) }
-                <span class="future">{ future_count(language, cone.future) }</span>{ comma(language) }
-                <span class="quiet">{ concurrent_count(language, cone.concurrent) }</span>
+                <span class="past">{ past_count(language, props.counts.past) }</span>{ comma(language) }
+                <span class="future">{ future_count(language, props.counts.future) }</span>{ comma(language) }
+                <span class="quiet">{ concurrent_count(language, props.counts.concurrent) }</span>
                 { relation(page, props, cone) }
                 { for clock_comparisons(page, props, cone).into_iter().map(|description| html! { <>{ " " }{ description }</> }) }
             </p>
@@ -130,18 +132,18 @@ fn event_label(page: &PageContext, props: &CaptionProps, cone: &CausalCone) -> S
 }
 
 fn past_count(language: Language, count: usize) -> String {
-    let verb = if count == 1 { "step leads" } else { "steps lead" };
-    say!(language, "{count} {verb} to it", "有 {count} 步先于它")
+    let verb = if count == 1 { "event leads" } else { "events lead" };
+    say!(language, "{count} {verb} to it", "有 {count} 个事件先于它")
 }
 
 fn future_count(language: Language, count: usize) -> String {
     let verb = if count == 1 { "follows" } else { "follow" };
-    say!(language, "{count} {verb} from it", "{count} 步后于它")
+    say!(language, "{count} {verb} from it", "{count} 个后于它")
 }
 
 fn concurrent_count(language: Language, count: usize) -> String {
     let verb = if count == 1 { "is" } else { "are" };
-    say!(language, "{count} {verb} concurrent", "{count} 步与它并发")
+    say!(language, "{count} {verb} concurrent", "{count} 个与它并发")
 }
 
 /// Explains how each enabled clock orders the hovered event and the current event.

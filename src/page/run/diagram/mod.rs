@@ -222,6 +222,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     });
     let scene = (*scene).clone();
     let run = DiagramInput { view: &props.view, events: &events, cache: &index, reordering: None };
+    let counts =
+        (*cone).as_ref().map(|cone| cone.count(run.drawn_steps(shown_axis))).unwrap_or_default();
     let delivery =
         chosen.as_ref().and_then(|message| MovableDelivery::from_message_id(run, message));
     let severed = cut.as_ref().map(|cut| cut.crossing_messages(run));
@@ -300,7 +302,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                         onclose={scene.on_close_menu()} />
                 }
             </div>
-            <Caption view={props.view.clone()} events={events.clone()} {cone} {timestamps} {meanings} has_phases={props.has_phases} cut={told} {bend} go={scene.on_seek()}
+            <Caption view={props.view.clone()} events={events.clone()} {cone} {counts} {timestamps} {meanings} has_phases={props.has_phases} cut={told} {bend} go={scene.on_seek()}
                 carry={scene.on_select_delivery()} />
             if props.view.trace.is_some() && !props.is_figure {
                 <div class="trace-filters"><Filters view={props.view.clone()} {figure} onchange={set_figure} /></div>
