@@ -2744,7 +2744,7 @@ export type Until =
     };
 
 /** The decisions that are reachable from a configuration, within the bounds of the search. */
-export type Valency = "unknown" | "bivalent" | { univalent: number } | "blocked";
+export type Valency = "unknown" | "bivalent" | { univalent: number } | "blocked" | "unsearched";
 
 /** The verdict on a property at some step of a run. */
 export type VerdictName = "holds" | "pending" | "violated" | "impossible" | "unknown";

@@ -120,3 +120,28 @@ fn page_opens_on_its_built_in_scenario() {
     assert_eq!((&*view.algorithm, &*view.title), ("FLP impossibility", "Keep them from deciding."));
     assert!(!view.can_undo && view.warnings.is_empty());
 }
+
+#[test]
+fn no_valency_is_shown_after_a_fault() {
+    for fault in
+        ["split.0", "mute.0", "crash.0", "crash.0;recover.0", "drop.0-3", "drop.0-3;next.1-3"]
+    {
+        let mut run = open(FLP_LINK);
+        run.act(fault).expect(fault);
+        let graph = finished_graph(&mut run);
+        assert_eq!(graph.path[0].valency, Valency::Bivalent, "{fault}");
+        assert_eq!(graph.valency(), Valency::Unsearched, "{fault}");
+        assert!(graph.moves.is_empty() && graph.plan.is_empty(), "{fault}");
+    }
+    let mut lossy = open(&format!("{FLP_LINK}&loss=1"));
+    assert_eq!(finished_graph(&mut lossy).valency(), Valency::Unsearched);
+}
+
+#[test]
+fn delays_do_not_change_the_valency() {
+    for delay in ["pause.0", "hold.0-2;hold.0-3", "delay.0-3.500", "split.0;join"] {
+        let mut run = open(FLP_LINK);
+        run.act(delay).expect(delay);
+        assert_eq!(finished_graph(&mut run).valency(), Valency::Bivalent, "{delay}");
+    }
+}

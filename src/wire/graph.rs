@@ -36,6 +36,8 @@ pub enum Valency {
     Univalent(u32),
     /// The search ruled out every decision.
     Blocked,
+    /// The run has a fault that the search does not cover, such as a crash or a lost message.
+    Unsearched,
 }
 
 /// The latest configurations of a run, and the moves that are possible in the current one.
@@ -55,7 +57,8 @@ pub struct GraphView {
     pub start: u32,
     /// The number of moves that precede `path`.
     pub earlier: u32,
-    /// The moves from the current configuration. Empty if at most one value can be decided.
+    /// The moves from the current configuration. Empty if at most one value can be decided, and
+    /// after a fault.
     pub moves: Vec<GraphMove>,
     /// The moves of the FLP construction, as labels: they deliver the oldest message and end in a
     /// bivalent configuration. Empty if none were found.

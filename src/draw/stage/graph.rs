@@ -143,6 +143,11 @@ fn describe_valency(graph: &GraphView, valency: Valency, options: GraphOptions<'
             "Unknown: there are too many states to search.",
             "未知：状态太多，无法搜索完。"
         ),
+        Valency::Unsearched => say!(
+            language,
+            "Unknown: the search does not cover runs with faults.",
+            "未知：搜索不涵盖有故障的运行。"
+        ),
         Valency::Bivalent => say!(
             language,
             "Bivalent: the search found runs that decide different values.",
@@ -278,7 +283,7 @@ impl<'a> Layout<'a> {
                 vec![draw_value_badge(self.options.values, value, (0.0, 0.0), radius + 1.0, false)]
             }
             Valency::Bivalent => vec![half(0), half(1), circle_element("graph-outline", radius)],
-            Valency::Unknown => sign("?").into(),
+            Valency::Unknown | Valency::Unsearched => sign("?").into(),
             Valency::Blocked => sign("–").into(),
         };
         let options = GraphOptions { hides_valencies: false, ..self.options };

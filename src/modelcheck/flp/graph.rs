@@ -1,5 +1,6 @@
 //! Builds the graph of configurations around the current step of a run.
 
+use super::coverage::{first_fault, has_reliable_links};
 use super::moves::{Label, Move, delivery_label, possible_moves, timeout_label};
 use super::valency::{State, TIMEOUTS, Valencies, without_properties};
 use bivalent_engine::check::Value;
@@ -41,6 +42,18 @@ struct Node {
     /// The values proposed so far.
     values: Vec<Value>,
     moves: Vec<Move>,
+    /// False after a fault that the search does not cover.
+    is_covered: bool,
+}
+
+impl Node {
+    fn valency(&self, valencies: &mut Valencies) -> Valency {
+        if self.is_covered {
+            valencies.valency(&self.state, &self.values)
+        } else {
+            Valency::Unsearched
+        }
+    }
 }
 
 impl GraphSearch {
@@ -65,10 +78,10 @@ impl GraphSearch {
         graph.values = current.values.iter().map(|value| value.0).collect();
 
         // The cheap results come first, and then those that the user needs for the next move.
-        for node in walk.nodes.iter().rev() {
+        for node in walk.nodes.iter().rev().filter(|node| node.is_covered) {
             valencies.finds_two_decisions(&node.state, &node.values);
         }
-        let valency = valencies.valency(&current.state, &current.values);
+        let valency = current.valency(valencies);
         if matches!(valency, Valency::Bivalent | Valency::Unknown) {
             for it in &current.moves {
                 valencies.finds_two_decisions(&it.after, &current.values);
@@ -108,7 +121,7 @@ fn show_node(
     next: Option<&Node>,
     valencies: &mut Valencies,
 ) -> GraphNode {
-    let valency = valencies.valency(&node.state, &node.values);
+    let valency = node.valency(valencies);
     let mut exits: Vec<(u32, Vec<String>)> = Vec::new();
     if let (Valency::Bivalent, Some(next)) = (valency, next) {
         for it in node.moves.iter().filter(|it| line(&it.label) != next.label) {
@@ -135,6 +148,8 @@ impl Walk {
         let (starts, proposals) = find_moves(run, language);
         let earlier = starts.len().saturating_sub(MAX_PATH);
         let ends = starts.iter().skip(1).map(|(step, _)| step - 1).chain([run.current_step()]);
+        let events = recent_events(run, u32::MAX, Language::English);
+        let fault = first_fault(run, &events);
         let mut nodes = Vec::new();
         let scenario = &run.tree().current_branch().scenario;
         if let Ok(mut machine) = TimeMachine::new(*run.protocol(), scenario) {
@@ -144,11 +159,13 @@ impl Walk {
                 let proposed = proposals.iter().filter(|(at, _)| *at <= step);
                 let values: BTreeSet<Value> = proposed.map(|(_, value)| *value).collect();
                 let (values, moves) = (Vec::from_iter(values), possible_moves(&state, language));
-                nodes.push(Node { step, label: label.clone(), state, values, moves });
+                let is_covered =
+                    fault.is_none_or(|fault| step < fault) && has_reliable_links(&state);
+                nodes.push(Node { step, label: label.clone(), state, values, moves, is_covered });
             }
         }
         let processes = run.tree().current_run().engine().configuration().process_count();
-        let rounds = fair_rounds(processes, &recent_events(run, u32::MAX, Language::English));
+        let rounds = fair_rounds(processes, &events);
         let plan = nodes.last().map(Plan::new).unwrap_or_default();
         let start = starts.get(1).map_or(run.current_step(), |(step, _)| step - 1);
         Self { key, nodes, start, earlier: earlier as u32, rounds, plan }

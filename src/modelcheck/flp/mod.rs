@@ -10,6 +10,7 @@
 //! | `valence`, `foresee` | the decision that a run reaches if one process is paused |
 #![deny(clippy::float_arithmetic)]
 
+mod coverage;
 mod foresee;
 mod graph;
 mod livelock;

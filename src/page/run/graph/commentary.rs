@@ -163,6 +163,14 @@ fn comment(
                 "在搜索范围内，从这里起没有任何运行会做出决定。"
             ),
         ),
+        (Valency::Unsearched, _) => (
+            say!(language, "Outside the rules", "超出了规则"),
+            say!(
+                language,
+                "This run has a fault, such as a crash, a cut link or a lost message. The search does not cover faults, so the valency is unknown. Undo the fault to play on.",
+                "这次运行中有故障，例如进程崩溃、链路中断或消息丢失。搜索不涵盖故障，所以价态未知。撤销故障后可以继续。"
+            ),
+        ),
         (Valency::Unknown, _) if graph.is_searching => {
             (say!(language, "Searching …", "正在搜索……"), String::new())
         }
