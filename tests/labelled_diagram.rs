@@ -265,3 +265,26 @@ fn events_of_hidden_processes_are_not_counted() {
     diagram.cache = diagram.cache.hiding(&["p2".to_owned()]);
     assert!(hidden > 0 && diagram.input().drawn_steps(DiagramAxis::Order).len() <= all - hidden);
 }
+
+#[test]
+fn hiding_timestamps_leaves_other_numbers_on_arrows() {
+    let hidden_texts = |link: &str| {
+        let diagram = english(link, DiagramAxis::Causal);
+        assert!(diagram.cache.plan.arrows.iter().any(|arrow| arrow.text.is_some()), "{link}");
+        let highlights = DiagramHighlights { hide_timestamps: true, ..diagram.highlights() };
+        let shapes = draw_diagram(diagram.input(), &diagram.camera, &highlights);
+        let hidden = shapes
+            .iter()
+            .filter(|shape| matches!(&shape.form, Primitive::Text { text, .. } if text == "?"));
+        (hidden.count(), diagram.cache.plan.nodes.len())
+    };
+    assert_eq!(hidden_texts("#v1/ring?at=8").0, 0, "identifiers are not timestamps");
+    let (hidden, events) = hidden_texts("#v1/lamport?n=3&name=happened-before&at=25");
+    assert!(hidden > events, "the arrows hide their timestamps too");
+}
+
+#[test]
+fn key_explains_each_kind_of_label_once() {
+    let plan = english("#v1/paxos?proposers=3&at=80", DiagramAxis::Causal).cache.plan;
+    assert_eq!(plan.explained().len(), 2, "promises and votes");
+}

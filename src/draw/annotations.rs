@@ -11,7 +11,7 @@ use super::shape::{
 };
 use super::stage::{Rect, text_width};
 use super::style::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
-use super::words::{Words, is_timestamp, is_token};
+use super::words::{Words, is_token};
 use bivalent_wire::{BarTone, EventLabel, LabelTone, Stop, StopKind};
 
 /// The minimum distance between two process lines at which words are drawn.
@@ -24,6 +24,14 @@ const STOP_RADIUS: f64 = 9.0;
 
 /// The places on an arrow at which its label is tried, the middle first.
 const ARROW_SPOTS: [f64; 9] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82];
+
+/// A text beside an event.
+#[derive(Clone, Copy)]
+pub enum Remark<'a> {
+    Words(&'a str),
+    /// The calculation of a timestamp, which stays on one line.
+    Formula(&'a str),
+}
 
 /// An event's label at its position.
 pub struct PlacedLabel<'a> {
@@ -241,10 +249,11 @@ impl<'a> Annotations<'a> {
         &mut self,
         (x, y): Point,
         clearance: Point,
-        text: &str,
+        remark: Remark<'_>,
         role: ShapeRole,
         tone: ShapeTone,
     ) {
+        let (Remark::Words(text) | Remark::Formula(text)) = remark;
         let plot = self.plot();
         if plot.distance_to((x, y)) > 0.0 || !Self::has_room(self.layout) {
             return;
@@ -266,8 +275,8 @@ impl<'a> Annotations<'a> {
             spots.into_iter().map(|at| words.area(at)).collect::<Vec<_>>()
         };
         let straight = around(&line);
-        // A formula stays on one line.
-        let others = around(&wrapped).into_iter().filter(|_| is_down && !text.contains('('));
+        let may_wrap = is_down && matches!(remark, Remark::Words(_));
+        let others = around(&wrapped).into_iter().filter(|_| may_wrap);
         if let Some(area) = self.reserve(&mut straight.iter().copied().chain(others)) {
             self.clear(area, tone);
             self.write(
@@ -342,7 +351,7 @@ impl<'a> Annotations<'a> {
             self.remark(
                 area.centre(),
                 (width / 2.0, height / 2.0 - 2.0),
-                last,
+                Remark::Words(last),
                 ShapeRole::Label,
                 tone,
             );
@@ -353,7 +362,7 @@ impl<'a> Annotations<'a> {
     pub fn arrow_labels(&mut self, arrows: &[(MessageArrow<'a>, ShapeTone)], is_hidden: bool) {
         let labelled = arrows.iter().filter(|(arrow, tone)| {
             arrow.text.is_some_and(|text| {
-                *tone != ShapeTone::Dimmed || is_timestamp(text) || is_token(text)
+                *tone != ShapeTone::Dimmed || arrow.is_timestamp || is_token(text)
             })
         });
         let mut broadcasts: Vec<Vec<&(MessageArrow<'a>, ShapeTone)>> = Vec::new();
@@ -368,8 +377,10 @@ impl<'a> Annotations<'a> {
         let camera = self.layout.camera;
         for broadcast in broadcasts {
             let text = broadcast[0].0.text.unwrap_or_default();
-            let text = if is_hidden && is_timestamp(text) { "?" } else { text };
-            let (words, is_long) = Words::of_arrow(text, camera.time, camera.row_height);
+            let is_timestamp = broadcast[0].0.is_timestamp;
+            let text = if is_hidden && is_timestamp { "?" } else { text };
+            let (words, is_long) =
+                Words::of_arrow(text, is_timestamp, camera.time, camera.row_height);
             let mut spots = Vec::new();
             for part in ARROW_SPOTS {
                 for one in broadcast.iter().take(8) {

@@ -310,6 +310,7 @@ pub struct MessageArrow<'a> {
     pub sender: u32,
     /// The text on the arrow.
     pub text: Option<&'a str>,
+    pub is_timestamp: bool,
     /// True if the message carries another value than most in its phase figure.
     pub is_conflicting: bool,
     /// True if the event at which the arrow ends is in focus.
@@ -431,6 +432,7 @@ impl<'a> DiagramLayout<'a> {
             via: path[1..path.len() - 1].to_vec(),
             sender: tail.process,
             text: arrow.text.as_deref(),
+            is_timestamp: arrow.is_timestamp,
             is_conflicting: arrow.is_conflicting,
             is_focused: head.is_some_and(|head| head.is_focused),
             sent: tail.step.min(arrow.ended),
@@ -580,6 +582,7 @@ impl<'a> DiagramLayout<'a> {
             via: Vec::new(),
             sender: message.from,
             text: message.label.text.as_deref(),
+            is_timestamp: message.label.is_timestamp,
             is_conflicting: false,
             is_focused: false,
             sent: message.sent_step,
@@ -607,6 +610,7 @@ impl<'a> DiagramLayout<'a> {
                 via: Vec::new(),
                 sender: message.from,
                 text: None,
+                is_timestamp: false,
                 is_conflicting: false,
                 is_focused: false,
                 sent: message.sent_step,

@@ -78,9 +78,14 @@ impl Words {
     }
 
     /// Returns the words of an arrow, and true if they are too long to lie on it.
-    pub fn of_arrow(text: &str, time: TimeDirection, row_height: f64) -> (Self, bool) {
+    pub fn of_arrow(
+        text: &str,
+        is_timestamp: bool,
+        time: TimeDirection,
+        row_height: f64,
+    ) -> (Self, bool) {
         if text_width(text, SMALL_FONT_SIZE) <= MAX_PILL_WIDTH {
-            let is_data = is_timestamp(text) || is_token(text);
+            let is_data = is_timestamp || is_token(text);
             let text = if is_data { text.to_owned() } else { sentence_case(text) };
             return (Self::line(&text, SMALL_FONT_SIZE, is_data), false);
         }
@@ -122,8 +127,4 @@ fn em(size: f64, bold: bool) -> f64 {
 /// True if the text of an arrow is short enough for the symbol of its value.
 pub fn is_token(text: &str) -> bool {
     text_width(text, SMALL_FONT_SIZE) < 15.0
-}
-
-pub fn is_timestamp(text: &str) -> bool {
-    text.starts_with(|c: char| c.is_ascii_digit() || c == '(')
 }

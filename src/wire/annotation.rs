@@ -17,6 +17,8 @@ pub struct EventLabel {
     pub note: Option<String>,
     /// An explanation of the text, for the diagram's key: `promises ballot 5`.
     pub meaning: Option<String>,
+    /// An identifier for labels that share one entry of the key although their meanings differ.
+    pub kind: Option<String>,
     /// The bar that begins or ends at this event.
     pub bar: Option<BarChange>,
     /// True if the label is dropped when the process has had the same one, as in a retransmission.
@@ -62,6 +64,10 @@ impl EventLabel {
 
     pub fn with_meaning(self, meaning: String) -> Self {
         Self { meaning: Some(meaning), ..self }
+    }
+
+    pub fn with_kind(self, kind: &str) -> Self {
+        Self { kind: Some(kind.to_owned()), ..self }
     }
 
     pub fn with_milestone(self, title: String) -> Self {
@@ -159,11 +165,18 @@ pub struct ArrowLabel {
     /// True if the message carries only a value, whose name in a figure replaces the text.
     #[serde(default)]
     pub is_value: bool,
+    /// True if the text is the sender's timestamp.
+    #[serde(default)]
+    pub is_timestamp: bool,
 }
 
 impl ArrowLabel {
     pub fn new(text: impl Into<String>) -> Self {
         Self { text: Some(text.into()), ..Self::default() }
+    }
+
+    pub fn timestamp(timestamp: impl ToString) -> Self {
+        Self { is_timestamp: true, ..Self::new(timestamp.to_string()) }
     }
 
     pub fn in_instance(self, instance: impl ToString) -> Self {

@@ -1,7 +1,7 @@
 //! Decides which words a diagram has, and in which order they get room.
 
 use super::DiagramPainter;
-use crate::annotations::{Annotations, PlacedLabel};
+use crate::annotations::{Annotations, PlacedLabel, Remark};
 use crate::bars::Bar;
 use crate::clocks::Timestamps;
 use crate::layout::MessageArrow;
@@ -135,7 +135,7 @@ impl<'a> DiagramPainter<'a> {
             );
         }
         for (at, title, tone) in titles {
-            words.remark(at, (9.0, 8.0), title, ShapeRole::Label, tone);
+            words.remark(at, (9.0, 8.0), Remark::Words(title), ShapeRole::Label, tone);
         }
         // The note of the event in question comes first, in case there is no room for all.
         let asked = pointed.unwrap_or(layout.run.view.step);
@@ -156,7 +156,11 @@ impl<'a> DiagramPainter<'a> {
                     ShapeRole::Note
                 };
                 if let Some(note) = placed.label.note.as_ref().filter(|_| is_drawn) {
-                    words.remark(placed.at, size(placed.step), note, role, placed.tone);
+                    let remark = match placed.label.tone {
+                        LabelTone::Clock => Remark::Formula(note),
+                        _ => Remark::Words(note),
+                    };
+                    words.remark(placed.at, size(placed.step), remark, role, placed.tone);
                 }
             }
         }

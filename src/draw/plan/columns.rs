@@ -171,7 +171,12 @@ impl Placer<'_> {
     }
 
     fn words_of(&self, arrow: &PlanArrow) -> Option<(Words, bool)> {
-        Some(Words::of_arrow(arrow.text.as_ref()?, self.options.time, self.options.row_height))
+        Some(Words::of_arrow(
+            arrow.text.as_ref()?,
+            arrow.is_timestamp,
+            self.options.time,
+            self.options.row_height,
+        ))
     }
 
     fn measure(&self, event: usize, outgoing: &[&PlanArrow]) -> Unplaced {

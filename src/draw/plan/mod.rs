@@ -26,6 +26,7 @@ use crate::words::Words;
 use bivalent_wire::figure::TimeDirection;
 use bivalent_wire::words::Language;
 use bivalent_wire::{BarTone, DiagramAxis, EventLabel, EventView};
+use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 /// The number of steps that a plan covers at most, so that its cost does not grow with the run.
@@ -159,6 +160,7 @@ pub struct PlanArrow {
     pub ended: u32,
     pub end: ArrowEnd,
     pub text: Option<String>,
+    pub is_timestamp: bool,
     pub mark: Option<u32>,
     pub forged: bool,
     pub is_minor: bool,
@@ -232,21 +234,20 @@ impl DiagramPlan {
 
     /// Returns the last node of each kind of label that has an explanation.
     pub fn explained(&self) -> Vec<(&PlanNode, &str, &str)> {
-        let ends_kind = |c: char| c == ' ' || c.is_ascii_digit();
-        let mut all: Vec<(&PlanNode, &str, &str)> = Vec::new();
+        let mut entries = Vec::new();
+        let mut indexes = BTreeMap::new();
         for node in &self.nodes {
-            let Some(EventLabel { text, meaning: Some(meaning), .. }) = &node.label else {
+            let Some(EventLabel { text, kind, meaning: Some(meaning), .. }) = &node.label else {
                 continue;
             };
-            match all
-                .iter_mut()
-                .find(|it| it.1.split(ends_kind).next() == text.split(ends_kind).next())
-            {
-                Some(known) => *known = (node, text, meaning),
-                None => all.push((node, text, meaning)),
+            let entry = (node, text.as_str(), meaning.as_str());
+            let index = *indexes.entry(kind.as_ref().unwrap_or(meaning)).or_insert(entries.len());
+            match entries.get_mut(index) {
+                Some(known) => *known = entry,
+                None => entries.push(entry),
             }
         }
-        all
+        entries
     }
 
     /// Gives each step that is not drawn the position of its process's latest event, or else of the
@@ -259,7 +260,7 @@ impl DiagramPlan {
             known[(step - self.first) as usize] = Some(position);
         }
         self.positions = vec![0.0; known.len()];
-        let (mut latest, mut by_process) = (0.0_f64, std::collections::BTreeMap::new());
+        let (mut latest, mut by_process) = (0.0_f64, BTreeMap::new());
         for event in events {
             let index = (event.step - self.first) as usize;
             let own = by_process.entry(event.process).or_insert(0.0_f64);

@@ -66,6 +66,7 @@ pub fn arrow(message: &EventMessage, from: usize, ended: u32, end: ArrowEnd) -> 
         ended,
         end,
         text: message.label.text.clone(),
+        is_timestamp: message.label.is_timestamp,
         mark: message.mark,
         forged: message.forged,
         is_minor: message.label.is_minor,
@@ -207,6 +208,7 @@ impl<'a> EventGraph<'a> {
                 .filter(|it| it.tone == LabelTone::Clock);
             if let Some(stamp) = stamp.filter(|_| options.clocks.is_any_shown()) {
                 (arrow.text, arrow.mark) = (Some(stamp.text.clone()), None);
+                arrow.is_timestamp = true;
             }
         }
         graph.apply_filters(run);

@@ -172,7 +172,7 @@ impl ProtocolText for LamportClocks {
     }
 
     fn arrow_label(&self, message: &messages::Message, _: Language) -> ArrowLabel {
-        ArrowLabel::new(message.timestamp.to_string())
+        ArrowLabel::timestamp(message.timestamp)
     }
 
     fn kind_of(&self, _: &messages::Message) -> usize {

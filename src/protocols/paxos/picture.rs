@@ -31,6 +31,7 @@ pub fn labels<'a>(
         ConsensusEvent::Voted { ballot, value } => {
             EventLabel::new(say!(language, "A {ballot}·{value}", "接受 {ballot}·{value}"))
                 .with_mark(value.0)
+                .with_kind("vote")
                 .with_meaning(say!(
                     language,
                     "accepts {value} in ballot {ballot}",
@@ -55,13 +56,15 @@ pub fn labels<'a>(
         }
     });
     let answered = match step.messages().next() {
-        Some(Message::Promise(ballot, _)) => {
-            Some(EventLabel::new(say!(language, "P {ballot}", "承诺 {ballot}")).with_meaning(say!(
-                language,
-                "promises ballot {ballot}",
-                "对第 {ballot} 轮作出承诺"
-            )))
-        }
+        Some(Message::Promise(ballot, _)) => Some(
+            EventLabel::new(say!(language, "P {ballot}", "承诺 {ballot}"))
+                .with_kind("promise")
+                .with_meaning(say!(
+                    language,
+                    "promises ballot {ballot}",
+                    "对第 {ballot} 轮作出承诺"
+                )),
+        ),
         Some(Message::Accept(ballot, value)) => {
             let reports = |it: &Step<'_, PaxosProcess>| {
                 matches!(it.received(), Some((_, Message::Promise(promised, Some(vote))))

@@ -126,8 +126,8 @@ texts! {
     IdRegion [title] first;
     EventView [text received sends ignored labels]
         step time kind process decided proposed causes lamport clock reading turn cut_off turned;
-    EventLabel [text note meaning bar milestone phase] process mark tone repeats;
-    ArrowLabel [text instance related] is_minor is_value;
+    EventLabel [text note meaning bar milestone phase] process mark tone repeats kind;
+    ArrowLabel [text instance related] is_minor is_value is_timestamp;
     GridView [rows groups] title corner links key placeholder;
     GridRow [name about] process role status byzantine leads markers;
     GridGroup [title subtitle columns cells quorums footer] id;
