@@ -6,6 +6,7 @@ use bivalent::draw::{
     PlanOptions, Primitive, RunExtent, ShapeRole, ShapeTone, Timestamps, draw_diagram, word_areas,
 };
 use bivalent::session::open;
+use bivalent::wire::figure::TimeDirection;
 use bivalent::wire::{DiagramAxis, LabelTone, RunView, VerdictStatus};
 use bivalent::words::Language;
 
@@ -287,4 +288,69 @@ fn hiding_timestamps_leaves_other_numbers_on_arrows() {
 fn key_explains_each_kind_of_label_once() {
     let plan = english("#v1/paxos?proposers=3&at=80", DiagramAxis::Causal).cache.plan;
     assert_eq!(plan.explained().len(), 2, "promises and votes");
+}
+
+#[test]
+fn no_event_is_drawn_after_a_later_one_at_any_step() {
+    const MAX_STEPS: u32 = 40;
+    let language = Language::English;
+    let protocols = ["commit", "paxos", "raft", "pbft", "lamport", "mutex", "ring", "ben-or"];
+    let faults = [
+        "do=3:crash.0",
+        "do=4:split.1;12:join",
+        "seed=1&storm=20&loss=100",
+        "schedule=async&dup=100",
+    ];
+    let faulty =
+        protocols.iter().flat_map(|name| faults.map(|faults| format!("#v1/{name}?{faults}")));
+    for link in RUNS.lines().map(str::to_owned).chain(faulty) {
+        let mut run = open(&link).expect(&link);
+        let mut events = EventCache::default();
+        for step in 0..=MAX_STEPS {
+            run.seek(step);
+            events.extend(run.events(step, step + 1, language).events);
+            let view = run.view(language);
+            let rows = view.processes.len();
+            let clocks = Timestamps::new(&events, rows, view.clocks);
+            for time in [TimeDirection::Across, TimeDirection::Down] {
+                let camera = Camera::directed(
+                    DiagramAxis::Causal,
+                    time,
+                    (390.0, 600.0),
+                    rows,
+                    RunExtent::default(),
+                );
+                let options = PlanOptions::new(&camera, &clocks, language);
+                let plan = LayoutCache::new(&view, &events).planned(&view, &events, options).plan;
+                let partitions = events.values().filter(|event| event.cut_off.is_some());
+                let partitions = partitions.map(|event| (event.step, plan.position(event.step)));
+                let mut drawn: Vec<_> = plan
+                    .nodes
+                    .iter()
+                    .map(|node| (node.step, node.position))
+                    .chain(partitions)
+                    .collect();
+                drawn.sort_by_key(|(step, _)| *step);
+                assert!(
+                    drawn.is_sorted_by_key(|(_, position)| *position),
+                    "{link}, step {step}: {drawn:?}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn crash_stays_before_the_losses_and_timeouts_that_follow_it() {
+    for step in 5..12 {
+        let plan = english(&format!("#v1/commit?n=3&do=3:crash.0&at={step}"), DiagramAxis::Causal)
+            .cache
+            .plan;
+        let crash = plan.position(3);
+        assert!(plan.nodes.iter().all(|node| node.step <= 3 || node.position > crash), "{step}");
+        let lost = plan.arrows.iter().filter(|arrow| arrow.to.is_none() && arrow.receiver == 0);
+        let ends: Vec<f64> =
+            lost.map(|arrow| plan.nodes[arrow.from].position + arrow.stub_length).collect();
+        assert!(ends.len() >= 2 && ends.iter().all(|end| *end > crash), "{step}: {ends:?}");
+    }
 }

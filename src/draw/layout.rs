@@ -3,7 +3,7 @@
 use super::camera::{Camera, DEFAULT_STEP_SPACING, RunExtent};
 use super::event_cache::{EventCache, EventChunk};
 use super::id_spaces::id_space_of;
-use super::plan::{DiagramPlan, PlanArrow, PlanNode, PlanOptions, STUB_LENGTH};
+use super::plan::{DiagramPlan, PlanArrow, PlanNode, PlanOptions};
 use super::shape::{Point, lerp};
 use super::stage::Rect;
 use bivalent_wire::{
@@ -407,8 +407,8 @@ impl<'a> DiagramLayout<'a> {
         let from = self.node_point(tail);
         let to = head.map(|head| self.node_point(head)).unwrap_or_else(|| {
             let column = plan.headings.iter().find(|heading| heading.kind == arrow.kind);
-            let reach =
-                column.map_or(STUB_LENGTH / 0.6, |it| it.span.1 - it.span.0) * self.camera.scale;
+            let reach = column.map_or(arrow.stub_length / 0.6, |it| it.span.1 - it.span.0)
+                * self.camera.scale;
             lerp(from, (from.0 + reach, self.process_y(arrow.receiver).unwrap_or_default()), 0.6)
         });
         // An arrow meets the bar of an operation at its side.
@@ -515,7 +515,7 @@ impl<'a> DiagramLayout<'a> {
         if let Some(plan) = self.plan() {
             let is_visible = move |arrow: &&PlanArrow| {
                 let start = plan.nodes[arrow.from].position;
-                let end = arrow.to.map_or(start + STUB_LENGTH, |to| plan.nodes[to].position);
+                let end = arrow.to.map_or(start + arrow.stub_length, |to| plan.nodes[to].position);
                 start <= to && end >= from
             };
             return Box::new(

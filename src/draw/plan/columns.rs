@@ -1,7 +1,7 @@
-//! Spaces the selected events by causality.
+//! Groups the selected events into columns, and spaces the columns.
 
 use super::route::crosses;
-use super::select::{EventGraph, Selection};
+use super::select::{Event, EventGraph, Selection};
 use super::{DiagramPlan, PlanArrow, PlanNode, PlanOptions, STUB_LENGTH};
 use crate::bars;
 use crate::layout::DiagramInput;
@@ -22,9 +22,9 @@ const MAX_REACH: f64 = 240.0;
 
 /// Returns the selected events of each column.
 ///
-/// An event's column is its longest causal path, also through hidden messages. A timer, request or
-/// fault comes after everything before it, and before everything after it; adjacent ones share a
-/// column. No column belongs to two bands.
+/// The columns keep the order of the run, so no event is drawn after a later one. An event joins the
+/// last column if it is like the events there, and none of them happened before it, even through
+/// hidden messages. No column belongs to two bands.
 fn assign(
     graph: &EventGraph<'_>,
     shown: &[bool],
@@ -34,7 +34,7 @@ fn assign(
     let mut columns: Vec<Vec<usize>> = Vec::new();
     // For each event and each process: the first column that can follow it.
     let (mut after, mut free) = (vec![0; shown.len()], vec![0; processes]);
-    let (mut floor, mut previous) = (0, None::<usize>);
+    let mut previous = None::<&Event<'_>>;
     for (index, event) in graph.events.iter().enumerate() {
         let process = event.node.process as usize;
         let causes = graph.incoming[index].iter().map(|arrow| after[graph.arrows[*arrow].from]);
@@ -43,28 +43,23 @@ fn assign(
             (after[index], free[process]) = (causal, causal);
             continue;
         }
-        let band = |it: usize| bands.partition_point(|band| band.0 < graph.events[it].node.step);
-        if previous.take_if(|it| band(*it) != band(index)).is_some() {
-            floor = columns.len();
+        let band = |event: &Event<'_>| bands.partition_point(|band| band.0 < event.node.step);
+        let next = graph.events.get(index + 1);
+        // The events of one step stay together.
+        let has_several = next.is_some_and(|next| next.node.step == event.node.step);
+        let is_alike = previous.is_some_and(|previous| {
+            previous.node.step == event.node.step
+                || !has_several && band(previous) == band(event) && event.may_share_column(previous)
+        });
+        let is_concurrent = causal < columns.len();
+        match columns.last_mut().filter(|_| is_alike && is_concurrent) {
+            Some(column) => column.push(index),
+            None => columns.push(vec![index]),
         }
-        let is_shared = |other: Option<usize>| {
-            other.is_some_and(|it| graph.events[it].node.step == event.node.step)
-        };
-        let has_several = is_shared(Some(index + 1).filter(|next| *next < shown.len()));
-        let follows_alike = previous.is_some_and(|it| graph.events[it].is_spontaneous());
-        let column = match event.is_spontaneous() {
-            true if is_shared(previous) || follows_alike && !has_several => causal.max(floor - 1),
-            true => causal.max(columns.len()),
-            false => causal.max(floor),
-        };
-        if event.is_spontaneous() {
-            floor = column + 1;
-        }
-        (after[index], free[process], previous) = (column + 1, column + 1, Some(index));
-        columns.resize(columns.len().max(column + 1), Vec::new());
-        columns[column].push(index);
+        after[index] = columns.len();
+        free[process] = columns.len();
+        previous = Some(event);
     }
-    columns.retain(|column| !column.is_empty());
     columns
 }
 
@@ -88,8 +83,8 @@ fn stagger(column: impl Iterator<Item = Unplaced>) -> Vec<Vec<Unplaced>> {
     let mut parts: Vec<Vec<Unplaced>> = Vec::new();
     for one in column {
         match parts
-            .iter_mut()
-            .find(|part| !part.iter().any(|it| share_lines(&it.claim, &one.claim)))
+            .last_mut()
+            .filter(|part| !part.iter().any(|it| share_lines(&it.claim, &one.claim)))
         {
             Some(part) => part.push(one),
             None => parts.push(vec![one]),

@@ -1,6 +1,6 @@
 //! The plan of a labelled diagram: the events and messages that matter, and their positions.
 //!
-//! [`select`] chooses them, [`columns`] spaces them by causality, and [`route`] bends arrows around
+//! [`select`] chooses them, [`columns`] spaces them, and [`route`] bends arrows around
 //! labels. [`phases`] arranges one instance of a protocol by the kinds of its messages instead,
 //! [`history`] arranges operations, and [`sequence`] a trace.
 //! Positions along time are in pixels at a zoom of 1.
@@ -25,7 +25,7 @@ use crate::stage::Rect;
 use crate::words::Words;
 use bivalent_wire::figure::TimeDirection;
 use bivalent_wire::words::Language;
-use bivalent_wire::{BarTone, DiagramAxis, EventLabel, EventView};
+use bivalent_wire::{BarTone, DiagramAxis, EventLabel, EventView, StatusChange};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
@@ -45,7 +45,10 @@ const MAX_STRETCH_DOWN: f64 = 1.5;
 const FEW_ARROWS: usize = 14;
 
 /// The length along time of an arrow whose message has not arrived.
-pub(crate) const STUB_LENGTH: f64 = 30.0;
+const STUB_LENGTH: f64 = 30.0;
+
+/// The distance by which a partition or a loss follows an event. It is less than that of two columns.
+const JUST_AFTER: f64 = 10.0;
 
 /// The circumstances for which a diagram is planned.
 #[derive(Clone, Copy)]
@@ -168,6 +171,8 @@ pub struct PlanArrow {
     pub is_conflicting: bool,
     /// The control points of a curve, as fractions of the way along time and across the lines.
     pub bend: Option<[Point; 2]>,
+    /// The length along time, if the message has not arrived.
+    pub stub_length: f64,
 }
 
 /// The heading of a column of a phase figure.
@@ -250,6 +255,26 @@ impl DiagramPlan {
         entries
     }
 
+    /// Lengthens the arrow of a lost message until it ends after the crash of its receiver.
+    fn extend_losses(&mut self, run: DiagramInput<'_>) {
+        let is_crash = |node: &&PlanNode| {
+            run.events.get(&node.step).is_some_and(|event| event.turn == Some(StatusChange::Crash))
+        };
+        let crashes: BTreeMap<(u32, u32), f64> = self
+            .nodes
+            .iter()
+            .filter(is_crash)
+            .map(|node| ((node.process, node.step), node.position))
+            .collect();
+        for arrow in self.arrows.iter_mut().filter(|arrow| arrow.end == ArrowEnd::LostInTransit) {
+            let mut earlier = crashes.range((arrow.receiver, 0)..=(arrow.receiver, arrow.ended));
+            if let Some((_, crash)) = earlier.next_back() {
+                arrow.stub_length =
+                    STUB_LENGTH.max(crash + JUST_AFTER - self.nodes[arrow.from].position);
+            }
+        }
+    }
+
     /// Gives each step that is not drawn the position of its process's latest event, or else of the
     /// latest event of all.
     fn locate_steps(&mut self, events: &[&EventView], steps: RangeInclusive<u32>) {
@@ -264,7 +289,7 @@ impl DiagramPlan {
         for event in events {
             let index = (event.step - self.first) as usize;
             let own = by_process.entry(event.process).or_insert(0.0_f64);
-            let hidden = if event.process.is_some() { *own } else { latest + 14.0 };
+            let hidden = if event.process.is_some() { *own } else { latest + JUST_AFTER };
             let position = known[index].unwrap_or(hidden);
             *own = own.max(position);
             latest = latest.max(known[index].unwrap_or(0.0));
@@ -305,6 +330,7 @@ fn by_causality(
     }
     plan.length += (last - first).max(0.0) * (by - 1.0);
     plan.nodes.iter_mut().for_each(|node| node.position = first + (node.position - first) * by);
+    plan.extend_losses(run);
     route::bend_arrows(run, &mut plan, options);
     plan
 }

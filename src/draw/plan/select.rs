@@ -1,6 +1,6 @@
 //! Chooses the events and messages that a labelled diagram draws.
 
-use super::{PlanArrow, PlanNode, PlanOptions};
+use super::{PlanArrow, PlanNode, PlanOptions, STUB_LENGTH};
 use crate::layout::{ArrowEnd, DiagramInput};
 use bivalent_wire::{
     BarChange, BarTone, EventKind, EventLabel, EventMessage, EventView, LabelTone, StatusChange,
@@ -26,6 +26,9 @@ pub struct Event<'a> {
     /// The beginnings and ends of bars at this event, except those of values.
     pub bars: Vec<&'a BarChange>,
     is_hidden: bool,
+    trigger: Trigger,
+    /// The number of times that a partition began or ended before the event.
+    partitions: usize,
     received: Option<&'a EventMessage>,
     /// True if the event is drawn whatever it leads to.
     is_required: bool,
@@ -34,9 +37,30 @@ pub struct Event<'a> {
 }
 
 impl Event<'_> {
-    /// True for a timer, a request or a fault.
-    pub fn is_spontaneous(&self) -> bool {
-        self.received.is_none()
+    /// True for two deliveries, two timeouts, or two requests or faults at the same time, unless a
+    /// partition begins or ends between them.
+    pub fn may_share_column(&self, other: &Self) -> bool {
+        self.trigger == other.trigger && self.partitions == other.partitions
+    }
+}
+
+/// The cause of an event.
+#[derive(PartialEq)]
+enum Trigger {
+    Message,
+    /// A timer or a random choice.
+    Process,
+    /// A request or a fault, with its virtual time.
+    Outside(u64),
+}
+
+impl Trigger {
+    fn of(event: &EventView) -> Self {
+        match event.kind {
+            _ if event.received.is_some() => Self::Message,
+            EventKind::Timer | EventKind::Choose => Self::Process,
+            _ => Self::Outside(event.time),
+        }
     }
 }
 
@@ -48,6 +72,8 @@ pub struct EventGraph<'a> {
     pub incoming: Vec<Vec<usize>>,
     /// For each arrow, true if a filter hides it. It still orders the events.
     hidden: Vec<bool>,
+    /// The number of times that a partition has begun or ended so far.
+    partitions: usize,
 }
 
 /// For each event and each arrow of a graph, true if it is drawn.
@@ -72,6 +98,7 @@ pub fn arrow(message: &EventMessage, from: usize, ended: u32, end: ArrowEnd) -> 
         is_minor: message.label.is_minor,
         is_conflicting: false,
         bend: None,
+        stub_length: STUB_LENGTH,
     }
 }
 
@@ -102,11 +129,13 @@ impl<'a> EventGraph<'a> {
             arrows: Vec::new(),
             incoming: Vec::new(),
             hidden: Vec::new(),
+            partitions: 0,
         };
         let mut senders: BTreeMap<&str, (usize, &EventMessage)> = BTreeMap::new();
         let mut seen = BTreeSet::new();
         let mut waiting: BTreeMap<u32, Vec<usize>> = BTreeMap::new();
         for &event in steps {
+            graph.partitions += usize::from(event.cut_off.is_some());
             let first = graph.events.len();
             let is_focused = options.focus.contains(&event.step);
             let is_stop = run.view.script.stops.iter().any(|stop| stop.step == event.step);
@@ -256,6 +285,8 @@ impl<'a> EventGraph<'a> {
             node,
             bars,
             is_hidden: false,
+            trigger: Trigger::of(event),
+            partitions: self.partitions,
             received,
             is_required,
             is_gathered: false,
