@@ -32,6 +32,7 @@ use bivalent_draw::stage::{
 };
 use bivalent_draw::{EventCache, Point};
 use bivalent_wire::RunView;
+use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Phrase, list};
 use bivalent_wire::{phrase, say};
 use std::collections::BTreeSet;
@@ -170,7 +171,8 @@ pub fn NetworkView(props: &NetworkViewProps) -> Html {
                 { tools(page, props) }
                 if props.menu { { renderer.menu(&drawn.borrow().positions) } }
             </div>
-            if !is_presented && props.view.trace.is_none() && !browser::is_embedded() && !page.session.state().shows_home() {
+            if !is_presented && props.view.trace.is_none() && props.view.opens.0 != ViewKind::Game
+                && !browser::is_embedded() && !page.session.state().shows_home() {
                 { gestures::gesture_hints(page.language) }
             }
         </section>
