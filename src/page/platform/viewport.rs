@@ -110,23 +110,6 @@ fn observe_visibility(
     Some(VisibilityObserver { observer, _changed: changed })
 }
 
-/// Returns true once an element has been in the viewport.
-#[hook]
-pub fn use_has_been_visible(node: &NodeRef) -> bool {
-    let seen = use_state_eq(|| false);
-    let notify = seen.setter();
-    use_effect_with(node.clone(), move |node| {
-        let once = move |seen| {
-            if seen {
-                notify.set(true);
-            }
-        };
-        let observer = node.cast::<Element>().and_then(|it| observe_visibility(&it, once));
-        move || drop(observer)
-    });
-    *seen
-}
-
 /// Returns true while an element is in the viewport.
 #[hook]
 pub fn use_in_view(node: &NodeRef) -> bool {
