@@ -23,7 +23,7 @@ const KINDS = [
   // Animations have their own test.
   ["GIF"],
   ["Animated SVG"],
-  // These show what the page shows, which the command does not know.
+  // So do pictures of the stage.
   ["Stage (SVG)"],
   ["Stage (PNG)"],
   ["Text", "text"],
@@ -114,7 +114,7 @@ test("animations can be cancelled and made again, and equal the command's", asyn
   assert.ok((await download(page)).bytes.equals(written(figure, "animated-svg", "en", "light")));
 });
 
-test("the stage is saved as it is seen, with its styles and without what only the page needs", async (t) => {
+test("the stage is saved at the current step, with its styles and without what only the page needs", async (t) => {
   const { open } = await chromium(t);
   for (const link of [RUN, "#v1/paxos?n=50&proposers=6&at=30"]) {
     const page = await open(`?tab=play${link}`);
@@ -124,11 +124,9 @@ test("the stage is saved as it is seen, with its styles and without what only th
     assert.match(svg.name, /^paxos-step30-stage\.svg$/);
     const text = svg.bytes.toString();
     assert.match(text, /^<svg [^>]*xmlns=/);
-    assert.match(text, /fill="rgb/);
+    assert.match(text, /fill="#/);
     assert.match(text, />p0</);
     assert.doesNotMatch(text, /class=|data-message|tabindex/);
-    const drawn = text.match(/<path [^>]*d="[^"]{2000,}"/g) ?? [];
-    assert.equal(drawn.length > 0, link !== RUN, "a crowd is one path for each colour");
     await choose(page, "Stage (PNG)");
     await page.locator('.export-preview img[src^="data:image/png"]').waitFor();
     const png = await download(page);

@@ -4,7 +4,7 @@
 use super::animation::{AnimationFormat, use_animation};
 use super::content::ShareTarget;
 use super::extent::{at, use_extent};
-use super::snapshot;
+use super::snapshot::use_snapshot;
 use crate::context::use_page_context;
 use crate::platform::files;
 use crate::platform::theme::Theme;
@@ -17,7 +17,6 @@ use bivalent_wire::{
 };
 use std::cell::Cell;
 use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 const KIND: Phrase = phrase!("Kind of file", "文件类型");
@@ -32,9 +31,6 @@ const GENERATING: Phrase = phrase!("Making the file", "正在生成文件");
 /// The maximum number of lines in a text preview, and of characters per line.
 const MAX_PREVIEW_LINES: usize = 14;
 const MAX_PREVIEW_COLUMNS: usize = 160;
-
-const NO_STAGE: Phrase =
-    phrase!("The stage could not be made into a picture.", "无法将舞台保存为图片。");
 
 const RING_SVG: Phrase =
     phrase!("The identifier ring, sharp at every size.", "标识符环，任意放大都清晰。");
@@ -57,7 +53,7 @@ struct ExportKind {
 enum Source {
     /// The open run, overlay network or history.
     Document,
-    /// The network view as it is on the screen.
+    /// The network at the current step.
     Stage,
     /// The figure that the link describes.
     Figure(AnimationFormat),
@@ -111,7 +107,7 @@ const KINDS: [ExportKind; 12] = [
         source: Source::Stage,
         title: phrase!("Stage (SVG)", "舞台（SVG）"),
         about: phrase!(
-            "The stage as you see it now, sharp at every size.",
+            "The stage at the current step, sharp at every size.",
             "舞台现在的样子，任意放大都清晰。"
         ),
     },
@@ -120,7 +116,7 @@ const KINDS: [ExportKind; 12] = [
         source: Source::Stage,
         title: phrase!("Stage (PNG)", "舞台（PNG）"),
         about: phrase!(
-            "The stage as you see it now, in pixels, for slides.",
+            "The stage at the current step, in pixels, for slides.",
             "舞台现在样子的位图，适合放进幻灯片。"
         ),
     },
@@ -211,30 +207,6 @@ fn use_exported_file(
     (*file).clone()
 }
 
-/// Takes a snapshot of the network view, and again at each new step. Does nothing if `format` is
-/// `None`.
-#[hook]
-fn use_snapshot(given: &ShareTarget, format: Option<ExportFormat>) -> ExportResult {
-    let language = use_page_context().language;
-    let file = use_state_eq(ExportResult::default);
-    let view = given.run.as_ref();
-    let name = view.map(|view| format!("{}-step{}-stage", view.protocol, view.step));
-    use_effect_with((name, format), {
-        let file = file.setter();
-        move |(name, format)| {
-            file.set(None);
-            if let Some((name, format)) = name.clone().zip(*format) {
-                spawn_local(async move {
-                    let made =
-                        snapshot::export_network_image(&name, format == ExportFormat::Png).await;
-                    file.set(Some(made.ok_or_else(|| NO_STAGE.say(language).to_owned())));
-                });
-            }
-        }
-    });
-    (*file).clone()
-}
-
 /// Lists the available export formats, with a preview and a download button.
 #[component]
 pub fn ExportPanel(props: &ExportPanelProps) -> Html {
@@ -272,7 +244,7 @@ pub fn ExportPanel(props: &ExportPanelProps) -> Html {
         (source == Source::Document).then_some(format),
         shade,
     );
-    let seen = use_snapshot(given, (source == Source::Stage).then_some(format));
+    let seen = use_snapshot(given, (source == Source::Stage).then_some(format), shade);
     let (animated, percent) = use_animation(
         extent.link.as_ref().unwrap_or(&given.link),
         animation.filter(|_| extent.link.is_some()),
@@ -303,9 +275,8 @@ pub fn ExportPanel(props: &ExportPanelProps) -> Html {
             }
         })
     };
-    let has_shade = source != Source::Stage
-        && (format.is_picture()
-            || matches!(format, ExportFormat::Html | ExportFormat::AnimatedSvg));
+    let has_shade =
+        format.is_picture() || matches!(format, ExportFormat::Html | ExportFormat::AnimatedSvg);
     html! {
         <section class="exports">
             <div class="chips" role="group" aria-label={KIND.say(language)}>

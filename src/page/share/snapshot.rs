@@ -1,120 +1,82 @@
-//! Exports the network view as a standalone image by inlining its computed styles.
+//! Exports the network at the current step as an image: the poster of a figure with only that step.
 
+use super::content::ShareTarget;
+use super::exports::ExportResult;
+use crate::context::use_page_context;
+use crate::platform::client::WorkerConnection;
 use crate::platform::{browser, files};
 use base64ct::{Base64, Encoding};
-use bivalent_wire::{ExportedFile, FileContent};
-use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::JsFuture;
-use web_sys::{
-    CanvasRenderingContext2d, Document, Element, HtmlCanvasElement, HtmlImageElement, Window,
-    XmlSerializer,
+use bivalent_wire::figure::Figure;
+use bivalent_wire::presentation::ViewKind;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{
+    Answer, ColourTheme, Command, ExportFormat, ExportedFile, FileContent, phrase,
 };
-
-const SVG_NAMESPACE: &str = "http://www.w3.org/2000/svg";
-
-/// The CSS properties that are copied into the exported SVG.
-const STYLES: [&str; 13] = [
-    "fill",
-    "stroke",
-    "stroke-width",
-    "stroke-dasharray",
-    "stroke-linecap",
-    "stroke-linejoin",
-    "paint-order",
-    "opacity",
-    "font-family",
-    "font-size",
-    "font-weight",
-    "text-anchor",
-    "letter-spacing",
-];
-
-/// The attributes that are removed from the exported SVG, since only the live page needs them.
-const PAGE_ONLY_ATTRIBUTES: [&str; 11] = [
-    "class",
-    "role",
-    "tabindex",
-    "aria-label",
-    "aria-haspopup",
-    "aria-hidden",
-    "data-process",
-    "data-message",
-    "data-link",
-    "data-timer",
-    "data-roving",
-];
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};
+use yew::prelude::*;
 
 /// The number of PNG pixels per CSS pixel.
 const PNG_SCALE: u32 = 2;
 
-/// Returns the network view as a PNG or SVG file, or `None` if it is not on the page.
-pub async fn export_network_image(name: &str, as_png: bool) -> Option<ExportedFile> {
-    let svg = stage_svg()?;
-    let (end, media, content) = match as_png {
-        true => ("png", "image/png", FileContent::Bytes(rasterize(&svg).await?)),
-        false => ("svg", "image/svg+xml", FileContent::Text(svg)),
+const NO_STAGE: Phrase =
+    phrase!("The stage could not be made into a picture.", "无法将舞台保存为图片。");
+
+/// Exports the network, and again at each new step. Does nothing if `format` is `None`.
+#[hook]
+pub fn use_snapshot(
+    given: &ShareTarget,
+    format: Option<ExportFormat>,
+    shade: ColourTheme,
+) -> ExportResult {
+    let language = use_page_context().language;
+    let file = use_state_eq(ExportResult::default);
+    let (run, result) = (given.run.clone(), file.setter());
+    use_effect_with((given.link.clone(), format, shade, language), move |(link, ..)| {
+        result.set(None);
+        let engine = run.zip(format).and_then(|(run, format)| {
+            let name = format!("{}-step{}-stage.{}", run.protocol, run.step, format.extension());
+            let commands = poster_commands(link, run.step, shade, language);
+            WorkerConnection::for_commands(language, commands, move |answer| match answer {
+                Ok(Answer::Figure(figure)) => {
+                    let (name, result) = (name.clone(), result.clone());
+                    spawn_local(async move {
+                        let image = image_file(name, figure.preview, format).await;
+                        result.set(Some(image.ok_or_else(|| NO_STAGE.say(language).to_owned())));
+                    });
+                }
+                Ok(_) => {}
+                Err(message) => result.set(Some(Err(message))),
+            })
+        });
+        move || drop(engine)
+    });
+    (*file).clone()
+}
+
+fn poster_commands(link: &str, step: u32, shade: ColourTheme, language: Language) -> Vec<Command> {
+    let figure = Figure {
+        view: Some(ViewKind::Network),
+        from: Some(step),
+        to: Some(step),
+        poster: None,
+        what_ifs: Some(Vec::new()),
+        ..Figure::of_link(link)
     };
-    Some(ExportedFile {
-        name: format!("{name}.{end}"),
-        media: media.to_owned(),
-        content,
-        remark: None,
-    })
+    vec![
+        Command::Open { link: link.to_owned() },
+        Command::Set { parameter: Figure::PARAMETER.to_owned(), value: figure.fields().join("&") },
+        Command::Figure { shade, language, step: None },
+    ]
 }
 
-/// Returns the network view as standalone SVG text.
-fn stage_svg() -> Option<String> {
-    let window = browser::window()?;
-    let document = browser::document()?;
-    let stage = document.query_selector(".stage-drawing").ok()??;
-    let copy = styled_copy(&window, &stage)?;
-    let size = stage.get_bounding_client_rect();
-    let set = |name, value: &str| copy.set_attribute(name, value).ok();
-    set("xmlns", SVG_NAMESPACE)?;
-    set("width", &size.width().to_string())?;
-    set("height", &size.height().to_string())?;
-    let backdrop = document.create_element_ns(Some(SVG_NAMESPACE), "rect").ok()?;
-    let ground_colour = background(&window, &document)?;
-    let look = [("fill", ground_colour.as_str()), ("width", "100%"), ("height", "100%")];
-    look.iter().try_for_each(|(name, value)| backdrop.set_attribute(name, value).ok())?;
-    copy.prepend_with_node_1(&backdrop).ok()?;
-    if let Some(crowd) = document.query_selector(".crowd-of").ok()? {
-        let crowd = styled_copy(&window, &crowd)?;
-        backdrop.after_with_node_1(&crowd).ok()?;
-    }
-    XmlSerializer::new().ok()?.serialize_to_string(&copy).ok()
-}
-
-/// Returns a deep copy of `element` with the styles of its descendants inlined.
-fn styled_copy(window: &Window, element: &Element) -> Option<Element> {
-    let copy: Element = element.clone_node_with_deep(true).ok()?.dyn_into().ok()?;
-    let seen = element.query_selector_all("*").ok()?;
-    let copies = copy.query_selector_all("*").ok()?;
-    for index in 0..seen.length() {
-        let [one, its_copy] = [&seen, &copies].map(|all| all.item(index)?.dyn_into().ok());
-        inline_style(window, &one?, &its_copy?)?;
-    }
-    PAGE_ONLY_ATTRIBUTES.iter().try_for_each(|name| copy.remove_attribute(name).ok())?;
-    Some(copy)
-}
-
-/// Writes the computed style of `original` into `copy`, or removes `copy` if the original is
-/// hidden.
-fn inline_style(window: &Window, original: &Element, copy: &Element) -> Option<()> {
-    let style = window.get_computed_style(original).ok()??;
-    let value = |name| style.get_property_value(name).unwrap_or_default();
-    if value("visibility") == "hidden" {
-        copy.remove();
-        return Some(());
-    }
-    // Use attributes, because the content security policy forbids inline styles.
-    STYLES.iter().try_for_each(|name| copy.set_attribute(name, &value(name)).ok())?;
-    PAGE_ONLY_ATTRIBUTES.iter().try_for_each(|name| copy.remove_attribute(name).ok())
-}
-
-fn background(window: &Window, document: &Document) -> Option<String> {
-    let style = window.get_computed_style(&*document.body()?).ok()??;
-    style.get_property_value("background-color").ok()
+async fn image_file(name: String, svg: String, format: ExportFormat) -> Option<ExportedFile> {
+    let content = match format {
+        ExportFormat::Png => FileContent::Bytes(rasterize(&svg).await?),
+        _ => FileContent::Text(svg),
+    };
+    Some(ExportedFile { name, media: format.media().to_owned(), content, remark: None })
 }
 
 /// Rasterizes SVG text to a PNG.
