@@ -1,6 +1,11 @@
 //! Line wrapping for user text. The font is not known here, so character widths are upper bounds
 //! that hardly any font exceeds.
 
+use crate::stage::text_width;
+
+/// The width of Latin text in a wide font, relative to the page's typeface.
+const WIDE_FONT: f64 = 1.1;
+
 /// Wraps a text into lines of at most `width` pixels at font size `size`.
 pub fn wrap_text(text: &str, size: f64, width: f64) -> Vec<String> {
     wrap_by(char_width, text, size, width)
@@ -85,15 +90,8 @@ fn can_break(before: char, after: char) -> bool {
 
 /// Returns an upper bound of a character's width, in hundredths of the font size.
 fn char_width(letter: char) -> u32 {
-    match letter {
-        'm' | 'w' | 'M' | 'W' | '@' | '%' => 100,
-        'A'..='Z' | '&' => 78,
-        ' ' => SPACE,
-        '!'..='~' => 62,
-        // Emoji are wider than letters.
-        '\u{1f000}'.. => 140,
-        _ => 100,
-    }
+    let margin = if letter.is_ascii() { WIDE_FONT } else { 1.0 };
+    text_width(letter.encode_utf8(&mut [0; 4]), 100.0 * margin).round() as u32
 }
 
 #[cfg(test)]

@@ -3,10 +3,9 @@
 use super::DiagramPainter;
 use crate::names::LongNames;
 use crate::shape::{Point, Primitive, Shape, TextAnchor, jagged_outline};
-use crate::stage::{capitalized, text_width};
+use crate::stage::{bold_width, capitalized, text_width};
 use crate::style::{SMALL_FONT_SIZE, ShapeRole};
 use crate::words::Words;
-use crate::wrap::max_text_width;
 use bivalent_wire::{DiagramAxis, ProcessView};
 
 /// The font size of process names.
@@ -45,7 +44,7 @@ impl DiagramPainter<'_> {
         let has_circles = camera.row_height > 2.0 * NAME_RADIUS + 2.0
             && view.overlay.is_none()
             && !camera.is_thumbnail()
-            && view.processes.iter().all(|it| max_text_width(&it.name, 12.0) < 1.7 * NAME_RADIUS);
+            && view.processes.iter().all(|it| bold_width(&it.name, 12.0) < 1.7 * NAME_RADIUS);
         let has_roles = camera.shows_roles(&view.processes);
         let fitting = camera.fitting_name_size(&view.processes);
         let long = LongNames::new(camera, &view.processes).filter(|_| !camera.is_thumbnail());

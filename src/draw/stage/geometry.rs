@@ -1,7 +1,8 @@
 //! Geometry of the network drawing: conversion between the run's coordinates and pixels, and
 //! helpers for lines and polygons.
 
-use crate::shape::{Point, vector_length};
+use crate::shape::{Point, Primitive, arrowhead_shape, distance_to_segment, vector_length};
+use crate::svg::append_to_path;
 use crate::visible_range;
 use bivalent_wire::ProcessView;
 use bivalent_wire::compact::CompactSort;
@@ -217,33 +218,14 @@ impl Track {
 
 /// Returns the path of an arrowhead on the line from `from`, with its tip at `to`.
 pub fn arrowhead(from: Point, to: Point, size: f64) -> String {
-    let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-    let length = vector_length((dx, dy)).max(0.1);
-    let (ux, uy) = (dx / length * size, dy / length * size);
-    format!(
-        "M{} {}L{} {}L{} {}z",
-        round_to_tenths(to.0),
-        round_to_tenths(to.1),
-        round_to_tenths(to.0 - ux - uy * 0.45),
-        round_to_tenths(to.1 - uy + ux * 0.45),
-        round_to_tenths(to.0 - ux + uy * 0.45),
-        round_to_tenths(to.1 - uy - ux * 0.45)
-    )
+    primitive_path(&arrowhead_shape(from, to, size))
 }
 
-/// Returns the SVG path of a bar across the end of a line, which marks a lost message or a cut
-/// network link.
-pub fn end_bar_path(from: Point, to: Point, size: f64) -> String {
-    let (dx, dy) = (to.0 - from.0, to.1 - from.1);
-    let length = vector_length((dx, dy)).max(0.1);
-    let (sx, sy) = (-dy / length * size, dx / length * size);
-    format!(
-        "M{} {}L{} {}",
-        round_to_tenths(to.0 - sx),
-        round_to_tenths(to.1 - sy),
-        round_to_tenths(to.0 + sx),
-        round_to_tenths(to.1 + sy)
-    )
+/// Returns the SVG path of a primitive.
+pub fn primitive_path(form: &Primitive) -> String {
+    let mut path = String::new();
+    append_to_path(form, &mut path);
+    path
 }
 
 /// A number rounded to one decimal place, for SVG attributes.
@@ -412,19 +394,7 @@ fn half_hull<'a>(points: impl Iterator<Item = &'a Point>) -> Vec<Point> {
 pub fn hull_contains(corners: &[Point], at: Point, near: f64) -> bool {
     let edges = corners.iter().zip(corners.iter().cycle().skip(1));
     edges.clone().all(|(&a, &b)| side_of_line(a, b, at) >= 0.0) && corners.len() > 2
-        || edges.into_iter().any(|(&a, &b)| segment_distance(a, b, at) < near)
-}
-
-/// Returns the distance from a point to a line segment.
-pub fn segment_distance(a: Point, b: Point, at: Point) -> f64 {
-    let (dx, dy) = (b.0 - a.0, b.1 - a.1);
-    let square = dx * dx + dy * dy;
-    let along = if square > 0.0 {
-        (((at.0 - a.0) * dx + (at.1 - a.1) * dy) / square).clamp(0.0, 1.0)
-    } else {
-        0.0
-    };
-    vector_length((at.0 - a.0 - dx * along, at.1 - a.1 - dy * along))
+        || edges.into_iter().any(|(&a, &b)| distance_to_segment(at, a, b) < near)
 }
 
 /// Returns a minimum spanning tree of the points, as pairs of indexes.

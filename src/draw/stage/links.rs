@@ -4,15 +4,15 @@ use super::StageScene;
 use super::band::draw_band;
 use super::element::{SvgElement, group_element, path_element, text_element};
 use super::geometry::{
-    Rect, StageViewport, Track, convex_hull, end_bar_path, hull_contains, line_path, point_at_turn,
-    round_to_tenths, segment_distance, spanning_tree,
+    Rect, StageViewport, Track, convex_hull, hull_contains, line_path, point_at_turn,
+    primitive_path, round_to_tenths, spanning_tree,
 };
 use super::id_space::draw_id_space;
 use super::layout::{StageLayout, is_partitioned, partition_groups};
 use super::selection::Selection;
 use super::text::text_width;
 use crate::id_space_of;
-use crate::shape::{Point, vector_length};
+use crate::shape::{Point, distance_to_segment, end_bar_shape, vector_length};
 use bivalent_wire::words::{Language, Phrase, list, percent};
 use bivalent_wire::{LinkQualityView, NetworkLinkView, RunView};
 use bivalent_wire::{phrase, say};
@@ -196,8 +196,9 @@ fn directed_link(direction: DirectedLink, way: &Track) -> SvgElement {
         true => line_path(from, way.point_at(0.46)) + &line_path(way.point_at(0.54), to),
         false => line_path(from, to),
     };
-    let cut =
-        direction.cut.then(|| path_element("cut", end_bar_path(from, way.point_at(0.46), 5.5)));
+    let cut = direction.cut.then(|| {
+        path_element("cut", primitive_path(&end_bar_shape(from, way.point_at(0.46), 5.5)))
+    });
     let is_plain = !direction.cut && !direction.has_own_quality;
     group_element("")
         .aria_hidden()
@@ -394,7 +395,7 @@ fn name_position(
             .iter()
             .enumerate()
             .flat_map(|(nth, a)| points[nth + 1..].iter().map(move |b| (*a, *b)));
-        ways.any(|(a, b)| name.iter().any(|at| segment_distance(a, b, *at) < MESSAGE_CLEARANCE))
+        ways.any(|(a, b)| name.iter().any(|at| distance_to_segment(*at, a, b) < MESSAGE_CLEARANCE))
     };
     let (rings, spacing, count) = NAME_RINGS;
     let on_ring = |nth: u32| {

@@ -46,7 +46,7 @@ pub use ring::{LargeOverlay, draw_large_ring};
 pub use scale::{draw_latencies, draw_link_legend, draw_scale_bar};
 pub use selection::Selection;
 pub use spacing::HIT_RADIUS;
-pub use text::{capitalized, sentence_case, text_width};
+pub use text::{bold_width, capitalized, sentence_case, text_width};
 pub use tokens::{draw_bare_message, draw_message, draw_tracks};
 
 use bivalent_wire::words::Language;

@@ -9,6 +9,8 @@ pub fn text_width(text: &str, size: f64) -> f64 {
         'A'..='Z' => 0.7,
         '0'..='9' | '×' | '–' | '=' | '+' => 0.65,
         '!'..='~' => 0.59,
+        // Emoji are wider than letters.
+        '\u{1f000}'.. => 1.4,
         _ => 1.0,
     };
     text.chars().map(width).sum::<f64>() * size
