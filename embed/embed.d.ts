@@ -280,6 +280,8 @@ export interface ArrowLabel {
   is_minor: boolean;
   /** True if the message carries only a value, whose name in a figure replaces the text. */
   is_value: boolean;
+  /** True if the text is the sender's timestamp. */
+  is_timestamp: boolean;
 }
 
 /** Assumptions that restrict the runs of a search, besides its fault budget. */
@@ -790,6 +792,8 @@ export interface EventLabel {
   note: string | null;
   /** An explanation of the text, for the diagram's key: `promises ballot 5`. */
   meaning: string | null;
+  /** An identifier for labels that share one entry of the key although their meanings differ. */
+  kind: string | null;
   /** The bar that begins or ends at this event. */
   bar: BarChange | null;
   /** True if the label is dropped when the process has had the same one, as in a retransmission. */
@@ -1147,7 +1151,10 @@ export interface GraphView {
   start: number;
   /** The number of moves that precede `path`. */
   earlier: number;
-  /** The moves from the current configuration. Empty if at most one value can be decided. */
+  /**
+   * The moves from the current configuration. Empty if at most one value can be decided, and
+   * after a fault.
+   */
   moves: Array<GraphMove>;
   /**
    * The moves of the FLP construction, as labels: they deliver the oldest message and end in a
