@@ -1,9 +1,9 @@
 //! Tests the labelled diagram, the phase figure and the grid of ballots on real runs.
 
-use bivalent::draw::stage::Rect;
 use bivalent::draw::{
     Camera, CausalCone, CausalRelation, DiagramHighlights, DiagramInput, EventCache, LayoutCache,
-    PlanOptions, Primitive, RunExtent, ShapeRole, ShapeTone, Timestamps, draw_diagram, word_areas,
+    PlanOptions, Primitive, Rect, RunExtent, ShapeRole, ShapeTone, Timestamps, draw_diagram,
+    word_areas,
 };
 use bivalent::session::open;
 use bivalent::wire::figure::TimeDirection;

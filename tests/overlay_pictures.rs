@@ -1,6 +1,6 @@
 //! Tests the routes, events and keys that the pictures of small overlays show.
 
-use bivalent::draw::stage::{
+use bivalent::draw::{
     PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport, SvgElement, draw_links,
     draw_process,
 };

@@ -1,12 +1,9 @@
 //! Tests the layout of the stage (the network view) in real runs: every message in flight can be
 //! clicked, and no label overlaps another or leaves the panel.
 
-use bivalent::draw::stage::{
-    HIT_RADIUS, Playhead, PreviousFrame, Rect, StageLayout, StageMotion, StageViewport,
-};
 use bivalent::draw::{
-    Camera, DiagramHighlights, DiagramInput, EventCache, LayoutCache, Primitive, Shape,
-    draw_diagram,
+    Camera, DiagramHighlights, DiagramInput, EventCache, HIT_RADIUS, LayoutCache, Playhead,
+    PreviousFrame, Primitive, Rect, Shape, StageLayout, StageMotion, StageViewport, draw_diagram,
 };
 use bivalent::session::{gallery, open};
 use bivalent::wire::{DiagramAxis, EventView, IdentityRc};

@@ -1,8 +1,7 @@
 //! Tests the diagram of figures: its direction, filters, key and bands, and histories on it.
 
-use bivalent::draw::stage::Rect;
 use bivalent::draw::{
-    DiagramPicture, EventCache, PictureOptions, Point, Primitive, ShapeRole, draw_history,
+    DiagramPicture, EventCache, PictureOptions, Point, Primitive, Rect, ShapeRole, draw_history,
     draw_history_board, draw_run,
 };
 use bivalent::export::Film;

@@ -1,6 +1,6 @@
 //! Converts drawing elements to Yew nodes.
 
-use bivalent_draw::stage::{self, SvgElement};
+use bivalent_draw::{SvgElement, round_to_tenths};
 use yew::prelude::*;
 use yew::virtual_dom::{Key, VNode, VTag, VText};
 
@@ -30,5 +30,5 @@ pub fn render_svg_element(element: &SvgElement) -> Html {
 
 /// Formats an SVG length, rounded to one decimal place.
 pub fn format_tenths(number: f64) -> String {
-    stage::round_to_tenths(number).to_string()
+    round_to_tenths(number).to_string()
 }

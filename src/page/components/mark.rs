@@ -2,7 +2,7 @@
 
 use super::drawing::render_svg_element;
 use crate::context::use_page_context;
-use bivalent_draw::stage::draw_value_badge;
+use bivalent_draw::draw_value_badge;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

@@ -12,8 +12,7 @@ use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
 use crate::state::IdentityRc;
 use crate::texts;
-use bivalent_draw::stage::Rect;
-use bivalent_draw::{PictureOptions, draw_history_board, shapes_element};
+use bivalent_draw::{PictureOptions, Rect, draw_history_board, shapes_element};
 use bivalent_wire::figure::Figure;
 use bivalent_wire::words::{Language, Phrase};
 use bivalent_wire::{

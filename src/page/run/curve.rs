@@ -3,7 +3,7 @@
 use crate::components::format_tenths;
 use crate::context::use_page_context;
 use crate::platform::viewport::use_element_size;
-use bivalent_draw::stage::value_class;
+use bivalent_draw::value_class;
 use bivalent_wire::compact::CompactSort;
 use bivalent_wire::words::Language;
 use bivalent_wire::{Series, TimeSeriesView, say};

@@ -4,8 +4,8 @@ use super::replicated_log::render_process_button;
 use crate::components::ValueBadge;
 use crate::context::use_page_context;
 use crate::state::IdentityRc;
+use bivalent_draw::capitalized;
 use bivalent_draw::labels::value_name;
-use bivalent_draw::stage::capitalized;
 use bivalent_wire::{ProcessView, RunView, StateField, say};
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use crate::components::{format_tenths, render_svg_element};
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
-use bivalent_draw::stage::{
+use bivalent_draw::{
     QuorumPicture, draw_quorum_sets, draw_quorums, quorum_conclusion, shared_and_correct,
 };
 use bivalent_wire::words::{Language, Phrase};

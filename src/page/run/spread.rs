@@ -2,7 +2,7 @@
 
 use super::menu::identifiers::running_nodes;
 use super::node_tables::lookup_path;
-use bivalent_draw::stage::{capitalized, term_class};
+use bivalent_draw::{capitalized, term_class};
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::routing::{SpreadView, TrailStage, Transit};
 use bivalent_wire::words::{Language, Phrase};

@@ -6,7 +6,7 @@ use crate::platform::client::PendingRequest;
 use crate::state::pacing::{PacingDecision, Playback};
 use crate::state::{PageAction, PlaybackAction, PropertyHighlight, Selection, SelectionAction};
 use crate::texts;
-use bivalent_draw::stage::{Playhead, StageMotion};
+use bivalent_draw::{Playhead, StageMotion};
 use bivalent_wire::identifiers::LookupStatus;
 use bivalent_wire::{Answer, Command, LogUpdate, Response, RunView, StopCondition, VerdictStatus};
 use std::rc::Rc;

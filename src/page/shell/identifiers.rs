@@ -3,7 +3,7 @@
 use crate::context::use_page_context;
 use crate::state::{LayoutAction, PageAction};
 use crate::texts;
-use bivalent_draw::stage::capitalized;
+use bivalent_draw::capitalized;
 use bivalent_wire::identifiers::{IDENTIFIERS, IdFormat, IdSpaceView, readable_list};
 use bivalent_wire::words::Language;
 use bivalent_wire::{Answer, Command, ParameterView, say};

@@ -3,8 +3,7 @@
 use crate::context::PageContext;
 use crate::run::route::large_overlay_link;
 use crate::state::{Dialog, Document, LayoutAction};
-use bivalent_draw::id_space_of;
-use bivalent_draw::stage::sentence_case;
+use bivalent_draw::{id_space_of, sentence_case};
 use bivalent_wire::identifiers::IdSpaceView;
 use bivalent_wire::words::{Language, Phrase, group_digits};
 use bivalent_wire::{ParameterView, RunView, SeededBug, phrase, say};

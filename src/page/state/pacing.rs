@@ -3,7 +3,7 @@
 //! While messages of a timed run are in flight, playback follows one continuous clock. Otherwise it
 //! is paced by events. It depends only on the time and the view, and uses no browser APIs.
 
-use bivalent_draw::stage::{Playhead, StageMotion, is_under_way};
+use bivalent_draw::{Playhead, StageMotion, is_under_way};
 use bivalent_wire::phrase;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{NextStep, RunView};

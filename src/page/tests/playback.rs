@@ -1,7 +1,7 @@
 //! Tests playback timing against the real worker, with a frame every 16 ms.
 
 use crate::state::pacing::{NORMAL_SPEED_INDEX, PLAYBACK_SPEEDS, PacingDecision, Playback};
-use bivalent_draw::stage::{PreviousFrame, StageLayout, StageViewport};
+use bivalent_draw::{PreviousFrame, StageLayout, StageViewport};
 use bivalent_playground as session;
 use bivalent_playground::worker::Worker;
 use bivalent_wire::words::Language;

@@ -1,14 +1,13 @@
 //! Records the animated drawing of the network (the stage) as data for the exported HTML player.
 //!
-//! `draw::stage` defines the drawing and how messages move, as it does for the page. Each step
+//! `draw::network` defines the drawing and how messages move, as it does for the page. Each step
 //! stores only what changed, and equal elements are stored once.
 
-use bivalent_draw::stage::{
-    Playhead, PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport, SvgElement,
-    draw_bare_message, draw_links, draw_message, draw_process, draw_token_legend, draw_tracks,
-    hatch_pattern, is_process_unchanged,
+use bivalent_draw::{
+    Playhead, Point, PreviousFrame, StageHighlights, StageLayout, StageMotion, StageScene,
+    StageViewport, SvgElement, draw_bare_message, draw_links, draw_message, draw_process,
+    draw_token_legend, draw_tracks, hatch_pattern, is_process_unchanged,
 };
-use bivalent_draw::{Point, StageMotion};
 use bivalent_wire::words::Language;
 use bivalent_wire::{IdentityRc, RunView};
 use serde::Serialize;

@@ -5,7 +5,7 @@ use super::glossary::GlossaryEntry;
 use super::library::EXAMPLE_PROGRAMS;
 use crate::Document;
 use crate::exercises::exercises;
-use bivalent_draw::stage::sentence_case;
+use bivalent_draw::sentence_case;
 use bivalent_protocols::content::{AlgorithmContent, Exercise};
 use bivalent_wire::catalog::{Algorithm, Bug, Catalog, compact};
 use bivalent_wire::fragment::LinkFragment;

@@ -12,7 +12,7 @@ use crate::platform::browser;
 use crate::platform::viewport::use_element_size;
 use crate::session::SessionHandle;
 use crate::state::{GameAction, GameState, IdentityRc, PageState};
-use bivalent_draw::stage::{GraphOptions, draw_graph};
+use bivalent_draw::{GraphOptions, draw_graph};
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::Phrase;
 use bivalent_wire::{Answer, Command, RunView, phrase};

@@ -4,7 +4,7 @@ use crate::components::use_field_value;
 use crate::context::{PageContext, use_page_context};
 use crate::platform::browser;
 use crate::state::{IdentityRc, Selection};
-use bivalent_draw::stage::capitalized;
+use bivalent_draw::capitalized;
 use bivalent_wire::identifiers::{ADD_NODE, IdFormat, IdSpaceView, PeerView, StoredKey};
 use bivalent_wire::intervention::{Action, ProcessId};
 use bivalent_wire::{Answer, Command, InputView, RunView, say};

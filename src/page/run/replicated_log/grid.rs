@@ -5,7 +5,7 @@ use crate::context::use_page_context;
 use crate::platform::viewport::use_element_size;
 use crate::run::menu::floating::open_menu_at;
 use crate::state::Selection;
-use bivalent_draw::stage::{GridOptions, draw_certificates, draw_grid, draw_log_grid};
+use bivalent_draw::{GridOptions, draw_certificates, draw_grid, draw_log_grid};
 use bivalent_wire::{GridView, LogRowView, ReplicatedLogView};
 use wasm_bindgen::JsCast;
 use web_sys::Element;

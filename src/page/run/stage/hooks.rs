@@ -5,7 +5,7 @@ use super::pointer::{self, DragPreview};
 use crate::context::use_page_context;
 use crate::platform::browser;
 use crate::state::{IdentityRc, Selection};
-use bivalent_draw::stage::{PreviousFrame, Rect, StageLayout, StageViewport};
+use bivalent_draw::{PreviousFrame, Rect, StageLayout, StageViewport};
 use bivalent_wire::RunView;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;

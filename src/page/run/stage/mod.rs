@@ -1,7 +1,7 @@
 //! The network view, or "stage": an interactive drawing of the processes and the messages in
 //! flight.
 //!
-//! `draw::stage` defines its appearance. This module re-renders the parts that changed, animates
+//! `draw::network` defines its appearance. This module re-renders the parts that changed, animates
 //! them during playback, and turns pointer and keyboard input into actions on the run.
 
 mod gestures;
@@ -25,12 +25,11 @@ use crate::state::{
     Selection,
 };
 use crate::texts;
-use bivalent_draw::stage::{
-    PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport, draw_latencies,
-    draw_link_legend, draw_links, draw_message_batch, draw_scale_bar, draw_token_legend,
-    extend_line, hatch_pattern, line_path, partition_groups, round_to_tenths,
+use bivalent_draw::{
+    EventCache, Point, PreviousFrame, StageHighlights, StageLayout, StageScene, StageViewport,
+    draw_latencies, draw_link_legend, draw_links, draw_message_batch, draw_scale_bar,
+    draw_token_legend, extend_line, hatch_pattern, line_path, partition_groups, round_to_tenths,
 };
-use bivalent_draw::{EventCache, Point};
 use bivalent_wire::RunView;
 use bivalent_wire::presentation::ViewKind;
 use bivalent_wire::words::{Phrase, list};

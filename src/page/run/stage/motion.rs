@@ -2,9 +2,7 @@
 //! Yew render.
 
 use crate::session::PlayheadListener;
-use bivalent_draw::stage::{
-    PreviousFrame, StageLayout, batch_paths, round_to_tenths, timer_dashes,
-};
+use bivalent_draw::{PreviousFrame, StageLayout, batch_paths, round_to_tenths, timer_dashes};
 use bivalent_wire::TimerView;
 use std::cell::RefCell;
 use std::collections::BTreeMap;

@@ -2,7 +2,7 @@
 
 use crate::components::render_svg_element;
 use crate::context::use_page_context;
-use bivalent_draw::stage::{
+use bivalent_draw::{
     MessageToken, StageHighlights, StageLayout, StageScene, draw_message, draw_process,
     draw_tracks, is_process_unchanged,
 };

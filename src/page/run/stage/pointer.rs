@@ -4,10 +4,9 @@ use crate::platform::browser;
 use crate::run::shortcuts::{actions_for_shortcut, partition_action};
 use crate::session::SessionHandle;
 use crate::state::{Selection, SelectionAction};
-use bivalent_draw::stage::{
-    DraggedProcess, PreviousFrame, StageLayout, side_of_line, visible_links,
+use bivalent_draw::{
+    DraggedProcess, Point, PreviousFrame, StageLayout, id_space_of, side_of_line, visible_links,
 };
-use bivalent_draw::{Point, id_space_of};
 use bivalent_wire::InputView;
 use bivalent_wire::intervention::{Action, CanvasPosition, ProcessId, TimerId};
 use std::cell::{Cell, RefCell};

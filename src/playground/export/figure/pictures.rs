@@ -3,14 +3,10 @@
 use super::super::film::{StageDelta, StageRecorder};
 use super::{Layout, MAX_STEPS, WIDTHS};
 use crate::{Session, recent_events};
-use bivalent_draw::stage::{GraphOptions, draw_graph};
-use bivalent_draw::stage::{
-    GridOptions, GridPicture, QuorumPicture, SvgElement, draw_grid, draw_log_grid, draw_quorums,
-    round_to_tenths,
-};
 use bivalent_draw::{
-    DiagramPicture, EventCache, PictureOptions, Point, Shape, ShapeTone, draw_history, draw_run,
-    shapes_element,
+    DiagramPicture, EventCache, GraphOptions, GridOptions, GridPicture, PictureOptions, Point,
+    QuorumPicture, Shape, ShapeTone, SvgElement, draw_graph, draw_grid, draw_history,
+    draw_log_grid, draw_quorums, draw_run, round_to_tenths, shapes_element,
 };
 use bivalent_history::lab::HistoryEditor;
 use bivalent_wire::figure::{Figure, TimeDirection};

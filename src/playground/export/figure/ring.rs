@@ -3,8 +3,7 @@
 use super::super::film::SvgNode;
 use super::cascade::Cascade;
 use super::style::{SCENE_STYLES, colours, language_tag};
-use bivalent_draw::escape_markup as escape;
-use bivalent_draw::stage::{SvgElement, draw_large_ring};
+use bivalent_draw::{SvgElement, draw_large_ring, escape_markup as escape};
 use bivalent_wire::overlay::{NodePositionsView, OverlayView};
 use bivalent_wire::words::Language;
 use bivalent_wire::{FigureOptions, title_with_bugs};

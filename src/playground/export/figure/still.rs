@@ -4,8 +4,9 @@ use super::super::film::MOVING_LAYER;
 use super::cascade::Cascade;
 use super::style::{SCENE_STYLES, colours, language_tag};
 use super::{Film, Layout};
-use bivalent_draw::stage::{round_to_tenths, sentence_case, text_width};
-use bivalent_draw::{Point, escape_markup as escape, wrap_text};
+use bivalent_draw::{
+    Point, escape_markup as escape, round_to_tenths, sentence_case, text_width, wrap_text,
+};
 use bivalent_wire::{ColourTheme, Stop, VerdictStatus};
 use std::collections::BTreeMap;
 

@@ -1,0 +1,504 @@
+//! The words of a space-time diagram: the labels of events and arrows, notes, stops and headings.
+//!
+//! Words stay upright, so this module works in the coordinates of the screen.
+
+use super::bars::{self, Bar};
+use super::layout::{DiagramLayout, MessageArrow};
+use super::plan::{PhaseHeading, PlanText, TextKind, crosses};
+use super::words::{Words, is_token};
+use crate::scene::geometry::{Point, Rect, lerp, turned_area};
+use crate::scene::shape::{
+    Primitive, Shape, TextAnchor, baseline_offset, phase_check, rounded_box, value_shape,
+};
+use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
+use crate::scene::text::text_width;
+use bivalent_wire::{BarTone, EventLabel, LabelTone, Stop, StopKind};
+
+/// The minimum distance between two process lines at which words are drawn.
+const MIN_ROW_HEIGHT: f64 = 24.0;
+
+/// The maximum number of broadcasts whose arrows are labelled.
+const MAX_ARROW_LABELS: usize = 80;
+
+const STOP_RADIUS: f64 = 9.0;
+
+/// The places on an arrow at which its label is tried, the middle first.
+const ARROW_SPOTS: [f64; 9] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82];
+
+/// A text beside an event.
+#[derive(Clone, Copy)]
+pub enum Remark<'a> {
+    Words(&'a str),
+    /// The calculation of a timestamp, which stays on one line.
+    Formula(&'a str),
+}
+
+/// An event's label at its position.
+pub struct PlacedLabel<'a> {
+    pub step: u32,
+    pub at: Point,
+    pub label: &'a EventLabel,
+    pub tone: ShapeTone,
+    /// The phase whose check mark stands for the label.
+    pub completes: Option<u8>,
+    /// True if the bar of an operation stands for the label.
+    pub is_in_bar: bool,
+}
+
+/// Places words so that they do not overlap. Those that are placed first have priority.
+pub struct Annotations<'a> {
+    layout: DiagramLayout<'a>,
+    /// The areas of the words so far.
+    pub taken: Vec<Rect>,
+    /// The process lines and the straight pieces of the arrows, which words avoid where they can.
+    pub lines: Vec<(Point, Point)>,
+    /// The dots and bars, which words cover only if there is no other place.
+    pub obstacles: Vec<Rect>,
+    /// The shapes so far: backgrounds, boxes and texts.
+    layers: [Vec<Shape>; 3],
+}
+
+fn centred_text((x, y): Point, text: &str, size: f64, bold: bool) -> Primitive {
+    let (at, text) = ((x, y + size * 0.35), text.to_owned());
+    Primitive::Text { at, text, size, anchor: TextAnchor::Middle, bold }
+}
+
+/// Returns the roles of a label's box and of its text.
+fn label_roles(label: &EventLabel) -> (ShapeRole, ShapeRole) {
+    match (label.tone, label.mark) {
+        (LabelTone::Fault, _) => (ShapeRole::FaultBox, ShapeRole::Warning),
+        (LabelTone::Start, Some(value)) => (ShapeRole::ValueOutline(value), ShapeRole::Name),
+        (_, Some(value)) => (ShapeRole::Value(value), ShapeRole::Number(value)),
+        (LabelTone::Final, None) => (ShapeRole::Name, ShapeRole::CursorLabelText),
+        (LabelTone::Clock, None) => (ShapeRole::Hollow, ShapeRole::Name),
+        (_, None) => (ShapeRole::NameCircle, ShapeRole::Name),
+    }
+}
+
+impl<'a> Annotations<'a> {
+    pub fn new(layout: DiagramLayout<'a>, arrows: &[(MessageArrow<'a>, ShapeTone)]) -> Self {
+        let drawn = arrows.iter().filter(|_| Self::has_room(layout)).take(400);
+        let camera = layout.camera;
+        let rows = (0..camera.rows).map(|row| camera.row_to_y(row));
+        let lines = drawn.flat_map(|(arrow, _)| arrow.pieces());
+        let lines = lines.chain(rows.map(|y| ((0.0, y), (camera.size.0, y))));
+        let lines = lines.map(|(a, b)| (camera.time.turn(a), camera.time.turn(b))).collect();
+        Self { layout, taken: Vec::new(), lines, obstacles: Vec::new(), layers: Default::default() }
+    }
+
+    /// False for a thumbnail or a view that is zoomed out too far.
+    fn has_room(layout: DiagramLayout<'_>) -> bool {
+        let camera = layout.camera;
+        !layout.detail.is_zoomed_out
+            && camera.row_height >= MIN_ROW_HEIGHT
+            && !camera.is_thumbnail()
+    }
+
+    pub fn into_shapes(self) -> impl Iterator<Item = Shape> {
+        self.layers.into_iter().flatten()
+    }
+
+    fn add(&mut self, layer: usize, role: ShapeRole, tone: ShapeTone, form: Primitive) {
+        self.layers[layer].push(Shape { role, tone, form });
+    }
+
+    fn write(&mut self, words: &Words, at: Point, role: ShapeRole, tone: ShapeTone) {
+        words.centred(at).for_each(|line| self.add(2, role, tone, line));
+    }
+
+    /// Adds a background, which keeps lines from striking words through.
+    fn clear(&mut self, area: Rect, tone: ShapeTone) {
+        let opaque = if matches!(tone, ShapeTone::OfStep(_)) { tone } else { ShapeTone::Plain };
+        self.add(0, ShapeRole::Margin, opaque, rounded_box(area.grown_by(-1.0), 3.0));
+    }
+
+    /// Adds a box with a text. The background keeps lines from showing through a dimmed box.
+    fn add_box(
+        &mut self,
+        form: Primitive,
+        (words, at): (&Words, Point),
+        (body, ink): (ShapeRole, ShapeRole),
+        tone: ShapeTone,
+    ) {
+        if !matches!(tone, ShapeTone::Plain | ShapeTone::OfStep(_)) {
+            self.add(0, ShapeRole::Margin, ShapeTone::Plain, form.clone());
+        }
+        self.add(1, body, tone, form);
+        self.write(words, at, ink, tone);
+    }
+
+    fn plot(&self) -> Rect {
+        let camera = self.layout.camera;
+        let max = (camera.size.0, camera.size.1 - camera.margins.below);
+        turned_area(camera.time, Rect { min: (camera.margins.names, 0.0), max })
+    }
+
+    fn is_free(&self, area: &Rect) -> bool {
+        Self::has_room(self.layout) && !self.taken.iter().any(|it| it.intersects(area))
+    }
+
+    /// Reserves the free one of `areas` that the fewest arrows cross, the first among equals.
+    fn reserve(&mut self, areas: &mut dyn Iterator<Item = Rect>) -> Option<Rect> {
+        let plot = self.plot();
+        let free = areas.filter(|area| plot.contains(area) && self.is_free(area));
+        let crossings = |area: &Rect| {
+            self.lines.iter().filter(|(a, b)| crosses(*a, *b, *area)).count()
+                + self.taken.iter().filter(|it| it.intersects(&area.grown_by(8.0))).count()
+                + 6 * self.obstacles.iter().filter(|it| it.intersects(area)).count()
+        };
+        let area = free.min_by_key(crossings)?;
+        self.taken.push(area.grown_by(1.0));
+        Some(area)
+    }
+
+    /// Draws a label on its line. Without room for the words, only its value's symbol is drawn.
+    /// Returns half the size of what was drawn.
+    pub fn label(&mut self, placed: &PlacedLabel<'_>, text: &str) -> Option<Point> {
+        let PlacedLabel { at, label, tone, .. } = *placed;
+        let camera = self.layout.camera;
+        if placed.is_in_bar {
+            let half =
+                bars::half_thickness(BarTone::Operation, true, camera.time, camera.row_height);
+            return Some(camera.time.turn((0.0, half)));
+        }
+        if let Some(phase) = placed.completes {
+            phase_check(phase, at)
+                .into_iter()
+                .for_each(|(role, form)| self.add(1, role, tone, form));
+            self.keep_clear(at, 8.0);
+            return Some((8.0, 8.0));
+        }
+        let (mut words, half) = Words::of_label(label, camera.time, camera.row_height);
+        if text != label.text {
+            words = Words::line(text, words.size, true);
+        }
+        let area = Rect::from_centre(at, half.0, half.1);
+        let roles = label_roles(label);
+        // Without a plan, nothing keeps a label away from the edges.
+        let is_cut =
+            (self.layout.plan().is_none() || camera.scale < 1.0) && !self.plot().contains(&area);
+        if text.is_empty() || is_cut || !self.is_free(&area) {
+            let value = label.mark?;
+            let radius = (self.layout.detail.spacing * 0.45)
+                .min(self.layout.camera.row_height * 0.26)
+                .clamp(3.2, 7.0);
+            if label.tone == LabelTone::Final {
+                self.add(1, ShapeRole::Ring, tone, value_shape(value, at, radius * 1.45));
+            }
+            self.add(1, ShapeRole::Value(value), tone, value_shape(value, at, radius));
+            return Some((radius, radius));
+        }
+        self.taken.push(area.grown_by(1.0));
+        let size = words.size;
+        let (form, centre) =
+            match label.mark.filter(|_| text.chars().count() == 1 && half.0 <= half.1) {
+                Some(value) => {
+                    let down = baseline_offset(value, 10.0) - size * 0.35;
+                    (value_shape(value, at, 9.5), (at.0, at.1 + down))
+                }
+                None => {
+                    let corner =
+                        if label.tone == LabelTone::Plain { 5.0 } else { half.1.min(16.0) };
+                    (rounded_box(area, corner), at)
+                }
+            };
+        if label.tone == LabelTone::Final && label.mark.is_some() {
+            self.add(
+                1,
+                ShapeRole::Ring,
+                tone,
+                rounded_box(area.grown_by(0.8), half.1.min(16.0) + 0.8),
+            );
+        }
+        self.add_box(form, (&words, centre), roles, tone);
+        Some(half)
+    }
+
+    /// Draws a text of a trace. It lacks room only if the view is zoomed out.
+    pub fn trace_text(&mut self, text: &PlanText, area: Rect, tone: ShapeTone) {
+        if self.layout.camera.scale < 1.0 && !self.is_free(&area) {
+            return;
+        }
+        // The editor's cursor selects an event, and the author must still be able to read the others.
+        let tone = if tone == ShapeTone::Concurrent { ShapeTone::Plain } else { tone };
+        self.taken.push(area.grown_by(1.0));
+        self.clear(area, tone);
+        if text.kind == TextKind::Note {
+            self.add(1, ShapeRole::NameBox, tone, rounded_box(area, 5.0));
+            self.add(1, ShapeRole::Band, tone, rounded_box(area.grown_by(-0.5), 5.0));
+        }
+        let role = match text.kind {
+            TextKind::Message | TextKind::Note => ShapeRole::Name,
+            TextKind::Loss => ShapeRole::Warning,
+            TextKind::Heading => ShapeRole::AxisLabel,
+        };
+        let (at, anchor) = match text.kind {
+            TextKind::Heading => ((area.min.0 + 3.0, area.centre().1), TextAnchor::Start),
+            _ => (area.centre(), TextAnchor::Middle),
+        };
+        text.words.anchored(at, anchor).for_each(|line| self.add(2, role, tone, line));
+    }
+
+    /// Keeps words off an event that has no words of its own.
+    pub fn keep_clear(&mut self, at: Point, radius: f64) {
+        self.taken.push(Rect::from_centre(at, radius, radius));
+    }
+
+    /// Draws a remark above, below or beside an event, `clearance` away from its centre.
+    pub fn remark(
+        &mut self,
+        (x, y): Point,
+        clearance: Point,
+        remark: Remark<'_>,
+        role: ShapeRole,
+        tone: ShapeTone,
+    ) {
+        let (Remark::Words(text) | Remark::Formula(text)) = remark;
+        let plot = self.plot();
+        if plot.distance_to((x, y)) > 0.0 || !Self::has_room(self.layout) {
+            return;
+        }
+        let is_bold = role != ShapeRole::Note;
+        let size = if role == ShapeRole::Label { 12.0 } else { SMALL_FONT_SIZE };
+        let line = Words::new(text, size, is_bold, 240.0);
+        let wrapped = Words::new(text, size, is_bold, line.half.0 * 1.4);
+        let is_down = self.layout.camera.time.is_down();
+        let around = |words: &Words| {
+            let half = words.half.0 + 2.0;
+            let inside = |x: f64| x.min(plot.max.0 - half - 1.0).max(plot.min.0 + half + 1.0);
+            let (side, down) = (clearance.0 + half + 4.0, clearance.1 + words.half.1 + 4.0);
+            let shifts = [0.0, half - 6.0, 6.0 - half, half + 4.0, -4.0 - half];
+            let stacked = shifts.map(|dx| [(inside(x + dx), y + down), (inside(x + dx), y - down)]);
+            let mut spots = stacked.concat();
+            spots.extend([(x + side, y), (x - side, y)]);
+            spots.rotate_right(if is_down { 2 } else { 0 });
+            spots.into_iter().map(|at| words.area(at)).collect::<Vec<_>>()
+        };
+        let straight = around(&line);
+        let may_wrap = is_down && matches!(remark, Remark::Words(_));
+        let others = around(&wrapped).into_iter().filter(|_| may_wrap);
+        if let Some(area) = self.reserve(&mut straight.iter().copied().chain(others)) {
+            self.clear(area, tone);
+            self.write(
+                if straight.contains(&area) { &line } else { &wrapped },
+                area.centre(),
+                role,
+                tone,
+            );
+        }
+    }
+
+    /// Draws the letter of a stop beside its event. Returns its position.
+    pub fn stop(
+        &mut self,
+        nth: usize,
+        stop: &Stop,
+        (x, y): Point,
+        tone: ShapeTone,
+    ) -> Option<Point> {
+        let time = self.layout.camera.time;
+        let around = |by: f64| {
+            Rect::from_centre((x, y), STOP_RADIUS, STOP_RADIUS).translated_by(time.turn((0.0, by)))
+        };
+        let mut distances =
+            [22.0, 29.0, 38.0, 50.0].into_iter().take(if time.is_down() { 4 } else { 2 });
+        let at =
+            distances.find_map(|by| self.reserve(&mut [-by, by].into_iter().map(around)))?.centre();
+        let role =
+            if stop.kind == StopKind::Cause { ShapeRole::Warning } else { ShapeRole::CursorLabel };
+        let letter = Words::line(&Stop::letter(nth).to_string(), SMALL_FONT_SIZE, true);
+        self.add_box(
+            Primitive::Circle(at, STOP_RADIUS),
+            (&letter, at),
+            (role, ShapeRole::CursorLabelText),
+            tone,
+        );
+        Some(at)
+    }
+
+    /// Draws the texts that a bar has in turn at the free place nearest its middle. The last text of
+    /// an operation goes beside a bar that is too short.
+    pub fn bar_text(&mut self, bar: &Bar, area: Rect, texts: &[(&str, ShapeTone)]) {
+        let camera = self.layout.camera;
+        let Some(&(last, tone)) = texts.last().filter(|it| !it.0.is_empty()) else { return };
+        let role = match bar.tone {
+            BarTone::Holding => ShapeRole::CursorLabelText,
+            BarTone::Error => ShapeRole::Warning,
+            BarTone::Waiting | BarTone::Operation | BarTone::Value => ShapeRole::Name,
+        };
+        let (width, height) = area.size();
+        for is_small in [false, true] {
+            let wrap = |text: &str| match is_small {
+                true => Words::new(text, 10.0, true, width - 4.0),
+                false => bars::words(text, camera.time, camera.row_height),
+            };
+            let words = wrap(last);
+            let spare = camera.time.turn((width / 2.0 - words.half.0, height / 2.0 - words.half.1));
+            let stride = (spare.0 / 60.0).max(3.0);
+            let shifts = (0..=60).map(|nth| f64::from(nth) * stride);
+            let shifts = shifts
+                .take_while(|by| *by < spare.0 - 1.0 && spare.1 > -1.5)
+                .flat_map(|by| [by, -by]);
+            let middle = words.area(area.centre());
+            let mut spots = shifts.map(|by| middle.translated_by(camera.time.turn((by, 0.0))));
+            if let Some(spot) = self.reserve(&mut spots) {
+                return texts
+                    .iter()
+                    .for_each(|(text, tone)| self.write(&wrap(text), spot.centre(), role, *tone));
+            }
+        }
+        if bar.tone == BarTone::Operation {
+            self.remark(
+                area.centre(),
+                (width / 2.0, height / 2.0 - 2.0),
+                Remark::Words(last),
+                ShapeRole::Label,
+                tone,
+            );
+        }
+    }
+
+    /// Labels one arrow of each broadcast.
+    pub fn arrow_labels(&mut self, arrows: &[(MessageArrow<'a>, ShapeTone)], is_hidden: bool) {
+        let labelled = arrows.iter().filter(|(arrow, tone)| {
+            arrow.text.is_some_and(|text| {
+                *tone != ShapeTone::Dimmed || arrow.is_timestamp || is_token(text)
+            })
+        });
+        let mut broadcasts: Vec<Vec<&(MessageArrow<'a>, ShapeTone)>> = Vec::new();
+        for one in labelled {
+            let key = |arrow: &MessageArrow<'a>| (arrow.sent, arrow.sender, arrow.text);
+            match broadcasts.iter().position(|all| key(&all[0].0) == key(&one.0)) {
+                Some(index) => broadcasts[index].push(one),
+                None if broadcasts.len() < MAX_ARROW_LABELS => broadcasts.push(vec![one]),
+                None => {}
+            }
+        }
+        let camera = self.layout.camera;
+        for broadcast in broadcasts {
+            let text = broadcast[0].0.text.unwrap_or_default();
+            let is_timestamp = broadcast[0].0.is_timestamp;
+            let text = if is_hidden && is_timestamp { "?" } else { text };
+            let (words, is_long) =
+                Words::of_arrow(text, is_timestamp, camera.time, camera.row_height);
+            let mut spots = Vec::new();
+            for part in ARROW_SPOTS {
+                for one in broadcast.iter().take(8) {
+                    let areas = self.arrow_spots(&one.0, part, &words, is_long);
+                    spots.extend(areas.into_iter().map(|area| (one, area)));
+                }
+            }
+            let Some(area) = self.reserve(&mut spots.iter().map(|(_, area)| *area)) else {
+                continue;
+            };
+            let tone =
+                spots.iter().find(|(_, it)| *it == area).map_or(ShapeTone::Plain, |(it, _)| it.1);
+            if is_long {
+                self.clear(area, tone);
+                self.write(&words, area.centre(), ShapeRole::Label, tone);
+                continue;
+            }
+            let roles = match broadcast[0].0.mark {
+                Some(value) if is_token(text) => {
+                    (ShapeRole::Value(value), ShapeRole::Number(value))
+                }
+                Some(value) => (ShapeRole::ValueOutline(value), ShapeRole::Name),
+                None => (ShapeRole::NameBox, ShapeRole::Name),
+            };
+            self.add_box(rounded_box(area, 9.0), (&words, area.centre()), roles, tone);
+        }
+    }
+
+    /// Returns the areas that an arrow's words can take at a fraction of its length.
+    fn arrow_spots(
+        &self,
+        arrow: &MessageArrow<'_>,
+        part: f64,
+        words: &Words,
+        is_long: bool,
+    ) -> Vec<Rect> {
+        let camera = self.layout.camera;
+        let point = point_on(arrow, part);
+        let [(x, y), from, to] = [point, arrow.from, arrow.to].map(|it| camera.time.turn(it));
+        if !is_long {
+            let area = Rect::from_centre((x, y), (words.half.0 + 6.0).max(10.0), 9.0);
+            let off_line = (camera.row_to_y(camera.row_at(point.1)) - point.1).abs();
+            let is_clear = (off_line > 15.0 || camera.time.is_down()) && area.distance_to(to) > 7.0;
+            return is_clear.then_some(area).into_iter().collect();
+        }
+        if !camera.time.is_down() {
+            return vec![words.area((x, y))];
+        }
+        // The plan leaves room before the tail, between the sender's line and the next.
+        let line = self.layout.process_y(arrow.sender).unwrap_or(from.0);
+        let gap = line + (camera.row_height / 2.0).max(words.half.0 + 8.0).copysign(to.0 - from.0);
+        let is_flat = to.1 - from.1 < 60.0;
+        let spots = [(if is_flat { x } else { gap }, 1.0), (gap, 1.0), (gap, 12.0), (gap, 19.0)];
+        spots.map(|(x, up)| words.area((x, from.1 - words.half.1 - up))).into()
+    }
+
+    /// Draws the title and purpose of a phase to the left of its rows.
+    fn side_heading(&mut self, heading: &PhaseHeading, role: ShapeRole, (top, bottom): (f64, f64)) {
+        let width = self.layout.camera.margins.above - 14.0;
+        let size = (width / text_width(&heading.title, 1.06)).clamp(9.0, 13.0).floor();
+        let title = Words::line(&heading.title, size, true);
+        let about = Words::new(&heading.about, SMALL_FONT_SIZE, false, width);
+        let about = Some(about).filter(|it| 2.0 * (it.half.1 + title.half.1) < bottom - top);
+        let middle = f64::midpoint(top, bottom);
+        let up = about.as_ref().map_or(0.0, |it| it.half.1);
+        let rule = Primitive::Box((8.0, top + 2.0), (2.5, bottom - top - 4.0));
+        for form in title.anchored((16.0, middle - up), TextAnchor::Start).chain([rule]) {
+            self.add(2, role, ShapeTone::Plain, form);
+        }
+        for form in about
+            .iter()
+            .flat_map(|it| it.anchored((16.0, middle + title.half.1), TextAnchor::Start))
+        {
+            self.add(2, ShapeRole::AxisLabel, ShapeTone::Plain, form);
+        }
+        self.taken.push(Rect { min: (0.0, top), max: (width + 12.0, bottom) });
+    }
+
+    /// Draws the title and purpose of each phase above its column.
+    pub fn headings(&mut self) {
+        let camera = self.layout.camera;
+        for (nth, heading) in
+            self.layout.plan().into_iter().flat_map(|plan| &plan.headings).enumerate()
+        {
+            let (left, right) =
+                (camera.axis_to_x(heading.span.0), camera.axis_to_x(heading.span.1));
+            let (x, room) = (f64::midpoint(left, right), right - left - 4.0);
+            let role = ShapeRole::PhaseHead(nth as u8);
+            if camera.time.is_down() {
+                self.side_heading(heading, role, (left, right));
+                continue;
+            }
+            let size = (room / text_width(&heading.title, 1.0)).clamp(9.0, 13.0).floor();
+            self.add(
+                0,
+                ShapeRole::Margin,
+                ShapeTone::Plain,
+                Primitive::Box((left, 0.0), (right - left, 38.0)),
+            );
+            self.add(1, role, ShapeTone::Plain, Primitive::Box((left + 2.0, 36.0), (room, 2.5)));
+            self.add(
+                2,
+                role,
+                ShapeTone::Plain,
+                centred_text((x, 10.0), &heading.title, size, true),
+            );
+            if text_width(&heading.about, SMALL_FONT_SIZE) <= room {
+                let about = centred_text((x, 26.0), &heading.about, SMALL_FONT_SIZE, false);
+                self.add(2, ShapeRole::AxisLabel, ShapeTone::Plain, about);
+            }
+            self.taken.push(Rect { min: (left, 0.0), max: (right, 39.0) });
+        }
+    }
+}
+
+/// Returns the point at a fraction of an arrow's pieces.
+fn point_on(arrow: &MessageArrow<'_>, part: f64) -> Point {
+    let along = part * (arrow.via.len() + 1) as f64;
+    let piece = arrow.pieces().nth(along as usize).unwrap_or((arrow.from, arrow.to));
+    lerp(piece.0, piece.1, along - along.floor())
+}

@@ -1,0 +1,165 @@
+//! Hit testing and keyboard navigation in the space-time diagram.
+
+use super::camera::Camera;
+use super::layout::{ArrowEnd, DiagramInput, DiagramLayout};
+use crate::scene::geometry::{Point, distance_to_segment, point_before_end, vector_length};
+use bivalent_wire::{EventKind, EventView};
+
+/// The element of the diagram under the pointer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum DiagramHit {
+    /// The event at the given step.
+    Event(u32),
+    /// The head of a message's arrow.
+    Tip(String),
+    Arrow(String),
+}
+
+/// The maximum distance at which the pointer hits an arrow, in pixels.
+const ARROW_TOLERANCE: f64 = 5.0;
+
+/// The length of the draggable end of an arrow, in pixels.
+const TIP_LENGTH: f64 = 18.0;
+
+/// Returns the event or message arrow nearest to `at`, within `reach` pixels. An event wins over an
+/// arrow at a similar distance.
+pub fn hit_test(
+    run: DiagramInput<'_>,
+    camera: &Camera,
+    at: Point,
+    reach: f64,
+) -> Option<DiagramHit> {
+    let layout = DiagramLayout::new(run, camera);
+    let event = nearest_event(&layout, at).filter(|(_, off)| *off <= reach);
+    if let Some((step, _)) = event.filter(|(_, off)| *off <= layout.detail.dot + 2.0) {
+        return Some(DiagramHit::Event(step));
+    }
+    let way = if layout.detail.is_zoomed_out { None } else { nearest_arrow(&layout, at, reach) };
+    match (way, event) {
+        (Some((DiagramHit::Arrow(_), off)), Some((step, near)))
+            if near <= off + ARROW_TOLERANCE =>
+        {
+            Some(DiagramHit::Event(step))
+        }
+        (Some((hit, _)), _) => Some(hit),
+        (None, event) => event.map(|(step, _)| DiagramHit::Event(step)),
+    }
+}
+
+fn nearest_event(layout: &DiagramLayout<'_>, at: Point) -> Option<(u32, f64)> {
+    let mut nearest: Option<(u32, f64)> = None;
+    if layout.plan().is_some() {
+        let distances = layout
+            .visible_nodes()
+            .map(|(node, centre)| (node.step, node.area(centre).grown_by(-4.5).distance_to(at)));
+        return distances.min_by(|a, b| a.1.total_cmp(&b.1));
+    }
+    for event in layout.visible_events().filter(|event| event.kind != EventKind::Idle) {
+        let (x, y) = layout.event_point(event);
+        let y = if event.kind == EventKind::Start {
+            layout.camera.row_to_y(layout.camera.row_at(at.1))
+        } else {
+            y
+        };
+        let off = vector_length((x - at.0, y - at.1));
+        if nearest.is_none_or(|(_, nearest)| off < nearest) {
+            nearest = Some((event.step, off));
+        }
+    }
+    nearest
+}
+
+fn nearest_arrow(layout: &DiagramLayout<'_>, at: Point, reach: f64) -> Option<(DiagramHit, f64)> {
+    let mut nearest: Option<(DiagramHit, f64)> = None;
+    for way in layout.visible_arrows() {
+        let tip = point_before_end(way.via.last().copied().unwrap_or(way.from), way.to, TIP_LENGTH);
+        let at_tip = distance_to_segment(at, tip, way.to);
+        let at_way =
+            way.pieces().map(|(a, b)| distance_to_segment(at, a, b)).fold(f64::MAX, f64::min);
+        let can_move = matches!(
+            way.end,
+            ArrowEnd::Arrives | ArrowEnd::LostAtReceiver | ArrowEnd::InTransit(_)
+        );
+        let found = if can_move && at_tip <= reach.max(8.0) * 0.75 {
+            (DiagramHit::Tip(way.id.to_owned()), at_tip)
+        } else if at_way <= ARROW_TOLERANCE {
+            (DiagramHit::Arrow(way.id.to_owned()), at_way)
+        } else {
+            continue;
+        };
+        // Prefer the head of an arrow to the shaft of another.
+        let rank = |hit: &DiagramHit, off: f64| {
+            if matches!(hit, DiagramHit::Tip(_)) { off - 20.0 } else { off }
+        };
+        let is_nearer = |(hit, off): &(DiagramHit, f64)| rank(&found.0, found.1) < rank(hit, *off);
+        if nearest.as_ref().is_none_or(is_nearer) {
+            nearest = Some(found);
+        }
+    }
+    nearest
+}
+
+/// The direction of an arrow key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NavigationDirection {
+    /// To the previous event of the same process.
+    Back,
+    Forward,
+    /// To the nearest event of the process above.
+    Up,
+    /// To the nearest event of the process below.
+    Down,
+}
+
+/// Returns the step of the event that an arrow key selects, starting from the event at `step`.
+pub fn find_neighbour_event(
+    run: DiagramInput<'_>,
+    camera: &Camera,
+    step: u32,
+    direction: NavigationDirection,
+) -> Option<u32> {
+    let event = run.events.get(&step);
+    let row = event.and_then(|event| event.process).and_then(|process| run.row(process));
+    let is_at = |row: usize| move |event: &&EventView| is_drawn_in(run, camera, event, row);
+    match (direction, row) {
+        (NavigationDirection::Back, Some(row)) => run
+            .events
+            .range(..step)
+            .rev()
+            .map(|(_, event)| &**event)
+            .find(is_at(row))
+            .map(|e| e.step),
+        (NavigationDirection::Forward, Some(row)) => {
+            let later = run.events.range(step + 1..);
+            later.map(|(_, event)| &**event).find(is_at(row)).map(|event| event.step)
+        }
+        // From an event of no process, move to the adjacent step of any process.
+        (NavigationDirection::Back, None) => {
+            step.checked_sub(1).filter(|step| run.events.contains_step(step))
+        }
+        (NavigationDirection::Forward, None) => {
+            Some(step + 1).filter(|step| run.events.contains_step(step))
+        }
+        (NavigationDirection::Up, row) => {
+            row?.checked_sub(1).and_then(|row| nearest_at(run, camera, step, row))
+        }
+        (NavigationDirection::Down, row) => {
+            let row = row.map_or(0, |row| row + 1);
+            (row < camera.rows).then(|| nearest_at(run, camera, step, row))?
+        }
+    }
+}
+
+fn is_drawn_in(run: DiagramInput<'_>, camera: &Camera, event: &EventView, row: usize) -> bool {
+    event.process.and_then(|process| run.row(process)) == Some(row)
+        && (camera.axis.shows_all() || run.cache.plan.nodes.iter().any(|it| it.step == event.step))
+}
+
+/// Returns the event in `row` that is nearest to `step` along the axis.
+fn nearest_at(run: DiagramInput<'_>, camera: &Camera, step: u32, row: usize) -> Option<u32> {
+    let here = run.step_axis_position(camera.axis, step)?;
+    let at_row = run.events.values().filter(|event| is_drawn_in(run, camera, event, row));
+    let off = |event: &EventView| (run.event_axis_position(camera.axis, event) - here).abs();
+    let nearest = at_row.min_by(|a, b| off(a).total_cmp(&off(b)));
+    nearest.map(|event| event.step)
+}

@@ -1,0 +1,201 @@
+//! The margins of a diagram: the names of the processes, and the axis.
+
+use super::DiagramPainter;
+use crate::diagram::names::LongNames;
+use crate::diagram::words::Words;
+use crate::scene::geometry::Point;
+use crate::scene::shape::{Primitive, Shape, TextAnchor, jagged_outline};
+use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole};
+use crate::scene::text::{bold_width, capitalized, text_width};
+use bivalent_wire::{DiagramAxis, ProcessView};
+
+/// The font size of process names.
+const NAME_FONT_SIZE: f64 = 13.0;
+
+/// The radius of the circle around a process's name.
+const NAME_RADIUS: f64 = 14.0;
+
+/// The minimum distance between two axis labels.
+const MIN_AXIS_LABEL_GAP: f64 = 76.0;
+
+impl DiagramPainter<'_> {
+    pub(super) fn margins(&mut self) {
+        // A recording does not scroll, so its margins have nothing to cover.
+        if self.marks.is_recorded {
+            return self.names();
+        }
+        let right = self.right();
+        let floor = self.plot_bottom();
+        let bottom = self.camera().size.1;
+        self.add(ShapeRole::Margin, Primitive::Box((0.0, floor), (right, bottom - floor)));
+        if bottom - floor > SMALL_FONT_SIZE {
+            self.add(ShapeRole::Rule, Primitive::Line((self.left(), floor), (right, floor)));
+            self.axis_labels();
+        }
+        if self.marks.show_current_step && self.layout.plan().is_none() {
+            self.cursor_label();
+        }
+        self.add(ShapeRole::Margin, Primitive::Box((0.0, 0.0), (self.left(), bottom)));
+        self.names();
+    }
+
+    fn names(&mut self) {
+        let (camera, view) = (self.camera(), self.layout.run.view);
+        let size = NAME_FONT_SIZE.min(self.left() * 0.42);
+        let has_circles = camera.row_height > 2.0 * NAME_RADIUS + 2.0
+            && view.overlay.is_none()
+            && !camera.is_thumbnail()
+            && view.processes.iter().all(|it| bold_width(&it.name, 12.0) < 1.7 * NAME_RADIUS);
+        let has_roles = camera.shows_roles(&view.processes);
+        let fitting = camera.fitting_name_size(&view.processes);
+        let long = LongNames::new(camera, &view.processes).filter(|_| !camera.is_thumbnail());
+        for process in view.processes.iter().filter(|_| camera.row_height >= size) {
+            let Some(row) = self.layout.run.row(process.id) else { continue };
+            let y = camera.row_to_y(row);
+            if y <= 0.0 || y >= self.plot_bottom() {
+                continue;
+            }
+            if has_circles {
+                let (at, room) = match camera.time.is_down() {
+                    true => ((y, NAME_RADIUS + 3.0), camera.row_height),
+                    false if has_roles => ((self.left() * 0.5, y), self.left()),
+                    false => ((self.left() - NAME_RADIUS - 6.0, y), 0.0),
+                };
+                self.circled_name(process, at);
+                if let Some(role) =
+                    process.role.as_ref().filter(|_| has_roles && camera.row_height > 46.0)
+                {
+                    let title = capitalized(&role.title);
+                    let size = ((room - 2.0) / text_width(&title, 1.0)).min(SMALL_FONT_SIZE);
+                    self.write(
+                        ShapeRole::AxisLabel,
+                        &Words::line(&title, size, false),
+                        (at.0, at.1 + 23.0),
+                    );
+                }
+                continue;
+            }
+            let role = if process.traitor { ShapeRole::Warning } else { ShapeRole::Name };
+            if let Some((words, at)) = long.as_ref().map(|it| it.place(&process.name, row)) {
+                self.write(role, &words, at);
+            } else if camera.time.is_down() {
+                // Names that do not fit side by side alternate between two rows.
+                let is_staggered = fitting < 10.0;
+                let size = if is_staggered {
+                    (2.0 * fitting).min(SMALL_FONT_SIZE)
+                } else {
+                    fitting.min(size)
+                };
+                let words = Words::line(&process.name, size, true);
+                let x = y.min(camera.size.1 - words.half.0).max(words.half.0);
+                let up = if is_staggered && row % 2 == 0 { 28.0 } else { 13.0 };
+                self.write(role, &words, (x, self.left() - up));
+            } else {
+                let words = Words::line(&process.name, size, !camera.is_thumbnail());
+                let lines = words.anchored((self.left() - size * 0.6, y), TextAnchor::End);
+                self.shapes.extend(lines.map(|form| Shape::plain(role, form)));
+            }
+        }
+    }
+
+    /// Draws a name as on the stage: in a circle, which is filled for the current leader.
+    fn circled_name(&mut self, process: &ProcessView, at: Point) {
+        let leads = self.marks.show_current_step && process.is_leader();
+        let is_down = self.marks.show_current_step && process.status.is_down();
+        let outline = match process.traitor {
+            true => jagged_outline(at, NAME_RADIUS * 1.15),
+            false => Primitive::Circle(at, NAME_RADIUS),
+        };
+        let (body, ink) = match (leads, process.traitor) {
+            (true, _) => (ShapeRole::Name, ShapeRole::CursorLabelText),
+            (false, true) => (ShapeRole::Byzantine, ShapeRole::Name),
+            _ if is_down => (ShapeRole::NoteMarker, ShapeRole::AxisLabel),
+            _ => (ShapeRole::NameCircle, ShapeRole::Name),
+        };
+        if leads && process.traitor {
+            self.shapes.push(Shape::plain(ShapeRole::Byzantine, outline.clone()));
+        }
+        self.shapes.push(Shape::plain(body, outline));
+        self.write(ink, &Words::line(&process.name, 12.0, true), at);
+    }
+
+    /// Returns the point on the screen at which the axis labels the x coordinate.
+    fn axis_point(&self, x: f64) -> Point {
+        self.camera().time.turn((x, self.plot_bottom() + self.camera().margins.below / 2.0))
+    }
+
+    fn axis_labels(&mut self) {
+        let camera = self.camera();
+        let step = round_step(MIN_AXIS_LABEL_GAP / camera.scale, camera.axis);
+        let (from, to) = camera.visible_axis_range();
+        let floor = self.plot_bottom();
+        let first = (from.max(0.0) / step).ceil() as u64;
+        let last =
+            (to.min(self.layout.run.end_position(camera.axis)) / step).floor().max(0.0) as u64;
+        for nth in first..=last.min(first + 1000) {
+            let unit = nth as f64 * step;
+            let x = camera.axis_to_x(unit);
+            self.add(ShapeRole::Rule, Primitive::Line((x, floor), (x, floor + 4.0)));
+            let number = Words::line(&format_axis_label(unit, camera.axis), SMALL_FONT_SIZE, false);
+            self.write(ShapeRole::AxisLabel, &number, self.axis_point(x));
+        }
+    }
+
+    /// Draws the label of the current step on the axis.
+    fn cursor_label(&mut self) {
+        let x = self.layout.current_x();
+        let name = format_axis_label(
+            self.layout.run.current_position(self.camera().axis),
+            self.camera().axis,
+        );
+        let (words, at) = (Words::line(&name, SMALL_FONT_SIZE, false), self.axis_point(x));
+        let area = words.area(at).grown_by(2.0);
+        self.shapes
+            .push(Shape::plain(ShapeRole::CursorLabel, Primitive::Box(area.min, area.size())));
+        self.write(ShapeRole::CursorLabelText, &words, at);
+    }
+}
+
+/// Returns the smallest round tick interval that is at least `least` units.
+fn round_step(least: f64, axis: DiagramAxis) -> f64 {
+    let smallest = if axis == DiagramAxis::Time { 100.0 } else { 1.0 };
+    let mut step: f64 = smallest;
+    for factor in [2.0, 2.5, 2.0].into_iter().cycle() {
+        if step >= least || step > 1e15 {
+            break;
+        }
+        // 1, 2, 5, 10, 20, 50, ...
+        step *= factor;
+    }
+    step
+}
+
+/// Formats an axis position compactly.
+fn format_axis_label(unit: f64, axis: DiagramAxis) -> String {
+    if axis != DiagramAxis::Time {
+        return format!("{}", unit.round() as i64);
+    }
+    // Truncate instead of rounding, as everywhere else that a time is displayed.
+    let tenths = unit.round() as i64 / 100;
+    match (tenths / 10, tenths % 10) {
+        (ms, 0) => format!("{ms} ms"),
+        (ms, tenth) => format!("{ms}.{tenth} ms"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn axis_ticks_are_round_numbers() {
+        let steps: Vec<f64> = [0.3, 1.5, 3.0, 7.0, 11.0, 49.0, 51.0]
+            .map(|least| round_step(least, DiagramAxis::Order))
+            .into();
+        assert_eq!(steps, [1.0, 2.0, 5.0, 10.0, 20.0, 50.0, 100.0]);
+        assert_eq!(format_axis_label(1500.0, DiagramAxis::Time), "1.5 ms");
+        assert_eq!(format_axis_label(20_000.0, DiagramAxis::Time), "20 ms");
+        assert_eq!(format_axis_label(255_381.0, DiagramAxis::Time), "255.3 ms");
+        assert_eq!(format_axis_label(41.0, DiagramAxis::Lamport), "41");
+    }
+}

@@ -1,0 +1,320 @@
+//! Decides which words a diagram has, and in which order they get room.
+
+use super::DiagramPainter;
+use crate::diagram::annotations::{Annotations, PlacedLabel, Remark};
+use crate::diagram::bars::Bar;
+use crate::diagram::clocks::Timestamps;
+use crate::diagram::layout::MessageArrow;
+use crate::diagram::plan::main_label;
+use crate::scene::geometry::{Point, Rect, turned_area};
+use crate::scene::shape::{Primitive, Shape, TextAnchor, rounded_box};
+use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
+use crate::scene::wrap::max_text_width;
+use bivalent_wire::{BarTone, LabelTone};
+use std::collections::BTreeMap;
+
+/// The minimum row height at which timestamps are drawn.
+const MIN_TIMESTAMP_ROW_HEIGHT: f64 = 20.0;
+
+/// The minimum row height at which message names fit between the timestamps of two lines.
+const ROOMY_ROW_HEIGHT: f64 = 64.0;
+
+/// The placeholder for a hidden timestamp.
+const HIDDEN: &str = "?";
+
+impl<'a> DiagramPainter<'a> {
+    /// Returns the visible labels. While every step has a timestamp, there is room only for faults.
+    fn labels(&self) -> Vec<PlacedLabel<'a>> {
+        let (layout, time) = (self.layout, self.camera().time);
+        if layout.plan().is_some() {
+            let labelled = layout.visible_nodes().filter_map(|(node, at)| {
+                let tone = self.tone_in_focus(node.step, node.step, node.is_focused);
+                Some(PlacedLabel {
+                    step: node.step,
+                    at: time.turn(node.area(at).centre()),
+                    label: node.label.as_ref()?,
+                    tone,
+                    completes: node.completes,
+                    is_in_bar: node.is_in_bar,
+                })
+            });
+            return labelled.collect();
+        }
+        let mut labels = Vec::new();
+        for event in layout.visible_events() {
+            let is_main = |label| main_label(event, label).map(|it| (label, it));
+            let mut processes: Vec<u32> = event.labels.iter().map(|label| label.process).collect();
+            processes.dedup();
+            for (process, label) in processes.into_iter().filter_map(is_main) {
+                let is_drawn = !layout.detail.is_zoomed_out || label.tone == LabelTone::Final;
+                let y = layout
+                    .process_y(process)
+                    .filter(|_| is_drawn && label.tone != LabelTone::Clock);
+                let (step, tone) = (event.step, self.tone(event.step, event.step));
+                labels.extend(y.map(|y| PlacedLabel {
+                    step,
+                    at: time.turn((layout.event_x(event), y)),
+                    completes: None,
+                    is_in_bar: false,
+                    label,
+                    tone,
+                }));
+            }
+        }
+        labels
+    }
+
+    /// Draws all words on and between the lines, the most important first. Returns their areas.
+    pub(super) fn annotate(
+        &mut self,
+        arrows: &[(MessageArrow<'a>, ShapeTone)],
+        bars: &[(Bar, Rect)],
+        lines: Vec<(Point, Point)>,
+    ) -> Vec<Rect> {
+        let (layout, marks) = (self.layout, self.marks);
+        let has_timestamps = layout.plan().is_none()
+            && (marks.clocks.is_some_and(Timestamps::is_any_shown)
+                || layout.visible_events().any(|it| it.clock.is_some()));
+        let pointed = marks.cone.map(|cone| cone.step);
+        let is_hidden = |it: &PlacedLabel<'_>| {
+            marks.hide_timestamps && it.label.tone == LabelTone::Clock && pointed != Some(it.step)
+        };
+        let mut words = Annotations::new(layout, arrows);
+        let time = layout.camera.time;
+        let now = marks.show_current_step.then_some(layout.run.view.step);
+        let dots = layout
+            .visible_nodes()
+            .filter(|(node, _)| !node.has_box() && (!node.is_in_bar || now == Some(node.step)));
+        let thick = bars.iter().filter(|(bar, _)| !bar.text.is_empty()).map(|(_, area)| *area);
+        let obstacles = dots.map(|(node, at)| node.area(at)).chain(thick);
+        words.obstacles.extend(obstacles.map(|area| turned_area(time, area)));
+        words.lines.extend(lines);
+        words.headings();
+        let labels = self.labels();
+        let mut sizes = BTreeMap::new();
+        for placed in &labels {
+            let text = match placed.label.text.as_str() {
+                _ if has_timestamps => "",
+                _ if is_hidden(placed) => HIDDEN,
+                text => text,
+            };
+            sizes.extend(words.label(placed, text).map(|half| (placed.step, half)));
+        }
+        self.trace_texts(&mut words);
+        let size =
+            |step: u32| sizes.get(&step).copied().unwrap_or((layout.detail.dot, layout.detail.dot));
+        let tokens = labels.iter().filter(|it| it.label.text.is_empty() && it.label.mark.is_some());
+        for placed in tokens.filter(|it| !it.is_in_bar) {
+            words.keep_clear(placed.at, 7.0);
+        }
+        for (bar, area) in bars.iter().filter(|_| !has_timestamps) {
+            let looks = self.bar_looks(bar).into_iter();
+            let texts =
+                looks.map(|(result, tone)| (result.map_or(&*bar.text, |it| &it.text), tone));
+            words.bar_text(bar, turned_area(time, *area), &texts.collect::<Vec<_>>());
+        }
+        // A plan has made room for the words of its arrows.
+        if layout.plan().is_some() {
+            words.arrow_labels(arrows, marks.hide_timestamps);
+        }
+        let stops =
+            layout.run.view.script.stops.iter().enumerate().filter(|_| marks.show_current_step);
+        let mut titles = Vec::new();
+        for (nth, stop) in stops {
+            let (Some(at), tone) = (self.point_of(stop.step), self.tone(stop.step, stop.step))
+            else {
+                continue;
+            };
+            let is_titled =
+                marks.focus.contains(&stop.step) || layout.plan().is_none() && !has_timestamps;
+            titles.extend(
+                words
+                    .stop(nth, stop, at, tone)
+                    .filter(|_| is_titled)
+                    .map(|at| (at, &stop.title, tone)),
+            );
+        }
+        for (at, title, tone) in titles {
+            words.remark(at, (9.0, 8.0), Remark::Words(title), ShapeRole::Label, tone);
+        }
+        // The note of the event in question comes first, in case there is no room for all.
+        let asked = pointed.unwrap_or(layout.run.view.step);
+        for is_asked in [true, false] {
+            for placed in
+                labels.iter().filter(|it| (it.step == asked) == is_asked && !is_hidden(it))
+            {
+                let is_drawn = !has_timestamps
+                    && (placed.tone != ShapeTone::Dimmed
+                        || placed.label.text.is_empty()
+                        || placed.label.tone == LabelTone::Clock);
+                let role = if placed.label.text.is_empty() && placed.label.tone == LabelTone::Fault
+                {
+                    ShapeRole::Warning
+                } else if is_asked && marks.show_current_step {
+                    ShapeRole::Label
+                } else {
+                    ShapeRole::Note
+                };
+                if let Some(note) = placed.label.note.as_ref().filter(|_| is_drawn) {
+                    let remark = match placed.label.tone {
+                        LabelTone::Clock => Remark::Formula(note),
+                        _ => Remark::Words(note),
+                    };
+                    words.remark(placed.at, size(placed.step), remark, role, placed.tone);
+                }
+            }
+        }
+        if layout.plan().is_none()
+            && (!has_timestamps || self.camera().row_height >= ROOMY_ROW_HEIGHT)
+        {
+            words.arrow_labels(arrows, marks.hide_timestamps);
+        }
+        let areas = words.taken.iter().map(|area| area.grown_by(-1.0)).collect();
+        self.shapes.extend(words.into_shapes());
+        self.evidence(&labels, bars, &size);
+        for step in now.into_iter().chain(pointed) {
+            self.ring(ShapeRole::Hovered, ShapeTone::Plain, step, size(step), 4.0);
+        }
+        areas
+    }
+
+    /// Returns the position of a step's event on the screen, if it is drawn.
+    fn point_of(&self, step: u32) -> Option<Point> {
+        let point = match self.layout.plan() {
+            Some(_) => self
+                .layout
+                .visible_nodes()
+                .filter(|(node, _)| node.step == step)
+                .max_by_key(|(node, _)| node.label.is_some())
+                .map(|(node, at)| node.area(at).centre()),
+            None => self
+                .layout
+                .run
+                .events
+                .get(&step)
+                .filter(|it| it.process.is_none_or(|p| self.layout.run.row(p).is_some()))
+                .map(|event| self.layout.event_point(event)),
+        };
+        point.map(|at| self.camera().time.turn(at))
+    }
+
+    /// Outlines the operations and events that are evidence for a verdict. A figure outlines only the
+    /// most telling ones.
+    fn evidence(
+        &mut self,
+        labels: &[PlacedLabel<'_>],
+        bars: &[(Bar, Rect)],
+        half: &dyn Fn(u32) -> Point,
+    ) {
+        let mut steps = self.marks.witness_steps.to_vec();
+        let is_recorded = self.marks.is_recorded;
+        let tone = if is_recorded {
+            ShapeTone::OfStep(self.layout.run.view.step)
+        } else {
+            ShapeTone::Plain
+        };
+        for (bar, area) in bars.iter().filter(|it| it.0.tone == BarTone::Operation) {
+            let ends = [bar.step, bar.result.as_ref().map_or(bar.step, |it| it.step)];
+            if ends.iter().any(|step| self.marks.witness_steps.contains(step)) {
+                steps.retain(|step| !is_recorded && !ends.contains(step));
+                self.extend([Shape { role: ShapeRole::Witness, tone, form: bar.outline(*area) }]);
+            }
+        }
+        if is_recorded {
+            let cited =
+                labels.iter().filter(|it| steps.contains(&it.step) && !it.label.text.is_empty());
+            let (results, others): (Vec<_>, Vec<_>) =
+                cited.partition(|it| it.label.tone == LabelTone::Final);
+            steps = if results.is_empty() { others } else { results }
+                .iter()
+                .map(|it| it.step)
+                .collect();
+        }
+        for step in steps {
+            self.ring(
+                ShapeRole::Witness,
+                tone,
+                step,
+                half(step),
+                if is_recorded { 2.5 } else { 6.5 },
+            );
+        }
+    }
+
+    fn ring(&mut self, role: ShapeRole, tone: ShapeTone, step: u32, half: Point, margin: f64) {
+        if let Some(at) = self.point_of(step).filter(|_| step > 0) {
+            let area = Rect::from_centre(at, half.0, half.1).grown_by(margin);
+            self.shapes.push(Shape {
+                role,
+                tone,
+                form: rounded_box(area, half.0.min(half.1) + margin),
+            });
+        }
+    }
+
+    /// Draws each event's timestamp, from the selected clocks or the protocol's own, on the side of
+    /// the line away from its arrow.
+    pub(super) fn timestamps(&mut self) {
+        let (layout, dot) = (self.layout, self.layout.detail.dot);
+        if layout.plan().is_some()
+            || layout.detail.is_zoomed_out
+            || self.camera().row_height < MIN_TIMESTAMP_ROW_HEIGHT
+        {
+            return;
+        }
+        // Stay within half a row, and clear the ring of the current event if possible.
+        let gap = (self.camera().row_height * 0.5 - dot - 8.0).clamp(2.0, 7.0);
+        let pointed = self.marks.cone.map(|cone| cone.step);
+        // The right edge of the last label, by line and side. If two labels overlap, the first
+        // wins.
+        let mut ends: BTreeMap<(u32, bool), f64> = BTreeMap::new();
+        for event in layout.visible_events() {
+            let chosen = self.marks.clocks.and_then(|clocks| clocks.format_label(event));
+            let is_chosen = chosen.is_some();
+            let clock = chosen.or_else(|| event.clock.map(|clock| clock.to_string()));
+            let Some((clock, process)) = clock.zip(event.process) else { continue };
+            let is_hidden = self.marks.hide_timestamps && pointed != Some(event.step);
+            let number = if is_hidden { HIDDEN.to_owned() } else { clock };
+            let (x, y) = layout.event_point(event);
+            let (half, aside) =
+                layout.camera.time.turn((max_text_width(&number, SMALL_FONT_SIZE) * 0.5, 5.0));
+            let other = event.received.as_ref().map(|message| message.from);
+            let other = other.or_else(|| event.sends.first().map(|message| message.to));
+            let is_arrow_above =
+                other.and_then(|other| layout.process_y(other)).is_some_and(|other| other < y);
+            let mut fits = |is_below: bool| {
+                // The protocol's own timestamps are short and never switch sides.
+                let end = ends.entry((process, is_below && is_chosen)).or_insert(f64::MIN);
+                let fits = x - half >= *end + 2.0;
+                if fits {
+                    *end = x + half;
+                }
+                fits
+            };
+            let is_below = match fits(is_arrow_above) {
+                true => is_arrow_above,
+                false if is_chosen && fits(!is_arrow_above) => !is_arrow_above,
+                false => continue,
+            };
+            let below = (y + dot + gap + 8.0).min(self.plot_bottom() - 2.0);
+            let at = match (layout.camera.time.is_down(), is_below) {
+                (true, true) => (y + dot + gap + aside, x + 4.0),
+                (true, false) => (y - dot - gap - aside, x + 4.0),
+                (false, true) => (x, below),
+                (false, false) => (x, y - dot - gap),
+            };
+            let form = Primitive::Text {
+                at,
+                text: number,
+                size: SMALL_FONT_SIZE,
+                anchor: TextAnchor::Middle,
+                bold: true,
+            };
+            self.shapes.push(Shape {
+                role: ShapeRole::Label,
+                tone: self.tone(event.step, event.step),
+                form,
+            });
+        }
+    }
+}

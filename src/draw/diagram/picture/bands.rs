@@ -1,0 +1,102 @@
+//! The captioned bands of steps that tell a story in one picture.
+
+use super::{DiagramPicture, PictureOptions};
+use crate::diagram::camera::Camera;
+use crate::diagram::words::Words;
+use crate::scene::geometry::{Point, Rect, turned_area};
+use crate::scene::shape::{Primitive, Shape, TextAnchor, rounded_box};
+use crate::scene::styles::shapes::{SMALL_FONT_SIZE, ShapeRole, ShapeTone};
+use bivalent_wire::figure::TimeDirection;
+use bivalent_wire::{DiagramAxis, StepNote, Stop};
+
+const FONT_SIZE: f64 = 13.0;
+
+/// The room for a band's letter.
+const LETTER: f64 = 30.0;
+
+/// The least width of a band's letter and caption.
+const MIN_WIDTH: f64 = 136.0;
+
+/// The width that each line keeps if captions stand beside the diagram.
+const LINE_WIDTH: f64 = 66.0;
+
+/// The bands of a diagram. Their captions stand below them or, if time runs down, beside them.
+pub struct Bands<'a> {
+    options: PictureOptions<'a>,
+    /// The width that the bands take from the lines.
+    pub side: f64,
+    /// The last step and the least length of each band.
+    pub lengths: Vec<(u32, f64)>,
+}
+
+/// Wraps a caption that shares `width` with its letter.
+fn caption(note: &StepNote, width: f64) -> Words {
+    Words::new(&note.text, FONT_SIZE, false, width - LETTER - 6.0)
+}
+
+impl<'a> Bands<'a> {
+    pub fn new(options: &PictureOptions<'a>, time: TimeDirection, rows: usize) -> Self {
+        let notes = if options.axis == DiagramAxis::Causal { options.bands } else { &[] };
+        let side = match (options.width - LINE_WIDTH * rows as f64).min(options.width * 0.4) {
+            _ if notes.is_empty() || !time.is_down() => 0.0,
+            spare if spare >= MIN_WIDTH => spare,
+            _ => LETTER,
+        };
+        let length = |note: &StepNote| match time {
+            TimeDirection::Across => (caption(note, f64::MAX).half.0 * 0.4 + LETTER).max(MIN_WIDTH),
+            TimeDirection::Down if side > LETTER => 2.0 * caption(note, side).half.1 + 20.0,
+            TimeDirection::Down => LETTER,
+        };
+        let lengths = notes.iter().map(|note| (note.step, length(note))).collect();
+        Self { options: *options, side, lengths }
+    }
+
+    /// Adds the bands that end at the positions `ends`, and their captions.
+    pub fn draw(&self, picture: &mut DiagramPicture, camera: &Camera, ends: &[f64]) {
+        let (notes, is_down) = (self.options.bands, camera.time.is_down());
+        let is_listed = ends.is_empty() || camera.scale < 1.0 || self.side == LETTER;
+        let ends = ends.iter().map(|end| camera.axis_to_x(*end));
+        let edges: Vec<f64> = [camera.margins.names].into_iter().chain(ends).collect();
+        for (nth, (note, span)) in notes.iter().zip(edges.windows(2)).enumerate() {
+            let width = if is_down { self.side } else { span[1] - span[0] };
+            let words = (!is_listed).then(|| caption(note, width));
+            let half = words.as_ref().map_or(8.0, |words| words.half.1);
+            let corner = match is_down {
+                true => (camera.size.1, f64::midpoint(span[0], span[1]) - half),
+                false => (span[0], camera.size.1 + 4.0),
+            };
+            self.write(picture, nth, words, corner);
+        }
+        let across = camera.time.turn(picture.size).1;
+        for span in edges.windows(2).skip(1).step_by(2) {
+            let area = turned_area(
+                camera.time,
+                Rect { min: (span[0], 2.0), max: (span[1], across - 2.0) },
+            );
+            picture.shapes.insert(0, Shape::plain(ShapeRole::Band, rounded_box(area, 6.0)));
+            picture.layers = picture.layers.map(|start| start + 1);
+        }
+        let left = self.options.padding() - 6.0;
+        for (nth, note) in notes.iter().enumerate().filter(|_| is_listed) {
+            let words = caption(note, picture.size.0 - 2.0 * left);
+            self.write(picture, nth, Some(words), (left, picture.size.1 + 2.0));
+        }
+    }
+
+    /// Adds a band's letter and caption at their top left corner, and makes room for them.
+    fn write(&self, picture: &mut DiagramPicture, nth: usize, words: Option<Words>, (x, y): Point) {
+        let first = nth.checked_sub(1).map_or(0, |before| self.options.bands[before].step + 1);
+        let shape = |role, form| Shape { role, tone: ShapeTone::OfStep(first), form };
+        let centre = (x + LETTER / 2.0, y + 8.0);
+        let letter = Words::line(&Stop::letter(nth).to_string(), SMALL_FONT_SIZE, true);
+        picture.shapes.push(shape(ShapeRole::Cursor, Primitive::Circle(centre, 8.5)));
+        picture
+            .shapes
+            .extend(letter.centred(centre).map(|form| shape(ShapeRole::CursorLabel, form)));
+        let half = words.as_ref().map_or(8.0, |words| words.half.1);
+        let lines =
+            words.iter().flat_map(|it| it.anchored((x + LETTER, y + half), TextAnchor::Start));
+        picture.shapes.extend(lines.map(|form| shape(ShapeRole::Name, form)));
+        picture.size.1 = picture.size.1.max(y + 2.0 * half + 10.0).ceil();
+    }
+}

@@ -1,0 +1,147 @@
+//! The key below a diagram. It explains only the marks that the diagram has.
+
+use super::DiagramPicture;
+use crate::diagram::layout::DiagramInput;
+use crate::diagram::words::{Words, is_token};
+use crate::scene::geometry::{Point, Rect};
+use crate::scene::shape::{
+    Primitive, Shape, TextAnchor, end_bar_shape, phase_check, rounded_box, zigzag,
+};
+use crate::scene::styles::shapes::ShapeRole;
+use crate::scene::text::capitalized;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{LabelTone, phrase, say};
+
+const FONT_SIZE: f64 = 12.0;
+const SYMBOL_WIDTH: f64 = 18.0;
+
+/// The marks of lines, arrows and events that have one meaning in every run.
+const MARKS: [(ShapeRole, Phrase); 8] = [
+    (ShapeRole::Loss, phrase!("lost message", "丢失的消息")),
+    (ShapeRole::InTransit, phrase!("delayed message", "被延迟的消息")),
+    (ShapeRole::Conflicting, phrase!("carries another value", "携带另一个值")),
+    (ShapeRole::Hollow, phrase!("ignored", "被忽略")),
+    (ShapeRole::ProcessDown, phrase!("crashed", "已崩溃")),
+    (ShapeRole::Pause, phrase!("paused", "已暂停")),
+    (ShapeRole::Partition, phrase!("partitioned", "被分区隔离")),
+    (ShapeRole::Byzantine, phrase!("Byzantine", "拜占庭")),
+];
+
+/// The mark that an entry explains.
+pub enum Symbol {
+    Shape(ShapeRole),
+    Text(String),
+}
+
+pub type Entry = (Symbol, String);
+
+/// Returns the key of a run. `violated` is the title of the property whose evidence is outlined.
+pub fn of_run(
+    run: DiagramInput<'_>,
+    picture: &DiagramPicture,
+    violated: Option<&str>,
+    language: Language,
+) -> Vec<Entry> {
+    let plan = &run.cache.plan;
+    let mut key = Vec::new();
+    for (node, text, meaning) in plan.explained() {
+        key.push(match node.completes {
+            Some(phase) => (
+                Symbol::Shape(ShapeRole::PhaseHead(phase)),
+                say!(language, "{text}: {meaning}", "{text}：{meaning}"),
+            ),
+            None => (Symbol::Text(text.to_owned()), meaning.to_owned()),
+        });
+    }
+    let mut labels = plan.nodes.iter().filter_map(|node| node.label.as_ref());
+    if let Some(label) = labels.find(|it| it.tone == LabelTone::Clock && !run.view.clocks.hidden) {
+        let meaning = say!(language, "timestamp of an event or a message", "事件或消息的时间戳");
+        key.push((Symbol::Text(label.text.clone()), meaning));
+    }
+    let phases =
+        run.view.phases.iter().take(1).flatten().zip(0..).filter(|_| plan.headings.is_empty());
+    for (phase, nth) in
+        phases.filter(|(phase, _)| plan.arrows.iter().any(|it| it.kind == phase.kind))
+    {
+        let kind = run.view.kinds.iter().find(|(name, _)| *name == phase.kind);
+        key.extend(
+            kind.map(|(_, title)| (Symbol::Shape(ShapeRole::PhaseArrow(nth)), capitalized(title))),
+        );
+    }
+    let tokens = plan.arrows.iter().filter(|it| it.text.as_deref().is_some_and(is_token));
+    if let Some(value) = tokens.filter_map(|arrow| arrow.mark).max() {
+        key.push((
+            Symbol::Shape(ShapeRole::Value(value)),
+            say!(language, "value in a message", "消息携带的值"),
+        ));
+    }
+    let roles = || picture.shapes[..picture.layers[2]].iter().map(|shape| shape.role);
+    let stored = roles().find(|role| matches!(role, ShapeRole::ValueLine(_)));
+    key.extend(
+        stored.map(|role| (Symbol::Shape(role), say!(language, "value of a replica", "副本的值"))),
+    );
+    for (role, meaning) in MARKS.into_iter().filter(|(role, _)| roles().any(|it| it == *role)) {
+        key.push((Symbol::Shape(role), meaning.say(language).to_owned()));
+    }
+    if let Some(title) =
+        violated.filter(|_| picture.shapes.iter().any(|it| it.role == ShapeRole::Witness))
+    {
+        let meaning = say!(language, "violation of “{title}”", "违反“{title}”之处");
+        key.push((Symbol::Shape(ShapeRole::Witness), meaning));
+    }
+    key
+}
+
+/// Returns a sample of a mark, around a point.
+fn sample(role: ShapeRole, (x, y): Point) -> Vec<(ShapeRole, Primitive)> {
+    let (from, to) = ((x - SYMBOL_WIDTH / 2.0, y), (x + SYMBOL_WIDTH / 2.0, y));
+    let line = Primitive::Line(from, to);
+    match role {
+        ShapeRole::PhaseHead(phase) => phase_check(phase, (x, y)).into(),
+        ShapeRole::Value(_) => {
+            vec![(ShapeRole::Arrow, line), (role, Primitive::Circle((x, y), 5.0))]
+        }
+        ShapeRole::Loss => vec![(ShapeRole::Arrow, line), (role, end_bar_shape(from, to, 5.0))],
+        ShapeRole::Byzantine => zigzag(from, to, 2.4).into_iter().map(|it| (role, it)).collect(),
+        ShapeRole::Hollow | ShapeRole::CursorLabel => vec![(role, Primitive::Circle((x, y), 4.0))],
+        ShapeRole::ValueLine(_)
+        | ShapeRole::Partition
+        | ShapeRole::Witness
+        | ShapeRole::WaitingBar => {
+            vec![(role, rounded_box(Rect::from_centre((x, y), SYMBOL_WIDTH / 2.0, 5.0), 3.0))]
+        }
+        _ => vec![(role, line)],
+    }
+}
+
+/// Adds the entries below a picture, in as many rows as they need.
+pub fn append(picture: &mut DiagramPicture, entries: Vec<Entry>, padding: f64) {
+    let right = picture.size.0 - padding;
+    let (mut x, mut top) = (padding, picture.size.1 + 4.0);
+    for (symbol, meaning) in entries {
+        let indent = 8.0
+            + match &symbol {
+                Symbol::Shape(_) => SYMBOL_WIDTH,
+                Symbol::Text(text) => 2.0 * Words::line(text, FONT_SIZE, true).half.0,
+            };
+        let words = Words::new(&meaning, FONT_SIZE, false, right - padding - indent);
+        let width = indent + 2.0 * words.half.0;
+        if x > padding && x + width > right {
+            (x, top) = (padding, picture.size.1);
+        }
+        let mut forms = match symbol {
+            Symbol::Shape(role) => sample(role, (x + SYMBOL_WIDTH / 2.0, top + 7.5)),
+            Symbol::Text(text) => {
+                let text = Words::line(&text, FONT_SIZE, true);
+                text.anchored((x, top + 7.5), TextAnchor::Start)
+                    .map(|it| (ShapeRole::Name, it))
+                    .collect()
+            }
+        };
+        let lines = words.anchored((x + indent, top + words.half.1), TextAnchor::Start);
+        forms.extend(lines.map(|line| (ShapeRole::AxisLabel, line)));
+        picture.shapes.extend(forms.into_iter().map(|(role, form)| Shape::plain(role, form)));
+        picture.size.1 = picture.size.1.max(top + 2.0 * words.half.1 + 5.0).ceil();
+        x += width * 1.04 + 14.0;
+    }
+}

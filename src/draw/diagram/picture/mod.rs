@@ -1,0 +1,208 @@
+//! A whole diagram at a given width, for figures and stories. Nothing is cropped: if the labels do
+//! not fit across, time runs down, and the picture takes the height that it needs.
+
+mod bands;
+mod history;
+mod key;
+
+pub(crate) use history::draw_history_thumbnail;
+pub use history::{HistoryBoard, draw_history, draw_history_board};
+
+use super::camera::{Camera, LEFT_PADDING, Margins, RunExtent};
+use super::clocks::Timestamps;
+use super::event_cache::EventCache;
+use super::layout::{DiagramInput, LayoutCache};
+use super::paint::{DiagramHighlights, Painting, paint};
+use super::plan::{DiagramPlan, PlanOptions};
+use crate::scene::geometry::{Point, Rect};
+use crate::scene::shape::Shape;
+use crate::scene::styles::shapes::ShapeTone;
+use bands::Bands;
+use bivalent_wire::figure::{Figure, TimeDirection};
+use bivalent_wire::property::is_assumption;
+use bivalent_wire::words::Language;
+use bivalent_wire::{DiagramAxis, ProcessView, RunView, StepNote, VerdictStatus};
+
+/// The width below which time runs down.
+const NARROW_WIDTH: f64 = 500.0;
+
+/// The least distance between two lines that run down.
+const MIN_LINE_GAP: f64 = 34.0;
+
+/// The height up to which a diagram that runs down includes minor messages.
+const USUAL_HEIGHT: f64 = 520.0;
+
+/// The length beyond which a diagram that runs down is compressed. Labels then give way to symbols.
+const MAX_LENGTH: f64 = 2400.0;
+
+/// The number of steps before a figure's first that are drawn, because they lead to it.
+const CONTEXT_STEPS: u32 = 40;
+
+/// The choices for a whole diagram.
+#[derive(Clone, Copy)]
+pub struct PictureOptions<'a> {
+    pub figure: &'a Figure,
+    pub width: f64,
+    pub language: Language,
+    /// `Causal` or `Phase`.
+    pub axis: DiagramAxis,
+    /// The captioned bands of steps, each of which ends at its step. Captions for which the diagram
+    /// has no room are listed below it.
+    pub bands: &'a [StepNote],
+    /// The last step that an alternative shares with its original.
+    pub fork: Option<u32>,
+}
+
+impl<'a> PictureOptions<'a> {
+    pub fn new(figure: &'a Figure, width: f64, language: Language) -> Self {
+        Self { figure, width, language, axis: DiagramAxis::Causal, bands: &[], fork: None }
+    }
+
+    /// Returns the margin to the left and right of the key.
+    fn padding(&self) -> f64 {
+        if self.width < NARROW_WIDTH { 14.0 } else { 24.0 }
+    }
+
+    /// Returns a camera of this width. `row_height` applies if time runs across.
+    fn camera(
+        &self,
+        time: TimeDirection,
+        rows: usize,
+        row_height: f64,
+        processes: &[ProcessView],
+    ) -> Camera {
+        let Margins { above, below, .. } = Margins::of(self.axis, time);
+        let size = match time {
+            TimeDirection::Across => {
+                (self.width - self.padding() + 8.0, above + below + rows as f64 * row_height + 8.0)
+            }
+            TimeDirection::Down => (self.width, USUAL_HEIGHT),
+        };
+        let mut camera = Camera::directed(self.axis, time, size, rows, RunExtent::default());
+        camera.margins.row_height_range =
+            (1.0, if time.is_down() { self.width } else { row_height });
+        camera.resize(camera.size, rows);
+        camera.fit_names(processes);
+        camera.margins.names += if time.is_down() { 0.0 } else { self.padding() - 12.0 };
+        camera
+    }
+}
+
+/// Returns the directions of time for a figure with `rows` lines: the first, and the one to take if
+/// the labels do not fit.
+pub fn directions(
+    chosen: Option<TimeDirection>,
+    width: f64,
+    rows: usize,
+) -> (TimeDirection, Option<TimeDirection>) {
+    match chosen {
+        Some(time) => (time, None),
+        None if width < MIN_LINE_GAP * rows as f64 => (TimeDirection::Across, None),
+        None if width < NARROW_WIDTH => (TimeDirection::Down, None),
+        None => (TimeDirection::Across, Some(TimeDirection::Down)),
+    }
+}
+
+/// Makes a camera show a plan without scrolling.
+fn fit(camera: &mut Camera, plan: &DiagramPlan) {
+    // A trace is nothing without its texts, so it is not compressed.
+    let (length, most) = (plan.length, if plan.texts.is_empty() { MAX_LENGTH } else { f64::MAX });
+    let room = if camera.time.is_down() { most } else { camera.fitting_width() };
+    camera.scale = if length > room + 1.0 { room / length } else { 1.0 };
+    if camera.time.is_down() {
+        camera.size.0 = (camera.axis_to_x(length.max(30.0)) + LEFT_PADDING).ceil();
+    }
+}
+
+/// A whole diagram with its key.
+#[derive(Clone, Debug, PartialEq)]
+pub struct DiagramPicture {
+    /// The shapes of all steps, whose tones say when they are shown.
+    pub shapes: Vec<Shape>,
+    pub size: Point,
+    pub time: TimeDirection,
+    /// The areas of the words between the margins.
+    pub word_areas: Vec<Rect>,
+    layers: [usize; 3],
+}
+
+impl DiagramPicture {
+    fn new(Painting { shapes, layers, word_areas }: Painting, camera: &Camera, width: f64) -> Self {
+        let size = (width, camera.time.turn(camera.size).1);
+        Self { shapes, size, time: camera.time, word_areas, layers }
+    }
+
+    /// Returns the lines, the bars, the arrows and the words. Within each, later steps may be painted
+    /// over earlier ones.
+    pub fn layers(&self) -> [&[Shape]; 4] {
+        let [bars, arrows, words] = self.layers;
+        [0..bars, bars..arrows, arrows..words, words..self.shapes.len()].map(|it| &self.shapes[it])
+    }
+
+    /// Returns the shapes at a step. Those of later steps are faint.
+    pub fn at_step(&self, step: u32) -> Vec<Shape> {
+        let mut shapes = Vec::new();
+        for shape in &self.shapes {
+            let tone = match shape.tone {
+                ShapeTone::During(..) => continue,
+                ShapeTone::OfStep(first) if first > step => ShapeTone::Concurrent,
+                ShapeTone::OfStep(_) => ShapeTone::Plain,
+                tone => tone,
+            };
+            shapes.push(Shape { tone, ..shape.clone() });
+        }
+        shapes
+    }
+}
+
+/// Draws a run up to the step of `view`.
+pub fn draw_run(
+    view: &RunView,
+    events: &EventCache,
+    options: &PictureOptions<'_>,
+) -> DiagramPicture {
+    let PictureOptions { figure, width, language, .. } = *options;
+    let view = &RunView { steps: view.step, ..view.clone() };
+    let clocks = Timestamps::new(events, view.processes.len(), view.clocks);
+    let mut cache = LayoutCache::new(view, events).hiding(&figure.hidden);
+    cache.hide_undelivered(view);
+    let loaded = events.values().next().map_or(0, |event| event.step);
+    let first = figure.from.unwrap_or(0).saturating_sub(CONTEXT_STEPS).max(loaded);
+    cache.planned_steps = first.min(view.step)..=view.step;
+    let rows = cache.rows();
+    let row_height = (260.0 / rows as f64).clamp(52.0, 84.0).min(900.0 / rows as f64).floor();
+    let arrange = |time: TimeDirection| {
+        let bands = Bands::new(options, time, rows);
+        let lines = PictureOptions { width: width - bands.side, ..*options };
+        let camera = lines.camera(time, rows, row_height, &view.processes);
+        let plan = PlanOptions {
+            is_figure: true,
+            bands: &bands.lengths,
+            ..PlanOptions::new(&camera, &clocks, language)
+        };
+        (cache.clone().planned(view, events, plan), camera, bands)
+    };
+    let (time, other) = directions(figure.time_in(view), width, rows);
+    let tried = arrange(time);
+    let other = other.filter(|_| tried.0.plan.length > tried.1.fitting_width() + 1.0);
+    let (cache, mut camera, bands) = other.map_or(tried, arrange);
+    fit(&mut camera, &cache.plan);
+    let violated = view.lanes.iter().filter(|it| {
+        it.verdict == VerdictStatus::Violated && figure.shows(&it.name) && !is_assumption(&it.name)
+    });
+    let violated = violated.min_by_key(|it| !view.main_properties.contains(&it.name));
+    let marks = DiagramHighlights {
+        witness_steps: violated.map_or(&[], |it| &it.witness),
+        fork: options.fork,
+        clocks: Some(&clocks),
+        hide_timestamps: view.clocks.hidden,
+        is_recorded: true,
+        ..DiagramHighlights::default()
+    };
+    let run = DiagramInput { view, events, cache: &cache, reordering: None };
+    let mut picture = DiagramPicture::new(paint(run, &camera, &marks), &camera, width);
+    let entries = key::of_run(run, &picture, violated.map(|it| it.title.as_str()), language);
+    bands.draw(&mut picture, &camera, &cache.plan.band_ends);
+    key::append(&mut picture, entries, options.padding());
+    picture
+}

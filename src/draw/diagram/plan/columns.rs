@@ -1,0 +1,279 @@
+//! Groups the selected events into columns, and spaces the columns.
+
+use super::route::crosses;
+use super::select::{Event, EventGraph, Selection};
+use super::{DiagramPlan, PlanArrow, PlanNode, PlanOptions, STUB_LENGTH};
+use crate::diagram::bars;
+use crate::diagram::layout::DiagramInput;
+use crate::diagram::words::Words;
+use crate::scene::geometry::{Point, Rect};
+use crate::scene::styles::shapes::SMALL_FONT_SIZE;
+use crate::scene::text::text_width;
+use bivalent_wire::{BarChange, LabelTone};
+
+/// The least distance between two events on a line, and between two columns.
+const GAPS: (f64, f64) = (7.0, 12.0);
+
+/// The distances by which a column may move on, to take its arrows clear of labels.
+const PUSHES: [f64; 5] = [0.0, 8.0, 16.0, 24.0, 32.0];
+
+/// The distance along time beyond which two labels cannot touch.
+const MAX_REACH: f64 = 240.0;
+
+/// Returns the selected events of each column.
+///
+/// The columns keep the order of the run, so no event is drawn after a later one. An event joins the
+/// last column if it is like the events there, and none of them happened before it, even through
+/// hidden messages. No column belongs to two bands.
+fn assign(
+    graph: &EventGraph<'_>,
+    shown: &[bool],
+    processes: usize,
+    bands: &[(u32, f64)],
+) -> Vec<Vec<usize>> {
+    let mut columns: Vec<Vec<usize>> = Vec::new();
+    // For each event and each process: the first column that can follow it.
+    let (mut after, mut free) = (vec![0; shown.len()], vec![0; processes]);
+    let mut previous = None::<&Event<'_>>;
+    for (index, event) in graph.events.iter().enumerate() {
+        let process = event.node.process as usize;
+        let causes = graph.incoming[index].iter().map(|arrow| after[graph.arrows[*arrow].from]);
+        let causal = causes.fold(free[process], usize::max);
+        if !shown[index] {
+            (after[index], free[process]) = (causal, causal);
+            continue;
+        }
+        let band = |event: &Event<'_>| bands.partition_point(|band| band.0 < event.node.step);
+        let next = graph.events.get(index + 1);
+        // The events of one step stay together.
+        let has_several = next.is_some_and(|next| next.node.step == event.node.step);
+        let is_alike = previous.is_some_and(|previous| {
+            previous.node.step == event.node.step
+                || !has_several && band(previous) == band(event) && event.may_share_column(previous)
+        });
+        let is_concurrent = causal < columns.len();
+        match columns.last_mut().filter(|_| is_alike && is_concurrent) {
+            Some(column) => column.push(index),
+            None => columns.push(vec![index]),
+        }
+        after[index] = columns.len();
+        free[process] = columns.len();
+        previous = Some(event);
+    }
+    columns
+}
+
+/// An event that awaits its position.
+struct Unplaced {
+    /// The event's index in the graph.
+    event: usize,
+    node: PlanNode,
+    /// The room that the event needs, if it were at position 0.
+    claim: Rect,
+    /// The room before the event, across all lines, for the long texts of its arrows.
+    lead: f64,
+}
+
+fn share_lines(a: &Rect, b: &Rect) -> bool {
+    a.min.1 < b.max.1 + 2.0 && b.min.1 < a.max.1 + 2.0
+}
+
+/// Splits a column whose labels would touch those of neighbouring lines.
+fn stagger(column: impl Iterator<Item = Unplaced>) -> Vec<Vec<Unplaced>> {
+    let mut parts: Vec<Vec<Unplaced>> = Vec::new();
+    for one in column {
+        match parts
+            .last_mut()
+            .filter(|part| !part.iter().any(|it| share_lines(&it.claim, &one.claim)))
+        {
+            Some(part) => part.push(one),
+            None => parts.push(vec![one]),
+        }
+    }
+    parts
+}
+
+struct Placer<'a> {
+    run: DiagramInput<'a>,
+    graph: &'a EventGraph<'a>,
+    selection: &'a Selection,
+    options: PlanOptions<'a>,
+    plan: DiagramPlan,
+    /// For each event of the graph, the index of its node.
+    indexes: Vec<usize>,
+    /// The room that each node takes.
+    claims: Vec<Rect>,
+    /// For each process with an open bar: where its free part begins, and the length of its text.
+    bars: Vec<Option<(f64, f64)>>,
+}
+
+/// Puts each column as early as its labels and arrows allow.
+pub fn place(
+    run: DiagramInput<'_>,
+    graph: &EventGraph<'_>,
+    selection: &Selection,
+    options: PlanOptions<'_>,
+) -> DiagramPlan {
+    let processes = run.view.processes.len();
+    let drawn = || graph.arrows.iter().zip(&selection.arrows).filter(|it| *it.1).map(|it| it.0);
+    let mut outgoing = vec![Vec::new(); graph.events.len()];
+    drawn().for_each(|arrow| outgoing[arrow.from].push(arrow));
+    let mut placer = Placer {
+        run,
+        graph,
+        selection,
+        options,
+        plan: DiagramPlan::default(),
+        indexes: vec![0; graph.events.len()],
+        claims: Vec::new(),
+        bars: vec![None; processes],
+    };
+    for column in assign(graph, &selection.events, processes, options.bands) {
+        placer.plan.end_bands_before(graph.events[column[0]].node.step, options.bands);
+        for part in stagger(column.iter().map(|event| placer.measure(*event, &outgoing[*event]))) {
+            placer.add_column(part);
+        }
+    }
+    placer.plan.end_bands_before(u32::MAX, options.bands);
+    let Placer { mut plan, indexes, bars, .. } = placer;
+    plan.arrows = drawn()
+        .map(|it| PlanArrow {
+            from: indexes[it.from],
+            to: it.to.map(|to| indexes[to]),
+            ..it.clone()
+        })
+        .collect();
+    let stubs = plan.arrows.iter().filter(|arrow| arrow.to.is_none());
+    let stubs = stubs.map(|arrow| plan.nodes[arrow.from].position + STUB_LENGTH);
+    let bars = bars.into_iter().flatten().map(|(start, length)| start + length);
+    plan.length = stubs.chain(bars).fold(plan.length, f64::max);
+    plan
+}
+
+impl DiagramPlan {
+    pub(super) fn end_bands_before(&mut self, step: u32, bands: &[(u32, f64)]) {
+        let Self { band_ends, length, .. } = self;
+        for (_, least) in bands[band_ends.len()..].iter().take_while(|it| it.0 < step) {
+            *length = (*length + GAPS.0).max(band_ends.last().unwrap_or(&-GAPS.1) + least);
+            band_ends.push(*length);
+        }
+    }
+}
+
+impl Placer<'_> {
+    fn y(&self, process: u32) -> f64 {
+        self.run.row(process).unwrap_or(0) as f64 * self.options.row_height
+    }
+
+    fn words_of(&self, arrow: &PlanArrow) -> Option<(Words, bool)> {
+        Some(Words::of_arrow(
+            arrow.text.as_ref()?,
+            arrow.is_timestamp,
+            self.options.time,
+            self.options.row_height,
+        ))
+    }
+
+    fn measure(&self, event: usize, outgoing: &[&PlanArrow]) -> Unplaced {
+        let mut node = self.graph.events[event].node.clone();
+        node.measure(self.run, self.options);
+        let y = self.y(node.process);
+        let (mut claim, mut lead) = (node.area((0.0, y)), 0.0_f64);
+        let label = node.label.as_ref().filter(|it| it.tone == LabelTone::Clock);
+        if self.options.time.is_down() {
+            // Arrows and formulas need a gap between two timestamps.
+            claim.max.0 += if label.is_some() { GAPS.1 } else { 0.0 };
+            for arrow in outgoing {
+                let Some((words, true)) = self.words_of(arrow) else { continue };
+                let far = y + (2.0 * words.half.0 + 12.0).copysign(self.y(arrow.receiver) - y);
+                (claim.min.1, claim.max.1) = (claim.min.1.min(far), claim.max.1.max(far));
+                lead = lead.max(2.0 * words.half.1 + node.half.0 + 2.0);
+            }
+        } else if let Some(formula) = label.and_then(|label| label.note.as_ref()) {
+            let reach = (text_width(formula, SMALL_FONT_SIZE) * 0.36).min(32.0).max(node.half.0);
+            (claim.min.0, claim.max.0) = (-reach, reach);
+        }
+        Unplaced { event, node, claim, lead }
+    }
+
+    /// Returns the first position at which an event leaves room for the labels and bars before it.
+    fn after_labels(&self, Unplaced { event, node, claim, lead }: &Unplaced) -> f64 {
+        let recent =
+            self.claims.iter().rev().take_while(|it| it.max.0 > self.plan.length - MAX_REACH);
+        let edges = recent.filter(|it| share_lines(it, claim)).map(|it| it.max.0);
+        let start = self.plan.band_ends.last().copied().unwrap_or(-GAPS.0 - 10.0);
+        let bar = self.bars[node.process as usize].zip(self.graph.events[*event].bars.first());
+        let bar = bar.map(|((start, length), change)| match change {
+            BarChange::Return(text) => start + self.bar_length(text) - GAPS.0,
+            _ => start + length - GAPS.0,
+        });
+        let free = edges.chain(bar).fold(start, f64::max) + GAPS.0 - claim.min.0;
+        if *lead > 0.0 { free.max(self.plan.length + lead) } else { free }
+    }
+
+    fn bar_length(&self, text: &str) -> f64 {
+        bars::text_length(text, self.options.time, self.options.row_height)
+    }
+
+    /// Returns the first position at which an arrow can end, given half the length of its event.
+    fn after_arrow(&self, arrow: &PlanArrow, half: f64) -> f64 {
+        let tail = &self.plan.nodes[self.indexes[arrow.from]];
+        let rows = (self.y(tail.process) - self.y(arrow.receiver)).abs() / self.options.row_height;
+        let slope = 22.0 + 3.0 * rows.min(8.0);
+        tail.position
+            + match (self.words_of(arrow), self.options.time.is_down()) {
+                (None, false) => slope,
+                (Some((_, false)), false) => slope + 8.0,
+                (Some((words, true)), false) => 2.0 * words.half.0 + GAPS.1,
+                (None, true) => slope.max(tail.half.0 + half + 14.0),
+                (Some((_, false)), true) => slope.max(tail.half.0 + half + 28.0),
+                (Some((_, true)), true) => GAPS.1,
+            }
+    }
+
+    /// Returns the number of arrows that would cross a label if the column were at `position`.
+    fn blocked(&self, column: &[Unplaced], arrows: &[(&PlanArrow, f64)], position: f64) -> usize {
+        let point = |node: &PlanNode| -> Point { (node.position, self.y(node.process)) };
+        let near = self.plan.nodes.iter().rev().take(3 * self.bars.len().min(12));
+        let own = column.iter().map(|it| (&it.node, (position, self.y(it.node.process))));
+        let labels = near.map(|it| (it, point(it))).chain(own).filter(|it| it.0.has_box());
+        let is_blocked = |(arrow, _): &&(&PlanArrow, f64)| {
+            let from = point(&self.plan.nodes[self.indexes[arrow.from]]);
+            let to = (position, self.y(arrow.receiver));
+            let mut others = labels.clone().filter(|(_, at)| *at != from && *at != to);
+            others.any(|(node, at)| crosses(from, to, node.area(at).grown_by(1.0)))
+        };
+        arrows.iter().take(24).filter(is_blocked).count()
+    }
+
+    fn add_column(&mut self, column: Vec<Unplaced>) {
+        let Self { graph, selection, .. } = *self;
+        let mut arrows = Vec::new();
+        for one in &column {
+            let drawn = graph.incoming[one.event].iter().filter(|it| selection.arrows[**it]);
+            arrows.extend(drawn.map(|it| (&graph.arrows[*it], one.node.half.0)));
+        }
+        let by_labels = column.iter().map(|it| self.after_labels(it));
+        let by_arrows = arrows.iter().map(|(arrow, half)| self.after_arrow(arrow, *half));
+        let next = self.plan.nodes.last().map_or(0.0, |node| node.position + GAPS.1);
+        let earliest = by_labels.chain(by_arrows).fold(next, f64::max);
+        let cost =
+            |push: f64| self.blocked(&column, &arrows, earliest + push) as f64 * 16.0 + push * 0.4;
+        let pushes = PUSHES.into_iter().take(if cost(0.0) > 0.0 { PUSHES.len() } else { 0 });
+        let best = pushes.map(|push| (cost(push), push)).min_by(|a, b| a.0.total_cmp(&b.0));
+        let position = earliest + best.map_or(0.0, |(_, push)| push);
+        for Unplaced { event, node, claim, .. } in column {
+            let (claim, process) = (claim.translated_by((position, 0.0)), node.process as usize);
+            self.bars[process] = match graph.events[event].bars.last() {
+                Some(BarChange::Open(_, text)) => Some((claim.max.0, self.bar_length(text))),
+                Some(_) => None,
+                None if node.has_box() => self.bars[process].map(|it| (claim.max.0, it.1)),
+                None => self.bars[process],
+            };
+            self.indexes[event] = self.plan.nodes.len();
+            self.plan.length = self.plan.length.max(claim.max.0);
+            self.plan.nodes.push(PlanNode { position, ..node });
+            self.claims.push(claim);
+        }
+    }
+}

@@ -1,0 +1,335 @@
+//! The plan of a labelled diagram: the events and messages that matter, and their positions.
+//!
+//! [`select`] chooses them, [`columns`] spaces them, and [`route`] bends arrows around
+//! labels. [`phases`] arranges one instance of a protocol by the kinds of its messages instead,
+//! [`history`] arranges operations, and [`sequence`] a trace.
+//! Positions along time are in pixels at a zoom of 1.
+
+mod columns;
+pub(crate) mod history;
+mod phases;
+mod route;
+mod select;
+mod sequence;
+
+pub(crate) use route::crosses;
+pub(crate) use select::main_label;
+pub(crate) use sequence::{PlanText, TextKind};
+
+use super::bars::{self, Bar};
+use super::camera::Camera;
+use super::clocks::Timestamps;
+use super::layout::{ArrowEnd, DiagramInput};
+use super::words::Words;
+use crate::scene::geometry::{Point, Rect};
+use bivalent_wire::figure::TimeDirection;
+use bivalent_wire::words::Language;
+use bivalent_wire::{BarTone, DiagramAxis, EventLabel, EventView, StatusChange};
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+
+/// The number of steps that a plan covers at most, so that its cost does not grow with the run.
+const WINDOW: u32 = 768;
+
+/// The number of steps by which the window moves at a time.
+const WINDOW_STRIDE: u32 = 256;
+
+/// The factors by which a short run is stretched. With few of them, events rarely move.
+const STRETCHES: [f64; 8] = [4.0, 3.2, 2.5, 2.0, 1.6, 1.3, 1.15, 1.0];
+
+/// The factor by which a figure that runs down is stretched at most.
+const MAX_STRETCH_DOWN: f64 = 1.5;
+
+/// With more arrows than this, deliveries that lead to nothing are left out.
+const FEW_ARROWS: usize = 14;
+
+/// The length along time of an arrow whose message has not arrived.
+const STUB_LENGTH: f64 = 30.0;
+
+/// The distance by which a partition or a loss follows an event. It is less than that of two columns.
+const JUST_AFTER: f64 = 10.0;
+
+/// The circumstances for which a diagram is planned.
+#[derive(Clone, Copy)]
+pub struct PlanOptions<'a> {
+    pub axis: DiagramAxis,
+    pub time: TimeDirection,
+    /// True for a figure, which has a key and no mark for the current step.
+    pub is_figure: bool,
+    /// The last step and the least length of each band of steps.
+    pub bands: &'a [(u32, f64)],
+    /// The length along time that the events should fill.
+    pub width: f64,
+    pub row_height: f64,
+    /// The steps that must be drawn.
+    pub focus: &'a [u32],
+    pub clocks: &'a Timestamps,
+    /// The instance that a phase figure shows; `None` for the one in progress.
+    pub instance: Option<&'a str>,
+    pub language: Language,
+}
+
+impl<'a> PlanOptions<'a> {
+    /// Returns the options for a plan that fills a camera's view.
+    pub fn new(camera: &Camera, clocks: &'a Timestamps, language: Language) -> Self {
+        let Camera { axis, time, row_height, .. } = *camera;
+        Self {
+            axis,
+            time,
+            is_figure: false,
+            bands: &[],
+            width: camera.fitting_width(),
+            row_height,
+            focus: &[],
+            clocks,
+            instance: None,
+            language,
+        }
+    }
+}
+
+/// An event that is drawn.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct PlanNode {
+    pub step: u32,
+    pub process: u32,
+    pub position: f64,
+    pub label: Option<EventLabel>,
+    pub is_focused: bool,
+    /// Half the event's size along time and across the lines.
+    pub half: Point,
+    /// The distance from the line to the label's centre, which keeps the label inside the picture.
+    pub shift: f64,
+    /// True if the bar of an operation stands for the event.
+    pub is_in_bar: bool,
+    /// The phase that the event completes, if a check mark stands for its label.
+    pub completes: Option<u8>,
+}
+
+impl PlanNode {
+    /// Returns the area of the event, given its point on the line.
+    pub fn area(&self, (x, y): Point) -> Rect {
+        Rect::from_centre((x, y + self.shift), self.half.0, self.half.1)
+    }
+
+    /// True if the event is larger than a dot, so that arrows avoid it.
+    pub fn has_box(&self) -> bool {
+        self.half.0 > 5.0
+    }
+
+    /// Sets `half` and `shift`.
+    fn measure(
+        &mut self,
+        run: DiagramInput<'_>,
+        PlanOptions { time, row_height, .. }: PlanOptions<'_>,
+    ) {
+        self.half = match &self.label {
+            _ if self.completes.is_some() => (8.0, 8.0),
+            _ if self.is_in_bar => {
+                (4.5, bars::half_thickness(BarTone::Operation, true, time, row_height))
+            }
+            Some(label) => time.turn(Words::of_label(label, time, row_height).1),
+            None => (4.5, 4.5),
+        };
+        let line = (run.row(self.process).unwrap_or(0) as f64 + 0.5) * row_height;
+        let (reach, all) = (self.half.1 - 1.0, run.cache.rows() as f64 * row_height);
+        self.shift = line.min(all - reach).max(reach) - line;
+    }
+}
+
+/// The instant at which an operation takes effect.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LinearizationPoint {
+    pub process: u32,
+    pub position: f64,
+    /// The line that shows the object's value.
+    pub object: Option<u32>,
+    /// True if the operation sets that value.
+    pub sets: bool,
+}
+
+/// A message that is drawn.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PlanArrow {
+    pub id: String,
+    pub kind: String,
+    /// The index of the sending node.
+    pub from: usize,
+    /// The index of the node at which the arrow ends; `None` if the message has not arrived.
+    pub to: Option<usize>,
+    pub receiver: u32,
+    /// The step in which the message arrives or is lost; the current step if it is in transit.
+    pub ended: u32,
+    pub end: ArrowEnd,
+    pub text: Option<String>,
+    pub is_timestamp: bool,
+    pub mark: Option<u32>,
+    pub forged: bool,
+    pub is_minor: bool,
+    /// True if the message carries another value than most in its phase figure.
+    pub is_conflicting: bool,
+    /// The control points of a curve, as fractions of the way along time and across the lines.
+    pub bend: Option<[Point; 2]>,
+    /// The length along time, if the message has not arrived.
+    pub stub_length: f64,
+}
+
+/// The heading of a column of a phase figure.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PhaseHeading {
+    pub kind: String,
+    pub title: String,
+    pub about: String,
+    pub span: (f64, f64),
+}
+
+/// The events and arrows of a labelled diagram, with their positions.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct DiagramPlan {
+    /// The first step that the plan covers.
+    pub first: u32,
+    /// The position of each step from `first` on, drawn or not.
+    positions: Vec<f64>,
+    pub nodes: Vec<PlanNode>,
+    pub arrows: Vec<PlanArrow>,
+    pub length: f64,
+    /// The bars that no event begins: the operations and values of a history.
+    pub bars: Vec<Bar>,
+    pub points: Vec<LinearizationPoint>,
+    /// The position at which each band of steps ends.
+    pub band_ends: Vec<f64>,
+    /// The texts of a trace, and the frames of its blocks.
+    pub(crate) texts: Vec<PlanText>,
+    pub(crate) frames: Vec<Rect>,
+    pub headings: Vec<PhaseHeading>,
+    /// The instances that a phase figure can show, in the order in which they began.
+    pub instances: Vec<String>,
+    /// The index of the instance that is shown.
+    pub instance: usize,
+}
+
+impl DiagramPlan {
+    pub fn new(run: DiagramInput<'_>, options: PlanOptions<'_>) -> Self {
+        let steps = run.cache.planned_steps.clone();
+        let events: Vec<&EventView> =
+            run.events.range(steps.clone()).map(|(_, it)| &**it).collect();
+        let mut plan = match options.axis {
+            DiagramAxis::Phase => phases::arrange(run, &events, options),
+            _ if run.view.trace.is_some() => sequence::arrange(run, &events, options),
+            _ => by_causality(run, &events, options),
+        };
+        plan.first = *steps.start();
+        plan.locate_steps(&events, steps);
+        plan
+    }
+
+    /// Returns the steps that a plan covers while the run is at `step` of `last`.
+    pub fn window(step: u32, last: u32) -> RangeInclusive<u32> {
+        let first = (step / WINDOW_STRIDE).saturating_sub(1) * WINDOW_STRIDE;
+        first..=last.max(step).min(first + WINDOW)
+    }
+
+    /// Returns the position of a step. Steps outside the window lie at its ends.
+    pub fn position(&self, step: u32) -> f64 {
+        let index = step.checked_sub(self.first);
+        index
+            .map_or(0.0, |index| self.positions.get(index as usize).copied().unwrap_or(self.length))
+    }
+
+    /// Returns the last node of each kind of label that has an explanation.
+    pub fn explained(&self) -> Vec<(&PlanNode, &str, &str)> {
+        let mut entries = Vec::new();
+        let mut indexes = BTreeMap::new();
+        for node in &self.nodes {
+            let Some(EventLabel { text, kind, meaning: Some(meaning), .. }) = &node.label else {
+                continue;
+            };
+            let entry = (node, text.as_str(), meaning.as_str());
+            let index = *indexes.entry(kind.as_ref().unwrap_or(meaning)).or_insert(entries.len());
+            match entries.get_mut(index) {
+                Some(known) => *known = entry,
+                None => entries.push(entry),
+            }
+        }
+        entries
+    }
+
+    /// Lengthens the arrow of a lost message until it ends after the crash of its receiver.
+    fn extend_losses(&mut self, run: DiagramInput<'_>) {
+        let is_crash = |node: &&PlanNode| {
+            run.events.get(&node.step).is_some_and(|event| event.turn == Some(StatusChange::Crash))
+        };
+        let crashes: BTreeMap<(u32, u32), f64> = self
+            .nodes
+            .iter()
+            .filter(is_crash)
+            .map(|node| ((node.process, node.step), node.position))
+            .collect();
+        for arrow in self.arrows.iter_mut().filter(|arrow| arrow.end == ArrowEnd::LostInTransit) {
+            let mut earlier = crashes.range((arrow.receiver, 0)..=(arrow.receiver, arrow.ended));
+            if let Some((_, crash)) = earlier.next_back() {
+                arrow.stub_length =
+                    STUB_LENGTH.max(crash + JUST_AFTER - self.nodes[arrow.from].position);
+            }
+        }
+    }
+
+    /// Gives each step that is not drawn the position of its process's latest event, or else of the
+    /// latest event of all.
+    fn locate_steps(&mut self, events: &[&EventView], steps: RangeInclusive<u32>) {
+        let mut known = vec![None; steps.count()];
+        let ends =
+            self.arrows.iter().filter_map(|it| Some((it.ended, self.nodes[it.to?].position)));
+        for (step, position) in ends.chain(self.nodes.iter().map(|it| (it.step, it.position))) {
+            known[(step - self.first) as usize] = Some(position);
+        }
+        self.positions = vec![0.0; known.len()];
+        let (mut latest, mut by_process) = (0.0_f64, BTreeMap::new());
+        for event in events {
+            let index = (event.step - self.first) as usize;
+            let own = by_process.entry(event.process).or_insert(0.0_f64);
+            let hidden = if event.process.is_some() { *own } else { latest + JUST_AFTER };
+            let position = known[index].unwrap_or(hidden);
+            *own = own.max(position);
+            latest = latest.max(known[index].unwrap_or(0.0));
+            self.positions[index] = position;
+        }
+    }
+}
+
+/// Takes the fullest selection that fits the width, or else the sparest, and stretches it.
+fn by_causality(
+    run: DiagramInput<'_>,
+    events: &[&EventView],
+    options: PlanOptions<'_>,
+) -> DiagramPlan {
+    let graph = select::EventGraph::new(run, events, options);
+    let mut plan = DiagramPlan::default();
+    let details = [select::Detail::Unused, select::Detail::Minor, select::Detail::Essential];
+    // A run of several hundred steps is either too long in any case, or mostly minor messages.
+    let skipped = if events.len() > 200 { 2 } else { 0 };
+    for detail in details.into_iter().skip(skipped) {
+        plan = columns::place(run, &graph, &graph.select(detail), options);
+        let is_cluttered = detail == select::Detail::Unused && plan.arrows.len() > FEW_ARROWS;
+        if plan.length <= options.width && !is_cluttered {
+            break;
+        }
+    }
+    let positions = || plan.nodes.iter().map(|node| node.position);
+    let (first, last) = (positions().fold(plan.length, f64::min), positions().fold(0.0, f64::max));
+    let spare = options.width - plan.length;
+    let fits = |by: &f64| (last - first) * (by - 1.0) <= spare;
+    let most = if options.time.is_down() { MAX_STRETCH_DOWN } else { STRETCHES[0] };
+    let by = match options.is_figure {
+        true => (1.0 + (spare - 1.0) / (last - first).max(1.0)).clamp(1.0, most),
+        false => STRETCHES.into_iter().find(fits).unwrap_or(1.0),
+    };
+    for end in &mut plan.band_ends {
+        *end += (end.min(last) - first).max(0.0) * (by - 1.0);
+    }
+    plan.length += (last - first).max(0.0) * (by - 1.0);
+    plan.nodes.iter_mut().for_each(|node| node.position = first + (node.position - first) * by);
+    plan.extend_losses(run);
+    route::bend_arrows(run, &mut plan, options);
+    plan
+}

@@ -1,0 +1,237 @@
+//! Arranges one instance of a protocol with a column per kind of message, as papers draw it.
+
+mod wording;
+
+use super::select::arrow;
+use super::{DiagramPlan, PhaseHeading, PlanArrow, PlanNode, PlanOptions};
+use crate::diagram::layout::{ArrowEnd, DiagramInput};
+use crate::scene::text::{capitalized, text_width};
+use bivalent_wire::compact::CompactSort;
+use bivalent_wire::{EventLabel, EventMessage, EventView, LabelTone, PhaseView, ProcessView};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The room after the last column.
+const END_MARGIN: f64 = 14.0;
+
+fn messages(event: &EventView) -> impl Iterator<Item = &EventMessage> {
+    event.received.iter().chain(&event.sends)
+}
+
+/// Returns the instance and the kind of a message.
+fn phase_of(message: &EventMessage) -> Option<(&str, &str)> {
+    Some((message.label.instance.as_deref()?, &message.kind))
+}
+
+/// Returns the instance and the kind of message that each of an event's labels follows.
+fn labelled(event: &EventView) -> impl Iterator<Item = (&str, &str)> {
+    event.labels.iter().filter_map(|it| it.phase.as_ref()).map(|(name, kind)| (&**name, &**kind))
+}
+
+/// The instances of a window, in the order in which they began.
+struct Instances<'a> {
+    /// Each instance with the index of its figure in `RunView::phases`.
+    all: Vec<(&'a str, usize)>,
+    /// The pairs of an instance and another one that belongs in its figure.
+    related: BTreeSet<(&'a str, &'a str)>,
+    /// The instances that have caused a related instance's messages of a kind. A request can be
+    /// proposed in several slots, but its replies belong only to those that executed it.
+    causes: BTreeMap<(&'a str, &'a str), Vec<&'a str>>,
+}
+
+impl<'a> Instances<'a> {
+    fn new(figures: &[Vec<PhaseView>], events: &[&'a EventView]) -> Self {
+        let (mut all, mut related, mut seen) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
+        for message in events.iter().flat_map(|event| &event.sends) {
+            let figure =
+                figures.iter().position(|it| it.iter().any(|phase| phase.kind == message.kind));
+            let Some((name, figure)) = message.label.instance.as_deref().zip(figure) else {
+                continue;
+            };
+            related.extend(message.label.related.as_deref().map(|other| (name, other)));
+            if seen.insert(name) {
+                all.push((name, figure));
+            }
+        }
+        let parts: BTreeSet<&str> = related.iter().map(|(_, other)| *other).collect();
+        all.retain(|(name, _)| !parts.contains(name));
+        let mut causes: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for event in events {
+            for (name, _) in labelled(event) {
+                let sent = event.sends.iter().filter_map(phase_of);
+                for phase in sent.filter(|(other, _)| related.contains(&(name, *other))) {
+                    causes.entry(phase).or_default().push(name);
+                }
+            }
+        }
+        Self { all, related, causes }
+    }
+
+    fn includes(&self, instance: &str, phase @ (other, _): (&str, &str)) -> bool {
+        other == instance
+            || self.related.contains(&(instance, other))
+                && self.causes.get(&phase).is_none_or(|causes| causes.contains(&instance))
+    }
+
+    /// Returns the first instance of the latest event up to `step` that belongs to one. If `is_labelled`,
+    /// only labels count, so that late and ignored messages do not change the figure.
+    fn at(&self, events: &[&EventView], step: u32, is_labelled: bool) -> Option<usize> {
+        events.iter().rev().filter(|event| event.step <= step).find_map(|event| {
+            let sent = messages(event).filter(|_| !is_labelled).filter_map(phase_of);
+            let mut phases = labelled(event).chain(sent);
+            phases.find_map(|phase| self.all.iter().position(|(it, _)| self.includes(it, phase)))
+        })
+    }
+}
+
+pub fn arrange(
+    run: DiagramInput<'_>,
+    events: &[&EventView],
+    options: PlanOptions<'_>,
+) -> DiagramPlan {
+    let instances = Instances::new(&run.view.phases, events);
+    let chosen = instances.all.iter().position(|(name, _)| Some(*name) == options.instance);
+    let focused = options.focus.iter().max().and_then(|step| instances.at(events, *step, false));
+    let instance =
+        chosen.or(focused).or_else(|| instances.at(events, run.view.step, true)).unwrap_or(0);
+    let (name, figure) = instances.all.get(instance).copied().unwrap_or_default();
+    let phases = run.view.phases.get(figure).map_or(&[][..], Vec::as_slice);
+    let column = |kind: &str| phases.iter().position(|phase| phase.kind == kind);
+    let headings = headings(run, phases, options);
+    let mut figure = Figure { headings: &headings, focus: options.focus, ..Figure::default() };
+    let open: BTreeMap<&str, bool> = run.in_transit().map(|it| (it.id.as_str(), it.held)).collect();
+    for event in events {
+        for label in event.labels.iter().filter(|it| run.row(it.process).is_some()) {
+            let Some((_, kind)) =
+                label.phase.as_ref().filter(|it| instances.includes(name, (&it.0, &it.1)))
+            else {
+                continue;
+            };
+            let node = figure.node(label.process, column(kind).map_or(0, |it| it + 1), event.step);
+            figure.nodes[node].label = Some(label.clone());
+            figure.nodes[node].completes =
+                label.meaning.as_ref().and(column(kind)).map(|it| it as u8);
+            figure.nodes[node].step = event.step;
+        }
+        for message in messages(event).filter(|it| it.from != it.to && !run.hides_message(it)) {
+            let is_included = phase_of(message).is_some_and(|it| instances.includes(name, it));
+            let Some(column) = column(&message.kind).filter(|_| is_included) else { continue };
+            let is_received = event.received.as_ref().is_some_and(|it| std::ptr::eq(it, message));
+            let (ended, end) = match open.get(message.id.as_str()) {
+                _ if message.lost.is_some() => (event.step, ArrowEnd::LostInTransit),
+                _ if is_received => (event.step, ArrowEnd::Arrives),
+                Some(is_held) => (run.view.step, ArrowEnd::InTransit(*is_held)),
+                None => continue,
+            };
+            let first = events.first().map_or(0, |event| event.step);
+            let from = figure.node(message.from, column, message.sent_step.max(first));
+            if message.forged {
+                figure.nodes[from].step = message.sent_step.max(first);
+            }
+            let to = (end == ArrowEnd::Arrives).then(|| figure.node(message.to, column + 1, ended));
+            figure.arrows.push(PlanArrow { to, text: None, ..arrow(message, from, ended, end) });
+        }
+    }
+    let Figure { mut nodes, mut arrows, .. } = figure;
+    mark_conflicts(
+        &mut arrows,
+        &phases.iter().map(|phase| phase.kind.as_str()).collect::<Vec<_>>(),
+    );
+    wording::number_values(events, &mut nodes, &mut arrows);
+    wording::reword(run, &mut nodes, &mut arrows, options);
+    let position = headings.first().map_or(0.0, |heading| heading.span.1 * 0.4);
+    let faults =
+        run.view.processes.iter().filter(|it| options.is_figure && run.row(it.id).is_some());
+    nodes.extend(faults.filter_map(|it| Some(PlanNode { position, ..fault(it, events)? })));
+    nodes.iter_mut().for_each(|node| node.measure(run, options));
+    DiagramPlan {
+        nodes,
+        arrows,
+        length: headings.last().map_or(0.0, |heading| heading.span.1) + END_MARGIN,
+        instances: instances.all.iter().map(|(name, _)| (*name).to_owned()).collect(),
+        instance,
+        headings,
+        ..DiagramPlan::default()
+    }
+}
+
+/// Returns the event that names the fault of a Byzantine or crashed process.
+fn fault(process: &ProcessView, events: &[&EventView]) -> Option<PlanNode> {
+    let is_fault = |it: &&EventLabel| it.process == process.id && it.tone == LabelTone::Fault;
+    let mut latest = events.iter().rev().filter(|_| process.traitor || process.status.is_down());
+    let (step, label) = latest.find_map(|it| Some((it.step, it.labels.iter().find(is_fault)?)))?;
+    let conduct = process.conduct.as_ref().filter(|(_, title)| text_width(title, 12.0) < 60.0);
+    let label = Some(EventLabel::fault(conduct.map_or(&label.text, |(_, title)| title)));
+    Some(PlanNode { step, process: process.id, label, ..PlanNode::default() })
+}
+
+/// Divides the length among the phases, giving each at least the room for its title.
+fn headings(
+    run: DiagramInput<'_>,
+    phases: &[PhaseView],
+    options: PlanOptions<'_>,
+) -> Vec<PhaseHeading> {
+    let width = options.width - END_MARGIN;
+    let title = |phase: &PhaseView| {
+        let kind = run.view.kinds.iter().find(|(name, _)| *name == phase.kind);
+        capitalized(kind.map_or(&phase.kind, |(_, title)| title))
+    };
+    let least = |phase: &PhaseView| {
+        if options.time.is_down() { 52.0 } else { text_width(&title(phase), 10.0) + 6.0 }
+    };
+    let spare =
+        (width - phases.iter().map(least).sum::<f64>()).max(0.0) / phases.len().max(1) as f64;
+    let mut edge = 0.0;
+    let heading = |phase: &PhaseView| {
+        let left = edge;
+        edge += least(phase) + spare;
+        PhaseHeading {
+            kind: phase.kind.clone(),
+            title: title(phase),
+            about: phase.about.clone(),
+            span: (left, edge),
+        }
+    };
+    phases.iter().map(heading).collect()
+}
+
+/// Marks the arrows that carry another value than most arrows do.
+fn mark_conflicts(arrows: &mut [PlanArrow], kinds: &[&str]) {
+    let mut counts: Vec<(usize, u32)> = Vec::new();
+    for mark in
+        arrows.iter().filter(|it| kinds.first() != Some(&it.kind.as_str())).filter_map(|it| it.mark)
+    {
+        match counts.iter_mut().find(|(_, known)| *known == mark) {
+            Some((count, _)) => *count += 1,
+            None => counts.push((1, mark)),
+        }
+    }
+    counts.compact_sort();
+    let usual = counts.last().map(|(_, mark)| *mark);
+    for arrow in arrows.iter_mut().filter(|_| usual.is_some()) {
+        arrow.is_conflicting = arrow.mark.is_some() && arrow.mark != usual;
+    }
+}
+
+#[derive(Default)]
+struct Figure<'a> {
+    headings: &'a [PhaseHeading],
+    focus: &'a [u32],
+    nodes: Vec<PlanNode>,
+    arrows: Vec<PlanArrow>,
+    /// The index of the node of each process and column.
+    indexes: BTreeMap<(u32, usize), usize>,
+}
+
+impl Figure<'_> {
+    /// Returns the index of the node at the left edge of a column. It begins to exist at `step`.
+    fn node(&mut self, process: u32, column: usize, step: u32) -> usize {
+        let before = column.checked_sub(1).and_then(|it| self.headings.get(it));
+        let position = before.map_or(0.0, |heading| heading.span.1);
+        let index = *self.indexes.entry((process, column)).or_insert(self.nodes.len());
+        if index == self.nodes.len() {
+            self.nodes.push(PlanNode { step, process, position, ..PlanNode::default() });
+        }
+        self.nodes[index].is_focused |= self.focus.contains(&step);
+        index
+    }
+}

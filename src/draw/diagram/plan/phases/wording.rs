@@ -1,0 +1,134 @@
+//! The words of a phase figure. Its columns leave no room for words on a line, so values become
+//! letters, completed phases become check marks, and the words go beside the line or into the key.
+
+use crate::diagram::layout::DiagramInput;
+use crate::diagram::plan::{PlanArrow, PlanNode, PlanOptions};
+use bivalent_wire::compact::CompactSort;
+use bivalent_wire::words::list;
+use bivalent_wire::{EventLabel, EventView, LabelTone, say};
+use std::collections::{BTreeMap, BTreeSet};
+
+const LETTERS: &str = "XYZUVWABCDEFGHJKLMNPQRST";
+
+/// The length of a figure from which there is room to say who received which value.
+const ROOMY_LENGTH: f64 = 420.0;
+
+/// Returns the letter of a value that [`number_values`] has numbered.
+fn letter(mark: Option<u32>) -> Option<&'static str> {
+    let number = mark? as usize;
+    LETTERS.get(number.checked_sub(1)?..number)
+}
+
+pub fn reword(
+    run: DiagramInput<'_>,
+    nodes: &mut [PlanNode],
+    arrows: &mut [PlanArrow],
+    options: PlanOptions<'_>,
+) {
+    // The progress of a Byzantine process counts for nothing.
+    for node in nodes.iter_mut().filter(|it| it.completes.is_some() && is_byzantine(run, it)) {
+        (node.label, node.completes) = (None, None);
+    }
+    let outvoted = outvoted(run, nodes);
+    shorten_labels(run, nodes, options);
+    for (index, value) in outvoted {
+        let note = say!(options.language, "no quorum for {value}", "{value} 未达法定人数");
+        nodes[index].label = Some(EventLabel::new("").with_note(note));
+    }
+    if let Some((index, note)) = equivocation(run, arrows, options) {
+        nodes[index].label.get_or_insert(EventLabel::fault("").with_note(note));
+    }
+}
+
+fn is_byzantine(run: DiagramInput<'_>, node: &PlanNode) -> bool {
+    run.view.process(node.process).is_some_and(|it| it.traitor)
+}
+
+fn mark(node: &PlanNode) -> Option<u32> {
+    node.label.as_ref()?.mark
+}
+
+/// Numbers the values from 1 in their order of appearance in `events`, so that a value has the same
+/// letter in every figure of a run.
+pub fn number_values(events: &[&EventView], nodes: &mut [PlanNode], arrows: &mut [PlanArrow]) {
+    let mut numbers = BTreeMap::new();
+    let mut number = |mark: u32| {
+        let next = numbers.len() as u32 + 1;
+        *numbers.entry(mark).or_insert(next)
+    };
+    for mark in events.iter().flat_map(|event| &event.labels).filter_map(|label| label.mark) {
+        number(mark);
+    }
+    let labelled = nodes.iter_mut().filter_map(|node| node.label.as_mut()?.mark.as_mut());
+    for mark in labelled.chain(arrows.iter_mut().filter_map(|it| it.mark.as_mut())) {
+        *mark = number(*mark);
+    }
+}
+
+/// Returns the events at which a correct process fails to complete the first phase that others
+/// complete, because it holds another value. Each comes with the letter of that value.
+fn outvoted(run: DiagramInput<'_>, nodes: &[PlanNode]) -> Vec<(usize, &'static str)> {
+    let completing = || nodes.iter().filter(|it| it.completes.is_some());
+    let Some(first) = completing().min_by_key(|it| it.completes) else { return Vec::new() };
+    let is_stuck = |node: &PlanNode| {
+        node.position == first.position && node.label.is_none() && !is_byzantine(run, node)
+    };
+    let held = |node: &PlanNode| {
+        let value = nodes.iter().filter(|it| it.process == node.process).find_map(mark);
+        letter(value).filter(|_| completing().all(|it| mark(it) != value))
+    };
+    let stuck = nodes.iter().enumerate().filter(|(_, node)| is_stuck(node));
+    stuck.filter_map(|(index, node)| Some((index, held(node)?))).collect()
+}
+
+fn shorten_labels(run: DiagramInput<'_>, nodes: &mut [PlanNode], options: PlanOptions<'_>) {
+    let completed: BTreeSet<u32> =
+        nodes.iter().filter(|it| it.completes.is_some()).filter_map(mark).collect();
+    // A repeated note goes to its first column, and there to the last line, which few arrows pass.
+    let place =
+        |it: &PlanNode| (it.position as usize, usize::MAX - run.row(it.process).unwrap_or(0));
+    let mut order: Vec<_> = nodes.iter().map(place).zip(0_usize..).collect();
+    order.compact_sort();
+    let mut noted = BTreeSet::new();
+    for (_, index) in order {
+        let node = &mut nodes[index];
+        // Check marks would hide that processes have completed different values.
+        node.completes.take_if(|_| completed.len() > 1);
+        let is_in_key = node.completes.is_some() && options.is_figure;
+        let Some(label) = node.label.as_mut().filter(|_| !is_in_key) else { continue };
+        let letter = letter(label.mark).filter(|_| node.completes.is_none());
+        let text = std::mem::replace(&mut label.text, letter.unwrap_or_default().to_owned());
+        let is_noted = noted.insert((text.clone(), label.mark)) || label.mark.is_none();
+        (label.note, label.meaning) = (is_noted.then_some(text), None);
+        if letter.is_some() {
+            label.tone = LabelTone::Plain;
+        }
+    }
+}
+
+/// Returns the first event that sends different values, and a note that says so.
+fn equivocation(
+    run: DiagramInput<'_>,
+    arrows: &[PlanArrow],
+    PlanOptions { language, time, width, .. }: PlanOptions<'_>,
+) -> Option<(usize, String)> {
+    let sent_with = |from: usize| arrows.iter().filter(move |it| it.from == from);
+    let pairs = arrows.iter().filter(|it| it.is_conflicting);
+    let pairs = pairs.filter_map(|b| Some((sent_with(b.from).find(|a| a.mark != b.mark)?, b)));
+    let (a, b) = pairs.min_by_key(|(a, _)| a.from)?;
+    let receivers = |arrow: &PlanArrow| {
+        let same = sent_with(arrow.from).filter(|it| it.mark == arrow.mark);
+        let ids: BTreeSet<u32> = same.map(|it| it.receiver).collect();
+        list(language, ids.into_iter().filter_map(|id| Some(&run.view.process(id)?.name)))
+    };
+    let (first, second) = (receivers(a), receivers(b));
+    let note = match (letter(a.mark), letter(b.mark)) {
+        (Some(x), Some(y)) if !time.is_down() && width >= ROOMY_LENGTH => say!(
+            language,
+            "equivocates: {x} to {first}, {y} to {second}",
+            "向 {first} 发送 {x}，却向 {second} 发送 {y}"
+        ),
+        _ => say!(language, "equivocates", "发出矛盾的消息"),
+    };
+    Some((a.from, note))
+}

@@ -1,0 +1,103 @@
+//! Bends the arrows that would cross a label.
+
+use super::{DiagramPlan, PlanArrow, PlanOptions};
+use crate::diagram::layout::DiagramInput;
+use crate::scene::geometry::{Point, Rect};
+use bivalent_wire::compact::CompactSort;
+
+/// The number of straight pieces of a curve.
+const PIECES: u32 = 12;
+
+/// True if the line from `from` to `to` passes through `area`.
+pub fn crosses(from: Point, to: Point, area: Rect) -> bool {
+    let (mut enters, mut leaves) = (0.0_f64, 1.0_f64);
+    for (start, end, low, high) in
+        [(from.0, to.0, area.min.0, area.max.0), (from.1, to.1, area.min.1, area.max.1)]
+    {
+        let way = if end == start { 1e-9 } else { end - start };
+        let (a, b) = ((low - start) / way, (high - start) / way);
+        (enters, leaves) = (enters.max(a.min(b)), leaves.min(a.max(b)));
+    }
+    enters < leaves
+}
+
+impl PlanArrow {
+    /// Returns the corners of the arrow's line between the centres of its events.
+    pub(crate) fn path(&self, from: Point, to: Point) -> Vec<Point> {
+        self.bend.map_or_else(|| vec![from, to], |bend| curve(from, to, bend))
+    }
+}
+
+fn curve(from: Point, to: Point, [a, b]: [Point; 2]) -> Vec<Point> {
+    let point = |piece: u32| {
+        let s = f64::from(piece) / f64::from(PIECES);
+        let cubic = |a: f64, b: f64| 3.0 * (1.0 - s) * s * ((1.0 - s) * a + s * b) + s * s * s;
+        (from.0 + (to.0 - from.0) * cubic(a.0, b.0), from.1 + (to.1 - from.1) * cubic(a.1, b.1))
+    };
+    (0..=PIECES).map(point).collect()
+}
+
+/// Returns the curves to try, the mildest first. Their control points are in order along time, so
+/// no arrow runs backwards.
+fn bends() -> Vec<[Point; 2]> {
+    let along = [0.0, 0.25, 0.5, 0.75, 1.0];
+    let mut all = Vec::new();
+    for (nth, a) in along.into_iter().enumerate() {
+        for b in &along[nth..] {
+            let across = [(0.33, 0.67), (0.1, 0.9), (0.0, 0.4), (0.6, 1.0)];
+            all.extend(across.map(|(c, d)| [(a, c), (*b, d)]));
+        }
+    }
+    all.compact_sort_by_key(|[a, b]: &[Point; 2]| {
+        (((a.0 - a.1).abs() + (b.0 - b.1).abs()) * 100.0) as u32
+    });
+    all
+}
+
+/// Gives each arrow near the current step the mildest curve that crosses the fewest labels.
+pub fn bend_arrows(run: DiagramInput<'_>, plan: &mut DiagramPlan, options: PlanOptions<'_>) {
+    let DiagramPlan { nodes, arrows, .. } = plan;
+    let point = |index: usize| {
+        let node = &nodes[index];
+        (node.position, run.row(node.process).unwrap_or(0) as f64 * options.row_height)
+    };
+    let now = nodes
+        .iter()
+        .filter(|it| it.step <= run.view.step)
+        .map(|it| it.position)
+        .fold(0.0, f64::max);
+    let bends = bends();
+    for arrow in arrows {
+        let Some(end) = arrow.to else { continue };
+        let (from, to) = (point(arrow.from), point(end));
+        if (to.0 - now).abs() > if options.is_figure { 4.0 } else { 2.0 } * options.width {
+            continue;
+        }
+        // Nodes are in the order of their positions, and no label is wider than this margin.
+        let first = nodes.partition_point(|node| node.position < from.0 - 90.0);
+        let last = nodes.partition_point(|node| node.position < to.0 + 90.0);
+        let hull = Rect { min: (from.0, from.1.min(to.1)), max: (to.0, from.1.max(to.1)) };
+        let others = (first..last).filter(|index| ![arrow.from, end].contains(index));
+        let areas = others.filter_map(|index| {
+            let area = nodes[index].area(point(index)).grown_by(1.0);
+            (nodes[index].has_box() && area.intersects(&hull)).then_some(area)
+        });
+        let areas: Vec<Rect> = areas.collect();
+        let hits = |path: &[Point]| {
+            areas
+                .iter()
+                .filter(|area| path.windows(2).any(|it| crosses(it[0], it[1], **area)))
+                .count()
+        };
+        let mut fewest = hits(&[from, to]);
+        for bend in &bends {
+            if fewest == 0 {
+                break;
+            }
+            let count = hits(&curve(from, to, *bend));
+            if count < fewest {
+                (fewest, arrow.bend) = (count, Some(*bend));
+            }
+        }
+    }
+}

@@ -1,0 +1,396 @@
+//! Chooses the events and messages that a labelled diagram draws.
+
+use super::{PlanArrow, PlanNode, PlanOptions, STUB_LENGTH};
+use crate::diagram::layout::{ArrowEnd, DiagramInput};
+use bivalent_wire::{
+    BarChange, BarTone, EventKind, EventLabel, EventMessage, EventView, LabelTone, StatusChange,
+};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// With more messages in transit than this, only those of the current step are drawn.
+const MAX_IN_TRANSIT: usize = 12;
+
+/// The least important messages that a selection includes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Detail {
+    /// Messages from labelled events that lead to nothing.
+    Unused,
+    /// Acknowledgements and heartbeats that lead to a labelled event.
+    Minor,
+    Essential,
+}
+
+/// An event of one process.
+pub struct Event<'a> {
+    pub node: PlanNode,
+    /// The beginnings and ends of bars at this event, except those of values.
+    pub bars: Vec<&'a BarChange>,
+    is_hidden: bool,
+    trigger: Trigger,
+    /// The number of times that a partition began or ended before the event.
+    partitions: usize,
+    received: Option<&'a EventMessage>,
+    /// True if the event is drawn whatever it leads to.
+    is_required: bool,
+    /// True if the event's arrow ends at a later event instead.
+    is_gathered: bool,
+}
+
+impl Event<'_> {
+    /// True for two deliveries, two timeouts, or two requests or faults at the same time, unless a
+    /// partition begins or ends between them.
+    pub fn may_share_column(&self, other: &Self) -> bool {
+        self.trigger == other.trigger && self.partitions == other.partitions
+    }
+}
+
+/// The cause of an event.
+#[derive(PartialEq)]
+enum Trigger {
+    Message,
+    /// A timer or a random choice.
+    Process,
+    /// A request or a fault, with its virtual time.
+    Outside(u64),
+}
+
+impl Trigger {
+    fn of(event: &EventView) -> Self {
+        match event.kind {
+            _ if event.received.is_some() => Self::Message,
+            EventKind::Timer | EventKind::Choose => Self::Process,
+            _ => Self::Outside(event.time),
+        }
+    }
+}
+
+/// All events of a window and the messages between them. Indexes refer to `events`.
+pub struct EventGraph<'a> {
+    pub events: Vec<Event<'a>>,
+    pub arrows: Vec<PlanArrow>,
+    /// For each event, the indexes of the arrows that end at it.
+    pub incoming: Vec<Vec<usize>>,
+    /// For each arrow, true if a filter hides it. It still orders the events.
+    hidden: Vec<bool>,
+    /// The number of times that a partition has begun or ended so far.
+    partitions: usize,
+}
+
+/// For each event and each arrow of a graph, true if it is drawn.
+pub struct Selection {
+    pub events: Vec<bool>,
+    pub arrows: Vec<bool>,
+}
+
+pub fn arrow(message: &EventMessage, from: usize, ended: u32, end: ArrowEnd) -> PlanArrow {
+    PlanArrow {
+        id: message.id.clone(),
+        kind: message.kind.clone(),
+        from,
+        to: None,
+        receiver: message.to,
+        ended,
+        end,
+        text: message.label.text.clone(),
+        is_timestamp: message.label.is_timestamp,
+        mark: message.mark,
+        forged: message.forged,
+        is_minor: message.label.is_minor,
+        is_conflicting: false,
+        bend: None,
+        stub_length: STUB_LENGTH,
+    }
+}
+
+/// Returns the most important of a process's labels in a step.
+pub fn main_label(event: &EventView, process: u32) -> Option<&EventLabel> {
+    let rank = |label: &&EventLabel| match label.tone {
+        _ if label.is_operation() => 0,
+        _ if label.text.is_empty() => u8::from(label.mark.is_some()),
+        LabelTone::Fault => 4,
+        LabelTone::Final => 3,
+        _ => 2,
+    };
+    event.labels.iter().rev().filter(|label| label.process == process).max_by_key(rank)
+}
+
+/// Returns the processes on whose lines a step is drawn.
+fn processes_of(event: &EventView) -> BTreeSet<u32> {
+    let labelled = event.labels.iter().map(|label| label.process);
+    let senders = event.sends.iter().filter(|_| event.kind == EventKind::Start).map(|it| it.from);
+    let own = event.process.filter(|_| event.kind != EventKind::Lost);
+    labelled.chain(senders).chain(own).collect()
+}
+
+impl<'a> EventGraph<'a> {
+    pub fn new(run: DiagramInput<'_>, steps: &[&'a EventView], options: PlanOptions<'_>) -> Self {
+        let mut graph = Self {
+            events: Vec::new(),
+            arrows: Vec::new(),
+            incoming: Vec::new(),
+            hidden: Vec::new(),
+            partitions: 0,
+        };
+        let mut senders: BTreeMap<&str, (usize, &EventMessage)> = BTreeMap::new();
+        let mut seen = BTreeSet::new();
+        let mut waiting: BTreeMap<u32, Vec<usize>> = BTreeMap::new();
+        for &event in steps {
+            graph.partitions += usize::from(event.cut_off.is_some());
+            let first = graph.events.len();
+            let is_focused = options.focus.contains(&event.step);
+            let is_stop = run.view.script.stops.iter().any(|stop| stop.step == event.step);
+            let is_marked = !options.is_figure && (is_stop || event.step == run.view.step);
+            let is_required = is_focused || is_marked && event.step > 0;
+            for process in processes_of(event) {
+                let own = main_label(event, process).filter(|label| {
+                    let is_new = seen.insert((process, label.text.as_str(), label.mark));
+                    is_new || is_required || !label.repeats
+                });
+                let label = options.clocks.label(run.events, event, own);
+                let label =
+                    label.filter(|it| it.tone == LabelTone::Clock || !run.hides_event(event));
+                graph.add(
+                    event,
+                    PlanNode {
+                        step: event.step,
+                        process,
+                        label,
+                        is_focused,
+                        ..PlanNode::default()
+                    },
+                    is_required,
+                );
+            }
+            let received = event.received.as_ref();
+            if let Some((message, (from, _))) =
+                received.and_then(|it| Some((it, senders.get(it.id.as_str())?)))
+            {
+                match message.lost {
+                    Some(_) => graph.add_stub(
+                        message,
+                        *from,
+                        event.step,
+                        ArrowEnd::LostInTransit,
+                        is_required,
+                    ),
+                    None => graph.add_delivery(message, *from, first),
+                }
+            }
+            for message in &event.sends {
+                let own = (first..graph.events.len())
+                    .find(|it| graph.events[*it].node.process == message.from);
+                // A duplicate or a forgery leaves from the event that sent the original.
+                let original = || senders.get(message.id.split('.').next()?).map(|(from, _)| *from);
+                let from = own.filter(|_| message.sent_step == event.step).or_else(original);
+                let from = from.unwrap_or_else(|| {
+                    let node =
+                        PlanNode { step: event.step, process: message.from, ..PlanNode::default() };
+                    graph.add(event, node, false)
+                });
+                let is_replaced =
+                    || event.sends.iter().any(|it| it.id == message.id && it.lost.is_none());
+                match message.lost {
+                    None => _ = senders.insert(&message.id, (from, message)),
+                    Some(_) if is_replaced() => {}
+                    Some(_) => {
+                        let is_dropped = event.kind == EventKind::Act && event.process.is_none();
+                        graph.add_stub(
+                            message,
+                            from,
+                            event.step,
+                            ArrowEnd::LostInTransit,
+                            is_dropped,
+                        );
+                    }
+                }
+            }
+            if let Some(process) = event.process.filter(|_| first < graph.events.len()) {
+                graph.gather(event, first, waiting.entry(process).or_default());
+            }
+        }
+        let in_transit = || run.in_transit().filter(|it| !run.hides_kind(&it.kind));
+        let is_crowded = in_transit().count() > MAX_IN_TRANSIT;
+        for open in in_transit().filter(|_| options.focus.is_empty()) {
+            let Some(&(from, message)) = senders.get(open.id.as_str()) else { continue };
+            let is_new = open.sent_step == run.view.step;
+            if is_new || open.held || !is_crowded {
+                let is_required = is_new || open.held || !message.label.is_minor;
+                graph.add_stub(
+                    message,
+                    from,
+                    run.view.step,
+                    ArrowEnd::InTransit(open.held),
+                    is_required,
+                );
+            }
+        }
+        for arrow in &mut graph.arrows {
+            // An initial value has a colour on its line, but none in messages.
+            let mut initial = steps.iter().take(1).flat_map(|event| &event.labels);
+            arrow.mark = arrow
+                .mark
+                .or_else(|| initial.find(|it| Some(&it.text) == arrow.text.as_ref())?.mark);
+            let stamp = graph.events[arrow.from]
+                .node
+                .label
+                .as_ref()
+                .filter(|it| it.tone == LabelTone::Clock);
+            if let Some(stamp) = stamp.filter(|_| options.clocks.is_any_shown()) {
+                (arrow.text, arrow.mark) = (Some(stamp.text.clone()), None);
+                arrow.is_timestamp = true;
+            }
+        }
+        graph.apply_filters(run);
+        graph.mark_operations();
+        graph
+    }
+
+    fn apply_filters(&mut self, run: DiagramInput<'_>) {
+        for event in &mut self.events {
+            event.is_hidden = run.row(event.node.process).is_none();
+        }
+        let is_hidden = |it: &PlanArrow| {
+            run.hides_kind(&it.kind)
+                || self.events[it.from].is_hidden
+                || run.row(it.receiver).is_none()
+        };
+        self.hidden = self.arrows.iter().map(is_hidden).collect();
+    }
+
+    /// Marks the events within an operation that have no label of their own.
+    fn mark_operations(&mut self) {
+        let mut busy = BTreeSet::new();
+        for Event { node, bars, .. } in &mut self.events {
+            node.is_in_bar = match &node.label {
+                Some(label) if label.is_operation() => true,
+                Some(label) if !label.text.is_empty() || label.mark.is_some() => false,
+                _ => busy.contains(&node.process),
+            };
+            match bars.last() {
+                Some(BarChange::Open(BarTone::Operation, _)) => _ = busy.insert(node.process),
+                Some(_) => _ = busy.remove(&node.process),
+                None => {}
+            }
+        }
+    }
+
+    fn add(&mut self, event: &'a EventView, node: PlanNode, is_required: bool) -> usize {
+        let received = event.received.as_ref();
+        let own = event.labels.iter().filter(|label| label.process == node.process);
+        let bars = own.filter_map(|label| label.bar.as_ref());
+        let bars = bars.filter(|bar| !matches!(bar, BarChange::Open(BarTone::Value, _)));
+        let crash = (event.turn == Some(StatusChange::Crash)).then_some(&BarChange::Close);
+        let bars = bars.chain(crash).collect();
+        self.events.push(Event {
+            node,
+            bars,
+            is_hidden: false,
+            trigger: Trigger::of(event),
+            partitions: self.partitions,
+            received,
+            is_required,
+            is_gathered: false,
+        });
+        self.incoming.push(Vec::new());
+        self.events.len() - 1
+    }
+
+    fn add_delivery(&mut self, message: &EventMessage, from: usize, to: usize) {
+        let step = self.events[to].node.step;
+        self.incoming[to].push(self.arrows.len());
+        self.arrows
+            .push(PlanArrow { to: Some(to), ..arrow(message, from, step, ArrowEnd::Arrives) });
+    }
+
+    /// Adds a message that has not arrived. It is drawn if its sender is, or if `is_required`.
+    fn add_stub(
+        &mut self,
+        message: &EventMessage,
+        from: usize,
+        ended: u32,
+        end: ArrowEnd,
+        is_required: bool,
+    ) {
+        if message.from != message.to {
+            self.events[from].is_required |= is_required;
+            let is_minor = message.label.is_minor && !is_required;
+            self.arrows.push(PlanArrow { is_minor, ..arrow(message, from, ended, end) });
+        }
+    }
+
+    /// Lets the deliveries without visible effect end at the next event that uses their kind and
+    /// instance, so that a quorum becomes one point. An arrowhead only moves later, so the diagram
+    /// shows no causal path that the run lacks.
+    fn gather(&mut self, event: &EventView, index: usize, waiting: &mut Vec<usize>) {
+        if event.turn == Some(StatusChange::Crash) {
+            waiting.clear();
+        }
+        let Some(message) = event.received.as_ref().filter(|_| event.ignored.is_none()) else {
+            return;
+        };
+        if self.events[index].node.label.is_none() && event.sends.is_empty() {
+            return waiting.push(index);
+        }
+        let is_alike = |it: &EventMessage| {
+            it.kind == message.kind && it.label.instance == message.label.instance
+        };
+        let (used, rest): (Vec<usize>, Vec<usize>) =
+            waiting.iter().partition(|it| self.events[**it].received.is_some_and(is_alike));
+        *waiting = rest;
+        let mut heard = BTreeSet::from([message.from]);
+        for earlier in used.into_iter().rev() {
+            let is_newest = self.events[earlier].received.is_some_and(|it| heard.insert(it.from));
+            if is_newest && !self.events[earlier].is_required {
+                self.events[earlier].is_gathered = true;
+                for arrow in std::mem::take(&mut self.incoming[earlier]) {
+                    self.arrows[arrow].to = Some(index);
+                    self.incoming[index].push(arrow);
+                }
+            }
+        }
+    }
+
+    /// Selects backwards: an event stays if it is labelled or required, or if it sends a message to
+    /// an event that stays.
+    pub fn select(&self, detail: Detail) -> Selection {
+        let stands_alone = |event: &Event<'_>| {
+            !event.is_hidden && (event.is_required || event.node.label.is_some())
+        };
+        let is_crossing =
+            |arrow: &PlanArrow| self.events[arrow.from].node.process != arrow.receiver;
+        let mut kept: Vec<bool> = self.events.iter().map(stands_alone).collect();
+        let mut arrows = vec![false; self.arrows.len()];
+        for (index, event) in self.events.iter().enumerate().rev().filter(|(_, it)| !it.is_gathered)
+        {
+            let incoming = || {
+                self.incoming[index]
+                    .iter()
+                    .filter(|it| !self.hidden[**it])
+                    .map(|it| (*it, &self.arrows[*it]))
+            };
+            let is_unused = |(_, arrow): (usize, &PlanArrow)| {
+                !arrow.is_minor
+                    && is_crossing(arrow)
+                    && self.events[arrow.from].node.label.is_some()
+            };
+            kept[index] |= detail == Detail::Unused && incoming().any(is_unused);
+            let is_kept = kept[index];
+            for (nth, arrow) in incoming().filter(|_| is_kept) {
+                let is_own = event.is_required && arrow.ended == event.node.step;
+                if !arrow.is_minor || detail != Detail::Essential || is_own {
+                    kept[arrow.from] = true;
+                    arrows[nth] = is_crossing(arrow);
+                }
+            }
+        }
+        // An unlabelled event with messages only from and to its own process would be a bare dot.
+        let mut events: Vec<bool> = self.events.iter().map(stands_alone).collect();
+        for (arrow, _) in self.arrows.iter().zip(&arrows).filter(|(_, is_drawn)| **is_drawn) {
+            [arrow.from].into_iter().chain(arrow.to).for_each(|end| events[end] = true);
+        }
+        for (nth, arrow) in self.arrows.iter().enumerate().filter(|(nth, _)| !self.hidden[*nth]) {
+            arrows[nth] |= arrow.to.is_none() && !arrow.is_minor && events[arrow.from];
+        }
+        Selection { events, arrows }
+    }
+}

@@ -1,0 +1,86 @@
+//! The cells of a grid.
+
+use super::key::CHECK_PATH;
+use super::{FONT_SIZE, GridPainter, fitted, with_role};
+use crate::scene::element::{
+    SvgElement, draw_value_badge, group_element, path_element, rect_element, term_class,
+    text_element, tooltip_element, value_class,
+};
+use crate::scene::geometry::Rect;
+use crate::scene::labels::value_name;
+use crate::scene::text::{bold_width, text_width};
+use bivalent_wire::{CellForm, GridCell};
+
+impl GridPainter<'_> {
+    pub(super) fn cell(&self, cell: Option<&GridCell>, area: Rect) -> SvgElement {
+        let corner = (area.size().0 / 5.0).min(7.0);
+        let Some(cell) = cell else {
+            return rect_element("no-entry", area, corner).with_attribute("role", "cell");
+        };
+        let name = cell.mark.map(|value| value_name(self.options.values, value));
+        let text = if cell.text.is_empty() { name.unwrap_or_default() } else { cell.text.clone() };
+        let about = if cell.about.is_empty() {
+            format!("{text} {}", cell.note)
+        } else {
+            cell.about.clone()
+        };
+        let is_coloured = matches!(cell.form, CellForm::Tentative | CellForm::Final);
+        let colour = match (cell.term, cell.mark) {
+            (None, Some(value)) => value_class(value),
+            (term, _) => term_class(term.unwrap_or(0)).to_owned(),
+        };
+        let is_focused = cell.step.is_some_and(|step| self.options.focus.contains(&step));
+        let ring = |class| rect_element(class, area.grown_by(2.0), corner + 2.0);
+        with_role(group_element("log-entry"), "cell", about.trim())
+            .with_class(&colour)
+            .with_class_if(cell.form == CellForm::Final, "committed")
+            .with_children([tooltip_element(about)])
+            .with_children([rect_element(
+                if is_coloured { "entry-box" } else { "no-entry" },
+                area,
+                corner,
+            )])
+            .with_children(cell.is_conflict.then(|| ring("conflict")))
+            .with_children(is_focused.then(|| rect_element("in-focus", area, corner)))
+            .with_children(self.content(cell, &text, area))
+    }
+
+    fn content(&self, cell: &GridCell, text: &str, area: Rect) -> Vec<SvgElement> {
+        let ((x, y), room) = (area.centre(), area.size().0 - 3.0);
+        let (note, at) = match self.is_compact {
+            true => {
+                (fitted("", &cell.note, (x + 9.0, y + 4.0), room - 18.0), (area.min.0 + 11.0, y))
+            }
+            false => (fitted("", &cell.note, (x, y + 14.0), room), (x, y - 7.0)),
+        };
+        let at = if note.is_some() { at } else { (x, y) };
+        let symbol = match (cell.form, cell.mark) {
+            (CellForm::Check, _) => path_element("check", CHECK_PATH).translated_to(at),
+            (CellForm::Badge | CellForm::Ringed, Some(value)) => {
+                draw_value_badge(self.options.values, value, at, 8.0, cell.form == CellForm::Ringed)
+            }
+            _ => return self.text(cell, text, area),
+        };
+        [symbol].into_iter().chain(note).collect()
+    }
+
+    /// Draws as much of a cell's text as fits: the main text or its short form, and the note.
+    fn text(&self, cell: &GridCell, text: &str, area: Rect) -> Vec<SvgElement> {
+        let ((x, y), room) = (area.centre(), area.size().0 - 3.0);
+        let short = cell.short.as_deref().unwrap_or(text);
+        let lead = bold_width(short, FONT_SIZE);
+        let rest = text_width(&cell.note, 10.0);
+        if self.is_compact && !cell.note.is_empty() && lead + 3.0 + rest <= room {
+            let left = x - (lead + 3.0 + rest) / 2.0;
+            let at = (left + lead + 3.0 + rest / 2.0, y + 4.2);
+            let note = text_element("", at, cell.note.as_str()).with_attribute("font-size", 10);
+            let short = fitted("heading", short, (left + lead / 2.0, y + 4.2), room);
+            return short.into_iter().chain([note]).collect();
+        }
+        let note = fitted("", &cell.note, (x, y + 12.0), room).filter(|_| !self.is_compact);
+        let is_long = !self.is_compact && bold_width(text, 11.0) <= room;
+        let y = y + if note.is_some() { -3.5 } else { 4.2 };
+        let heading = fitted("heading", if is_long { text } else { short }, (x, y), room);
+        heading.into_iter().chain(note).collect()
+    }
+}

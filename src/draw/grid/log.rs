@@ -1,0 +1,308 @@
+//! Replicated logs as grids: all entries, or the phases of one entry.
+
+use super::{COMPACT_WIDTH, GridOptions, GridPainter, GridPicture, MAX_TALL_ROWS, rows};
+use crate::scene::labels::describe_quorum_progress;
+use crate::scene::text::{bold_width, capitalized};
+use bivalent_wire::words::{Language, list};
+use bivalent_wire::{
+    CellForm, GridCell, GridGroup, GridRow, GridSymbol, GridView, LogEntryView, LogRowView,
+    ReplicaView, ReplicatedLogView, RoleView, say,
+};
+
+/// The column width from which a cell shows its command.
+const COMMAND_WIDTH: f64 = 56.0;
+
+/// A column of the grid: one log index, or a folded range of them.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Column<'a> {
+    first: u32,
+    last: u32,
+    /// The entries at the last index; `None` beyond the end of all logs.
+    row: Option<&'a LogRowView>,
+}
+
+/// Draws the replicas' logs in a given width.
+pub fn draw_log_grid(log: &ReplicatedLogView, width: f64, language: Language) -> GridPicture {
+    let is_compact = width < COMPACT_WIDTH || log.holders.len() > MAX_TALL_ROWS;
+    let mut grid = GridView {
+        title: log.title.clone(),
+        corner: if log.is_list { log.index_title.clone() } else { capitalized(&log.index_title) },
+        rows: log.holders.iter().map(row_of).collect(),
+        ..GridView::default()
+    };
+    let room = (width - rows::header_width(&grid, width, is_compact)).max(COMMAND_WIDTH);
+    let texts = log.rows.iter().flat_map(|row| &row.cells).filter_map(|cell| cell.what.as_ref());
+    let widths = texts.filter(|_| log.is_list).map(|text| bold_width(text, 13.0) + 20.0);
+    let columns = columns(log, (room / widths.fold(COMMAND_WIDTH, f64::max)).max(1.0) as usize);
+    for (row, replica) in grid.rows.iter_mut().zip(&log.holders) {
+        let mut markers = vec![(GridSymbol::Bar, replica.commit_index)];
+        row.about.push(format!("{} {}", log.commit_title, replica.commit_index));
+        if let Some((next, matched)) = replica.progress {
+            markers.extend([(GridSymbol::Triangle, next), (GridSymbol::Dot, matched)]);
+            row.about.push(format!("nextIndex {next}, matchIndex {matched}"));
+        }
+        let group = |index| columns.iter().find(|it| (it.first..=it.last).contains(&index));
+        let placed = markers.into_iter().filter_map(|(it, index)| Some((it, group(index)?.last)));
+        row.markers = placed.collect();
+    }
+    grid.groups = columns.iter().map(|column| entries(log, column, language)).collect();
+    grid.key = key(log, is_compact || room / (columns.len() as f64) < 50.0, language);
+    draw_whole(&grid, width, is_compact, language)
+}
+
+/// Draws the phases that each replica has reached for one entry, with the votes for them.
+pub fn draw_certificates(
+    log: &ReplicatedLogView,
+    entry: &LogRowView,
+    width: f64,
+    language: Language,
+) -> GridPicture {
+    let row = |replica: &ReplicaView| {
+        let (low, high) = replica.room;
+        let marks = say!(language, "water marks {low} to {high}", "水位 {low} 到 {high}");
+        let term = Some((0, format!("{low}–{high}")));
+        let role = Some(RoleView { title: replica.part.clone(), term, ..RoleView::default() });
+        GridRow { role, about: vec![replica.part.clone(), marks], ..row_of(replica) }
+    };
+    let cells = log.holders.iter().zip(&entry.cells).flat_map(|(replica, cell)| {
+        let phases = 0..log.stages.len() as u32;
+        phases.map(move |phase| certificate(log, replica.process, cell, phase, language))
+    });
+    let group =
+        GridGroup { columns: log.stages.clone(), cells: cells.collect(), ..GridGroup::default() };
+    let grid = GridView {
+        title: say!(language, "Certificates", "证书"),
+        corner: say!(language, "Water marks", "水位"),
+        rows: log.holders.iter().map(row).collect(),
+        groups: vec![group],
+        ..GridView::default()
+    };
+    draw_whole(&grid, width, log.holders.len() > MAX_TALL_ROWS, language)
+}
+
+fn draw_whole(grid: &GridView, width: f64, is_compact: bool, language: Language) -> GridPicture {
+    let options = GridOptions { width, values: &[], focus: &[], language };
+    let all: Vec<usize> = (0..grid.groups.len()).collect();
+    GridPainter::new(grid, options, &all, is_compact).draw()
+}
+
+fn row_of(replica: &ReplicaView) -> GridRow {
+    GridRow {
+        process: replica.process,
+        name: replica.name.clone(),
+        role: replica.role.clone(),
+        status: replica.status,
+        byzantine: replica.byzantine,
+        leads: replica.leads,
+        about: vec![replica.part.clone()],
+        markers: Vec::new(),
+    }
+}
+
+/// Returns the cell for one phase of an entry at one replica.
+fn certificate(
+    log: &ReplicatedLogView,
+    process: u32,
+    entry: &LogEntryView,
+    phase: u32,
+    language: Language,
+) -> GridCell {
+    let title = &log.stages[phase as usize];
+    let is_reached = phase < entry.stage;
+    let about = match is_reached {
+        true => say!(language, "{title}: reached", "{title}：已到达"),
+        false => say!(language, "{title}: not yet", "{title}：尚未到达"),
+    };
+    let form = if is_reached { CellForm::Check } else { CellForm::Plain };
+    let cell = GridCell { process, column: phase, form, about, ..GridCell::default() };
+    let Some((_, votes)) = entry.votes.iter().find(|(of, _)| *of == phase) else { return cell };
+    let (have, need) = (votes.have.len(), votes.need);
+    let voters = log.holders.iter().filter(|replica| votes.have.contains(&replica.process));
+    let names = list(language, voters.map(|replica| &replica.name));
+    let progress = describe_quorum_progress(language, &votes.title, have, need);
+    let numbers: Vec<String> = votes.have.iter().map(u32::to_string).collect();
+    GridCell {
+        form: if is_reached { CellForm::Final } else { CellForm::Tentative },
+        text: match is_reached {
+            true if have == 1 => say!(language, "1 vote", "1 票"),
+            true => say!(language, "{have} votes", "{have} 票"),
+            false => say!(language, "{have} of {need}", "{have}/{need}"),
+        },
+        short: Some(if is_reached { have.to_string() } else { format!("{have}/{need}") }),
+        note: numbers.join(" "),
+        mark: votes.mark,
+        about: format!("{}, {progress} ({names})", cell.about),
+        ..cell
+    }
+}
+
+/// Returns the entries of all replicas in one column.
+fn entries(log: &ReplicatedLogView, column: &Column<'_>, language: Language) -> GridGroup {
+    let Column { first, last, row } = *column;
+    let [from, to] = [first, last].map(|index| index - u32::from(log.is_list));
+    let title = if from == to { to.to_string() } else { format!("{from}–{to}") };
+    let cells = row.into_iter().flat_map(|row| {
+        let held = log.holders.iter().zip(&row.cells).filter(|(_, entry)| entry.stage > 0);
+        held.map(move |(replica, it)| GridCell {
+            process: replica.process,
+            is_conflict: conflicts(log, row, it),
+            ..entry(log, it, last - first + 1, language)
+        })
+    });
+    GridGroup { id: last, title, cells: cells.collect(), ..GridGroup::default() }
+}
+
+/// Returns the cell of an entry, or of `count` entries that end with it.
+fn entry(
+    log: &ReplicatedLogView,
+    entry: &LogEntryView,
+    count: u32,
+    language: Language,
+) -> GridCell {
+    let stage = log.stages.get(entry.stage as usize - 1).cloned().unwrap_or_default();
+    let what = entry.what.clone().unwrap_or_default();
+    let (text, note) = match entry.term {
+        _ if count > 1 => (count.to_string(), say!(language, "entries", "个条目")),
+        _ if log.is_list => (what, String::new()),
+        Some(term) => {
+            let is_number = entry.mark.is_some_and(|value| value.to_string() == what);
+            let command =
+                if is_number { say!(language, "cmd {what}", "命令 {what}") } else { what };
+            (format!("{} {term}", log.number), command)
+        }
+        None => (what, stage.clone()),
+    };
+    let mut about = format!("{text} {note}");
+    for part in [&stage].into_iter().filter(|it| **it != note).chain(&entry.note) {
+        about = format!("{about}, {part}");
+    }
+    let term = entry.term.filter(|_| count == 1);
+    GridCell {
+        form: if is_final(log, entry) { CellForm::Final } else { CellForm::Tentative },
+        text,
+        short: term.filter(|_| !log.is_list).map(|term| term.to_string()),
+        note,
+        mark: entry.mark.filter(|_| count == 1),
+        term,
+        about,
+        ..GridCell::default()
+    }
+}
+
+/// Returns the key. In narrow cells, a bare number stands for the term.
+fn key(log: &ReplicatedLogView, is_narrow: bool, language: Language) -> Vec<(GridSymbol, String)> {
+    if log.is_list && log.commit_title.is_empty() {
+        return Vec::new();
+    }
+    let open = match log.parts {
+        true => say!(language, "Not known to be committed", "未确认提交"),
+        false => say!(language, "In progress", "进行中"),
+    };
+    let mut key = vec![
+        (
+            GridSymbol::Cell(CellForm::Final),
+            capitalized(log.stages.last().map_or("", String::as_str)),
+        ),
+        (GridSymbol::Cell(CellForm::Tentative), open),
+        (GridSymbol::Bar, log.commit_title.clone()),
+    ];
+    if log.holders.iter().any(|replica| replica.progress.is_some()) {
+        key.push((GridSymbol::Triangle, say!(language, "nextIndex", "下一个索引")));
+        key.push((GridSymbol::Dot, say!(language, "matchIndex", "已匹配索引")));
+    }
+    if log.rows.iter().any(|row| row.cells.iter().any(|cell| conflicts(log, row, cell))) {
+        key.push((GridSymbol::Conflict, say!(language, "Conflict", "冲突")));
+    }
+    if log.parts && is_narrow && !log.is_list {
+        key.push((GridSymbol::Number, capitalized(&log.number)));
+    }
+    key
+}
+
+fn is_final(log: &ReplicatedLogView, cell: &LogEntryView) -> bool {
+    cell.stage as usize == log.stages.len()
+}
+
+/// True if an entry conflicts with another replica's entry at the same index.
+fn conflicts(log: &ReplicatedLogView, row: &LogRowView, cell: &LogEntryView) -> bool {
+    if log.parts {
+        return cell.note.is_some();
+    }
+    // Where logs cannot diverge, the order of waiting entries may still change.
+    let is_firm =
+        |it: &LogEntryView| it.what.is_some() && (is_final(log, it) || !it.votes.is_empty());
+    is_firm(cell) && row.cells.iter().any(|other| is_firm(other) && other.what != cell.what)
+}
+
+/// Chooses the columns. If more than `capacity` are needed, the common committed prefix is folded.
+fn columns(log: &ReplicatedLogView, capacity: usize) -> Vec<Column<'_>> {
+    let mut rows = &log.rows[..];
+    // The leader's nextIndex can point one past the end.
+    let spare = usize::from(log.parts && !log.is_list);
+    let is_common = |row: &&LogRowView| {
+        row.cells.iter().all(|cell| is_final(log, cell) && !conflicts(log, row, cell))
+    };
+    let excess = (rows.len() + spare).saturating_sub(capacity);
+    let folded = rows.iter().take_while(is_common).count().min(excess + 1);
+    let mut columns = Vec::new();
+    if folded > 1 {
+        let row = &rows[folded - 1];
+        columns.push(Column { first: rows[0].place, last: row.place, row: Some(row) });
+        rows = &rows[folded..];
+    }
+    if (log.is_list || !log.parts) && columns.len() + rows.len() > capacity {
+        // Without terms, a narrow cell says nothing. Show the first conflict or the current entry.
+        let has_conflict =
+            |row: &LogRowView| row.cells.iter().any(|cell| conflicts(log, row, cell));
+        let focus = || rows.iter().position(|row| Some(row.place) == log.focus);
+        let start = rows.iter().position(has_conflict).or_else(focus).unwrap_or(0);
+        let count = capacity.min(rows.len());
+        rows = &rows[start.min(rows.len() - count)..][..count];
+        columns.clear();
+    }
+    columns.extend(rows.iter().map(|row| Column {
+        first: row.place,
+        last: row.place,
+        row: Some(row),
+    }));
+    let least = if log.parts { capacity } else { capacity.min(3) };
+    let next = columns.last().map_or(1, |column| column.last + 1);
+    let empty = least.saturating_sub(columns.len()).max(spare) as u32;
+    columns.extend((next..next + empty).map(|index| Column {
+        first: index,
+        last: index,
+        row: None,
+    }));
+    columns
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the logs of two servers, of which the second knows `committed` entries as committed.
+    fn log(length: u32, committed: u32) -> ReplicatedLogView {
+        let cell = |stage| LogEntryView { term: Some(1), stage, ..LogEntryView::default() };
+        let row = |place| LogRowView {
+            place,
+            cells: vec![cell(2), cell(1 + u32::from(place <= committed))],
+        };
+        let stages = vec![String::new(); 2];
+        let rows = (1..=length).map(row).collect();
+        ReplicatedLogView { stages, rows, parts: true, ..ReplicatedLogView::default() }
+    }
+
+    fn ranges(log: &ReplicatedLogView) -> Vec<(u32, u32)> {
+        columns(log, 5).iter().map(|column| (column.first, column.last)).collect()
+    }
+
+    #[test]
+    fn only_a_common_committed_prefix_is_folded() {
+        assert_eq!(ranges(&log(2, 2)), [(1, 1), (2, 2), (3, 3), (4, 4), (5, 5)]);
+        assert_eq!(ranges(&log(9, 9)), [(1, 6), (7, 7), (8, 8), (9, 9), (10, 10)]);
+        assert_eq!(ranges(&log(9, 3))[..2], [(1, 3), (4, 4)]);
+        let mut diverged = log(9, 9);
+        diverged.rows[1].cells[1].note = Some("differs".to_owned());
+        assert_eq!(ranges(&diverged).len(), 10);
+    }
+}

@@ -1,0 +1,408 @@
+//! The grid: a row per process, and a group of columns per ballot, round or log index.
+
+mod cell;
+mod key;
+mod log;
+mod rows;
+
+pub use log::{draw_certificates, draw_log_grid};
+
+use crate::scene::element::{
+    SvgElement, draw_value_badge, group_element, path_element, rect_element, text_element,
+    tooltip_element,
+};
+use crate::scene::geometry::{Point, Rect};
+use crate::scene::path::{arrowhead, line_path};
+use crate::scene::text::{bold_width, text_width};
+use crate::scene::wrap::wrap_text;
+use bivalent_wire::compact::CompactSort;
+use bivalent_wire::words::Language;
+use bivalent_wire::{GridGroup, GridLink, GridQuorum, GridRemark, GridView, LabelTone, say};
+
+const FONT_SIZE: f64 = 12.0;
+
+/// The narrowest column for which groups are folded, and the widest.
+const COLUMN_WIDTHS: (f64, f64) = (46.0, 92.0);
+
+/// With more rows than this, a cell has one line of text instead of two.
+const MAX_TALL_ROWS: usize = 7;
+
+/// The width below which a cell has one line of text too.
+const COMPACT_WIDTH: f64 = 380.0;
+
+/// The space between two groups of several columns, and in place of folded groups.
+const GROUP_GAP: f64 = 12.0;
+
+const LINE_HEIGHT: f64 = 20.0;
+
+/// A drawing of a grid.
+pub struct GridPicture {
+    /// A group whose top left corner is the origin.
+    pub element: SvgElement,
+    pub size: Point,
+}
+
+/// The circumstances in which a grid is drawn.
+#[derive(Clone, Copy)]
+pub struct GridOptions<'a> {
+    pub width: f64,
+    /// The names of values, by number.
+    pub values: &'a [String],
+    /// The steps whose cells are highlighted. If no cell has one of them, nothing is dimmed.
+    pub focus: &'a [u32],
+    pub language: Language,
+}
+
+/// A group that is drawn, with the left edge of its first column.
+struct Placed<'a> {
+    group: &'a GridGroup,
+    left: f64,
+    /// The number of folded groups just before it.
+    folded: usize,
+}
+
+struct GridPainter<'a> {
+    grid: &'a GridView,
+    options: GridOptions<'a>,
+    groups: Vec<Placed<'a>>,
+    /// The width of the row headers.
+    left: f64,
+    /// The top edge of the first row.
+    top: f64,
+    /// The distances between two columns and between two rows.
+    pitch: Point,
+    /// The gaps between two cells.
+    gap: Point,
+    is_compact: bool,
+}
+
+/// Draws a grid in a given width. The height depends on the number of rows.
+pub fn draw_grid(grid: &GridView, options: GridOptions<'_>) -> GridPicture {
+    let is_compact = options.width < COMPACT_WIDTH || grid.rows.len() > MAX_TALL_ROWS;
+    let left = rows::header_width(grid, options.width, is_compact);
+    let shown = choose_groups(grid, options.width - left, options.focus);
+    GridPainter::new(grid, options, &shown, is_compact).draw()
+}
+
+fn column_count(group: &GridGroup) -> usize {
+    group.columns.len().max(1)
+}
+
+/// True if a step of the focus filled a cell of the group or completed one of its quorums.
+fn is_in_focus(group: &GridGroup, focus: &[u32]) -> bool {
+    let cells = group.cells.iter().filter_map(|cell| cell.step);
+    cells.chain(group.quorums.iter().map(|quorum| quorum.step)).any(|step| focus.contains(&step))
+}
+
+/// Returns the indexes of the groups that fit `room`. Conflicts come first, then the last group, the
+/// first outcome, the focus and the other groups from the right.
+fn choose_groups(grid: &GridView, room: f64, focus: &[u32]) -> Vec<usize> {
+    let has =
+        |index: &usize, is: fn(&GridQuorum) -> bool| grid.groups[*index].quorums.iter().any(is);
+    let all = || 0..grid.groups.len();
+    let wanted = (all().filter(|index| has(index, |quorum| quorum.is_conflict)).take(2))
+        .chain(all().next_back())
+        .chain(all().find(|index| has(index, |quorum| quorum.outcome.is_some())))
+        .chain(all().filter(|index| is_in_focus(&grid.groups[*index], focus)))
+        .chain(all().rev());
+    let (mut shown, mut used) = (Vec::new(), 0.0);
+    for index in wanted {
+        let width = column_count(&grid.groups[index]) as f64 * COLUMN_WIDTHS.0 + GROUP_GAP;
+        if !shown.contains(&index) && (shown.is_empty() || used + width <= room + GROUP_GAP) {
+            shown.push(index);
+            used += width;
+        }
+    }
+    shown.compact_sort();
+    shown
+}
+
+fn with_role(element: SvgElement, role: &str, label: &str) -> SvgElement {
+    element.with_attribute("role", role).with_attribute("aria-label", label)
+}
+
+/// Returns a centred text at the largest size up to [`FONT_SIZE`] that fits, if that is legible.
+fn fitted(class: &str, text: &str, at: Point, room: f64) -> Option<SvgElement> {
+    let size = (room / bold_width(text, 1.0)).min(FONT_SIZE) as u32;
+    (size >= 9 && !text.is_empty())
+        .then(|| text_element(class, at, text).with_attribute("font-size", size))
+}
+
+fn tone_class(tone: LabelTone) -> &'static str {
+    match tone {
+        LabelTone::Plain | LabelTone::Clock => "",
+        LabelTone::Start => "stressed",
+        LabelTone::Final => "final",
+        LabelTone::Fault => "wrong",
+    }
+}
+
+impl<'a> GridPainter<'a> {
+    fn new(
+        grid: &'a GridView,
+        options: GridOptions<'a>,
+        shown: &[usize],
+        is_compact: bool,
+    ) -> Self {
+        let left = rows::header_width(grid, options.width, is_compact);
+        let all = || shown.iter().map(|index| &grid.groups[*index]);
+        let columns = all().map(column_count).sum::<usize>().max(1);
+        let between = if columns > shown.len() { GROUP_GAP } else { 0.0 };
+        let folded = |nth: usize| shown[nth] - nth.checked_sub(1).map_or(0, |it| shown[it] + 1);
+        let before = |nth: usize| match nth {
+            _ if folded(nth) > 0 => GROUP_GAP,
+            0 => 0.0,
+            _ => between,
+        };
+        let room = options.width - left - (0..shown.len()).map(before).sum::<f64>();
+        let across = (room.max(COLUMN_WIDTHS.0) / columns as f64).min(COLUMN_WIDTHS.1);
+        let mut x = left;
+        let mut place = |(nth, group): (usize, &'a GridGroup)| {
+            let left = x + before(nth);
+            x = left + across * column_count(group) as f64;
+            Placed { group, left, folded: folded(nth) }
+        };
+        let lines = usize::from(all().any(|group| !group.title.is_empty()))
+            + usize::from(all().any(|group| group.subtitle.is_some()))
+            + usize::from(all().flat_map(|group| &group.columns).any(|it| !it.is_empty()));
+        let has_roles = grid.rows.iter().any(|row| row.role.is_some());
+        let down = match is_compact {
+            true => 29.0,
+            false if has_roles => 56.0,
+            false => 48.0,
+        };
+        Self {
+            grid,
+            options,
+            groups: all().enumerate().map(&mut place).collect(),
+            left,
+            top: 3.0 + LINE_HEIGHT * lines.max(1) as f64,
+            pitch: (across, down),
+            gap: (if across < 34.0 { 3.0 } else { 8.0 }, if is_compact { 6.0 } else { 8.0 }),
+            is_compact,
+        }
+    }
+
+    fn draw(&self) -> GridPicture {
+        let rows = self.grid.rows.iter().enumerate().map(|(nth, row)| self.row(nth, row));
+        let table = with_role(group_element("logs"), "table", &self.grid.title)
+            .with_children([self.header()])
+            .with_children(rows);
+        let quorums = self.groups.iter().flat_map(|placed| {
+            placed.group.quorums.iter().map(move |quorum| self.quorum(placed, quorum))
+        });
+        let lines = group_element("")
+            .aria_hidden()
+            .with_children(self.grid.links.iter().filter_map(|link| self.link(link)))
+            .with_children(quorums)
+            .with_children(self.placeholder());
+        let (footer, bottom) = self.footer(self.top + self.pitch.1 * self.grid.rows.len() as f64);
+        let (key, height) = key::draw_key(self, bottom);
+        GridPicture {
+            element: group_element("log-grid").with_children([table, lines, footer, key]),
+            size: (self.options.width, height),
+        }
+    }
+
+    /// Returns the area of a cell in the row with index `row`.
+    fn area(&self, placed: &Placed<'_>, column: u32, row: usize) -> Rect {
+        let x = placed.left + self.pitch.0 * (f64::from(column) + 0.5) - self.gap.0 / 2.0;
+        let half = ((self.pitch.0 - self.gap.0) / 2.0, (self.pitch.1 - self.gap.1) / 2.0);
+        Rect::from_centre((x, self.top + self.pitch.1 * row as f64 + half.1), half.0, half.1)
+    }
+
+    /// Returns the centre and the width of a group.
+    fn span(&self, placed: &Placed<'_>) -> (f64, f64) {
+        let width = self.pitch.0 * column_count(placed.group) as f64;
+        (placed.left + (width - self.gap.0) / 2.0, width)
+    }
+
+    fn row_of(&self, process: u32) -> Option<usize> {
+        self.grid.rows.iter().position(|row| row.process == process)
+    }
+
+    /// True if other groups are in focus, and this one is not and has no outcome.
+    fn is_dimmed(&self, group: &GridGroup) -> bool {
+        let focus = self.options.focus;
+        group.quorums.iter().all(|quorum| quorum.outcome.is_none())
+            && !is_in_focus(group, focus)
+            && self.groups.iter().any(|it| is_in_focus(it.group, focus))
+    }
+
+    fn header(&self) -> SvgElement {
+        let corner = &self.grid.corner;
+        let shown = if text_width(corner, FONT_SIZE) + 6.0 < self.left { corner } else { "" };
+        let name = match corner.is_empty() {
+            true => say!(self.options.language, "Process", "进程"),
+            false => corner.clone(),
+        };
+        let first = text_element("index-title", (self.left - 8.0, 12.0), shown);
+        let mut header = group_element("")
+            .with_attribute("role", "row")
+            .with_children([with_role(first, "columnheader", &name)]);
+        let mut free_from = self.left - 6.0;
+        for placed in &self.groups {
+            let GridGroup { title, subtitle, columns, .. } = placed.group;
+            let (x, width) = self.span(placed);
+            let mut above = Vec::new();
+            // The titles of narrow columns take turns.
+            let half = text_width(title, FONT_SIZE) / 2.0;
+            if column_count(placed.group) > 1 {
+                above.extend(fitted("group-title", title, (x, 12.0), width));
+            } else if x - half >= free_from {
+                free_from = x + half + 3.0;
+                above.push(text_element("index", (x, 12.0), title.as_str()));
+            }
+            above.extend(subtitle.iter().map(|it| self.remark(it, (x, 28.0), width + 6.0)));
+            if placed.folded > 0 {
+                above.push(self.fold_mark(placed));
+            }
+            for column in 0..column_count(placed.group) {
+                let name = columns.get(column).map_or("", String::as_str);
+                let at = (self.area(placed, column as u32, 0).centre().0, self.top - 9.0);
+                let parts = [title.as_str(), subtitle.as_ref().map_or("", |it| &it.text), name];
+                let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
+                let cell = with_role(group_element(""), "columnheader", &parts.join(", "))
+                    .with_children(std::mem::take(&mut above))
+                    .with_children(fitted("column-title", name, at, self.pitch.0));
+                header.children.push(cell);
+            }
+        }
+        header
+    }
+
+    fn fold_mark(&self, placed: &Placed<'_>) -> SvgElement {
+        let count = placed.folded;
+        let about = say!(self.options.language, "{count} more not shown", "另有 {count} 组未显示");
+        let x = placed.left - (GROUP_GAP + self.gap.0) / 2.0;
+        let bottom = self.top + self.pitch.1 * self.grid.rows.len() as f64 - self.gap.1;
+        let line = path_element("fold", line_path((x, self.top), (x, bottom)));
+        group_element("").with_children([tooltip_element(about), line])
+    }
+
+    /// Draws a line of text and its badge, centred at `at`.
+    fn remark(&self, remark: &GridRemark, (x, y): Point, room: f64) -> SvgElement {
+        let is_boxed = matches!(remark.tone, LabelTone::Final | LabelTone::Fault);
+        let badge = if remark.mark.is_some() { 23.0 } else { 0.0 };
+        let room = room - badge - if is_boxed { 12.0 } else { 0.0 };
+        let measure = if remark.tone == LabelTone::Plain { text_width } else { bold_width };
+        let size = (room / measure(&remark.text, 1.0)).clamp(9.0, FONT_SIZE).floor();
+        let width = measure(&remark.text, size);
+        let frame = Rect::from_centre((x, y), (width + badge) / 2.0 + 6.0, 10.0);
+        let text =
+            text_element("remark-text", (x - badge / 2.0, y + size * 0.35), remark.text.as_str());
+        let at = (x + (width + badge) / 2.0 - 8.0, y);
+        group_element("remark")
+            .with_class(tone_class(remark.tone))
+            .with_children(is_boxed.then(|| rect_element("remark-box", frame, 6.0)))
+            .with_children([text.with_attribute("font-size", size)])
+            .with_children(
+                remark.mark.map(|it| draw_value_badge(self.options.values, it, at, 8.0, false)),
+            )
+    }
+
+    /// Draws the remarks below the groups from `top` downwards. Also returns their lower edge.
+    fn footer(&self, top: f64) -> (SvgElement, f64) {
+        let (mut footer, mut bottom) = (group_element(""), top);
+        for placed in &self.groups {
+            let (x, width) = self.span(placed);
+            let mut y = top;
+            for remark in &placed.group.footer {
+                let fits = remark.mark.is_some() || bold_width(&remark.text, 10.0) <= width;
+                let lines = match fits {
+                    true => vec![remark.text.clone()],
+                    false => wrap_text(&remark.text, 10.0, width),
+                };
+                for text in lines {
+                    let line = GridRemark { text, ..remark.clone() };
+                    footer.children.push(self.remark(&line, (x, y + 11.0), width + 4.0));
+                    y += LINE_HEIGHT + 3.0;
+                }
+            }
+            bottom = bottom.max(y + 4.0 * f64::from(y > top));
+        }
+        (footer, bottom)
+    }
+
+    /// Outlines each run of adjacent members, and joins the outlines on the left.
+    fn quorum(&self, placed: &Placed<'_>, quorum: &GridQuorum) -> SvgElement {
+        let mut rows: Vec<usize> = quorum.members.iter().filter_map(|p| self.row_of(*p)).collect();
+        rows.compact_sort();
+        let margin = (self.gap.1 / 2.0 - 1.0).min(self.gap.0 / 2.0);
+        let around = |run: &[usize]| {
+            let [first, last] =
+                [run[0], run[run.len() - 1]].map(|row| self.area(placed, quorum.column, row));
+            Rect { min: first.min, max: last.max }.grown_by(margin)
+        };
+        let runs: Vec<Rect> = rows.chunk_by(|a, b| a + 1 == *b).map(around).collect();
+        let joins = runs.windows(2).map(|pair| {
+            let x = pair[0].min.0;
+            path_element("", line_path((x, pair[0].max.1 - 8.0), (x, pair[1].min.1 + 8.0)))
+        });
+        group_element("quorum")
+            .with_class_if(quorum.outcome.is_some(), "final")
+            .with_class_if(quorum.is_conflict, "wrong")
+            .with_class_if(self.is_dimmed(placed.group), "dimmed")
+            .with_children(runs.iter().map(|run| rect_element("", *run, 9.0)))
+            .with_children(joins)
+    }
+
+    fn link(&self, link: &GridLink) -> Option<SvgElement> {
+        let area = |(id, column, process): (u32, u32, u32)| {
+            let placed = self.groups.iter().find(|placed| placed.group.id == id)?;
+            Some(self.area(placed, column, self.row_of(process)?))
+        };
+        let (from, to) = (area(link.from)?, area(link.to)?);
+        let tip = (to.min.0 + 4.0, to.centre().1);
+        // A link that passes other cells runs along the gap below them.
+        let is_direct = to.min.0 - from.max.0 < self.pitch.0;
+        let start = (from.max.0, from.centre().1);
+        let turn = to.min.0 - self.gap.0;
+        let corners = match is_direct {
+            true => vec![start, (turn.max(start.0), start.1), (turn.max(start.0), tip.1), tip],
+            false => {
+                let below = from.max.1 + self.gap.1 / 2.0;
+                let out = start.0 + self.gap.0 / 2.0;
+                vec![start, (out, start.1), (out, below), (turn, below), (turn, tip.1), tip]
+            }
+        };
+        let line: String = corners.windows(2).map(|pair| line_path(pair[0], pair[1])).collect();
+        let head = arrowhead((tip.0 - 10.0, tip.1), tip, 7.0);
+        let parts = [path_element("link-line", line), path_element("link-head", head)];
+        Some(group_element("grid-link").with_class(tone_class(link.tone)).with_children(parts))
+    }
+
+    fn placeholder(&self) -> Vec<SvgElement> {
+        let text = if self.groups.is_empty() { self.grid.placeholder.as_str() } else { "" };
+        let lines = wrap_text(text, FONT_SIZE, self.options.width - self.left - 16.0);
+        let at = |nth: usize| (self.left + 8.0, self.top + LINE_HEIGHT * (nth + 1) as f64);
+        lines
+            .into_iter()
+            .enumerate()
+            .map(|(nth, it)| text_element("placeholder", at(nth), it))
+            .collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn folding_keeps_the_outcome_and_the_latest_groups() {
+        let mut grid = GridView::new("", 0..3);
+        for id in 0..9 {
+            grid.group(id, || GridGroup {
+                columns: vec![String::new(); 2],
+                ..GridGroup::default()
+            });
+        }
+        assert_eq!(choose_groups(&grid, 320.0, &[]), [6, 7, 8]);
+        let outcome = Some("chosen".to_owned());
+        grid.groups[2].quorums.push(GridQuorum { outcome, step: 5, ..GridQuorum::default() });
+        assert_eq!(choose_groups(&grid, 320.0, &[]), [2, 7, 8]);
+        grid.groups[0].quorums.push(GridQuorum { step: 3, ..GridQuorum::default() });
+        assert_eq!(choose_groups(&grid, 320.0, &[3]), [0, 2, 8]);
+        assert_eq!(choose_groups(&grid, 10.0, &[3]), [8]);
+    }
+}

@@ -1,0 +1,439 @@
+//! Draws the network links, showing which are lossy, slow or cut, and the regions of a partition.
+
+use super::StageScene;
+use super::band::draw_band;
+use super::layout::{StageLayout, is_partitioned, partition_groups};
+use super::selection::Selection;
+use super::small_overlay::draw_id_space;
+use super::track::Track;
+use super::viewport::StageViewport;
+use crate::scene::element::{SvgElement, group_element, path_element, text_element};
+use crate::scene::geometry::{
+    Point, Rect, convex_hull, distance_to_segment, hull_contains, point_at_turn, spanning_tree,
+    vector_length,
+};
+use crate::scene::id_spaces::id_space_of;
+use crate::scene::path::{line_path, primitive_path, round_to_tenths};
+use crate::scene::shape::end_bar_shape;
+use crate::scene::text::text_width;
+use bivalent_wire::words::{Language, Phrase, list, percent};
+use bivalent_wire::{LinkQualityView, NetworkLinkView, RunView};
+use bivalent_wire::{phrase, say};
+use std::collections::BTreeSet;
+
+const LINK_HINT: Phrase = phrase!(
+    "Enter opens the menu; the arrow keys go to the other links.",
+    "回车键打开菜单；方向键选择其他链路。"
+);
+const CUT: Phrase = phrase!("cut", "已切断");
+const WORKS: Phrase = phrase!("works", "正常");
+
+/// Network links with non-default loss or delay are labelled only if there are at most this many.
+const MAX_LABELLED_LINKS: usize = 12;
+
+/// A topology with at most this many links per process is drawn for any number of processes.
+const MAX_SPARSE_DEGREE: usize = 2;
+
+/// The largest partition group whose members are named in its label.
+const MAX_NAMED_MEMBERS: usize = 6;
+
+/// The font size of link labels.
+const LABEL_SIZE: f64 = 11.0;
+
+/// The candidate positions of a network link's label, as fractions of its length, in order of
+/// preference.
+const LABEL_POSITIONS: [f64; 7] = [0.3, 0.4, 0.22, 0.5, 0.6, 0.7, 0.8];
+
+/// The font size of the label of a partition's region.
+const NAME_SIZE: f64 = 12.0;
+
+/// The search for a position of a region's label around its centre: (rings, their spacing, points
+/// per ring).
+const NAME_RINGS: (u32, f64, u32) = (20, 8.0, 16);
+
+/// The padding of a partition's region around its processes. It encloses their quorum rings but not
+/// their labels.
+const MARGIN: f64 = 15.0;
+
+/// The distance to which messages extend sideways from a link.
+const MESSAGE_CLEARANCE: f64 = 18.0;
+
+/// One direction of a link.
+#[derive(Clone, Copy)]
+struct DirectedLink {
+    from: u32,
+    to: u32,
+    /// True if the protocol sends messages in this direction.
+    used: bool,
+    cut: bool,
+    quality: LinkQualityView,
+    /// True if the network link's loss, duplication, reordering or delay differs from the default.
+    has_own_quality: bool,
+}
+
+/// The data from which the links are drawn.
+struct LinkPainter<'a> {
+    scene: &'a StageScene<'a>,
+    view: &'a RunView,
+    /// The groups of processes into which a partition splits the network.
+    groups: Vec<Vec<u32>>,
+    labels: Vec<LinkLabel>,
+}
+
+/// Draws the bottom layer: the regions of a partition, a quorum's band, an overlay's ring, and the
+/// network links.
+pub fn draw_links(scene: &StageScene<'_>) -> SvgElement {
+    let StageScene { picture, language, highlights } = *scene;
+    let view = &*picture.view;
+    let groups = partition_groups(view);
+    let cuts: BTreeSet<(u32, u32)> = view.cuts.iter().copied().collect();
+    let pairs = visible_links(view, picture.shows_all_links(), &groups);
+    let entry =
+        highlights.focused_link.filter(|entry| pairs.contains(entry)).or(pairs.first().copied());
+    // Link labels go where the process labels leave space.
+    let mut taken = picture.process_areas.clone();
+    let labels = labels((view, language), (&picture.viewport, &picture.points), &taken);
+    taken.extend(labels.iter().map(|label| label.bounds));
+    let drawing = LinkPainter { scene, view, groups, labels };
+    let pair = |&(a, b): &(u32, u32)| {
+        let there = direction(view, &cuts, a, b);
+        let back = direction(view, &cuts, b, a);
+        drawing.pair(there, back, entry == Some((a, b)))
+    };
+    // An overlay marks the sides at its nodes.
+    let regions = (!drawing.groups.is_empty() && view.overlay.is_none()).then(|| {
+        let regions = drawing.groups.iter().map(|group| drawing.region(group, &mut taken));
+        group_element("regions").with_children(regions)
+    });
+    let links = group_element("links").with_children(pairs.iter().filter_map(pair));
+    let ring = id_space_of(view).and_then(|space| draw_id_space(scene, space));
+    let layers = regions.into_iter().chain(draw_band(picture)).chain(ring).chain([links]);
+    group_element("").with_key("links").with_children(layers)
+}
+
+impl LinkPainter<'_> {
+    /// Draws both directions of a network link: one line if both have default settings, otherwise
+    /// one line each.
+    fn pair(&self, there: DirectedLink, back: DirectedLink, entry: bool) -> Option<SvgElement> {
+        let picture = self.scene.picture;
+        let from = picture.position_of_process(there.from)?;
+        let to = picture.position_of_process(there.to)?;
+        let parted = there.cut && back.cut && is_partitioned(&self.groups, there.from, there.to);
+        let thing = Selection::Link(there.from, there.to);
+        let is_one_way = there.used != back.used;
+        let plain = !is_one_way
+            && !there.cut
+            && !back.cut
+            && !there.has_own_quality
+            && !back.has_own_quality;
+        let ways = [there, back].into_iter().filter(|way| way.used || !is_one_way);
+        let ways = ways.map(|direction| {
+            let ends = if direction.from == there.from { (from, to) } else { (to, from) };
+            directed_link(direction, &Track::new(ends.0, ends.1, picture.viewport.radius))
+        });
+        let whole = plain
+            .then(|| path_element("link", line_path(from, to)).with_class(style(&there.quality)));
+        let reach = path_element("link-reach", line_path(from, to))
+            .with_attribute("role", "button")
+            .with_attribute("aria-haspopup", "dialog")
+            .with_attribute("tabindex", if entry { 0 } else { -1 })
+            .with_attribute("aria-label", self.aria_label(there, back));
+        let labels = self.labels.iter().filter(|label| label.is_of(&there, &back));
+        let name = format!("{}-{}", there.from, there.to);
+        let link = group_element("link-of")
+            .with_key(&name)
+            .with_class_if(parted, "parted")
+            .with_class_if(self.scene.highlights.selected == Some(thing), "chosen")
+            .with_attribute("data-link", name)
+            .with_children(whole)
+            .with_children(ways.filter(|_| !plain && !parted))
+            .with_children([reach])
+            .with_children(labels.map(LinkLabel::draw));
+        Some(link)
+    }
+
+    fn aria_label(&self, there: DirectedLink, back: DirectedLink) -> String {
+        let language = self.scene.language;
+        let one = |direction: DirectedLink| {
+            let from = self.view.name(direction.from);
+            let to = self.view.name(direction.to);
+            let quality = describe_link_quality(language, &direction.quality);
+            let state = match (direction.cut, quality.is_empty()) {
+                (true, _) => CUT.say(language),
+                (false, true) => WORKS.say(language),
+                (false, false) => &quality,
+            };
+            say!(language, "link from {from} to {to}: {state}", "从 {from} 到 {to} 的链路：{state}")
+        };
+        let used = [there, back].into_iter().filter(|way| way.used || there.used == back.used);
+        let said = used.map(one).collect::<Vec<_>>().join(say!(language, "; ", "；").as_str());
+        let stop = say!(language, ". ", "。");
+        format!("{said}{stop}{}", LINK_HINT.say(language))
+    }
+
+    /// Draws a labelled, rounded region around a group of processes that can still communicate.
+    fn region(&self, ids: &[u32], taken: &mut Vec<Rect>) -> SvgElement {
+        let picture = self.scene.picture;
+        let points = members(&picture.points, ids);
+        let wide = 2.0 * (picture.viewport.radius + MARGIN);
+        let shape = outline(&picture.points, ids, &points, wide / 2.0);
+        let name = region_label(self.view, self.scene.language, ids);
+        let position = name_position(&picture.viewport, &points, &name, taken);
+        taken.extend(position.map(|position| name_bounds(position, &name)));
+        group_element("region")
+            .with_children([
+                path_element("region-edge", &shape)
+                    .with_attribute("stroke-width", round_to_tenths(wide + 2.5)),
+                path_element("region-inside", &shape)
+                    .with_attribute("stroke-width", round_to_tenths(wide)),
+            ])
+            .with_children(position.map(|position| text_element("region-name", position, name)))
+    }
+}
+
+/// Draws one direction of a link, showing its quality and whether it is cut.
+fn directed_link(direction: DirectedLink, way: &Track) -> SvgElement {
+    let from = way.from;
+    let to = way.to;
+    let shape = match direction.cut {
+        true => line_path(from, way.point_at(0.46)) + &line_path(way.point_at(0.54), to),
+        false => line_path(from, to),
+    };
+    let cut = direction.cut.then(|| {
+        path_element("cut", primitive_path(&end_bar_shape(from, way.point_at(0.46), 5.5)))
+    });
+    let is_plain = !direction.cut && !direction.has_own_quality;
+    group_element("")
+        .aria_hidden()
+        .with_children([
+            path_element("link", shape)
+                .with_class(style(&direction.quality))
+                .with_class_if(!is_plain, "one-way"),
+            path_element("link-head", way.arrowhead_path(6.0)).with_class_if(is_plain, "plain"),
+        ])
+        .with_children(cut)
+}
+
+/// Returns the network links to draw: all faulty ones, and all that the protocol uses if there are
+/// few processes or the topology is sparse.
+pub fn visible_links(view: &RunView, mesh: bool, groups: &[Vec<u32>]) -> Vec<(u32, u32)> {
+    let count = view.processes.len() as u32;
+    let is_sparse = view.topology.len() <= MAX_SPARSE_DEGREE * view.processes.len();
+    let used: Vec<(u32, u32)> = match view.topology.as_slice() {
+        [] if mesh => (0..count).flat_map(|a| (a + 1..count).map(move |b| (a, b))).collect(),
+        used if mesh || is_sparse => used.to_vec(),
+        _ => Vec::new(),
+    };
+    let cuts: BTreeSet<(u32, u32)> = view.cuts.iter().copied().collect();
+    let own = view.links.iter().map(|link| (link.from, link.to));
+    let torn = cuts
+        .iter()
+        .copied()
+        .filter(|&(a, b)| !(cuts.contains(&(b, a)) && is_partitioned(groups, a, b)));
+    let pairs = used.into_iter().chain(own).chain(torn);
+    let pairs: BTreeSet<(u32, u32)> = pairs.map(|(a, b)| (a.min(b), a.max(b))).collect();
+    pairs.into_iter().collect()
+}
+
+fn direction(view: &RunView, cuts: &BTreeSet<(u32, u32)>, from: u32, to: u32) -> DirectedLink {
+    let has_own_quality = view.links.iter().find(|link| (link.from, link.to) == (from, to));
+    let quality = has_own_quality.map_or(view.quality, |link| link.quality);
+    let has_own_quality = quality != view.quality;
+    let used = view.topology.is_empty() || view.topology.contains(&(from, to));
+    DirectedLink { from, to, used, cut: cuts.contains(&(from, to)), quality, has_own_quality }
+}
+
+/// Returns the CSS classes of a link: dotted if it is lossy, dashed if it is slow.
+fn style(quality: &LinkQualityView) -> &'static str {
+    match (quality.loss > 0, quality.slow > 0) {
+        (true, true) => "lossy slow",
+        (true, false) => "lossy",
+        (false, true) => "slow",
+        (false, false) => "",
+    }
+}
+
+/// A label that shows the quality of one direction of a link.
+struct LinkLabel {
+    from: u32,
+    to: u32,
+    text: String,
+    at: Point,
+    bounds: Rect,
+}
+
+impl LinkLabel {
+    fn is_of(&self, there: &DirectedLink, back: &DirectedLink) -> bool {
+        [there, back].iter().any(|way| (way.from, way.to) == (self.from, self.to))
+    }
+
+    fn draw(&self) -> SvgElement {
+        text_element("link-label", self.at, &self.text).with_attribute("dy", "0.36em").aria_hidden()
+    }
+}
+
+/// Lays out labels for the network links with non-default loss or delay, if there are few. Each
+/// goes near its sender, avoiding the areas in `taken`. A label without room is omitted.
+fn labels(
+    (view, language): (&RunView, Language),
+    (frame, points): (&StageViewport, &[Point]),
+    taken: &[Rect],
+) -> Vec<LinkLabel> {
+    let own = view.links.iter().filter(|link| link.quality != view.quality);
+    let cuts: BTreeSet<(u32, u32)> = view.cuts.iter().copied().collect();
+    let open = own.filter(|link| !cuts.contains(&(link.from, link.to)));
+    let mut taken = taken.to_vec();
+    let panel = Rect { min: (0.0, 0.0), max: (frame.width, frame.content_height()) };
+    let label = |link: &NetworkLinkView| {
+        let at = |id: u32| points.get(id as usize).copied();
+        let way = Track::new(at(link.from)?, at(link.to)?, frame.radius);
+        let text = describe_link_quality(language, &link.quality);
+        let half = text_width(&text, LABEL_SIZE) / 2.0 + 3.0;
+        let (dx, dy) = ((way.to.0 - way.from.0).abs(), (way.to.1 - way.from.1).abs());
+        let aside = (half * dy + 8.0 * dx) / vector_length((dx, dy)).max(1.0);
+        let is_free =
+            |area: &Rect| panel.contains(area) && !taken.iter().any(|other| other.intersects(area));
+        let areas = |aside| {
+            LABEL_POSITIONS.map(|part| Rect::from_centre(way.point_beside(part, aside), half, 8.0))
+        };
+        let bounds = [aside, 0.0, -aside].into_iter().flat_map(areas).find(is_free)?;
+        taken.push(bounds);
+        let at = bounds.centre();
+        Some(LinkLabel { from: link.from, to: link.to, text, at, bounds })
+    };
+    if view.links.len() > MAX_LABELLED_LINKS {
+        Vec::new()
+    } else {
+        open.filter_map(label).collect()
+    }
+}
+
+/// Describes a network link's loss, duplication, reordering and delay: `10% lost, +20 ms`.
+pub fn describe_link_quality(language: Language, quality: &LinkQualityView) -> String {
+    let LinkQualityView { loss, duplicate, reorder, slow } = *quality;
+    let mut words = Vec::new();
+    if loss > 0 {
+        let part = percent(loss);
+        words.push(say!(language, "{part}% lost", "丢失 {part}%"));
+    }
+    if duplicate > 0 {
+        let part = percent(duplicate);
+        words.push(say!(language, "{part}% duplicated", "重复 {part}%"));
+    }
+    if reorder > 0 {
+        let part = percent(reorder);
+        words.push(say!(language, "{part}% reordered", "乱序 {part}%"));
+    }
+    if slow > 0 {
+        words.push(say!(language, "+{slow} ms", "+{slow} 毫秒"));
+    }
+    words.join(match language {
+        Language::English => ", ",
+        Language::Chinese => "，",
+    })
+}
+
+fn members(points: &[Point], group: &[u32]) -> Vec<Point> {
+    group.iter().filter_map(|id| points.get(*id as usize).copied()).collect()
+}
+
+/// Returns the areas of the processes and their labels.
+pub fn process_areas(picture: &StageLayout) -> Vec<Rect> {
+    let radius = picture.viewport.radius + 6.0;
+    let processes = picture.points.iter().map(|at| Rect::from_centre(*at, radius, radius));
+    processes.chain(picture.taken.iter().copied()).collect()
+}
+
+/// Returns the areas of the labels that [`draw_links`] gives to links and partitions.
+pub fn link_label_areas(picture: &StageLayout) -> Vec<Rect> {
+    let StageLayout { view, language, viewport, points, .. } = picture;
+    let mut taken = picture.process_areas.clone();
+    let labels = labels((view, *language), (viewport, points), &taken);
+    taken.extend(labels.iter().map(|label| label.bounds));
+    for group in partition_groups(view).into_iter().filter(|_| view.overlay.is_none()) {
+        let words = region_label(view, *language, &group);
+        let position = name_position(viewport, &members(points, &group), &words, &taken);
+        taken.extend(position.map(|position| name_bounds(position, &words)));
+    }
+    taken.split_off(picture.process_areas.len())
+}
+
+fn name_bounds((x, y): Point, words: &str) -> Rect {
+    Rect::from_centre((x, y - 4.0), text_width(words, NAME_SIZE) / 2.0, 8.0)
+}
+
+/// Finds a free position for a region's name: below its lowest process, near its centre or above
+/// its highest process, preferably where none of its messages pass. Returns `None` if there is
+/// none; the region's shape still shows its members.
+fn name_position(
+    frame: &StageViewport,
+    points: &[Point],
+    words: &str,
+    taken: &[Rect],
+) -> Option<Point> {
+    let reach = frame.radius + MARGIN;
+    let low = points.iter().copied().max_by(|a, b| a.1.total_cmp(&b.1))?;
+    let high = points.iter().copied().min_by(|a, b| a.1.total_cmp(&b.1))?;
+    let count = points.len() as f64;
+    let sum = points.iter().fold((0.0, 0.0), |sum, point| (sum.0 + point.0, sum.1 + point.1));
+    let middle = (sum.0 / count, sum.1 / count + 4.0);
+    let around = [0.0, -20.0, 20.0, -40.0, 40.0].map(|by| (middle.0, middle.1 + by));
+    let between = points.iter().enumerate().flat_map(|(nth, a)| {
+        let half = move |b: &Point| (f64::midpoint(a.0, b.0), f64::midpoint(a.1, b.1));
+        points[nth + 1..].iter().map(half)
+    });
+    let below = (low.0, low.1 + reach + 15.0);
+    let above = (high.0, high.1 - reach - 7.0);
+    let positions = [below].into_iter().chain(around).chain([above]).chain(between);
+    let bounds = Rect { min: (0.0, 0.0), max: (frame.width, frame.content_height()) };
+    let is_free = |position: &Point| {
+        let name = name_bounds(*position, words);
+        bounds.contains(&name) && !taken.iter().any(|other| other.intersects(&name))
+    };
+    let free: Vec<Point> = positions.filter(is_free).collect();
+    let is_passed = |&&(x, y): &&Point| {
+        let part = text_width(words, NAME_SIZE) * 0.35;
+        let name = [x - part, x, x + part].map(|x| (x, y - 4.0));
+        let mut ways = points
+            .iter()
+            .enumerate()
+            .flat_map(|(nth, a)| points[nth + 1..].iter().map(move |b| (*a, *b)));
+        ways.any(|(a, b)| name.iter().any(|at| distance_to_segment(*at, a, b) < MESSAGE_CLEARANCE))
+    };
+    let (rings, spacing, count) = NAME_RINGS;
+    let on_ring = |nth: u32| {
+        let radius = f64::from(1 + nth / count) * spacing;
+        let (x, y) = point_at_turn(f64::from(nth % count) / f64::from(count));
+        (middle.0 + x * radius, middle.1 + y * radius)
+    };
+    let preferred = free.iter().find(|position| !is_passed(position)).or(free.first());
+    preferred.copied().or_else(|| (0..rings * count).map(on_ring).find(is_free))
+}
+
+/// Returns the path of a group's region, to be drawn with a wide round stroke: the convex hull if
+/// it encloses no other process, otherwise a spanning tree.
+fn outline(all: &[Point], group: &[u32], points: &[Point], near: f64) -> String {
+    let corners = convex_hull(points);
+    let mut others = (0..).zip(all).filter(|(id, _)| !group.contains(id));
+    if others.any(|(_, at)| hull_contains(&corners, *at, near)) {
+        let joined =
+            spanning_tree(points).into_iter().map(|(a, b)| line_path(points[a], points[b]));
+        return joined.collect();
+    }
+    let corner =
+        |point: &Point| format!("{} {}", round_to_tenths(point.0), round_to_tenths(point.1));
+    // A single point is drawn only if the path is closed to a zero-length line.
+    format!("M{}z", corners.iter().map(corner).collect::<Vec<_>>().join("L"))
+}
+
+fn region_label(view: &RunView, language: Language, group: &[u32]) -> String {
+    if group.len() > MAX_NAMED_MEMBERS {
+        let count = group.len();
+        return say!(language, "partition of {count}", "分区：{count} 个进程");
+    }
+    let who = list(language, group.iter().map(|id| view.name(*id)));
+    match group.len() {
+        1 => say!(language, "{who} isolated", "{who} 被隔离"),
+        _ => say!(language, "partition: {who}", "分区：{who}"),
+    }
+}

@@ -1,0 +1,77 @@
+//! The stage: the animated network view, with processes at their positions and messages moving
+//! between them, as a tree of SVG elements.
+//!
+//! The page adds pointer and keyboard handling. An exported HTML page plays the same drawing.
+
+mod band;
+mod batch;
+mod layout;
+mod legend;
+mod links;
+mod motion;
+mod outline;
+mod pill;
+mod placement;
+mod process;
+mod process_label;
+mod quorums;
+mod scale;
+mod selection;
+mod small_overlay;
+mod spacing;
+mod tokens;
+mod track;
+mod viewport;
+
+pub use batch::{batch_paths, draw_message_batch};
+pub use layout::{ChannelLayout, DraggedProcess, MessageToken, StageLayout, partition_groups};
+pub use legend::draw_token_legend;
+pub use links::{describe_link_quality, draw_links, visible_links};
+pub use motion::{Playhead, PreviousFrame, StageMotion, is_under_way};
+pub use outline::{placeholder_svg, visible_range};
+pub use process::{draw_process, is_process_unchanged, timer_dashes};
+pub use quorums::{
+    QuorumPicture, draw_quorum_sets, draw_quorums, quorum_conclusion, shared_and_correct,
+};
+pub use scale::{draw_latencies, draw_link_legend, draw_scale_bar};
+pub use selection::Selection;
+pub use small_overlay::{IdLayout, describe_lookup, key_name, lookup_class};
+pub use spacing::HIT_RADIUS;
+pub use tokens::{draw_bare_message, draw_message, draw_tracks};
+pub use viewport::StageViewport;
+
+use bivalent_wire::words::Language;
+use std::collections::BTreeSet;
+
+/// The parts of the network drawing that are highlighted, such as the selection and the process
+/// under the pointer.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct StageHighlights {
+    pub selected: Option<Selection>,
+    /// The process at which the event under the pointer happened.
+    pub hovered: Option<u32>,
+    /// The processes whose steps show why the highlighted property holds or is violated.
+    pub witnesses: BTreeSet<u32>,
+    /// While the user draws a partition line: the processes that it cuts off.
+    pub cut_off: Option<Vec<u32>>,
+    /// The network link that is in the keyboard's tab order.
+    pub focused_link: Option<(u32, u32)>,
+}
+
+impl StageHighlights {
+    /// Returns whether a process is (selected, hovered, in `witnesses`, cut off by the partition
+    /// being drawn).
+    fn of_process(&self, id: u32) -> (bool, bool, bool, Option<bool>) {
+        let is_off = self.cut_off.as_ref().map(|off| off.contains(&id));
+        let is_chosen = self.selected == Some(Selection::Process(id));
+        (is_chosen, self.hovered == Some(id), self.witnesses.contains(&id), is_off)
+    }
+}
+
+/// The input for drawing the network: its layout, the language and the highlights.
+#[derive(Clone, Copy)]
+pub struct StageScene<'a> {
+    pub picture: &'a StageLayout,
+    pub language: Language,
+    pub highlights: &'a StageHighlights,
+}

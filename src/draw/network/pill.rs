@@ -1,0 +1,286 @@
+//! The marker of a message or of a bundle of messages: a rounded box with a name and symbols.
+
+use crate::scene::element::{
+    SvgElement, badge_with_text, group_element, path_element, rect_element, shape_element,
+    term_class, text_element,
+};
+use crate::scene::geometry::{Point, Rect};
+use crate::scene::labels::{badge_text, message_kind_label};
+use crate::scene::path::round_to_tenths;
+use crate::scene::shape::jagged_outline;
+use crate::scene::text::{bold_width, capitalized, text_width};
+use bivalent_wire::words::Language;
+use bivalent_wire::{MessageView, RunView, say};
+
+const FONT_SIZE: f64 = 12.0;
+
+/// The gap between two parts.
+const GAP: f64 = 4.0;
+
+/// A message's content is shown only if it is at most this wide.
+const MAX_DETAIL_WIDTH: f64 = 90.0;
+
+/// The radius of a value's badge that is drawn without a box.
+const BARE_RADIUS: f64 = 11.0;
+
+/// The forms of a marker, from the largest to the smallest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PillForm {
+    /// The name and the most important content.
+    Detailed,
+    Named,
+    /// Only a symbol, which the legend explains.
+    Token,
+    /// Only the number of messages.
+    Count,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+enum Part {
+    /// A tick for a reply that accepts, or a cross for one that rejects.
+    Sign(bool),
+    Forged,
+    /// A text and its CSS class.
+    Text(String, &'static str),
+    /// The term of a log entry.
+    Term(u32),
+    /// A proposed value and the text on its badge.
+    Value(u32, String),
+}
+
+impl Part {
+    fn width(&self) -> f64 {
+        match self {
+            Self::Sign(_) => 10.0,
+            Self::Forged => 13.0,
+            Self::Text(text, "content") => text_width(text, FONT_SIZE),
+            Self::Text(text, _) => bold_width(text, FONT_SIZE),
+            Self::Term(term) => text_width(&term.to_string(), 11.0) + 7.0,
+            Self::Value(_, letters) if letters.is_empty() => 11.0,
+            Self::Value(..) => 16.0,
+        }
+    }
+
+    fn draw(&self, x: f64) -> SvgElement {
+        let half = self.width() / 2.0;
+        match self {
+            Self::Sign(accepts) => {
+                let path = if *accepts { "M-4 0l3 3l5-6" } else { "M-3.5-3.5l7 7m0-7l-7 7" };
+                path_element("sign", path).translated_to((x, 0.0))
+            }
+            Self::Forged => shape_element(&jagged_outline((x, 0.0), half), "jagged"),
+            // The fixed length keeps the text inside its box in any typeface.
+            Self::Text(text, class) => text_element(class, (x, 4.2), text)
+                .with_attribute("textLength", round_to_tenths(self.width()))
+                .with_attribute("lengthAdjust", "spacingAndGlyphs"),
+            Self::Term(term) => {
+                group_element("term-chip").with_class(term_class(*term)).with_children([
+                    rect_element("", Rect::from_centre((x, 0.0), half, 7.5), 3.0),
+                    text_element("", (x, 3.9), term.to_string()),
+                ])
+            }
+            Self::Value(value, letters) => {
+                badge_with_text(*value, letters, (x, 0.0), half - 0.5, false)
+            }
+        }
+    }
+}
+
+/// The content of a message's marker.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Pill {
+    pub form: PillForm,
+    parts: Vec<Part>,
+    is_held: bool,
+    is_reply: bool,
+}
+
+impl Pill {
+    /// Creates the marker for `count` messages that look like `message`.
+    pub fn new(
+        view: &RunView,
+        message: &MessageView,
+        count: usize,
+        form: PillForm,
+        language: Language,
+    ) -> Self {
+        let label = &message.label;
+        let is_token = form == PillForm::Token;
+        let terms = if count == 1 { &label.terms[..] } else { &[] };
+        let name = label.name.as_ref().unwrap_or(&message.title);
+        let mut parts = Vec::new();
+        parts.extend(message.forged.then_some(Part::Forged));
+        parts.extend(label.accepts.map(Part::Sign));
+        if is_token && !name.is_empty() && !has_unique_symbol(view, message, count) {
+            parts.push(Part::Text(capitalized(&abbreviate_message_kind(view, message)), "kind"));
+        } else if !is_token && !name.is_empty() {
+            let name = message_kind_label(language, name, message.forged);
+            parts.push(Part::Text(capitalized(&name), "kind"));
+        }
+        if form == PillForm::Detailed && count == 1 {
+            parts.extend(detail(message).map(|detail| Part::Text(detail.to_owned(), "content")));
+        }
+        let most = if is_token { 2 } else { 3 };
+        if terms.len() > most {
+            parts.push(Part::Term(terms[0]));
+            parts.push(Part::Text(format!("+{}", terms.len() - 1), "content"));
+        } else {
+            parts.extend(terms.iter().map(|term| Part::Term(*term)));
+        }
+        // With a replicated log, colours distinguish the requests, and their numbers mean nothing.
+        let letters = |value| match view.ledger {
+            Some(_) => String::new(),
+            None => badge_text(&view.values, value),
+        };
+        let value = message.mark.filter(|_| label.terms.is_empty());
+        parts.extend(value.map(|value| Part::Value(value, letters(value))));
+        parts.extend((count > 1).then(|| Part::Text(format!("×{count}"), "count")));
+        Self { form, parts, is_held: message.held, is_reply: label.accepts.is_some() }
+    }
+
+    /// Creates the marker that tells only the number of messages.
+    pub fn mixed(count: usize, is_held: bool, form: PillForm, language: Language) -> Self {
+        let text = match form {
+            PillForm::Count => count.to_string(),
+            PillForm::Token => format!("×{count}"),
+            _ => say!(language, "{count} messages", "{count} 条消息"),
+        };
+        Self { form, parts: vec![Part::Text(text, "count")], is_held, is_reply: false }
+    }
+
+    /// Returns the token without its count and marks, for the legend. Returns `None` if it has only
+    /// a count.
+    pub fn symbol(&self) -> Option<Self> {
+        let is_symbol = |part: &&Part| !matches!(part, Part::Forged | Part::Text(_, "count"));
+        let parts: Vec<Part> = self.parts.iter().filter(is_symbol).cloned().collect();
+        (!parts.is_empty()).then_some(Self { parts, is_held: false, ..*self })
+    }
+
+    /// True if the marker has letters that stand for a name.
+    pub fn has_letters(&self) -> bool {
+        self.parts.iter().any(|part| matches!(part, Part::Text(_, "kind")))
+    }
+
+    fn content_width(&self) -> f64 {
+        self.parts.iter().map(|part| part.width() + GAP).sum::<f64>() - GAP
+    }
+
+    fn box_bounds(&self) -> Rect {
+        let (half_width, half_height) = match (&self.parts[..], self.form) {
+            ([Part::Value(..)], _) => (BARE_RADIUS + 1.0, BARE_RADIUS + 1.0),
+            (_, PillForm::Token | PillForm::Count) => {
+                ((self.content_width() / 2.0 + 5.0).max(10.0), 10.0)
+            }
+            _ => (self.content_width() / 2.0 + 9.0, 12.0),
+        };
+        Rect::from_centre((0.0, 0.0), half_width, half_height)
+    }
+
+    /// Returns the area of the marker when it is centred on `at`.
+    pub fn bounds(&self, at: Point) -> Rect {
+        self.box_bounds().grown_by(if self.is_held { 4.0 } else { 0.0 }).translated_by(at)
+    }
+
+    /// Draws the marker, centred on the origin.
+    pub fn draw(&self) -> SvgElement {
+        let (x, y) = self.bounds((0.0, 0.0)).grown_by(-1.0).max;
+        let (x, y) = (x as i32, y as i32);
+        let clasp = self.is_held.then(|| {
+            let inner = x - 5;
+            path_element(
+                "clasp",
+                format!("M-{inner} -{y}H-{x}V{y}H-{inner}M{inner} -{y}H{x}V{y}H{inner}"),
+            )
+        });
+        let pill = group_element("said").with_class_if(self.is_reply, "reply").with_children(clasp);
+        if let [Part::Value(value, letters)] = &self.parts[..] {
+            return pill.with_children([badge_with_text(
+                *value,
+                letters,
+                (0.0, 0.0),
+                BARE_RADIUS,
+                false,
+            )]);
+        }
+        let mut right = -self.content_width() / 2.0 - GAP;
+        let part = |part: &Part| {
+            right += GAP + part.width();
+            part.draw(right - part.width() / 2.0)
+        };
+        let face = self.box_bounds();
+        pill.with_children([rect_element("face", face, face.max.1)])
+            .with_children(self.parts.iter().map(part))
+    }
+}
+
+/// Returns the content to show after the name, unless it is long or a symbol already shows it.
+fn detail(message: &MessageView) -> Option<&str> {
+    let text = message.label.detail.as_ref().unwrap_or(&message.text);
+    let is_on_badge =
+        message.label.detail.is_none() && message.mark.is_some_and(|it| it.to_string() == *text);
+    let fits = !text.is_empty() && text_width(text, FONT_SIZE) <= MAX_DETAIL_WIDTH;
+    (fits && !is_on_badge).then_some(text)
+}
+
+/// True if the symbols of a token tell its kind from the other kinds in flight.
+fn has_unique_symbol(view: &RunView, message: &MessageView, count: usize) -> bool {
+    let symbols = |it: &MessageView| {
+        let has_terms = !it.label.terms.is_empty();
+        (it.label.accepts.is_some(), has_terms, it.mark.is_some() && !has_terms)
+    };
+    let (has_sign, has_terms, has_value) = symbols(message);
+    let is_distinct =
+        |other: &MessageView| other.kind == message.kind || symbols(other) != symbols(message);
+    (has_sign || has_value || has_terms && count == 1) && view.messages.iter().all(is_distinct)
+}
+
+/// Abbreviates a message's kind to its initials. If another kind has the same initials, uses the
+/// first letter and the first letter that differs.
+fn abbreviate_message_kind(view: &RunView, message: &MessageView) -> String {
+    let initials = |title: &str| -> String {
+        title.split(['-', ' ']).filter_map(|word| word.chars().next()).collect()
+    };
+    let sign = initials(&message.title);
+    let mut others = view.kinds.iter().filter(|(kind, _)| *kind != message.kind);
+    if !others.any(|(_, title)| initials(title) == sign) {
+        return sign;
+    }
+    let title: Vec<char> = message.title.chars().collect();
+    let others = view.kinds.iter().filter(|(kind, _)| *kind != message.kind);
+    let others = others.map(|(_, title)| title.chars().collect::<Vec<char>>());
+    let alike = others.map(|other| title.iter().zip(&other).take_while(|(a, b)| a == b).count());
+    let first = title.first().into_iter();
+    match alike.max().filter(|alike| *alike > 0) {
+        None => first.collect(),
+        Some(alike) => first.chain(title.get(alike).or(title.last())).collect(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn similar_kinds_get_distinct_glyphs() {
+        let kind = |kind: &str| (kind.to_owned(), kind.to_owned());
+        for (kinds, signs) in [
+            (["prepare", "promise", "accept", "accepted", "here"], ["pe", "po", "at", "ae", "h"]),
+            (
+                ["request", "pre-prepare", "prepare", "commit", "reply"],
+                ["rq", "pp", "p", "c", "rp"],
+            ),
+        ] {
+            let kinds = kinds.map(kind).to_vec();
+            let view = RunView { kinds: kinds.clone(), ..RunView::default() };
+            let sign = |(kind, title): &(String, String)| {
+                let kind = kind.clone();
+                let title = title.clone();
+                abbreviate_message_kind(
+                    &view,
+                    &MessageView { kind, title, ..MessageView::default() },
+                )
+            };
+            assert_eq!(kinds.iter().map(sign).collect::<Vec<_>>(), signs);
+        }
+    }
+}

@@ -1,0 +1,339 @@
+//! The label beside a process: its role, term and most important state.
+//!
+//! A label that does not fit loses lines. No line is ever truncated.
+
+use super::layout::StageLayout;
+use super::process::decision_bounds;
+use super::small_overlay::{MAX_LABELLED_NODES, wrapped_name};
+use crate::scene::element::{
+    SvgElement, badge_with_text, group_element, name_size, rect_element, term_class, text_element,
+};
+use crate::scene::geometry::{Point, Rect, unit_direction};
+use crate::scene::id_spaces::id_space_of;
+use crate::scene::labels::{BYZANTINE_LABEL, badge_text, byzantine_label, value_name};
+use crate::scene::text::{bold_width, capitalized, text_width};
+use bivalent_wire::{ProcessStatus, ProcessView, StateField, say};
+
+/// With more processes than this, a label appears only for the process under the pointer.
+const MAX_LABELLED: usize = 13;
+
+const FONT_SIZE: f64 = 12.5;
+const LINE_HEIGHT: f64 = 17.0;
+const CHIP_HEIGHT: f64 = 18.0;
+
+/// The width of a value's badge, including the gap before it.
+const BADGE_WIDTH: f64 = 21.0;
+
+/// The directions in which a label can lie from its process.
+const DIRECTIONS: [Point; 8] = [
+    (1.0, 0.0),
+    (-1.0, 0.0),
+    (0.0, -1.0),
+    (0.0, 1.0),
+    (0.7, -0.7),
+    (-0.7, -0.7),
+    (0.7, 0.7),
+    (-0.7, 0.7),
+];
+
+/// The amount of detail in a label, from most to least.
+#[derive(Clone, Copy, PartialEq, PartialOrd)]
+enum Detail {
+    Full,
+    /// The role, one field and the quorum.
+    Brief,
+    /// The role and one field.
+    Short,
+    /// The role and the value of one field.
+    Terse,
+    /// A single line.
+    Minimal,
+}
+
+const DETAILS: [Detail; 5] =
+    [Detail::Full, Detail::Brief, Detail::Short, Detail::Terse, Detail::Minimal];
+
+#[derive(Clone, Debug, PartialEq)]
+enum Line {
+    /// A term, ballot or view: its number and its text.
+    Term(u32, String),
+    /// Two lines side by side: one that ends with a badge, and the words after it.
+    Joined(Box<[Line; 2]>),
+    Text {
+        name: String,
+        value: String,
+        /// The CSS class of the value.
+        class: &'static str,
+        /// A proposed value and the text on its badge.
+        badge: Option<(u32, String)>,
+    },
+}
+
+impl Line {
+    fn plain(value: String, class: &'static str) -> Self {
+        Self::Text { name: String::new(), value, class, badge: None }
+    }
+
+    fn size(&self) -> Point {
+        match self {
+            Self::Joined(parts) => (parts[0].size().0 + 3.0 + parts[1].size().0, LINE_HEIGHT),
+            Self::Term(_, text) => (text_width(text, FONT_SIZE) + 12.0, CHIP_HEIGHT + 2.0),
+            Self::Text { name, value, badge, .. } => {
+                let gap = if name.is_empty() || value.is_empty() { 0.0 } else { 4.0 };
+                let badge = if badge.is_some() { BADGE_WIDTH } else { 0.0 };
+                let text = text_width(name, FONT_SIZE) + gap + bold_width(value, FONT_SIZE);
+                (text + badge, LINE_HEIGHT)
+            }
+        }
+    }
+
+    /// Draws the line into `area`. `align` is 0 for left, 0.5 for centred and 1 for right.
+    fn draw(&self, area: Rect, align: f64) -> Vec<SvgElement> {
+        let (x, y) = area.centre();
+        let (name, value, class, badge) = match self {
+            Self::Text { name, value, class, badge } => (name, value, class, badge),
+            Self::Joined(parts) => {
+                let [first, second] = [0, 1].map(|nth| parts[nth].size().0 / 2.0);
+                let part = |x, half| Rect::from_centre((x, y), half, LINE_HEIGHT / 2.0);
+                let mut elements = parts[0].draw(part(area.min.0 + first, first), 1.0);
+                elements.extend(parts[1].draw(part(area.max.0 - second, second), 0.0));
+                return elements;
+            }
+            Self::Term(number, text) => {
+                let chip = Rect::from_centre((x, y), area.size().0 / 2.0, CHIP_HEIGHT / 2.0);
+                let parts = [rect_element("", chip, 5.0), text_element("", (x, y + 4.3), text)];
+                let chip = group_element("term-chip").with_class(term_class(*number));
+                return vec![chip.with_children(parts)];
+            }
+        };
+        let (x, anchor) = match badge {
+            Some(_) if align > 0.0 => (area.max.0 - BADGE_WIDTH, "end"),
+            _ if align == 0.0 => (area.min.0, "start"),
+            _ if align == 1.0 => (area.max.0, "end"),
+            _ => (x, "middle"),
+        };
+        let gap = if name.is_empty() || value.is_empty() { "" } else { "\u{a0}" };
+        let spans = [("quiet", format!("{name}{gap}")), (*class, value.clone())];
+        let spans = spans.into_iter().filter(|(_, text)| !text.is_empty());
+        let text = text_element("words", (x, y + 4.3), "")
+            .with_attribute("text-anchor", anchor)
+            .with_children(
+                spans.map(|(class, text)| SvgElement::new("tspan", class).with_text(text)),
+            );
+        let badge = badge.as_ref().map(|(value, letters)| {
+            badge_with_text(*value, letters, (area.max.0 - 9.0, y), 7.5, false)
+        });
+        [text].into_iter().chain(badge).collect()
+    }
+}
+
+/// The label of a process, positioned relative to the process's centre.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ProcessLabel {
+    lines: Vec<Line>,
+    pub bounds: Rect,
+    /// The alignment of the lines: 0 for left, 0.5 for centred and 1 for right.
+    align: f64,
+}
+
+impl ProcessLabel {
+    pub fn draw(&self) -> SvgElement {
+        let mut top = self.bounds.min.1;
+        let line = |line: &Line| {
+            let (width, height) = line.size();
+            let left = self.bounds.min.0 + (self.bounds.size().0 - width) * self.align;
+            top += height;
+            line.draw(Rect { min: (left, top - height), max: (left + width, top) }, self.align)
+        };
+        group_element("glance").with_children(self.lines.iter().flat_map(line))
+    }
+}
+
+impl StageLayout {
+    /// Gives each process the most detailed label for which there is room.
+    pub(super) fn place_process_labels(&mut self) {
+        let view = self.view.clone();
+        if view.processes.len() > MAX_LABELLED {
+            return;
+        }
+        for (process, at) in view.processes.iter().zip(&self.points) {
+            let decision = decision_bounds(&view, process, self.viewport.radius);
+            self.taken.extend(decision.map(|area| area.translated_by(*at)));
+        }
+        // If the first labels leave no room for a later one, all become shorter.
+        let fixed = self.taken.len();
+        let is_dense = id_space_of(&view).is_some_and(|it| it.nodes.len() > MAX_LABELLED_NODES);
+        for most in usize::from(self.viewport.brief || is_dense)..DETAILS.len() {
+            self.taken.truncate(fixed);
+            self.labels.clear();
+            let mut is_complete = true;
+            for (nth, process) in view.processes.iter().enumerate() {
+                let at = self.points[nth];
+                let label = self.find_label(process, at, &DETAILS[most..]);
+                is_complete &=
+                    label.is_some() || self.label_lines(process, Detail::Minimal).is_empty();
+                self.taken.extend(label.as_ref().map(|label| label.bounds.translated_by(at)));
+                self.labels.push(label);
+            }
+            if is_complete {
+                break;
+            }
+        }
+    }
+
+    fn find_label(
+        &self,
+        process: &ProcessView,
+        at: Point,
+        details: &[Detail],
+    ) -> Option<ProcessLabel> {
+        let count = self.points.len() as f64;
+        let sum = self.points.iter().fold((0.0, 0.0), |sum, it| (sum.0 + it.0, sum.1 + it.1));
+        let outward = unit_direction((sum.0 / count, sum.1 / count), at);
+        let alignment = |(x, y): Point| x * outward.0 + y * outward.1;
+        // Messages pass on the inner side, so a shorter label outside is better than a long one
+        // inside.
+        // The inside of a ring is left to the fingers and the lookup.
+        let limits: &[f64] = if id_space_of(&self.view).is_some() { &[0.1] } else { &[-0.3, -2.0] };
+        for &least in limits {
+            for &detail in details {
+                let lines = self.label_lines(process, detail);
+                if lines.is_empty() {
+                    return None;
+                }
+                let mut best: Option<(f64, ProcessLabel)> = None;
+                for direction in DIRECTIONS.into_iter().filter(|it| alignment(*it) > least) {
+                    let score = alignment(direction) + if direction.1 == 0.0 { 1.1 } else { 0.0 };
+                    if best.as_ref().is_some_and(|(best, _)| *best + 0.01 >= score) {
+                        continue;
+                    }
+                    let label = self.label_towards(lines.clone(), at, direction);
+                    if self.is_free(&label.bounds.translated_by(at), &[]) {
+                        best = Some((score, label));
+                    }
+                }
+                if let Some((_, label)) = best {
+                    return Some(label);
+                }
+            }
+        }
+        None
+    }
+
+    /// Returns the label that appears on hover if a process has no permanent one.
+    pub(super) fn hover_label(&self, process: &ProcessView, at: Point) -> Option<ProcessLabel> {
+        let lines = self.label_lines(process, Detail::Full);
+        let side = if at.0 < self.viewport.width / 2.0 { 1.0 } else { -1.0 };
+        (!lines.is_empty()).then(|| self.label_towards(lines, at, (side, 0.0)))
+    }
+
+    /// Positions a label in a direction from its process, and shifts it into the panel.
+    fn label_towards(&self, lines: Vec<Line>, at: Point, (dx, dy): Point) -> ProcessLabel {
+        let sizes = lines.iter().map(Line::size);
+        let (width, height) =
+            sizes.fold((0.0, 0.0), |all: Point, it| (all.0.max(it.0), all.1 + it.1));
+        let reach = self.viewport.radius + 15.0;
+        let side = |it: f64| if it == 0.0 { 0.0 } else { it.signum() };
+        let centre = |at: f64, direction: f64, size: f64, limit: f64| {
+            let wanted = at + direction * reach + side(direction) * size / 2.0;
+            wanted.min(limit - size / 2.0 - 3.0).max(size / 2.0 + 3.0) - at
+        };
+        let x = centre(at.0, dx, width, self.viewport.width);
+        let y = centre(at.1, dy, height, self.viewport.content_height());
+        let bounds = Rect::from_centre((x, y), width / 2.0, height / 2.0);
+        ProcessLabel { lines, bounds, align: 0.5 - side(dx) / 2.0 }
+    }
+
+    fn label_lines(&self, process: &ProcessView, detail: Detail) -> Vec<Line> {
+        let mut lines = Vec::new();
+        let is_overlay = id_space_of(&self.view).is_some();
+        let is_wrapped = is_overlay && wrapped_name(&process.name, self.viewport.radius).is_some();
+        if name_size(&process.name, self.viewport.radius).is_none() && !is_wrapped {
+            lines.push(Line::plain(process.name.clone(), "changed"));
+        }
+        let role = process.role.as_ref();
+        let class = if process.is_leader() { "changed" } else { "quiet" };
+        let titled = role.filter(|role| !role.title.is_empty());
+        lines.extend(titled.map(|role| Line::plain(capitalized(&role.title), class)));
+        if process.status == ProcessStatus::Paused || role.is_none() && process.status.is_down() {
+            lines.push(Line::plain(capitalized(&process.status_title), "quiet"));
+        }
+        if let Some(full) = byzantine_label(self.language, process) {
+            let short = BYZANTINE_LABEL.say(self.language).to_owned();
+            lines.push(Line::plain(if detail == Detail::Full { full } else { short }, "faulty"));
+        }
+        let term = role.and_then(|role| role.term.clone());
+        // The log grid shows the rest of the state of a process that has a term.
+        let fields = if term.is_some() { &[] } else { &process.glance[..] };
+        lines.extend(term.map(|(number, text)| Line::Term(number, text)));
+        let line = |field| self.field_line(field, detail < Detail::Terse);
+        if let Some(space) = id_space_of(&self.view) {
+            // There is little room beside a ring, so the value goes below its title.
+            let is_member = space.nodes.get(process.id as usize).is_some_and(|it| it.is_member);
+            let has_room = space.nodes.len() <= MAX_LABELLED_NODES && detail < Detail::Terse;
+            let is_shown =
+                !process.status.is_down() && (has_room || detail == Detail::Full || !is_member);
+            for field in fields.iter().take(usize::from(is_shown)) {
+                lines.extend(is_member.then(|| Line::plain(field.title.clone(), "quiet")));
+                lines.push(self.field_line(field, false));
+            }
+        } else if let Some(decision) = self.decision_field(process, fields) {
+            lines.push(self.field_line(&decision, detail < Detail::Terse));
+        } else if detail == Detail::Full {
+            lines.extend(fields.iter().map(line));
+        } else {
+            let proposal = fields.iter().rfind(|field| field.mark.is_some());
+            lines.extend(proposal.or(fields.first()).map(line));
+        }
+        let quorum = process.gathering.as_ref().filter(|_| process.decided.is_none());
+        lines.extend(quorum.filter(|_| detail <= Detail::Brief).map(|quorum| Line::Text {
+            name: quorum.title.clone(),
+            value: format!("{}/{}", quorum.have.len(), quorum.need),
+            class: "need",
+            badge: None,
+        }));
+        if detail == Detail::Minimal {
+            lines.truncate(1);
+        }
+        lines
+    }
+
+    /// Returns the decision of a process, which replaces the values among its `fields`.
+    fn decision_field(&self, process: &ProcessView, fields: &[StateField]) -> Option<StateField> {
+        let has_values = self.view.ledger.is_none() && fields.iter().any(|it| it.mark.is_some());
+        let value = process.decided.filter(|_| has_values)?;
+        Some(StateField {
+            title: say!(self.language, "decided", "已决定"),
+            value: value_name(&self.view.values, value),
+            mark: Some(value),
+            name: String::new(),
+            changed: false,
+            was: None,
+        })
+    }
+
+    fn field_line(&self, field: &StateField, is_named: bool) -> Line {
+        // With a replicated log, colours distinguish the requests, and their numbers mean nothing.
+        let letters = |value| match self.view.ledger {
+            Some(_) => String::new(),
+            None => badge_text(&self.view.values, value),
+        };
+        let badge = field.mark.map(|value| (value, letters(value)));
+        // A badge replaces the value with which the field begins.
+        let rest = badge.as_ref().and_then(|(_, letters)| {
+            let rest = field.value.strip_prefix(letters).filter(|_| !letters.is_empty())?;
+            (rest.is_empty() || rest.starts_with([' ', '（'])).then(|| rest.trim_start())
+        });
+        let class = if field.changed { "changed" } else { "" };
+        let line = Line::Text {
+            name: if is_named { field.title.clone() } else { String::new() },
+            value: if rest.is_some() { String::new() } else { field.value.clone() },
+            class,
+            badge,
+        };
+        match rest.filter(|rest| !rest.is_empty()) {
+            Some(rest) => Line::Joined(Box::new([line, Line::plain(rest.to_owned(), class)])),
+            None => line,
+        }
+    }
+}

@@ -1,0 +1,106 @@
+//! Draws the identifiers as a binary tree, with the selected node's buckets as subtrees.
+//!
+//! The leaves lie on a curve, so that messages between them do not pass through other nodes.
+
+use super::Painter;
+use crate::scene::element::{circle_element, path_element, shape_element};
+use crate::scene::geometry::{Point, lerp};
+use crate::scene::path::line_path;
+use crate::scene::ring_parts::{RingPainter, distance};
+use crate::scene::shape::Primitive;
+
+/// An edge is labelled with its bit only if it is at least this long.
+const MIN_LABELLED_EDGE: f64 = 26.0;
+/// In a larger tree, only the edges near the root are labelled.
+const MAX_LABELLED_LEAVES: usize = 16;
+
+impl Painter<'_> {
+    /// Returns the positions of the first and the last leaf whose identifier starts with the
+    /// `depth` bits of `prefix`.
+    fn span(&self, prefix: u32, depth: u32) -> Option<(f64, f64)> {
+        let nodes = self.space.nodes.iter().zip(&self.layout.along);
+        let below = nodes.filter(|(node, _)| node.id >> (self.space.format.bits - depth) == prefix);
+        below.map(|(_, along)| (*along, *along)).reduce(|a, b| (a.0.min(b.0), a.1.max(b.1)))
+    }
+
+    /// Returns the position of a vertex of the tree, if any node is below it.
+    fn vertex(&self, prefix: u32, depth: u32) -> Option<Point> {
+        let (first, last) = self.span(prefix, depth)?;
+        let share = f64::from(depth) / f64::from(self.layout.depth);
+        Some(lerp(self.layout.origin, self.layout.point(f64::midpoint(first, last), 0.0), share))
+    }
+
+    /// Returns the deepest vertex on the path to a key.
+    pub(super) fn vertex_towards(&self, key: u32) -> Point {
+        let bits = self.space.format.bits;
+        let vertex = |depth: u32| self.vertex(key >> (bits - depth), depth);
+        (1..=self.layout.depth).rev().find_map(vertex).unwrap_or(self.layout.origin)
+    }
+
+    pub(super) fn tree(&mut self) {
+        let selected = self.selected.map(|node| self.space.nodes[node].id);
+        if let Some(id) = selected {
+            self.buckets(id);
+        }
+        let bits = self.space.format.bits;
+        let (mut edges, mut path) = (String::new(), String::new());
+        let mut level = vec![(0, self.layout.origin)];
+        for depth in 1..=self.layout.depth {
+            for (parent, from) in std::mem::take(&mut level) {
+                for prefix in [2 * parent, 2 * parent + 1] {
+                    let Some(to) = self.vertex(prefix, depth) else { continue };
+                    let is_chosen = selected.is_some_and(|id| id >> (bits - depth) == prefix);
+                    *if is_chosen { &mut path } else { &mut edges } += &line_path(from, to);
+                    level.push((prefix, to));
+                    let is_sparse = depth <= 3 || self.space.nodes.len() <= MAX_LABELLED_LEAVES;
+                    if is_sparse && distance(from, to) >= MIN_LABELLED_EDGE {
+                        let at = lerp(from, to, 0.5);
+                        self.pen.label("id-bit", &[(prefix % 2).to_string()], &|_, _| vec![at]);
+                    }
+                }
+            }
+        }
+        self.pen.shapes.push(path_element("id-edges", edges));
+        self.pen.shapes.push(path_element("id-edges id-own", path));
+        self.pen.shapes.push(circle_element("id-root", 4.0).translated_to(self.layout.origin));
+        for (node, at) in self.picture.points.iter().enumerate() {
+            if !self.layout.is_home[node] {
+                let leaf = self.layout.point(self.layout.along[node], 0.0);
+                self.pen.shapes.push(path_element("id-tether", line_path(*at, leaf)));
+            }
+        }
+    }
+
+    /// Shades the subtrees that branch off the path to `id`. Each is one of that node's buckets.
+    fn buckets(&mut self, id: u32) {
+        let (layout, bits) = (self.layout, self.space.format.bits);
+        let margin = 0.42 / self.space.nodes.len() as f64;
+        let outside = self.picture.viewport.radius + 4.0;
+        for depth in 1..=layout.depth {
+            let prefix = (id >> (bits - depth)) ^ 1;
+            let (Some((first, last)), Some(top)) =
+                (self.span(prefix, depth), self.vertex(prefix, depth))
+            else {
+                continue;
+            };
+            let (first, last) = (first - margin, last + margin);
+            let along = |step: u32| first + (last - first) * f64::from(step) / 12.0;
+            let mut corners: Vec<Point> =
+                (0..=12).map(|it| layout.point(along(it), outside)).collect();
+            corners.push(layout.point(last, -outside));
+            corners.extend((depth < layout.depth).then_some(top));
+            corners.push(layout.point(first, -outside));
+            self.pen.shapes.push(shape_element(&Primitive::Polygon(corners), "id-bucket"));
+            let rest =
+                if bits > 8 { "…".to_owned() } else { "x".repeat((bits - depth) as usize) };
+            let name = format!("{prefix:0width$b}{rest}", width = depth as usize);
+            let beside = |_: &RingPainter, half: Point| {
+                let (x, y) = (half.0 + 7.0, half.1 + 2.0);
+                vec![(top.0 + x, top.1 - y), (top.0 - x, top.1 - y), (top.0, top.1 + 2.0 * y)]
+            };
+            if depth < layout.depth {
+                self.pen.label("id-chosen", &[name], &beside);
+            }
+        }
+    }
+}

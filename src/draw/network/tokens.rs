@@ -1,0 +1,143 @@
+//! Draws messages in transit and the arrows along which they travel.
+
+use super::StageScene;
+use super::batch::{draw_single_marker, draw_single_track};
+use super::layout::{ChannelLayout, MessageToken, StageLayout};
+use super::pill::PillForm;
+use super::selection::Selection;
+use super::small_overlay::has_arrow;
+use super::spacing::HIT_RADIUS;
+use crate::scene::element::{
+    SvgElement, group_element, path_element, rect_element, tooltip_element, value_class,
+};
+use crate::scene::geometry::{Point, Rect};
+use crate::scene::labels::{describe_sender_and_receiver, message_kind_label};
+use crate::scene::path::line_path;
+use bivalent_wire::words::{Language, Phrase};
+use bivalent_wire::{MessageView, RunView};
+use bivalent_wire::{phrase, say};
+
+const MENU_HINT: Phrase = phrase!(
+    "Enter opens the menu; the arrow keys go to the other messages; ? lists the keys.",
+    "回车键打开菜单；方向键选择其他消息；? 键列出全部按键。"
+);
+
+/// With more links in use than this, all arrows are drawn lightly.
+const MAX_BOLD_TRACKS: usize = 8;
+
+/// Draws the lines along which messages travel.
+pub fn draw_tracks(picture: &StageLayout) -> Vec<SvgElement> {
+    let track = |channel: &ChannelLayout| {
+        let message = &picture.view.messages[channel.tokens.first()?.message_index];
+        let key = format!("{}>{}", message.from, message.to);
+        if picture.is_crowded() {
+            return Some(draw_single_track(picture, channel).with_key(key));
+        }
+        let from = channel.line.from;
+        let to = channel.line.to;
+        let way = [
+            path_element("track-line", line_path(from, to)),
+            path_element("track-head", channel.line.arrowhead_path(8.0)),
+        ];
+        let space = picture.view.overlay.as_ref();
+        let is_seen = message.from != message.to
+            && !space.is_some_and(|space| has_arrow(space, message.from, message.to));
+        let is_light = message.label.accepts.is_some()
+            || message.label.name.as_deref() == Some("")
+            || picture.channels.len() > MAX_BOLD_TRACKS;
+        let track =
+            group_element("track").with_class_if(is_light, "light").aria_hidden().with_key(key);
+        Some(track.with_children(way.into_iter().filter(|_| is_seen)))
+    };
+    picture.channels.iter().filter_map(track).collect()
+}
+
+/// Draws a message with its label. `entry` is true if it is in the keyboard's tab order.
+pub fn draw_message(
+    scene: &StageScene<'_>,
+    token: &MessageToken,
+    at: Point,
+    entry: bool,
+) -> SvgElement {
+    let picture = scene.picture;
+    let language = scene.language;
+    let view = &picture.view;
+    let message = &view.messages[token.message_index];
+    let description = describe_message(language, view, message, token.count);
+    let hint = MENU_HINT.say(language);
+    let label = say!(language, "{description}. {hint}", "{description}。{hint}");
+    let pill =
+        token.pill.clone().unwrap_or_else(|| picture.pill(&[token.message_index], PillForm::Named));
+    let half_width = pill.bounds((0.0, 0.0)).max.0.max(HIT_RADIUS);
+    let reach =
+        rect_element("body-of", Rect::from_centre((0.0, 0.0), half_width, HIT_RADIUS), HIT_RADIUS)
+            .with_attribute("role", "button")
+            .with_attribute("aria-haspopup", "dialog")
+            .with_attribute("aria-label", label)
+            .with_attribute("tabindex", if entry { 0 } else { -1 });
+    // In a crowd, the batch already shows the message, and its name appears on hover.
+    let around = group_element("around")
+        .with_class_if(token.pill.is_none(), "on-demand")
+        .aria_hidden()
+        .with_children([pill.draw()]);
+    token_group(scene, message, at).with_children([tooltip_element(description), reach, around])
+}
+
+/// Draws a message as a bare marker without symbol or label, as a separate element that can move on
+/// its own.
+pub fn draw_bare_message(
+    scene: &StageScene<'_>,
+    channel: &ChannelLayout,
+    token: &MessageToken,
+    at: Point,
+) -> SvgElement {
+    let message = &scene.picture.view.messages[token.message_index];
+    token_group(scene, message, at).with_children([draw_single_marker(
+        scene.picture,
+        channel,
+        token,
+    )])
+}
+
+fn token_group(scene: &StageScene<'_>, message: &MessageView, at: Point) -> SvgElement {
+    // Maintenance recedes behind the route or the event that an overlay shows.
+    let is_minor = scene.picture.view.overlay.as_ref().is_some_and(|space| {
+        space.maintenance.contains(&message.kind) && has_arrow(space, message.from, message.to)
+    });
+    group_element("token")
+        .with_class_if(is_minor, "minor")
+        .with_key(&message.id)
+        .with_class_if(message.held, "held")
+        .with_class_if(message.forged, "forged")
+        .with_class_if(
+            scene.highlights.selected == Some(Selection::Message(message.id.clone())),
+            "chosen",
+        )
+        .with_class(&message.mark.map(value_class).unwrap_or_default())
+        .with_attribute("data-message", &message.id)
+        .translated_to(at)
+}
+
+fn describe_message(
+    language: Language,
+    view: &RunView,
+    message: &MessageView,
+    count: usize,
+) -> String {
+    let from = view.name(message.from);
+    let to = view.name(message.to);
+    let way = describe_sender_and_receiver(language, &from, &to);
+    let title = message_kind_label(language, &message.title, message.forged);
+    let text = &message.text;
+    match count {
+        0 | 1 => say!(language, "{title} {text}, {way}", "{title} {text}，{way}"),
+        _ => {
+            let more = count - 1;
+            say!(
+                language,
+                "{title} {text}, {way}, and {more} more on the same link",
+                "{title} {text}，{way}，同一链路上还有 {more} 条"
+            )
+        }
+    }
+}

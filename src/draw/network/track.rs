@@ -1,0 +1,80 @@
+//! The line along which messages travel.
+
+use crate::scene::geometry::{Point, vector_length};
+use crate::scene::path::arrowhead;
+
+/// The distance, in pixels, between a network link's centre line and the line on which each
+/// direction's messages travel.
+const TRACK_OFFSET: f64 = 6.0;
+
+/// The line along which messages travel from one process to another. The opposite direction runs
+/// parallel to it.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Track {
+    /// The end at the sender.
+    pub from: Point,
+    /// The end at the receiver.
+    pub to: Point,
+}
+
+impl Track {
+    /// Creates the track between two circles of `radius` at `a` and `b`.
+    pub fn new(a: Point, b: Point, radius: f64) -> Self {
+        let (dx, dy) = (b.0 - a.0, b.1 - a.1);
+        let length = vector_length((dx, dy)).max(1.0);
+        let (ux, uy) = (dx / length, dy / length);
+        let gap = (radius + 6.0).min(length / 2.0);
+        let aside = TRACK_OFFSET;
+        let (sx, sy) = (-uy * aside, ux * aside);
+        Self {
+            from: (a.0 + ux * gap + sx, a.1 + uy * gap + sy),
+            to: (b.0 - ux * gap + sx, b.1 - uy * gap + sy),
+        }
+    }
+
+    /// Returns the point at a fraction (0 to 1) of the track.
+    pub fn point_at(&self, part: f64) -> Point {
+        (
+            self.from.0 + (self.to.0 - self.from.0) * part,
+            self.from.1 + (self.to.1 - self.from.1) * part,
+        )
+    }
+
+    pub fn length(&self) -> f64 {
+        vector_length((self.to.0 - self.from.0, self.to.1 - self.from.1))
+    }
+
+    /// Shortens the track so that a circle of `radius` moving along it touches neither end.
+    pub fn shortened(&self, radius: f64) -> Self {
+        let part = (radius / self.length().max(1.0)).min(0.4);
+        Self { from: self.point_at(part), to: self.point_at(1.0 - part) }
+    }
+
+    /// Returns the point at a fraction of the track, offset sideways by `aside`.
+    pub fn point_beside(&self, part: f64, aside: f64) -> Point {
+        let (dx, dy) = (self.to.0 - self.from.0, self.to.1 - self.from.1);
+        let length = self.length().max(0.1);
+        let (x, y) = self.point_at(part);
+        (x - dy / length * aside, y + dx / length * aside)
+    }
+
+    /// Returns the SVG path of an arrowhead at the receiver's end of the track.
+    pub fn arrowhead_path(&self, size: f64) -> String {
+        arrowhead(self.from, self.to, size)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn opposite_tracks_do_not_overlap() {
+        let there = (0.0, 0.0);
+        let back = (100.0, 0.0);
+        let track = Track::new(there, back, 10.0);
+        let again = Track::new(back, there, 10.0);
+        assert!((track.point_at(0.5).1 - again.point_at(0.5).1).abs() > TRACK_OFFSET);
+        assert!(track.shortened(8.0).length() < track.length());
+    }
+}

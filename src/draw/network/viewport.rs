@@ -1,0 +1,185 @@
+//! Conversion between the coordinates of processes and the pixels of a panel.
+
+use super::outline::visible_range;
+use crate::scene::geometry::{Point, point_at_turn, vector_length};
+use bivalent_wire::ProcessView;
+
+/// The side length of the square in which processes are positioned.
+const WORLD_SIZE: i32 = 1000;
+
+/// The minimum distance between the centres of two processes, in radii, so that they do not
+/// overlap.
+const MIN_SEPARATION: f64 = 3.6;
+
+/// The extent of the search for a free position for a process: (number of rings around the point,
+/// points per ring).
+const RINGS: (u32, u32) = (60, 24);
+
+/// The height of the strip at the bottom that holds the legend and the scale bar.
+pub const LEGEND_HEIGHT: f64 = 24.0;
+
+/// The minimum size of a panel in which processes have full labels.
+const ROOMY: (f64, f64) = (420.0, 320.0);
+
+/// A panel shorter than this is stretched horizontally, by at most the given factor.
+const STRETCH: (f64, f64) = (420.0, 1.4);
+
+/// With more label lines than this in total, presentation mode shows only one per process.
+const MAX_LABEL_LINES: usize = 12;
+
+/// The mapping from process coordinates to a panel. Distance represents latency, so both axes have
+/// the same scale unless the panel is short.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct StageViewport {
+    pub width: f64,
+    pub height: f64,
+    /// The number of page pixels per drawing pixel. A few processes in a large panel are magnified,
+    /// including their labels.
+    pub zoom: f64,
+    /// The horizontal and vertical scale.
+    scale: Point,
+    left: f64,
+    top: f64,
+    pub radius: f64,
+    /// True if the panel has room for full labels and the scale bar.
+    pub has_side_space: bool,
+    /// True if each process shows only its most important label line, to be legible from a
+    /// distance.
+    pub brief: bool,
+}
+
+impl StageViewport {
+    /// Creates a viewport that shows the processes as large as the panel allows.
+    pub fn new(panel: (f64, f64), processes: &[ProcessView]) -> Self {
+        Self::with(panel, processes, false)
+    }
+
+    /// Creates a viewport for presentation mode, with fewer and larger labels.
+    pub fn for_presentation(panel: (f64, f64), processes: &[ProcessView]) -> Self {
+        Self::with(panel, processes, has_many_labels(processes))
+    }
+
+    fn with(panel: (f64, f64), processes: &[ProcessView], brief: bool) -> Self {
+        let zoom = zoom(panel, processes.len(), brief);
+        let width = panel.0 / zoom;
+        let height = panel.1 / zoom;
+        let has_side_space = width >= ROOMY.0 && height >= ROOMY.1;
+        let most = (width * 0.055).min(height * 0.072).clamp(14.0, 30.0);
+        let beside = (width * 0.147).max(most + 30.0);
+        let above = most + if height >= STRETCH.0 { 26.0 } else { 16.0 };
+        // The lower corners of a triangle are too close to the sides for labels beside them.
+        let has_labels_below = processes.len() <= 3 && height >= 240.0 && width < height * 1.7;
+        let labels = if has_side_space { 42.0 } else { 38.0 };
+        let below = most + 12.0 + LEGEND_HEIGHT + if has_labels_below { labels } else { 0.0 };
+        let (west, east) = visible_range(processes.iter().map(|process| process.x));
+        let (north, south) = visible_range(processes.iter().map(|process| process.y));
+        let across = ((width - 2.0 * beside) / (east - west)).max(0.05);
+        let down = height - above - below;
+        let vertical = across.min(down / (south - north)).max(0.05);
+        let stretch = if height < STRETCH.0 { STRETCH.1 } else { 1.0 };
+        let scale = (across.min(vertical * stretch), vertical);
+        let room = vertical * f64::from(WORLD_SIZE);
+        let radius = (room * 0.8 / (processes.len().max(1) as f64 + 4.0)).clamp(9.0, most);
+        let left = (width - (east - west) * scale.0) / 2.0 - west * scale.0;
+        let top = above + (down - (south - north) * vertical) / 2.0 - north * vertical;
+        let brief = brief || !has_side_space;
+        Self { width, height, zoom, scale, left, top, radius, has_side_space, brief }
+    }
+
+    /// Maps the process coordinates `world` to the pixel `at`, with a horizontal and vertical scale.
+    pub(super) fn map_world(&mut self, world: (i32, i32), at: Point, scale: Point) {
+        self.scale = scale;
+        self.left = at.0 - f64::from(world.0) * scale.0;
+        self.top = at.1 - f64::from(world.1) * scale.1;
+    }
+
+    /// Returns the height above the legend.
+    pub fn content_height(&self) -> f64 {
+        self.height - LEGEND_HEIGHT
+    }
+
+    /// Converts process coordinates to pixels.
+    pub fn world_to_pixels(&self, x: i32, y: i32) -> Point {
+        (self.left + f64::from(x) * self.scale.0, self.top + f64::from(y) * self.scale.1)
+    }
+
+    /// Converts pixels to process coordinates, clamped to `0..=WORLD_SIZE`.
+    pub fn to_world(&self, (x, y): Point) -> (i32, i32) {
+        let place = |value: f64| (value.round() as i32).clamp(0, WORLD_SIZE);
+        (place((x - self.left) / self.scale.0), place((y - self.top) / self.scale.1))
+    }
+
+    /// Returns the position nearest to `at` at which a process overlaps no other, if there is one.
+    pub fn free_position(&self, others: &[Point], at: Point) -> Option<(i32, i32)> {
+        let (rings, points) = RINGS;
+        let on_ring = |ring: u32| {
+            let far = self.radius * 0.25 * f64::from(ring);
+            (0..if ring == 0 { 1 } else { points }).map(move |nth| {
+                let (dx, dy) = point_at_turn(f64::from(nth) / f64::from(points));
+                (at.0 + dx * far, at.1 + dy * far)
+            })
+        };
+        let positions = (0..rings).flat_map(on_ring).map(|point| self.to_world(point));
+        let is_free = |&(x, y): &(i32, i32)| {
+            let here = self.world_to_pixels(x, y);
+            let apart = |other: &Point| vector_length((here.0 - other.0, here.1 - other.1));
+            others.iter().all(|other| apart(other) >= self.radius * MIN_SEPARATION)
+        };
+        positions.into_iter().find(is_free)
+    }
+
+    /// Converts a horizontal distance in process coordinates to pixels.
+    pub fn to_pixels(&self, positions: f64) -> f64 {
+        positions * self.scale.0
+    }
+
+    /// Returns the position of a process, in pixels.
+    pub fn process_position(&self, process: &ProcessView) -> Point {
+        self.world_to_pixels(process.x, process.y)
+    }
+}
+
+fn has_many_labels(processes: &[ProcessView]) -> bool {
+    let lines: usize = processes.iter().map(|process| process.glance.len()).sum();
+    lines > MAX_LABEL_LINES
+}
+
+/// Returns the magnification for a panel with this number of processes.
+fn zoom((width, height): (f64, f64), processes: usize, brief: bool) -> f64 {
+    let processes = processes as f64;
+    let high = if brief { 200.0 + 24.0 * processes } else { 230.0 + 32.0 * processes };
+    let enough = (440.0 + 60.0 * processes, high);
+    (width / enough.0).min(height / enough.1).clamp(1.0, 3.0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn free_position_avoids_other_processes() {
+        let frame = StageViewport {
+            width: 600.0,
+            height: 600.0,
+            zoom: 1.0,
+            scale: (0.5, 0.5),
+            left: 50.0,
+            top: 50.0,
+            radius: 20.0,
+            has_side_space: false,
+            brief: false,
+        };
+        let others = [(50.0, 50.0), (300.0, 300.0)];
+        assert_eq!(frame.free_position(&others, (450.0, 300.0)), Some((800, 500)));
+        for at in [(50.0, 50.0), (300.0, 300.0), (310.0, 280.0), (0.0, 0.0)] {
+            let (x, y) = frame.free_position(&others, at).expect("there is much room");
+            let here = frame.world_to_pixels(x, y);
+            let apart = others.map(|other| vector_length((here.0 - other.0, here.1 - other.1)));
+            assert!(apart.iter().all(|apart| *apart >= 72.0), "{at:?}: {apart:?}");
+            assert!(vector_length((here.0 - at.0, here.1 - at.1)) < 160.0, "{at:?}: {here:?}");
+        }
+        let everywhere: Vec<Point> =
+            (0..400).map(|n| (f64::from(n % 20) * 30.0, f64::from(n / 20) * 30.0)).collect();
+        assert_eq!(frame.free_position(&everywhere, (300.0, 300.0)), None);
+    }
+}

@@ -1,0 +1,14 @@
+//! The parts that all pictures share: geometry, text, shapes, SVG elements and styles.
+
+pub mod element;
+pub mod geometry;
+pub mod id_spaces;
+pub mod labels;
+pub mod markup;
+pub mod path;
+pub mod ring_parts;
+pub mod shape;
+pub mod styles;
+pub mod svg;
+pub mod text;
+pub mod wrap;

@@ -1,0 +1,145 @@
+//! Places texts around a ring, so that they cover neither nodes nor each other.
+
+use super::{RingPainter, towards};
+use crate::scene::element::{SvgElement, group_element, path_element, rect_element, text_element};
+use crate::scene::geometry::{Point, Rect, unit_direction};
+use crate::scene::path::line_path;
+use crate::scene::text::{bold_width, text_width};
+
+pub const FONT_SIZE: f64 = 12.0;
+pub const LINE_HEIGHT: f64 = 15.0;
+/// A longer name is shortened.
+const MAX_NAME_LENGTH: usize = 16;
+
+/// The name of a node or a key.
+#[derive(Clone, Default)]
+pub struct NodeName {
+    /// The digits that match the key of a lookup, and the rest.
+    pub parts: [String; 2],
+    /// A word above the name.
+    pub note: Option<String>,
+}
+
+impl NodeName {
+    pub fn plain(text: String) -> Self {
+        Self { parts: [String::new(), text], note: None }
+    }
+
+    fn shown_parts(&self) -> [String; 2] {
+        let prefix: String = self.parts[0].chars().take(MAX_NAME_LENGTH).collect();
+        let mut rest: String =
+            self.parts[1].chars().take(MAX_NAME_LENGTH - prefix.chars().count()).collect();
+        if prefix != self.parts[0] || rest != self.parts[1] {
+            rest.push('…');
+        }
+        [prefix, rest]
+    }
+
+    /// Returns half the width and height.
+    pub fn half(&self) -> Point {
+        let note = self.note.as_ref().map(|note| text_width(note, FONT_SIZE));
+        let width = bold_width(&self.shown_parts().concat(), FONT_SIZE).max(note.unwrap_or(0.0));
+        (width / 2.0 + 1.0, if note.is_some() { LINE_HEIGHT } else { LINE_HEIGHT / 2.0 })
+    }
+
+    pub(super) fn draw(
+        &self,
+        class: &str,
+        (x, y): Point,
+    ) -> impl Iterator<Item = SvgElement> + use<> {
+        let [prefix, rest] = self.shown_parts();
+        let prefix = SvgElement::new("tspan", "id-matched")
+            .with_attribute("text-decoration", "underline")
+            .with_text(prefix);
+        let spans = [prefix, SvgElement::new("tspan", "").with_text(rest)];
+        let name = text_element(class, (x, y + self.half().1 - 3.5), "")
+            .with_children(spans.into_iter().filter(|span| !span.text.is_empty()));
+        let note = self.note.as_ref().map(|note| text_element("id-label", (x, y - 3.5), note));
+        note.into_iter().chain([name])
+    }
+}
+
+impl RingPainter {
+    pub fn is_free(&self, area: &Rect) -> bool {
+        self.panel.contains(area)
+            && !self.taken.iter().any(|other| other.intersects(area))
+            && self.nodes.iter().all(|at| area.distance_to(*at) > self.node_radius + 3.0)
+    }
+
+    /// Reserves the first free area around one of `centres`. `half` is half its size.
+    pub fn reserve(&mut self, half: Point, centres: &[Point]) -> Option<Rect> {
+        let mut areas = centres.iter().map(|at| Rect::from_centre(*at, half.0, half.1));
+        let area = areas.find(|area| self.is_free(area))?;
+        self.taken.push(area);
+        Some(area)
+    }
+
+    /// Returns the centre of a label whose edge is `gap` pixels from a point: away from the centre
+    /// of the ring, or towards it if `gap` is negative.
+    pub fn beside(&self, at: Point, gap: f64, half: Point) -> Point {
+        let (x, y) = unit_direction(self.centre, at);
+        let reach = gap + gap.signum() * (x.abs() * half.0 + y.abs() * half.1);
+        (at.0 + x * reach, at.1 + y * reach)
+    }
+
+    /// Returns positions for a label at each of `gaps` from a point, as in [`Self::beside`].
+    pub fn near(&self, at: Point, gaps: &[f64], half: Point) -> Vec<Point> {
+        let shifts =
+            [(0.0, 0.0), (0.0, -7.0), (0.0, 7.0), (-0.7 * half.0, 0.0), (0.7 * half.0, 0.0)];
+        let centres = gaps.iter().map(|gap| self.beside(at, *gap, half));
+        centres.flat_map(|(x, y)| shifts.map(|(dx, dy)| (x + dx, y + dy))).collect()
+    }
+
+    /// Writes lines of text at the first position where they cover nothing. `positions` gets half
+    /// the size of the text, and returns candidates for its centre.
+    pub fn label(
+        &mut self,
+        class: &str,
+        lines: &[String],
+        positions: &dyn Fn(&Self, Point) -> Vec<Point>,
+    ) {
+        let width = lines.iter().map(|line| text_width(line, FONT_SIZE)).fold(0.0, f64::max);
+        let half = (width / 2.0 + 1.0, lines.len() as f64 * LINE_HEIGHT / 2.0);
+        let Some(area) = self.reserve(half, &positions(self, half)) else { return };
+        for (row, line) in (0..).zip(lines) {
+            let at = (area.centre().0, area.min.1 + f64::from(row) * LINE_HEIGHT + 11.5);
+            self.labels.push(text_element("id-label", at, line).with_class(class));
+        }
+    }
+
+    /// Writes a text in a rounded box: at one of `on`, or else near `anchor` with a line to it.
+    /// Returns false if there is no room.
+    pub fn pill(&mut self, class: &str, text: &str, on: &[Point], anchor: Point) -> bool {
+        let half = ((bold_width(text, 11.0) / 2.0 + 5.0).max(9.0), 9.0);
+        let gaps = [7.0, 18.0, 34.0, 52.0].map(|gap| -self.node_radius - gap);
+        let centres = [on, &self.near(anchor, &gaps, half)].concat();
+        let Some(area) = self.reserve(half, &centres) else { return false };
+        let (x, y) = area.centre();
+        let is_on = on.contains(&anchor) && on.iter().any(|at| area.distance_to(*at) == 0.0);
+        let parts = [rect_element("", area, 9.0), text_element("", (x, y + 3.8), text)];
+        let pill = group_element("id-pill").with_class(class);
+        self.shapes.extend((!is_on).then(|| leader_line(anchor, area, 0.0)));
+        self.labels.push(pill.with_children(parts));
+        true
+    }
+
+    /// Finds room for the name of the node at a point, and returns its drawing. Only a name that
+    /// `is_needed` may move away from the node.
+    pub fn name(&mut self, at: Point, name: &NodeName, is_needed: bool) -> Option<SvgElement> {
+        let (half, rim, inside) = (name.half(), self.rim, -self.node_radius - 6.0);
+        let gaps = [rim, rim + 16.0, inside, rim + 32.0, inside - 16.0, inside - 34.0];
+        let centres = self.near(at, &gaps, half);
+        let area = self.reserve(half, if is_needed { &centres } else { &centres[..1] })?;
+        if area.distance_to(at) > self.node_radius + 19.0 && is_needed {
+            self.shapes.push(leader_line(at, area, self.node_radius));
+        }
+        Some(group_element("id-name").with_children(name.draw("process-name", area.centre())))
+    }
+}
+
+/// Draws a line to the edge of a label. It begins `gap` pixels from a point.
+pub fn leader_line(at: Point, area: Rect, gap: f64) -> SvgElement {
+    let area = area.grown_by(-2.0);
+    let edge = (at.0.max(area.min.0).min(area.max.0), at.1.max(area.min.1).min(area.max.1));
+    path_element("id-leader-line", line_path(towards(at, edge, gap), edge))
+}

@@ -1,0 +1,71 @@
+//! Draws a lookup: its key, its hops and its result.
+
+use super::labels::leader_line;
+use super::{NodeName, RingPainter, distance, towards};
+use crate::scene::element::{circle_element, group_element, path_element, rect_element};
+use crate::scene::geometry::{Point, Rect};
+use bivalent_wire::routing::Transit;
+
+const DIAMOND: &str = "M0-6L6 0L0 6L-6 0z";
+/// A label would hide a shorter hop, so it stands beside it.
+const MIN_LABELLED_HOP: f64 = 100.0;
+
+pub struct Hop {
+    pub ends: (Point, Point),
+    /// The rule that chose the hop. If it is empty, the hop is numbered.
+    pub rule: String,
+    pub transit: Transit,
+}
+
+impl RingPainter {
+    pub fn hops(&mut self, hops: impl Iterator<Item = Hop>) {
+        for (number, Hop { ends: (from, to), rule, transit }) in (1_u32..).zip(hops) {
+            let arrives = transit != Transit::Lost;
+            let line = self.across(from, to, arrives);
+            let arrow = line.draw("id-hop", arrives);
+            self.arrows.push(arrow.with_class_if(transit == Transit::InFlight, "id-in-flight"));
+            let on = if distance(from, to) < MIN_LABELLED_HOP { &[] } else { &line.middles[..] };
+            if rule.is_empty() || !self.pill("id-rule", &rule, on, line.middles[0]) {
+                self.pill("id-hop-number", &number.to_string(), &line.middles, line.middles[0]);
+            }
+        }
+    }
+
+    /// Draws a circle around the node at a point.
+    pub fn encircle(&mut self, class: &str, at: Point) {
+        self.arrows.push(circle_element(class, self.node_radius + 3.5).translated_to(at));
+    }
+
+    /// Returns a point for the mark of a key, which moves inwards if a node would hide it.
+    pub fn clear_of_nodes(&self, at: Point) -> Point {
+        let is_hidden = self.nodes.iter().any(|node| distance(*node, at) < self.node_radius + 3.0);
+        if is_hidden { towards(at, self.centre, self.node_radius + 8.0) } else { at }
+    }
+
+    /// Marks and names the key at a point.
+    pub fn key(&mut self, class: &str, at: Point, name: &NodeName) {
+        let name =
+            &NodeName { note: name.note.clone().filter(|_| !self.is_compact()), ..name.clone() };
+        let mark = self.clear_of_nodes(at);
+        self.labels.push(path_element("id-key", DIAMOND).with_class(class).translated_to(mark));
+        let half = (name.half().0 + 5.0, name.half().1 + 3.0);
+        let mut centres = Vec::new();
+        if self.radius > 0.0 {
+            centres = self.near(at, &[0.0, 22.0, 40.0, 56.0].map(|gap| self.rim + gap), half);
+            let (x, y) = self.beside(at, self.rim, half);
+            centres.extend([-24.0, 24.0, -40.0, 40.0, -56.0, 56.0].map(|down| (x, y + down)));
+        }
+        centres.extend(self.near(
+            at,
+            &[18.0, 40.0, 62.0, 84.0].map(|gap| -self.node_radius - gap),
+            half,
+        ));
+        centres.extend([1.0, -1.0].map(|side| (mark.0 + side * (half.0 + 10.0), mark.1)));
+        centres.retain(|it| Rect::from_centre(*it, half.0, half.1).distance_to(mark) > 7.0);
+        let Some(area) = self.reserve(half, &centres) else { return };
+        self.shapes.push(leader_line(mark, area, 0.0));
+        let flag =
+            group_element("id-flag").with_class(class).with_children([rect_element("", area, 6.0)]);
+        self.labels.push(flag.with_children(name.draw("id-digits", area.centre())));
+    }
+}
