@@ -26,6 +26,7 @@ pub use scene::labels;
 pub use scene::markup::shapes_element;
 pub use scene::path::{Tenths, line_path, round_to_tenths};
 pub use scene::shape::{Primitive, Shape, TextAnchor, value_shape};
+pub use scene::styles::SCENE_STYLES;
 pub use scene::styles::shapes::{
     PALETTE, PaletteColour, ShapeRole, ShapeStyle, ShapeTone, VALUE_COLOUR_COUNT, VALUE_COLOURS,
     shape_style,

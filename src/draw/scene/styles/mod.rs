@@ -2,3 +2,13 @@
 //! elements.
 
 pub mod shapes;
+
+/// The style sheets, for exports. The page imports the same files.
+pub const SCENE_STYLES: &str = concat!(
+    include_str!("values.css"),
+    include_str!("network.css"),
+    include_str!("grid.css"),
+    include_str!("quorums.css"),
+    include_str!("graph.css"),
+    include_str!("ring.css"),
+);

@@ -1,6 +1,6 @@
 //! Turns style rules into SVG attributes, for renderers that lack CSS custom properties.
 //!
-//! It understands the subset of CSS in `scene.css`: tag, class and descendant selectors, `:is()`,
+//! It understands the subset of CSS in `SCENE_STYLES`: tag, class and descendant selectors, `:is()`,
 //! `var()` and `color-mix()`. Rules with other selectors, such as `:hover`, never match.
 
 use super::super::film::SvgNode;

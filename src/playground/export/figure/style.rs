@@ -4,8 +4,7 @@ use bivalent_draw::{PALETTE, PaletteColour, VALUE_COLOURS};
 use bivalent_wire::ColourTheme;
 use bivalent_wire::words::Language;
 
-pub const SCENE_STYLES: &str =
-    concat!(include_str!("../scene.css"), include_str!("../id_space.css"));
+pub use bivalent_draw::SCENE_STYLES;
 
 /// The colours needed besides those of the diagram: (name, light theme, dark theme).
 const EXTRA_COLOURS: [(&str, &str, &str); 3] = [
